@@ -42,7 +42,7 @@ export interface MistakeQuery {
   readonly namesMax?: number;
 }
 
-/** Key of all programs that have no family and are not the starter. */
+/** Key of all programs that load, have no family and are not the starter. */
 export const UNNAMED_KEY = "unnamed";
 
 const NAME_KEY = sql`case when mistakes.is_starter = 1 then 'starter'
@@ -50,7 +50,9 @@ const NAME_KEY = sql`case when mistakes.is_starter = 1 then 'starter'
 /** SQL for the key of a row of `mistakes`. Rows with the same key and exercise are one mistake. */
 const MISTAKE_KEY = sql<string>`coalesce(${NAME_KEY},
   'check.' || mistakes.check_name, mistakes.verdict)`;
-const JOINED_KEY = sql<string>`coalesce(${NAME_KEY}, ${sql.lit(UNNAMED_KEY)})`;
+const JOINED_KEY = sql<string>`coalesce(${NAME_KEY},
+  case mistakes.verdict when 'not gradable' then mistakes.verdict end,
+  ${sql.lit(UNNAMED_KEY)})`;
 
 /**
  * Lists the mistakes that members of a cohort have now: families, then starters, then the rest, each
@@ -73,9 +75,8 @@ export async function listClassMistakes(
       groupKey.as("key"),
       each.fn.countAll().as("count"),
       each.fn.count(NAME_KEY).as("namedCount"),
-      // A program that does not load stays queued, and is never analyzed.
       each.fn.countAll().filterWhere("mistakes.state", "<>", "done")
-        .filterWhere("mistakes.verdict", "<>", "not gradable").as("waitingCount"),
+        .as("waitingCount"),
       each.fn.max("mistakes.submission_id").$notNull().as("exampleId"),
     ])
     .orderBy((each) => each.fn.count("mistakes.family"), "desc")

@@ -90,7 +90,8 @@ Deno.test("a name comes before the starter, and both before any number of unname
     await update("cyd").set({ state: "done" }).execute();
     assert.match((await read({ key: "unnamed" }))[0], /identified \(1 has not been analyzed yet\)/);
     await submit("dan", { verdict: "not gradable" });
-    assert.match((await read({ key: "unnamed" }))[0], /has not identified: cyd,dan/);
+    assert.match((await read({ key: "unnamed" }))[0], /has not identified: cyd$/);
+    assert.match((await read({ joinsUnnamed: true })).join(), /could not be loaded or run: dan/);
   }));
 
 Deno.test("everybody who has not passed yet is at one stage", () =>
