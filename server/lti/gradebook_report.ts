@@ -66,12 +66,12 @@ export function listNotices({ outages }: Course, report: GradebookReport): strin
   const lasting = report.failed.filter(({ sent, problem }) =>
     sent.failures >= LASTING.failures || outages >= LASTING.outages || problem === "no column"
   );
-  const cells = [...report.waiting, ...lasting, ...report.kept.filter(hasNewScore)];
+  // The ends of ids are random, and keep a long list small.
+  const nameOf = ({ learnerId, column, slug }: PlannedCell) =>
+    learnerId.slice(-6) + (column?.id.slice(-6) ?? slug);
   const notices = new Set([
-    // The ends of ids are random, and keep a long list small.
-    ...cells.map(({ learnerId, column, slug }) =>
-      learnerId.slice(-6) + (column?.id.slice(-6) ?? slug)
-    ),
+    ...[...report.waiting, ...report.kept.filter(hasNewScore)].map(nameOf),
+    ...lasting.map((cell) => `failed ${nameOf(cell)}`),
     ...report.doubled.flat().map(({ id }) => `doubled ${id}`),
     ...report.rescaled.map(({ id }) => `rescaled ${id}`),
     ...report.converted.map(({ column }) => `converted ${column?.id}`),
