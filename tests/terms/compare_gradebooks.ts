@@ -90,7 +90,7 @@ function compareCell(term: Term, page: Page, cell: Cell): void {
 }
 
 /** A new column may take the place of another, so what people did there counts too. */
-function isUntouched({ linked, history }: Cell): boolean {
+export function isUntouched({ linked, history }: Cell): boolean {
   const related = listHistories(linked, history.work);
   if (!history.wasCompared && related.length > 1) return false;
   return (history.sent ? [history] : related).every((each) => !each.isTouched && !each.isKept);

@@ -13,6 +13,7 @@ import {
   excusesOf,
   extensionsOf,
   findPerson,
+  hasDoubles,
   hasOpenedSolution,
   listPeople,
   maySeeSolution,
@@ -65,8 +66,7 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
     compareGradebookFile(cohort, format, parse(await readExport(format), { bom: true }));
   }
   // A gradebook would take one of the two rows, without a word.
-  const keys = cohort.entries.flatMap(({ email, number }) => [email, number]).filter(Boolean);
-  if (new Set(keys).size < keys.length) {
+  if (hasDoubles(cohort)) {
     assert((await read("exports")).includes("listed twice"), "Exports does not warn of doubles");
   }
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { addDays, timeOn, toFieldText } from "./calendar.ts";
 import { type Cell, isAmong, listCells, listStudents, readPage, touch } from "./cells.ts";
-import { listWritableCells } from "./compare_gradebooks.ts";
+import { isUntouched, listWritableCells } from "./compare_gradebooks.ts";
 import { decide, restoreEntries } from "./decision_steps.ts";
 import { setGradeByHand, STEP_MS, submitAs, takeExtension } from "./grade_steps.ts";
 import { excusesOf, findPerson, isAfter, type Slug, SLUGS } from "./model.ts";
@@ -210,6 +210,8 @@ const replaceLink = afterScore((term, choose, cell) => {
   const { linked, linked: { course }, column, slug, student, history } = cell;
   if (column.link && term.platform!.kind === "moodle" && choose([true, true, false])) {
     term.story.push(`The link of column ${column.id} is changed to the other exercise.`);
+    // The column keeps the questions that it inherited from others of its old exercise.
+    for (const each of listColumn(term, cell)) each.history.isTouched ||= !isUntouched(each);
     course.changeLink(column.link, describeLink(SLUGS.find((each) => each !== slug)!));
     return;
   }

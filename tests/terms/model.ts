@@ -128,6 +128,11 @@ export function listPeople({ entries, members }: Cohort): Person[] {
   ];
 }
 
+export function hasDoubles({ entries }: Cohort): boolean {
+  const keys = entries.flatMap(({ email, number }) => [email, number]).filter(Boolean);
+  return new Set(keys).size < keys.length;
+}
+
 export function findPerson(cohort: Cohort, account: Account): Person {
   return { account, entry: cohort.entries.find((entry) => entry.account === account) };
 }

@@ -5,10 +5,9 @@ import { timeOn, toFieldText } from "./calendar.ts";
 import { STEP_MS, submitAs } from "./grade_steps.ts";
 import {
   addExtension,
-  
   type Cohort,
   excusesOf,
-  
+  hasDoubles,
   listCohortsAtStake,
   listPeople,
   maySeeSolution,
@@ -44,7 +43,9 @@ const moveToSection: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const person = choose(listPeople(cohort));
   const section = choose([...SECTIONS, ...SECTIONS, ""]);
-  const [agrees, usesList] = [choose([true, true, false]), choose([true, !person.entry])];
+  const agrees = choose([true, true, false]);
+  // The page of a person who is listed twice saves nothing before a merge.
+  const usesList = choose([true, !person.entry || hasDoubles(cohort)]);
   term.story.push(`In ${cohort.name}, ${describePerson(person)} moves to "${section}".`);
   const ownPath = pageOf(cohort, person);
   const { path, fields } = usesList
@@ -120,13 +121,13 @@ const openSolution: Step = async (term, choose) => {
   term.story.push(`${student.nickname} asks for the solution of ${slug}.`);
   const path = `/exercises/${slug}/solution`;
   const { text } = await send(student.browser, path);
-assert(text.includes("Open the solution?"), "The site does not warn");
-term.story.push(`  The site warns. They ${agrees ? "go on" : "turn back"}.`);
-if (agrees) {
-await post(student.browser, path, {});
-account.openings.push({ slug, atMs: Date.now() });
-}
-term.clock.nowMs += STEP_MS;
+  assert(text.includes("Open the solution?"), "The site does not warn");
+  term.story.push(`  The site warns. They ${agrees ? "go on" : "turn back"}.`);
+  if (agrees) {
+    await post(student.browser, path, {});
+    account.openings.push({ slug, atMs: Date.now() });
+  }
+  term.clock.nowMs += STEP_MS;
   await submitAs(term, choose, student, slug);
 };
 
