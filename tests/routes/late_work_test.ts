@@ -159,10 +159,13 @@ Deno.test("a learner is behind only while they can earn points, and never when e
   }));
 
 Deno.test("a learner's list shows the score that counts, unless they are excused", () =>
-  whenLate(async ({ set, read, give, submit }) => {
+  whenLate(async ({ site, set, read, give, submit }) => {
     await set({ lateRule: "percent", latePercent: "10" });
     await submit(100);
     assert.match(await read("/exercises"), /counts 70 of 100 in A \(late\)/);
+    const [shown] = site.grading.all;
+    shown.verdict.score = 100;
+    assert.match(await read(`/api/submissions/${shown.id}`), /"Your work counts 70 of 100/);
     await give({ is_excuse: 1 });
     assert.match(await read("/exercises"), /best score 100 of 100/);
   }));

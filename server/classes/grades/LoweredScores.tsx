@@ -82,8 +82,8 @@ function DroppedList({ exercises, titles }: {
   return (
     <>
       <p class="mt-2 text-[0.9375rem]">
-        Nothing was saved yet. These results would leave the matrix and the exports. They come back
-        if you tick the exercise again.
+        Nothing was saved yet. These results would leave the list of people and the exports. They
+        come back if you tick the exercise again.
       </p>
       <ul class="mt-2 space-y-1 text-[0.9375rem]">
         {exercises.map((each) => (

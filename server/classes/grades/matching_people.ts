@@ -147,7 +147,7 @@ async function filterByProgress(
     slugs.flatMap((slug) => help[group].get(id)?.get(slug) ?? []);
   switch (progress) {
     case "not joined":
-      return people.filter(({ member }) => member === null);
+      return people.filter(({ member, accountDeletedAt }) => member === null && !accountDeletedAt);
     case "not on roster":
       return people.filter(({ entryId }) => entryId === null);
     case "excused":

@@ -141,6 +141,10 @@ Deno.test("only instructors are offered what only they can do", () =>
       "Gil Gray",
     ).execute();
     assert.match(await owner.read(home), /1 person on the roster has not joined/);
+    assert.deepEqual(
+      new Set((await owner.read(`${home}/people?progress=not+joined`)).match(/Gil Gray|Hal Hart/g)),
+      new Set(["Hal Hart"]),
+    );
     const page = await (await signIn(site, "assistant")).read(home);
     assert.match(page, /Details/);
     assert.doesNotMatch(page, /not joined|Write to them/);
