@@ -164,7 +164,9 @@ Deno.test("a learner's list shows the score that counts, unless they are excused
     await submit(100);
     assert.match(await read("/exercises"), /counts 70 of 100 in A \(late\)/);
     const [shown] = site.grading.all;
-    shown.verdict.score = 100;
+    Object.assign(shown, {
+      verdict: { verdict: "passed", score: 100, checks: [], hashes: {}, stats: {} },
+    });
     assert.match(await read(`/api/submissions/${shown.id}`), /"Your work counts 70 of 100/);
     await give({ is_excuse: 1 });
     assert.match(await read("/exercises"), /best score 100 of 100/);
