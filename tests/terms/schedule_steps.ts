@@ -71,7 +71,7 @@ const moveSectionTime: Step = async (term, choose) => {
   const path = `${pathOf(cohort)}/exercises`;
   const form = await loadForm(term, path, "Save all");
   const name = Object.keys(form).find((each) => form[each] === section);
-  // The page need not offer a section that nobody is in.
+  // The page may leave out an empty section.
   if (name === undefined) return;
   const consent = await postAndDecide(term, path, { ...form, [`${name}-${slug}`]: due }, agrees);
   if (consent === undefined) return;

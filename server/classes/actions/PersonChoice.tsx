@@ -2,7 +2,7 @@ import type { ListedPerson } from "../grades/matching_people.ts";
 import { findIdentifier } from "../roster/list_people.ts";
 import { countPeople } from "./ActionResult.tsx";
 
-/** The people of an action, who can still be unticked. Offers `others` while nobody is chosen. */
+/** Shows a checkbox for each selected person, or for `others` if the selection is empty. */
 export function PersonChoice({ chosen, others, error }: {
   chosen: readonly ListedPerson[];
   others: readonly ListedPerson[];

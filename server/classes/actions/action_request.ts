@@ -12,7 +12,7 @@ export interface ActionRequest {
   readonly exercises: readonly CohortExerciseEntry[];
   readonly readField: FieldReader;
   readonly chosen: readonly ListedPerson[];
-  /** The people whom the form offers while nobody is chosen; otherwise empty. */
+  /** People to choose from. Filled only if `chosen` is empty. */
   readonly others: readonly ListedPerson[];
   /** "check" reports errors and shows the effect, but saves nothing. */
   readonly step: "show" | "check" | "save";
@@ -20,7 +20,7 @@ export interface ActionRequest {
   readonly returnUrl: string;
 }
 
-/** The number of people for whom an action was saved, or otherwise its fields and buttons. */
+/** The number of people affected, or the form's fields and buttons if nothing was saved. */
 export type ActionOutcome = number | { readonly fields: JSX.Element; readonly hasErrors: boolean };
 
 export const NOBODY_CHOSEN = "Choose at least one learner.";

@@ -1,6 +1,6 @@
 import { createListUrl } from "@/server/http/list_url.ts";
 
-/** What staff can do with the people whom they have ticked. */
+/** Actions that staff can apply to the ticked people. */
 export const PEOPLE_ACTIONS = ["write", "extend", "excuse", "section"] as const;
 export type PeopleAction = (typeof PEOPLE_ACTIONS)[number];
 

@@ -58,7 +58,7 @@ function findSectionsError(times: ExerciseTimes): string | undefined {
     return "A section has a due time, so the class needs one too. Enter it, or clear the section's.";
   }
   if (count > SECTIONS_MAX) {
-    return `At most ${SECTIONS_MAX} sections can have a due time. Clear those that nobody is in.`;
+    return `At most ${SECTIONS_MAX} sections can have a due time. Clear the times of empty sections.`;
   }
 }
 

@@ -117,13 +117,13 @@ export async function listProgramGroups(
     const [row] = await listClassMistakes(db, cohortId, { slugs: [slug], key, section });
     const label = row
       ? `${formatCount(row.count, "program")} ${row.predicate}`
-      : "A mistake that nobody here has now";
+      : "No programs currently match this mistake";
     groups.push({ field: "mistake", label, ids: new Set(row?.learners.map(({ id }) => id)) });
   }
   if (filter.stage !== "") {
     const stages = await listClassStages(db, cohortId, { slug, section });
     const row = stages.find(({ stage }) => String(stage) === filter.stage);
-    const label = row?.label ?? "A stage that nobody here is at now";
+    const label = row?.label ?? "No programs are currently at this stage";
     groups.push({ field: "stage", label, ids: new Set(row?.learnerIds) });
   }
   return groups;

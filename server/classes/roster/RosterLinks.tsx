@@ -76,7 +76,7 @@ function JoinCode({ cohort, mayChange }: { cohort: StoredCohort; mayChange: bool
             class="mt-3 max-w-[28ch] space-y-3 text-[0.9375rem]"
           >
             <SeenField values={{ code: cohort.join_code }} />
-            <p>Nobody can join any more with {cohort.join_code}. Members stay.</p>
+            <p>The code {cohort.join_code} will stop working. Members stay.</p>
             <Button kind="danger" name="deed" value="code">Create</Button>
           </form>
         </details>

@@ -71,7 +71,7 @@ const ROWS_PER_INSERT = 500;
 
 /**
  * Adds people to the roster. Existing entries get missing data, newer addresses and newer sections.
- * Members who joined before are matched with their entry, so that nobody is listed twice.
+ * Matches existing members to their entries to avoid duplicates.
  *
  * @returns the number of new entries.
  */

@@ -29,10 +29,9 @@ export function SectionNames({ sections }: { sections: readonly TimedSection[] }
       ))}
       {emptyNames.length > 0 && (
         <p class="mb-4 break-words text-[0.9375rem] font-medium text-warn">
-          {`There are due times for ${
-            new Intl.ListFormat("en").format(emptyNames)
-          }, which nobody ` +
-            "is in. They will apply to anybody you import or move there, unless you clear them below."}
+          {`Empty sections with due times: ${new Intl.ListFormat("en").format(emptyNames)}. `}
+          These times apply to anybody you add there, and can keep solutions closed. Clear any that
+          you do not need.
         </p>
       )}
     </>
@@ -68,7 +67,7 @@ export function SectionTimeFields({ sections, slug, title, times }: {
         {sections.map(({ name, isEmpty }, index) => (
           <TextField
             key={name}
-            label={isEmpty ? `${name} (nobody)` : name}
+            label={isEmpty ? `${name} (empty)` : name}
             name={`section-${index}-${slug}`}
             type="datetime-local"
             value={times.sections.get(name) ?? ""}

@@ -1,5 +1,5 @@
 /**
- * Who is in which section of a cohort. A section is only a name, and exists while somebody has it.
+ * Reads a cohort's sections. A section has no row of its own: it is a name stored with each person.
  * A member and their roster entry always have the same one: see `syncSections`.
  */
 import { isAmong } from "@/server/db/is_among.ts";
@@ -46,7 +46,7 @@ export function selectSectionMemberIds(db: Database, cohortId: string, section: 
     .where("memberships.section", "=", section).select("memberships.learner_id");
 }
 
-/** Lists sections' own due times, also those of sections that nobody is in. */
+/** Lists sections' own due times, including those of empty sections. */
 export function readSectionTimes(db: Database, cohortId: string): Promise<SectionDueTimeTable[]> {
   return db.selectFrom("section_due_times").where("cohort_id", "=", cohortId).selectAll().execute();
 }

@@ -94,7 +94,7 @@ for (
   testInClass(`${page} asks before a new section lowers a score`, async (pages) => {
     const { db, id, read, send, readScore } = pages;
     await send("exercises", { slug, due: DUE, "section-0": "Early", [LAB_TIME]: PAST });
-    assert.match(await read("exercises"), /Early&quot;, which nobody is in/);
+    assert.match(await read("exercises"), /Empty sections with due times: &quot;Early&quot;/);
     const question = await send(page, move);
     assert.equal(await readScore(), 100);
     await send(page, { ...move, ...readFormFields(question, "Lower 1 score?") });

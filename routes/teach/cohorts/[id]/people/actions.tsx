@@ -73,7 +73,7 @@ async function runAction(ctx: Context<State>, readField: FieldReader, deed: stri
   return page({ cohort, title, choice, kept, returnUrl, fields: outcome.fields }, { status });
 }
 
-/** The filter only fills a new form. Saving uses the ticks, so it reaches nobody who was not shown. */
+/** The filter only fills a new form. Saving uses the ticks, so it affects only the people shown. */
 async function choosePeople(
   ctx: Context<State>,
   readField: FieldReader,

@@ -188,7 +188,7 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
       {movedCount > 0 && (
         <p class="mt-2 font-medium text-warn">
           {`${formatCount(movedCount, "student")} will move to another section. ` +
-            'To move nobody, choose "Change it" and set "Section" to "None".'}
+            'To keep the current sections, choose "Change it" and set "Section" to "None".'}
         </p>
       )}
       {/* The first button is the one that Enter presses: it updates the preview and imports nothing. */}
