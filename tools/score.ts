@@ -33,8 +33,8 @@ import { findStaleScores, hasOnlyRightVerdicts } from "./score/find_stale_scores
 import { formatScores } from "./score/format_score.ts";
 import { hashScoredFiles, readPinnedDenoVersion } from "./score/hash_scored_files.ts";
 import { samplePrograms } from "./score/sample_programs.ts";
-import { scoreExercise } from "./score/score_exercise.ts";
-import { checkPort, listOriginals, scoreTranslation } from "./score/score_translation.ts";
+import { listUntestedChecks, scoreExercise } from "./score/score_exercise.ts";
+import { checkPort, countEqualPorts, listOriginals } from "./score/score_translation.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
@@ -83,16 +83,19 @@ async function scoreExercises(options: ScoreOptions): Promise<number> {
   if (options.storesScores) await warnAboutDenoVersion();
   const results: LanguageScores[] = [];
   for (const [index, { name }] of LANGUAGES.entries()) {
-    results.push(await scoreLanguage(name, hashes[index], options));
+    const earlier = results.flatMap(({ graded }) => graded);
+    results.push(await scoreLanguage(name, hashes[index], earlier, options));
   }
   if (options.isJson) printJson(results, options);
   else printTables(results, options);
   return results.every(({ scores }) => scores.every(hasOnlyRightVerdicts)) ? 0 : 1;
 }
 
+/** @param earlier The results of other languages. They save grading a port's original twice. */
 async function scoreLanguage(
   name: LanguageName,
   hashes: ReadonlyMap<string, ScoreHashes>,
+  earlier: readonly GradedProgram[],
   options: ScoreOptions,
 ): Promise<LanguageScores> {
   const language = getLanguage(name);
@@ -101,9 +104,11 @@ async function scoreLanguage(
   const defaultPrograms = isDefault ? [] : (await readExerciseFolders()).flatMap(listTestPrograms);
   const scores: GraderScore[] = [];
   const graded: GradedProgram[] = [];
-  await gradeAll([...programs, ...listOriginals(defaultPrograms, programs)], async (slug, all) => {
+  const ungradedOriginals = listOriginals(defaultPrograms, programs)
+    .filter(({ path }) => earlier.every(({ program }) => program.path !== path));
+  await gradeAll([...programs, ...ungradedOriginals], async (slug, all) => {
     const own = all.filter(({ program }) => programs.includes(program));
-    const originals = all.filter((each) => !own.includes(each));
+    const originals = [...earlier, ...all.filter((each) => !own.includes(each))];
     const { scoring } = await readSuiteSummary(ROOT, slug);
     graded.push(...own.map((each) => ({
       ...each,
@@ -117,7 +122,7 @@ async function scoreLanguage(
     const about = { version: VERSION, date, hashes: hashes.get(slug)!, scoring };
     const score = {
       ...scoreExercise(slug, own, about),
-      ...!isDefault && scoreTranslation(own, originals),
+      ...!isDefault && { ports: countEqualPorts(own, originals) },
     };
     scores.push(score);
     if (options.storesScores) await writeGraderScores(ROOT, [score], language);
@@ -195,9 +200,10 @@ function printJson(results: readonly LanguageScores[], { isSample }: ScoreOption
 function printTables(results: readonly LanguageScores[], { isSample }: ScoreOptions): void {
   const graded = results.flatMap(({ graded }) => graded);
   if (graded.length === 0) return console.log("The stored scores are up to date");
-  for (const { language, scores } of results.filter(({ scores }) => scores.length > 0)) {
+  for (const { language, scores, graded } of results.filter(({ scores }) => scores.length > 0)) {
     if (language !== DEFAULT_LANGUAGE) console.log(`\n${language.title}`);
     console.log(formatScores(scores));
+    if (!isSample) printUntestedChecks(graded);
   }
   const wrongVerdicts = listWrongVerdicts(graded);
   for (const { reason } of wrongVerdicts) console.log(`\n${reason}`);
@@ -207,6 +213,14 @@ function printTables(results: readonly LanguageScores[], { isSample }: ScoreOpti
       ? `\n${count}: all graded as expected`
       : `\n${count}: ${wrongVerdicts.length} not graded as expected`,
   );
+}
+
+function printUntestedChecks(graded: readonly GradedProgram[]): void {
+  for (const [slug, programs] of Map.groupBy(graded, ({ program }) => program.slug)) {
+    for (const name of listUntestedChecks(programs)) {
+      console.log(`No wrong program of ${slug} fails ${name}: add a mutant that does`);
+    }
+  }
 }
 
 await runCommand({

@@ -12,6 +12,7 @@ const SCORE_COLUMNS: readonly [string, (row: ScoreFigures) => string][] = [
   ["by named check", ({ wrongByName }) => formatShare(wrongByName)],
   ["explained", ({ explained }) => formatShare(explained)],
   ["points fit", ({ points }) => formatShare(points)],
+  ["checks failed", ({ failedChecks }) => formatShare(failedChecks)],
   ["pass s", ({ passedMs }) => formatTimes(passedMs)],
   ["fail s", ({ failedMs }) => formatTimes(failedMs)],
   ["schedules", ({ schedules }) => schedules.toLocaleString("en")],
@@ -21,7 +22,6 @@ const SCORE_COLUMNS: readonly [string, (row: ScoreFigures) => string][] = [
 
 const TRANSLATION_COLUMNS: typeof SCORE_COLUMNS = [
   ["ports equal", ({ ports }) => formatShare(ports!)],
-  ["checks failed", ({ failedChecks }) => formatShare(failedChecks!)],
 ];
 
 /** Formats all scores and their total as a table. Times are the median and the maximum. */

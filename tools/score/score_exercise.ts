@@ -28,12 +28,13 @@ export function scoreExercise(
   const hasFailed = ({ verdict }: GradedProgram) => verdict.verdict === "failed";
   const sum = (read: (graded: GradedProgram) => number) =>
     programs.reduce((total, each) => total + read(each), 0);
+  const checks = listCheckNames(programs).length;
   return {
     slug,
     version,
     date,
     hashes,
-    checks: Math.max(0, ...programs.map(({ verdict }) => verdict.checks.length)),
+    checks,
     starters: countPrograms(["starter"], hasFailed),
     right: countPrograms(["solution", "variant"], ({ verdict }) => verdict.verdict === "passed"),
     wrongByName: countPrograms(["wrong"], isCaughtByName),
@@ -43,6 +44,7 @@ export function scoreExercise(
       ["starter", "solution", "variant", "wrong"],
       ({ program, verdict }) => checkPoints(program, verdict, scoring).length === 0,
     ),
+    failedChecks: { count: checks - listUntestedChecks(programs).length, of: checks },
     passedMs: listCpuMs(programs, ["solution", "variant"]),
     failedMs: listCpuMs(programs, ["starter", "wrong"]),
     schedules: sum(({ verdict }) => verdict.stats.schedules),
@@ -57,6 +59,21 @@ export function isPerfectScore(score: Pick<GraderScore, (typeof COUNTED_PARTS)[n
 }
 
 const COUNTED_PARTS = ["starters", "right", "wrongByName", "wrong", "explained", "points"] as const;
+
+/** Lists the checks of an exercise that none of its wrong programs fails. */
+export function listUntestedChecks(graded: readonly GradedProgram[]): string[] {
+  const wrong = graded.filter(({ program }) => program.kind === "wrong");
+  const failed = new Set(wrong.flatMap(listFailedChecks));
+  return listCheckNames(graded).filter((name) => !failed.has(name));
+}
+
+export function listFailedChecks({ verdict }: GradedProgram): string[] {
+  return verdict.checks.filter((check) => check.verdict === "failed").map(({ name }) => name);
+}
+
+function listCheckNames(graded: readonly GradedProgram[]): string[] {
+  return [...new Set(graded.flatMap(({ verdict }) => verdict.checks.map(({ name }) => name)))];
+}
 
 function isCaughtByName({ program, verdict }: GradedProgram): boolean {
   return verdict.checks.some(({ name, verdict }) => verdict === "failed" && name === program.fails);

@@ -3,7 +3,7 @@ import { sumGraderScores } from "@/server/submissions/grader_score/score.ts";
 import type { GradedProgram, TestProgram } from "../check/grade_programs.ts";
 import { formatScores } from "./format_score.ts";
 import { samplePrograms } from "./sample_programs.ts";
-import { isPerfectScore, scoreExercise } from "./score_exercise.ts";
+import { isPerfectScore, listUntestedChecks, scoreExercise } from "./score_exercise.ts";
 
 const ABOUT = {
   version: "1.2.0",
@@ -78,7 +78,7 @@ Deno.test("formatScores() adds a line with the total", () => {
   const lines = formatScores(scores).split("\n");
 
   equal(lines.length, 4);
-  equal(lines[3].replace(/ +/g, " "), "total 2/2 2/2 2/2 2/2 4/4 6/6 0.1 0.1 0.1 0.1 12 60 30");
+  equal(lines[3].replace(/ +/g, " "), "total 2/2 2/2 2/2 2/2 4/4 6/6 4/4 0.1 0.1 0.1 0.1 12 60 30");
   equal(sumGraderScores(scores).failedMs.length, 4);
 });
 
@@ -94,4 +94,12 @@ Deno.test("samplePrograms() includes starter and solution, and draws others when
   deepEqual(one.slice(0, 2), programs.slice(0, 2));
   equal(one.length, other.length);
   equal(JSON.stringify(one) === JSON.stringify(other), false);
+});
+
+Deno.test("a check is untested until a wrong program fails it, even if the starter does", () => {
+  const [starter, ...others] = perfect("x");
+  const programs = [graded(starter.program, ["causal", "answers"]), ...others];
+
+  deepEqual(listUntestedChecks(programs), ["answers"]);
+  deepEqual(scoreExercise("x", programs, ABOUT).failedChecks, { count: 2, of: 3 });
 });

@@ -1,6 +1,7 @@
 /** The parts of a score that only programs in another language than TypeScript have. */
-import type { GraderScore } from "@/server/submissions/grader_score/score.ts";
+import type { PartOfTotal } from "@/server/submissions/grader_score/score.ts";
 import type { GradedProgram, TestProgram } from "../check/grade_programs.ts";
+import { listFailedChecks } from "./score_exercise.ts";
 
 /** Returns the programs that have a port: a wrong program of the same name in another language. */
 export function listOriginals(
@@ -20,23 +21,16 @@ export function checkPort(port: GradedProgram, originals: readonly GradedProgram
   ];
 }
 
-/** Counts the ports that equal their originals, and the checks that some wrong program fails. */
-export function scoreTranslation(
+/** Counts the ports that equal their originals. */
+export function countEqualPorts(
   graded: readonly GradedProgram[],
   originals: readonly GradedProgram[],
-): Required<Pick<GraderScore, "ports" | "failedChecks">> {
-  const wrong = graded.filter(({ program }) => program.kind === "wrong");
-  const ports = wrong.filter((port) =>
+): PartOfTotal {
+  const ports = graded.filter((port) =>
     originals.some(({ program }) => isPortOf(port.program, program))
   );
   const equalPorts = ports.filter((port) => checkPort(port, originals).length === 0);
-  return {
-    ports: { count: equalPorts.length, of: ports.length },
-    failedChecks: {
-      count: new Set(wrong.flatMap(listFailedChecks)).size,
-      of: Math.max(0, ...graded.map(({ verdict }) => verdict.checks.length)),
-    },
-  };
+  return { count: equalPorts.length, of: ports.length };
 }
 
 function isPortOf(port: TestProgram, original: TestProgram): boolean {
@@ -46,8 +40,4 @@ function isPortOf(port: TestProgram, original: TestProgram): boolean {
 
 function describeOutcome(graded: GradedProgram): string {
   return `${graded.verdict.score} points and fails ${listFailedChecks(graded).join(", ")}`;
-}
-
-function listFailedChecks({ verdict }: GradedProgram): string[] {
-  return verdict.checks.filter((check) => check.verdict === "failed").map(({ name }) => name);
 }

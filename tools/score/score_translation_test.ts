@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { GradedProgram } from "../check/grade_programs.ts";
-import { checkPort, listOriginals, scoreTranslation } from "./score_translation.ts";
+import { checkPort, countEqualPorts, listOriginals } from "./score_translation.ts";
 
 function createGraded(folder: string, name: string, score: number, failed: string): GradedProgram {
   const checks = ["a", "b", "c"].map((name) => ({
@@ -23,13 +23,10 @@ const ports = [
 
 Deno.test("a port must get the points of its original, and fail the same checks", () => {
   assert.deepEqual(ports.map((port) => checkPort(port, originals).length), [0, 1, 1, 0]);
-  assert.deepEqual(scoreTranslation(ports, originals), {
-    ports: { count: 1, of: 3 },
-    failedChecks: { count: 2, of: 3 },
-  });
+  assert.deepEqual(countEqualPorts(ports, originals), { count: 1, of: 3 });
 });
 
-Deno.test("only originals with a port are graded again", () => {
+Deno.test("listOriginals() leaves out programs without a port", () => {
   const [all, ported] = [originals, ports].map((each) => each.map(({ program }) => program));
   assert.deepEqual(listOriginals(all, ported), all.slice(0, 3));
 });

@@ -33,8 +33,8 @@ export interface GraderScore {
   readonly points: PartOfTotal;
   /** Not for TypeScript: mutants that get the points and failed checks of their originals. */
   readonly ports?: PartOfTotal;
-  /** Not for TypeScript: checks that some mutant fails. */
-  readonly failedChecks?: PartOfTotal;
+  /** Checks that some mutant fails. */
+  readonly failedChecks: PartOfTotal;
   /** CPU time of each verdict, sorted. On an idle core, it is close to the real time. */
   readonly passedMs: readonly number[];
   readonly failedMs: readonly number[];
@@ -70,11 +70,12 @@ export async function readGraderScores(
     const scores: GraderScore[] = JSON.parse(
       await Deno.readTextFile(`${root}/${locateScores(language)}`),
     );
-    // Earlier releases did not count points, or name their version.
+    // Earlier releases did not count points or failed checks, or name their version.
     return scores.map((score) => ({
       ...score,
       version: score.version ?? "1.2.0 or earlier",
       points: score.points ?? { count: 0, of: 0 },
+      failedChecks: score.failedChecks ?? { count: 0, of: 0 },
     }));
   } catch (error) {
     if (error instanceof Deno.errors.NotFound) return [];
@@ -122,8 +123,8 @@ export function sumGraderScores(
     points: sumParts(({ points }) => points),
     ...scores.length > 0 && scores.every(({ ports }) => ports !== undefined) && {
       ports: sumParts(({ ports }) => ports!),
-      failedChecks: sumParts(({ failedChecks }) => failedChecks!),
     },
+    failedChecks: sumParts(({ failedChecks }) => failedChecks),
     passedMs: collectSorted(({ passedMs }) => passedMs),
     failedMs: collectSorted(({ failedMs }) => failedMs),
     schedules: sum(({ schedules }) => schedules),

@@ -16,6 +16,7 @@ function score(slug: string): GraderScore {
     ...shares,
     explained: SHARE,
     points: SHARE,
+    failedChecks: SHARE,
     ...work,
   };
 }
