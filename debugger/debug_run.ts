@@ -1,4 +1,4 @@
-/** The debugger's entry point. `docs/debugger.md` has the design. */
+/** The debugger's entry point. See `docs/contributing/debugger.md` for the design. */
 import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";

@@ -22,7 +22,7 @@ const REFUSALS_SHOWN_MAX = 15;
 /** A program without any of these words prints nothing in its handlers. */
 const PRINTING_WORDS = /print|logging|stdout|stderr|warnings|breakpoint/;
 
-/** Runs programs in CPython, compiled to WebAssembly. `docs/languages.md` has the design. */
+/** Runs programs in CPython, compiled to WebAssembly. See `docs/contributing/languages.md`. */
 export const openPython: OpenRuntime = (bytes) => {
   if (bytes === undefined) throw new Error("Python needs its image");
   const image = unpackImage(bytes);
