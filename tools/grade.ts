@@ -38,7 +38,7 @@ const HELP = `Grades a file with an exercise's hidden checks, in the same sandbo
   --seed N       use other schedules than the site: a whole number from 0 to 4294967295
 
 --format gradescope prints that service's results.json, or nothing if the grader fails. FILE can
-then be the folder with a learner's submission: see docs/teaching.md.
+then be the folder with a learner's submission: see docs/gradescope.md.
 
 If a layer of the sandbox is missing, the command says so on standard error. Set
 GRADER_REQUIRE_OS_SANDBOX=1 to refuse to run without the operating system's sandbox.

@@ -54,7 +54,7 @@ A release needs this score. For a change, "deno task gate" is enough.
 
 Wrong programs must fail, and fail the check that they name; starters must fail;
 solutions and variants must pass; every failure must be explained in at most 30 events; points
-must be within the bounds in docs/teaching.md. A wrong program in Python with the name of one in
+must be within the bounds in docs/grading.md. A wrong program in Python with the name of one in
 TypeScript must get the same points, and fail the same checks. Times are CPU time of the whole child
 process, median and worst.
 

@@ -18,8 +18,14 @@ const SCENES_MAX = 30;
 const LUCK_MAX = 5;
 
 /**
- * Makes questions about a program by running it on a public suite. `docs/questions.md` has the
- * method.
+ * Makes questions about a program by running it on a public suite.
+ *
+ * 1. Records the first steps of the suite's runs, and cuts them into short scenes.
+ * 2. Replays each scene with changes to the lines that ran, and finds the first visible difference.
+ * 3. Picks mutually exclusive outcomes of one scene as the options, and only then draws the answer.
+ *
+ * A replay keeps the order of events, so a timer that a change sets earlier does not fire in it.
+ * Code that only the checks call, such as a vector clock's `compare`, is never asked about.
  */
 export function makeQuestions(
   suite: Suite,

@@ -1,4 +1,4 @@
-/** Runs the `run_autograder` of docs/teaching.md, in a folder with Gradescope's layout. */
+/** Runs the `run_autograder` of docs/gradescope.md, in a folder with Gradescope's layout. */
 import assert from "node:assert/strict";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { ROOT } from "@/lib/root.ts";
@@ -54,7 +54,7 @@ const isValid = new Ajv2020().compile<GradescopeResults>({
 });
 
 const SCRIPT = /^`run_autograder`.*\n\n```bash\n([^]*?)^```/m
-  .exec(await Deno.readTextFile("docs/teaching.md"))![1];
+  .exec(await Deno.readTextFile("docs/gradescope.md"))![1];
 const SOLUTION = await Deno.readTextFile("solutions/gcounter/solution.ts");
 
 /**

@@ -1,6 +1,7 @@
 /**
  * The model of a class: who is who, what is due when, and which score counts. It follows
- * docs/teaching.md, shares no code with the site, and recomputes everything from what happened.
+ * docs/deadlines.md and docs/rosters.md, shares no code with the site, and
+ * recomputes everything from what happened.
  */
 import { addDays, HOUR_MS, MINUTE_MS } from "./calendar.ts";
 
