@@ -1,6 +1,6 @@
 # The site with PostgreSQL and two graders. From the project's folder:
 #   POSTGRES_PASSWORD=... podman-compose -f deploy/compose.postgres.yaml up --build -d
-# SETTINGS_FILE names a file with settings. docs/hosting.md explains it, and what Docker needs.
+# SETTINGS_FILE names a file with settings. docs/deployment.md explains it, and what Docker needs.
 x-truthlab: &truthlab
   build: { context: .., dockerfile: deploy/Containerfile }
   image: truthlab

@@ -1,6 +1,6 @@
 # The site, with its data in a volume. From the project's folder:
 #   podman-compose -f deploy/compose.yaml up --build -d
-# SETTINGS_FILE names a file with settings. docs/hosting.md explains it, and what Docker needs.
+# SETTINGS_FILE names a file with settings. docs/deployment.md explains it, and what Docker needs.
 services:
   site:
     build: { context: .., dockerfile: deploy/Containerfile }

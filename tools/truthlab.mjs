@@ -86,7 +86,7 @@ function explainMissingDeno(name, isMusl) {
   const advice = `put Deno ${Object.values(packages)[0]} or later on the PATH`;
   return isMusl
     ? `npm has no Deno for Linux with musl, such as Alpine: ${advice} (apk add deno), or use ` +
-      "Debian or the container in docs/hosting.md"
+      "Debian or the container in docs/deployment.md"
     : `npm has no Deno for ${process.platform}-${process.arch}: ${advice}`;
 }
 

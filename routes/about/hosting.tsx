@@ -21,7 +21,7 @@ export default define.page(() => (
       </p>
       <p>
         Before you open it to others, read <code>docs/hosting.md</code>{" "}
-        in the source. It covers the sandbox, HTTPS, backups and upgrades.
+        in the source. It covers the sandbox, and links to HTTPS, backups and upgrades.
       </p>
     </div>
   </Page>

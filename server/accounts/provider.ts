@@ -3,7 +3,7 @@ import { HttpError } from "fresh";
 import { relyingPartyOf } from "./relying_party.ts";
 import type { AccountContext } from "./account_context.ts";
 
-/** Settings for an OpenID Connect provider: see docs/hosting.md. */
+/** Settings for an OpenID Connect provider: see docs/accounts.md. */
 export interface ProviderSettings {
   readonly issuer: string;
   readonly clientId: string;

@@ -10,8 +10,7 @@ const UNTRUSTED_CERTIFICATE_ADVICE = "its certificate is not trusted: name the f
 
 const MIXED_TABLES_ADVICE =
   "it has other tables than Truthlab expects: for a new site, use an empty " +
-  'database; after an incomplete restore, restore the backup again (see "PostgreSQL and several ' +
-  'processes" in docs/hosting.md)';
+  "database; after an incomplete restore, restore the backup again (see docs/postgresql.md)";
 
 /**
  * Advice for operators, by system error code or PostgreSQL error code (PostgreSQL documentation,

@@ -68,7 +68,7 @@ function createCounters(registry: Registry) {
     }),
     incidents: new Counter({
       name: "truthlab_incidents_total",
-      help: "Child processes whose results could not be confirmed: see SECURITY.md",
+      help: "Child processes whose results could not be confirmed: see docs/monitoring.md",
       registers,
     }),
     storageFaults: new Counter({

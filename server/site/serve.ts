@@ -12,7 +12,7 @@ const HELP_TEXT = `Serves the site until Ctrl-C, and prints its address.
 
   deno task start
 
-It has no arguments. Set PORT, DATA_DIR and the other variables listed in docs/hosting.md.`;
+It has no arguments. Set PORT, DATA_DIR and the other variables listed in docs/settings.md.`;
 
 /**
  * Time within which further signals count as copies of the first. One Ctrl-C arrives from the

@@ -47,7 +47,7 @@ type Environment = Pick<Deno.Env, "get">;
 
 /**
  * Reads the environment variables. A new one also belongs in `SETTINGS_VARIABLES` of
- * tools/permissions.ts, so that Deno may read it, and in docs/hosting.md.
+ * tools/permissions.ts, so that Deno may read it, and in docs/settings.md.
  */
 export function readSettings(env: Environment = Deno.env): Settings {
   const port = env.get("PORT") || "8000";

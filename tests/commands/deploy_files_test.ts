@@ -1,4 +1,4 @@
-/** The files in `deploy/`, and the examples of docs/hosting.md. */
+/** The files in `deploy/`, and the examples in the manual for hosts. */
 import assert from "node:assert/strict";
 import { parse } from "yaml";
 import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
@@ -8,6 +8,8 @@ import { toRoutePattern } from "@/server/site/route_methods.ts";
 
 const MEBIBYTE = 1024 * 1024;
 const hosting = await Deno.readTextFile("docs/hosting.md");
+const deployment = await Deno.readTextFile("docs/deployment.md");
+const postgresql = await Deno.readTextFile("docs/postgresql.md");
 
 interface ComposeService {
   readonly image: string;
@@ -45,7 +47,7 @@ async function listLargeBodies(): Promise<{ path: string; mebibytes: number }[]>
 /** Returns the largest body that the documented nginx accepts at a path, in MiB. */
 function findNginxLimit(path: string): number {
   const locations = [
-    ...hosting.matchAll(/location (?:([=~]) )?(\S+) \{\s+client_max_body_size (\d+)m;/g),
+    ...deployment.matchAll(/location (?:([=~]) )?(\S+) \{\s+client_max_body_size (\d+)m;/g),
   ];
   const location = locations.find(([, kind, value]) => kind === "=" && value === path) ??
     locations.find(([, kind, value]) => kind === "~" && new RegExp(value).test(path)) ??
@@ -92,7 +94,7 @@ Deno.test("the service covers no part of /proc, since the sandbox mounts its own
 });
 
 Deno.test("the documented backup for PostgreSQL has both keys", () => {
-  const [command] = hosting.match(/tar -cf truthlab-keys\.tar.*\n.*/)!;
+  const [command] = postgresql.match(/tar -cf truthlab-keys\.tar.*\n.*/)!;
 
   for (const file of [SIGNING_KEY_FILE, LTI_KEY_FILE]) assert.ok(command.includes(file), file);
 });

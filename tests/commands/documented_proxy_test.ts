@@ -28,7 +28,7 @@ async function post(url: URL, host: string, origin: string): Promise<number> {
 }
 
 Deno.test("forms work behind the nginx of the docs, also on a port other than 443", async () => {
-  const [, variable] = (await Deno.readTextFile("docs/hosting.md"))
+  const [, variable] = (await Deno.readTextFile("docs/deployment.md"))
     .match(/proxy_set_header Host (\S+);/)!;
   const site = await startSite(undefined, { GRADERS: "0" });
   try {

@@ -52,7 +52,7 @@ export async function tryInstalledProgram(t: Deno.TestContext, folder: string, {
   await runInTerminal(`ln -s '${folder}/tools/truthlab.mjs' truthlab`, shell);
 
   await t.step("the manual's service grades, and serves the package's licenses", async () => {
-    const lines = readManualLines("Keep it running", "systemctl --user");
+    const lines = readManualLines("docs/hosting.md", "Keep it running", "systemctl --user");
     const site = typeInTerminal(`${SYSTEMD}\n${lines}`, shell);
     const [, url] = await site.see(/Truthlab is ready: (\S+)\/\n/);
     await assertGrades(url);

@@ -18,6 +18,7 @@ import { POSTGRES, startOwnPostgres } from "./own_postgres.ts";
 const PROGRAMS = `
 data() { name="$1"; shift; "$DENO" run -RWE --config "$PROJECT/deno.json" "$PROJECT/tools/$name.ts" "$@"; }
 truthlab() { if [ "$1" = start ]; then echo started; else data "$@"; fi; }
+npx() { shift 3; truthlab "$@"; }
 alias truthlab-task=data
 systemctl() { [ "$1" = stop ] || echo started; }
 npm() { :; }; git() { :; }; deno() { :; }
@@ -75,8 +76,16 @@ function readSqlite(dataDir: string): unknown {
     .map((table) => [table, db.prepare(`select * from "${table.name}"`).all()]);
 }
 
-for (const [installation, word] of [["npm", "npm install"], ["a checkout", "systemctl"]]) {
-  Deno.test(`the way back from an upgrade with ${installation} restores SQLite exactly`, async () => {
+const INSTALLATION_HEADINGS = [
+  "Installed with npm from a clone",
+  "Installed with npm from a package",
+  "Started with npx in a clone",
+  "System service",
+];
+
+for (const heading of INSTALLATION_HEADINGS) {
+  Deno.test(`the way back under "${heading}" restores SQLite exactly`, async () => {
+    const read = (text: string) => readManualLines("docs/upgrading.md", heading, text);
     const folder = await Deno.makeTempDir();
     const host = { folder, env: { DATA_DIR: `${folder}/data` } };
     const packed = (await Deno.open("tests/releases/1.0.0.backup.tar.gz")).readable;
@@ -85,12 +94,12 @@ for (const [installation, word] of [["npm", "npm install"], ["a checkout", "syst
     const before = readSqlite(host.env.DATA_DIR);
 
     for (const _round of [1, 2]) {
-      const [, file] = (await follow(readManualLines("Upgrade", word), host))
+      const [, file] = (await follow(read("backup"), host))
         .match(/^(\S+\.tar): .*\nstarted\n$/)!;
       await useNewVersion(host);
       assert.notDeepEqual(readSqlite(host.env.DATA_DIR), before);
 
-      const output = await follow(readManualLines("Go back", word).replace("FILE", file), host);
+      const output = await follow(read("restore").replace("FILE", file), host);
 
       assert.match(output, /\nstarted\n$/);
       assert.deepEqual(readSqlite(host.env.DATA_DIR), before);
@@ -126,11 +135,13 @@ Deno.test("the way back from an upgrade restores PostgreSQL exactly, or changes 
   const superuser = { PGHOST: "127.0.0.1", PGPORT: port, PGUSER: "truthlab" };
   const env = { ...superuser, DATA_DIR: postgres.dataDir, DATABASE_URL };
   const host = { folder: await Deno.makeTempDir(), env };
-  const read = (text: string) => readManualLines("PostgreSQL and several processes", text);
+  const read = (text: string) => readManualLines("docs/postgresql.md", "Back up and restore", text);
   const dump = async (schema = "public") =>
     (await follow(`pg_dump --no-owner --table '${schema}.*' postgres://...`, host))
       .replace(/^\\.*/gm, "");
-  const [createdb] = read("createdb").match(/.*createdb.*/)!;
+  const [createdb] = readManualLines("docs/postgresql.md", "Set up", "createdb").match(
+    /.*createdb.*/,
+  )!;
   await follow(`createuser site; ${createdb.replaceAll("truthlab", "site")}`, host);
   await createOldTables(DATABASE_URL);
   for (const name of ["session.key", "instructor.sha256", "platforms.key"]) {

@@ -8,6 +8,8 @@ const VERSION_PATTERNS: Readonly<Record<string, RegExp>> = {
   "package.json": /"@deno\/[\w-]+": "(\d+\.\d+\.\d+)"/g,
   "CONTRIBUTING.md": /deno@(\d+\.\d+\.\d+)/g,
   "docs/hosting.md": /deno@(\d+\.\d+\.\d+)/g,
+  "docs/deployment.md": /deno@(\d+\.\d+\.\d+)/g,
+  "docs/upgrading.md": /deno@(\d+\.\d+\.\d+)/g,
 };
 
 Deno.test("all files name the same version of Deno", async () => {

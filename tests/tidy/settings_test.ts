@@ -20,7 +20,7 @@ Deno.test("the site has permission to read every setting, and the manual lists i
       return PROVIDER[name];
     },
   });
-  const manual = await Deno.readTextFile("docs/hosting.md");
+  const manual = await Deno.readTextFile("docs/settings.md");
 
   assert.deepEqual(SETTINGS_VARIABLES.toSorted(), [...read].sort());
   assert.deepEqual(SETTINGS_VARIABLES.filter((name) => !manual.includes(`\`${name}\``)), []);

@@ -11,6 +11,6 @@ export function readSettingsForBackup(): Settings {
   if (settings.databaseUrl === undefined) return settings;
   throw new BackupError(
     "DATABASE_URL is set: use pg_dump and pg_restore for the PostgreSQL database, and copy the " +
-      `other data from ${settings.dataDir} (see docs/hosting.md)`,
+      `other data from ${settings.dataDir} (see docs/postgresql.md)`,
   );
 }

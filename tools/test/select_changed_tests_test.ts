@@ -26,7 +26,7 @@ const CHANGES = [
   ["server/lti/admit_lti_launch.ts", "tests/terms/terms_test.ts", "tests/e2e/chapter"],
   ["islands/trace_viewer/use_steps.ts", "tests/e2e/workspace/run_test.ts", "tests/kill"],
   // A test follows this page's instructions.
-  ["docs/hosting.md", "tests/outages/way_back_test.ts", "tests/e2e"],
+  ["docs/upgrading.md", "tests/outages/way_back_test.ts", "tests/e2e"],
   ["tests/kill/kill_test.ts", "tests/kill/kill_test.ts", "tests/kill/regrade_kill_test.ts"],
 ];
 

@@ -55,7 +55,7 @@ export type VerifiedOutcome = (Exclude<ChildOutcome, { kind: "done" }> | GradedO
   readonly times: PhaseTimes;
   /**
    * Describes a disagreement between two child processes, or between two runs of one: see
-   * SECURITY.md.
+   * docs/contributing/sandbox.md.
    */
   readonly incident?: string;
   /** For a program that ran out: all checks, if some had failed by then. */

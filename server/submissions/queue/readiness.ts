@@ -86,7 +86,7 @@ const STORAGE_REASONS: Readonly<Record<string, string>> = {
 const CANNOT_GRADE = {
   fault: "cannot-grade",
   reason: "No child process can be started, so submissions wait in the queue. " +
-    'See "A child keeps dying" in docs/hosting.md.',
+    'See "A child keeps dying" in docs/monitoring.md.',
 } as const;
 
 const REJECTED_VERDICT = {

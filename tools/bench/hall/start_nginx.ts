@@ -7,14 +7,14 @@ export interface Nginx extends AsyncDisposable {
   readonly url: string;
 }
 
-/** Starts nginx on loopback with the configuration in docs/hosting.md, but without TLS. */
+/** Starts nginx on loopback with the configuration in docs/deployment.md, but without TLS. */
 export async function startNginx(siteUrl: string): Promise<Nginx> {
   // Debian has it in /usr/sbin, which is not on every PATH.
   const names = ["nginx", "../sbin/nginx"];
   const nginx = await findTestProgram({ names, debianPackages: ["nginx-light"] });
   if ("advice" in nginx) throw new MissingProgramError(nginx.advice);
   const [folder, port] = [await Deno.makeTempDir(), findFreePort()];
-  const docs = await Deno.readTextFile("docs/hosting.md");
+  const docs = await Deno.readTextFile("docs/deployment.md");
   const documented = docs.match(/^nginx:\n\n((?: {4}.*\n)+)/m)![1]
     .replace(/listen .*/, `listen 127.0.0.1:${port};`)
     .replaceAll(/ssl_.*/g, "")
