@@ -10,6 +10,10 @@ const VERSION_PATTERNS: Readonly<Record<string, RegExp>> = {
   "docs/hosting.md": /deno@(\d+\.\d+\.\d+)/g,
   "docs/deployment.md": /deno@(\d+\.\d+\.\d+)/g,
   "docs/upgrading.md": /deno@(\d+\.\d+\.\d+)/g,
+  "docs/gradescope.md": /deno@(\d+\.\d+\.\d+)/g,
+  "docs/grading.md": /deno@(\d+\.\d+\.\d+)/g,
+  "docs/learn.md": /deno@(\d+\.\d+\.\d+)/g,
+  "docs/teaching.md": /deno@(\d+\.\d+\.\d+)/g,
 };
 
 Deno.test("all files name the same version of Deno", async () => {
