@@ -1,6 +1,7 @@
 /**
  * The main entry point of the engine: `check` for a protocol of your own, and the parts from which
- * the suites of exercises are made. `docs/engine.md` is the guide, and lists the other entry points.
+ * the suites of exercises are made. Start with `docs/engine.md`. `docs/suites.md` lists the other
+ * entry points.
  *
  * @module
  */

@@ -41,7 +41,7 @@ async function addEditorFiles(createdPaths: readonly string[]): Promise<void> {
 
 function printCreated(paths: readonly string[], docsFolder: string): void {
   console.log(`Created in ${Deno.cwd()}:\n${paths.map((path) => `  ${path}`).join("\n")}\n`);
-  console.log(`The guide is ${resolve(docsFolder, "writing.md")}, with engine.md beside it.`);
+  console.log(`The guide is ${resolve(docsFolder, "writing.md")}, with suites.md beside it.`);
 }
 
 async function createFiles(kind: string, slug: string | undefined): Promise<string[]> {

@@ -18,7 +18,7 @@ export interface CheckSummary {
 
 /**
  * Checks the properties of a protocol in every order of its messages, timers and faults, or in
- * random runs. See `docs/engine.md`.
+ * random runs. See `docs/check.md`.
  *
  *     check({
  *       nodes: { n1: Clock, n2: Clock },

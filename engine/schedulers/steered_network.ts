@@ -23,7 +23,7 @@ const WAITING_MAX = 100;
 const TORN_MAX = 8;
 
 /**
- * A network that a scenario's `walk` steers: see `docs/engine.md`. Its methods do nothing once the
+ * A network that a scenario's `walk` steers: see `docs/suites.md`. Its methods do nothing once the
  * run is over. A node that crashes must restart before the next event.
  */
 export class SteeredNetwork extends HoldingNetwork {

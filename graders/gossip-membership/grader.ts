@@ -27,7 +27,7 @@ import { planRandomGossip } from "./plan_random_gossip.ts";
 const SUSPICION_MS = WORLD.deadlines.suspicionMax.ms + 500;
 const DETECTION_MS = WORLD.deadlines.detection.ms + 500;
 
-/** Returns a comment that says what n1 has reported last: see "Scripts" in docs/engine.md. */
+/** Returns a comment that says what n1 has reported last: see "Scripts" in docs/suites.md. */
 function expectOpinion(data: Partial<News>): string {
   return `# @expect n1 note ${JSON.stringify({ data })}`;
 }

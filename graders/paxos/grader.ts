@@ -34,7 +34,7 @@ const LONG_WAIT = `linger ${OUTAGE_MS_MAX - 1_000}ms`;
 
 const restart = (node: NodeId) => `crash ${node}\nrestart ${node}`;
 
-/** Returns a comment that says which message a node has sent last: see "Scripts" in docs/engine.md. */
+/** Returns a comment that says which message a node has sent last: see "Scripts" in docs/suites.md. */
 function expectSent(node: NodeId, message: Partial<Message>): string {
   return `# @expect ${node} send ${JSON.stringify({ message })}`;
 }

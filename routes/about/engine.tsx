@@ -5,7 +5,7 @@ import { importFile } from "@/lib/import_file.ts";
 import { ROOT } from "@/lib/root.ts";
 import { define } from "@/server/site/define.ts";
 
-/** `docs/engine.md`, as compiled by the build. */
+/** The engine's guide from `docs/`, as compiled by the build. */
 interface GuideModule {
   readonly default: FunctionComponent<{ components: { h1: typeof Title } }>;
 }

@@ -4,9 +4,10 @@ import { after, before, test } from "node:test";
 import ts from "typescript";
 import { ROOT } from "@/lib/root.ts";
 import { stopBundler } from "@/tools/build/bundle.ts";
+import { readEngineGuide } from "@/tools/build/content/read_engine_guide.ts";
 import { bundleEngine } from "@/tools/pack/bundle_engine.ts";
 
-const GUIDE = await Deno.readTextFile(`${ROOT}/docs/engine.md`);
+const GUIDE = await readEngineGuide(ROOT);
 
 const TYPE_ERRORS = `import { check, type Context } from "truthlab/engine";
 type Message = { type: "ask"; round: number } | { type: "tell" };
@@ -57,7 +58,8 @@ check({
 
 /**
  * The guide's examples, each with the text below it. An example without a class continues the last
- * one that has classes, without its last statement.
+ * one that has classes, without its last statement. An example that is only a class replaces that
+ * class in the previous example.
  */
 const EXAMPLES: { source: string; output: string }[] = [];
 let definitions = "";
@@ -66,6 +68,12 @@ for (
     /```ts\n(.*?)```(?:(?:(?!```|\n#).)*```text\n(.*?)\n```)?/gs,
   )
 ) {
+  const [classStart] = code.match(/^class \w+ /) ?? [];
+  if (classStart !== undefined) {
+    const oldClass = new RegExp(`^${classStart}.*?^}\n`, "ms");
+    EXAMPLES.push({ source: EXAMPLES.at(-1)!.source.replace(oldClass, code), output });
+    continue;
+  }
   const isComplete = /^class /m.test(code);
   if (isComplete) definitions = code.slice(0, code.search(/^(?:check|console\.log)\(/m));
   EXAMPLES.push({ source: isComplete ? code : definitions + code, output });

@@ -13,13 +13,14 @@ import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import type { BuildStep } from "./build.ts";
 import { addHeadingIds } from "./content/add_heading_ids.ts";
 import { collectPassages, type FoundPassage } from "./content/collect_passages.ts";
-import { compileGuide, ENGINE_GUIDE_PATH } from "./content/compile_guide.ts";
+import { compileGuide } from "./content/compile_guide.ts";
 import { compileSection } from "./content/compile_section.ts";
 import { type CompiledTextCache, openCompiledTextCache } from "./content/compiled_texts.ts";
 import {
   listPracticePassages,
   PRACTICE_PASSAGE_SOURCES,
 } from "./content/list_practice_passages.ts";
+import { ENGINE_GUIDE_PATHS, readEngineGuide } from "./content/read_engine_guide.ts";
 import { readExerciseTexts } from "./content/read_exercise_texts.ts";
 import { readSharedContent, type SharedContent } from "./content/read_shared_content.ts";
 import { highlightCode } from "./highlight_code.ts";
@@ -36,7 +37,7 @@ type WriteFile = (path: string, text: string) => Promise<void>;
  *   rules that failed checks quote.
  * - `exercises/<slug>/hints.md` becomes `hint_1.js`, `hint_2.js` and so on.
  * - The same texts in another language go to its subfolder, such as `exercises/<slug>/python/`.
- * - `docs/engine.md` becomes `guides/engine.js`.
+ * - The engine's guide in `docs/` becomes `guides/engine.js`.
  * - The glossary becomes `glossary.json`, the search index `/search.json`, and the questions of all
  *   sections `/questions.json`.
  */
@@ -48,7 +49,7 @@ export const compileContent: BuildStep = {
     "explanations/rules",
     "languages",
     "lib",
-    ENGINE_GUIDE_PATH,
+    ...ENGINE_GUIDE_PATHS,
     ...PRACTICE_PASSAGE_SOURCES,
   ],
   salt: async (root) => (await listFigures(root)).join(),
@@ -62,10 +63,10 @@ export const compileContent: BuildStep = {
     const shared = await readSharedContent(root);
     const textCache = await openCompiledTextCache(root);
     await write("glossary.json", JSON.stringify(shared.glossary));
-    const guide = await Deno.readTextFile(`${root}/${ENGINE_GUIDE_PATH}`);
+    const guide = await readEngineGuide(root);
     await write(
       "guides/engine.js",
-      await textCache.compileOnce([guide, ENGINE_GUIDE_PATH], () => compileGuide(guide)),
+      await textCache.compileOnce([guide, ...ENGINE_GUIDE_PATHS], () => compileGuide(guide)),
     );
     const passages = [
       ...await compileSections(root, shared, textCache, write),

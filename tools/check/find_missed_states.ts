@@ -4,7 +4,7 @@ import type { RunContext, ScriptedPlan, Suite } from "@/engine/suite.ts";
 import type { Moment, Monitor, Observation } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 
-/** A comment that says which state a script has reached: see "Scripts" in docs/engine.md. */
+/** A comment that says which state a script has reached: see "Scripts" in docs/suites.md. */
 const EXPECTATION = /^\s*# @expect (?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?\s*$/;
 
 /**

@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import { ROOT } from "@/lib/root.ts";
+import { readEngineGuide } from "../build/content/read_engine_guide.ts";
 import { copyPath } from "./copy_program.ts";
 
 /**
@@ -19,7 +20,7 @@ export async function writeEnginePackage(folder: string): Promise<void> {
     exports: { "./engine": exports["./engine"], "./package.json": "./package.json" },
     engines,
   };
-  const guide = await Deno.readTextFile(`${ROOT}/docs/engine.md`);
+  const guide = await readEngineGuide(ROOT);
   for (const path of ["dist", "LICENSE"]) await copyPath(path, folder);
   await Deno.writeTextFile(`${folder}/package.json`, `${JSON.stringify(manifest, null, 2)}\n`);
   await Deno.writeTextFile(`${folder}/README.md`, replaceFileLinks(guide));

@@ -25,7 +25,9 @@ Deno.test("the engine's package stands alone", async (t) => {
 
     assert.match(readme, /^# The engine\n/);
     assert.match(readme, /\(`docs\/writing\.md` in the repository\)/);
-    assert.match(readme, /\]\(#/);
+    assert.match(readme, /\]\(#reference-for-check\).*^## Reference for `check\(\)`$/ms);
+    assert.match(readme, /\]\(#suites\).*^## Suites$/ms);
+    assert.doesNotMatch(readme, /docs\/(?:engine|check|suites)\.md/);
     assert.doesNotMatch(readme, /\]\([\w./-]+(?:#[\w-]+)?\)/);
   });
 

@@ -5,10 +5,7 @@ import { addHeadingIds } from "./add_heading_ids.ts";
 import { makeTablesAccessible } from "./make_tables_accessible.ts";
 import { createElement, createText, type TreeNode, visitNodes } from "./tree.ts";
 
-/** The only page of `docs/` that the site shows. */
-export const ENGINE_GUIDE_PATH = "docs/engine.md";
-
-/** Compiles a page of `docs/` to the code of a module, whose default export renders it. */
+/** Compiles Markdown from `docs/` to the code of a module, whose default export renders it. */
 export async function compileGuide(source: string): Promise<string> {
   const compiled = await compile(source, {
     format: "md",
