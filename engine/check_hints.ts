@@ -1,4 +1,4 @@
-/** The format of an exercise's `checkHints`. `docs/writing.md` defines each fact. */
+/** The format of an exercise's `checkHints`. `docs/hints.md` defines each fact. */
 
 /** Facts about a failing run that a hint can depend on. */
 export const PLAIN_FACTS = [

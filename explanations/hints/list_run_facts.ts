@@ -1,4 +1,4 @@
-/** Reads the facts that hints can depend on from a failing run. `docs/writing.md` defines them. */
+/** Reads the facts that hints can depend on from a failing run. `docs/hints.md` defines them. */
 import type { FactPrefix, RunFact } from "@/engine/check_hints.ts";
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { Counterexample, NodeId, Trace, TraceEvent } from "@/engine/types.ts";

@@ -1,4 +1,4 @@
-/** The rules of a task that failed checks quote: see "Quoting the task" in docs/writing.md. */
+/** The rules of a task that failed checks quote: see "Quoting the task" in docs/hints.md. */
 import type { Failure } from "../hints/choose_hint.ts";
 
 export interface TaskRule {

@@ -96,7 +96,7 @@ class NumbersTermsByClock extends RaftNode {
   }
 }
 
-/** All tasks, by name. To add one, see docs/writing.md. */
+/** All tasks, by name. To add one, see docs/contributing/course.md. */
 export const BREAK_TASKS = {
   "two-leaders-one-term": {
     title: "Two leaders in one term",

@@ -11,7 +11,7 @@ export interface WrittenStage extends Stage {
 /** Matches the text of a stage's heading, and captures its number and its title. */
 export const STAGE_HEADING = /^Stage (\d+): (.+)$/;
 
-/** Returns the stages that a README declares, if any: see "Stages" in docs/writing.md. */
+/** Returns the stages that a README declares, if any: see "Stages" in docs/hints.md. */
 export function parseStages(readme: string): WrittenStage[] {
   // Headings alone declare nothing: an author may have used the word for parts of a plain task.
   if (!/<!--\s*(minutes|watch):/.test(readme)) return [];

@@ -72,5 +72,5 @@ test("all Python that learners get or paste works on Python 3.10", async () => {
   }
 
   assert.ok(pieces.some(([place]) => place.endsWith("hints.md")));
-  assert.deepEqual(complaints, [], "see Python in docs/writing.md");
+  assert.deepEqual(complaints, [], "see Python in docs/exercises.md");
 });

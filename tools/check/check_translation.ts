@@ -17,7 +17,7 @@ export function checkTranslationFiles(folders: ExerciseFolders): string[] {
   const { api, starter, solution } = locateFiles(slug, language);
   const missing = [api, starter, solution].filter((path) => !files.has(path));
   if (missing.length > 0) {
-    return missing.map((path) => `${path} is missing: write it, as docs/languages.md describes`);
+    return missing.map((path) => `${path} is missing: write it, as docs/exercises.md describes`);
   }
   const complaints = [
     ...buildVariants(folders).complaints.values(),

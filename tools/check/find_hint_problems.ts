@@ -70,7 +70,7 @@ function findConditionProblems(hint: Hint, earlierHints: readonly Hint[]): strin
   const { when = [], unless = [] } = hint;
   if (![when, unless].every(Array.isArray)) return ['needs its facts in a list, such as ["crash"]'];
   const problems = [...when, ...unless].filter((fact) => !isFact(fact)).map((fact) =>
-    `has the unknown fact "${fact}": choose one from "Hints" in docs/writing.md`
+    `has the unknown fact "${fact}": choose one from "Facts" in docs/hints.md`
   );
   if (when.some((fact) => unless.includes(fact))) {
     problems.push("has the same fact in `when` and `unless`: remove one");

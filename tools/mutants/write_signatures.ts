@@ -21,7 +21,7 @@ import type { SignatureWork } from "./signature_worker.ts";
 export async function writeSignatures(slug: string): Promise<string> {
   const catalog = await readFamilies(slug);
   if (catalog === undefined) {
-    throw new ProgramError(`solutions/${slug}/families.ts is missing: see docs/writing.md`);
+    throw new ProgramError(`solutions/${slug}/families.ts is missing: see docs/mutants.md`);
   }
   const signatures = await computeSignatures(slug, await readKnownPrograms(slug, catalog));
   await Deno.writeTextFile(locateSignatures(slug), await formatSignatures(slug, signatures));

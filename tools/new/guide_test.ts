@@ -1,9 +1,14 @@
-/** Compares the commands that docs/writing.md teaches with those that its readers have. */
+/** Compares the commands that the authors' guides teach with those that their readers have. */
 import assert from "node:assert/strict";
 import commands from "../commands.json" with { type: "json" };
 
-const guide = await Deno.readTextFile("docs/writing.md");
-const [forInstallations, forCheckouts] = guide.split(/^## In a checkout$/m);
+const forInstallations = readPages("docs", ["writing", "exercises", "mutants", "hints"]);
+const forCheckouts = readPages("docs/contributing", ["graders", "course", "figures"]);
+const guide = `${forInstallations}\n${forCheckouts}`;
+
+function readPages(folder: string, names: readonly string[]): string {
+  return names.map((name) => Deno.readTextFileSync(`${folder}/${name}.md`)).join("\n");
+}
 
 /** Lists the commands that follow a program's name in a text. */
 function listCommands(text: string, program: string): string[] {

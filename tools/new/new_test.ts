@@ -30,6 +30,23 @@ Deno.test("deno task new creates no section outside a checkout, and says why", a
   assert.match(text, /create sections in a checkout/);
 });
 
+Deno.test("deno task new copies the pages that authors need, including subfolders", async () => {
+  const folder = await Deno.makeTempDir();
+  const pages = [
+    "writing",
+    "exercises",
+    "mutants",
+    "hints",
+    "check",
+    "suites",
+    "contributing/graders",
+  ];
+
+  await runNew(folder, "exercise", "id-blocks");
+
+  assert.deepEqual(pages.filter((page) => !existsSync(`${folder}/.truthlab/docs/${page}.md`)), []);
+});
+
 Deno.test("Deno and TypeScript know the engine's types in a folder that has moved", async () => {
   const parent = await Deno.makeTempDir();
   const [first, folder] = [`${parent}/first`, `${parent}/moved here`];

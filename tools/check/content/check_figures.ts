@@ -3,7 +3,7 @@ import { renderToString } from "preact-render-to-string";
 import type { FigureDescription } from "@/lib/section.ts";
 import { listFiles } from "@/lib/hash_files.ts";
 
-/** Returns the errors in the figures' files: see `docs/writing.md`. */
+/** Returns the errors in the figures' files: see `docs/contributing/figures.md`. */
 export async function checkFigures(): Promise<string[]> {
   const complaints: string[] = [];
   for (const path of await listFiles(".", ["islands/figures"])) {

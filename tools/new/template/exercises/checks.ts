@@ -1,6 +1,7 @@
 /**
  * The rules of the task, which the public and the hidden suite share. A monitor sees what nodes do,
  * never their fields. It keeps its own state in ordinary fields, without `#`.
+ * See exercises.md and suites.md in Truthlab's docs.
  */
 import { allDoneWithin, formatData } from "@/engine/mod.ts";
 import type { Moment, Monitor, Observation, OpenTask, TaskLog, Violation } from "@/engine/mod.ts";

@@ -7,7 +7,7 @@ export default {
   summary: "Hand out blocks of ids, and never the same id twice.",
   minutes: 20,
   needs: [],
-  // If a program fails a check, its learner sees the first hint that fits the run.
+  // Learners see the first hint that matches the failing run. See hints.md in Truthlab's docs.
   checkHints: {
     "unique-ids": [
       { when: ["crash"], text: "What had the server saved when it sent the earlier block?" },

@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import type { Mutants } from "@/engine/mod.ts";
 
-// Each search text must occur exactly once in solution.ts.
+// Each search text must occur exactly once in solution.ts. See mutants.md in Truthlab's docs.
 const SAVE = `this.context.save("next", first + count);`;
 const SEND = "this.context.send(from, { id, first });";
 const ANSWER = "if (this.waiting.delete(id)) this.context.reply(id, first);";
