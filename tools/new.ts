@@ -28,20 +28,21 @@ async function create([kind, slug]: readonly string[]): Promise<void> {
     return await addEditorFiles([]);
   }
   const paths = await createFiles(kind, slug);
-  if (isCheckout) printCreated(paths, "docs");
+  const guide = kind === "section" ? "docs/contributing/course.md" : "docs/writing.md";
+  if (isCheckout) printCreated(paths, guide);
   else await addEditorFiles(paths);
   console.log("Change the files, then run: deno task check");
 }
 
 async function addEditorFiles(createdPaths: readonly string[]): Promise<void> {
   const { paths, advice } = await writeEditorFiles();
-  printCreated([...createdPaths, ...paths], `${COPY_FOLDER}/docs`);
+  printCreated([...createdPaths, ...paths], `${COPY_FOLDER}/docs/writing.md`);
   for (const text of advice) console.log(`\n${text}`);
 }
 
-function printCreated(paths: readonly string[], docsFolder: string): void {
+function printCreated(paths: readonly string[], guide: string): void {
   console.log(`Created in ${Deno.cwd()}:\n${paths.map((path) => `  ${path}`).join("\n")}\n`);
-  console.log(`The guide is ${resolve(docsFolder, "writing.md")}, with suites.md beside it.`);
+  console.log(`The guide is ${resolve(guide)}`);
 }
 
 async function createFiles(kind: string, slug: string | undefined): Promise<string[]> {
