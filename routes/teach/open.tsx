@@ -40,7 +40,8 @@ export default define.page<typeof handler>(({ data, state: { learner } }) => (
       <h2 class="text-xl font-semibold tracking-tight">Set up a new site</h2>
       <p class="mt-2 text-[0.9375rem] text-muted">
         The server printed the instructor's token when it first started. To make a new one, run{" "}
-        <code class="text-[0.9em] text-ink">deno task token</code> on the server.
+        <code class="text-[0.9em] text-ink">truthlab token</code> on the server, or{" "}
+        <code class="text-[0.9em] text-ink">deno task token</code> in a clone.
       </p>
       <label for="token" class="mt-5 block text-sm font-semibold">Token</label>
       <div class="mt-2 flex gap-3">
