@@ -202,6 +202,7 @@ async function bundleSources(
     target: "esnext",
     minifySyntax: true,
     minifyWhitespace: true,
+    // A child process then loads only one grader and one language.
     splitting: true,
     outdir: dirname(path),
     chunkNames: `${basename(findPartsFolder(path))}/[hash]`,

@@ -13,7 +13,7 @@ const HELP =
 
   deno task build
 
-Other tasks run it automatically.`;
+Other tasks run it automatically, or tell you when they need it.`;
 
 await runCommand({
   help: HELP,

@@ -1,16 +1,9 @@
 /** Every task of deno.json has a help text and is documented. */
 import assert from "node:assert/strict";
 import { createTaskCommand } from "@/tests/server/run_task.ts";
+import { MANUAL_PAGES } from "@/tests/support/manual_pages.ts";
 
-const pages = [
-  "README.md",
-  "CONTRIBUTING.md",
-  ...Array.from(Deno.readDirSync("docs"), ({ name }) => `docs/${name}`),
-];
-const MANUAL = pages.filter((path) => path.endsWith(".md")).map((path) =>
-  Deno.readTextFileSync(path)
-)
-  .join("\n");
+const MANUAL = MANUAL_PAGES.map((path) => Deno.readTextFileSync(path)).join("\n");
 const { tasks } = JSON.parse(await Deno.readTextFile("deno.json"));
 
 /** Runs a task's program with an argument, and with the task's own permissions. */

@@ -1,6 +1,6 @@
 /**
  * Exercises that others wrote for an earlier release must keep working. The project's own exercises
- * of each release stand in for them. CONTRIBUTING.md says how to add a release.
+ * of each release stand in for them. To add a release, see docs/contributing/releases.md.
  */
 import assert from "node:assert/strict";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";

@@ -1,23 +1,16 @@
 import assert from "node:assert/strict";
+import { MANUAL_PAGES } from "@/tests/support/manual_pages.ts";
 
-/** Files that contain the version of Deno. */
+/** Files that contain the version of Deno, other than the manual. */
 const VERSION_PATTERNS: Readonly<Record<string, RegExp>> = {
-  "README.md": /deno@(\d+\.\d+\.\d+)/g,
   ".ci/run": /DENO_VERSION=(\d+\.\d+\.\d+)/g,
   "deploy/Containerfile": /deno@(\d+\.\d+\.\d+)/g,
   "package.json": /"@deno\/[\w-]+": "(\d+\.\d+\.\d+)"/g,
-  "CONTRIBUTING.md": /deno@(\d+\.\d+\.\d+)/g,
-  "docs/hosting.md": /deno@(\d+\.\d+\.\d+)/g,
-  "docs/deployment.md": /deno@(\d+\.\d+\.\d+)/g,
-  "docs/upgrading.md": /deno@(\d+\.\d+\.\d+)/g,
-  "docs/gradescope.md": /deno@(\d+\.\d+\.\d+)/g,
-  "docs/grading.md": /deno@(\d+\.\d+\.\d+)/g,
-  "docs/learn.md": /deno@(\d+\.\d+\.\d+)/g,
-  "docs/teaching.md": /deno@(\d+\.\d+\.\d+)/g,
 };
 
 Deno.test("all files name the same version of Deno", async () => {
-  const versions = new Set<string>();
+  const manual = MANUAL_PAGES.map((path) => Deno.readTextFileSync(path)).join("\n");
+  const versions = new Set(manual.match(/(?<=deno@)\d+\.\d+\.\d+/g));
   for (const [path, pattern] of Object.entries(VERSION_PATTERNS)) {
     const versionsInFile = [...(await Deno.readTextFile(path)).matchAll(pattern)];
     assert.ok(versionsInFile.length > 0, `${path} names no version`);

@@ -4,9 +4,7 @@ import { dirname, join } from "node:path";
 import remarkGfm from "remark-gfm";
 import remarkParse from "remark-parse";
 import { unified } from "unified";
-
-/** The folders whose Markdown files are read in the repository, not on the site. */
-const DOC_FOLDERS = [".", "docs", "examples"];
+import { MANUAL_PAGES } from "@/tests/support/manual_pages.ts";
 
 interface MarkdownNode {
   readonly type: string;
@@ -59,32 +57,38 @@ Deno.test("findBrokenLinks() reports missing files, images and headings", () => 
   const markdown = `# The \`check()\` call
 
 [a](#the-check-call) [b](../README.md#license) [c](https://example.org/#x) \`[d](code.md)\`
-[e](#the-call) [f](../README.md#licence) [g](README.md) ![h](gone.png) <img src="gone.gif">`;
+[e](#the-call) [f](../README.md#licence) [g](SECURITY.md) ![h](gone.png) <img src="gone.gif">`;
 
   assert.deepEqual(findBrokenLinks("docs/page.md", markdown), [
     "#the-call",
     "../README.md#licence",
-    "README.md",
+    "SECURITY.md",
     "gone.png",
     "gone.gif",
   ]);
 });
 
-const pages = DOC_FOLDERS.flatMap((folder) =>
-  Array.from(Deno.readDirSync(folder), ({ name }) => join(folder, name))
-).filter((path) => path.endsWith(".md"));
-
 Deno.test("every code block in the docs ends, so that none swallows the headings after it", () => {
   const countFences = (path: string) => Deno.readTextFileSync(path).match(/^ *```/gm)?.length ?? 0;
 
-  assert.deepEqual(pages.filter((path) => countFences(path) % 2 === 1), []);
+  assert.deepEqual(MANUAL_PAGES.filter((path) => countFences(path) % 2 === 1), []);
 });
 
 Deno.test("every link in the docs leads to an existing file and heading", () => {
-  const brokenLinks = pages.flatMap((path) =>
+  const brokenLinks = MANUAL_PAGES.flatMap((path) =>
     findBrokenLinks(path, Deno.readTextFileSync(path)).map((url) => `${path}: ${url}`)
   );
 
-  assert.ok(pages.includes("docs/hosting.md"));
+  assert.ok(MANUAL_PAGES.includes("docs/hosting.md"));
   assert.deepEqual(brokenLinks, []);
+});
+
+Deno.test("the manual's index links to every page of docs/", () => {
+  const linked = parsePage(Deno.readTextFileSync("docs/README.md"))
+    .flatMap(({ url }) => url === undefined ? [] : join("docs", url));
+  const unlisted = MANUAL_PAGES.filter((path) =>
+    path.startsWith("docs/") && !linked.includes(path)
+  );
+
+  assert.deepEqual(unlisted, ["docs/README.md"]);
 });

@@ -35,13 +35,19 @@ const ONLY_SUBMISSIONS = "only server/submissions reaches graders, solutions and
  * together, and may use all their files.
  */
 const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
+  // Connections, schema and migrations, but no queries.
   db: "all",
+  // Bodies, cookies, errors, the content security policy and the rate limiter.
   http: "all",
+  // Built files, the list for offline use, and lazy islands.
   assets: ["lazy_island.ts", "remove_unused_builds.ts"],
+  // People as staff see them: roster names, searching and sorting.
   people: "all",
   audit: ["audit.ts"],
+  // Saving a staff form without overwriting a colleague's change.
   forms: ["SeenField.tsx", "posted_form.ts", "save_form.ts"],
   chapter: ["sections.ts"],
+  // The learner behind a request.
   learners: "all",
   exercises: [
     "TaskText.tsx",
@@ -54,7 +60,9 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "read_task_rules.ts",
     "render_hints.ts",
   ],
+  // Storage and delivery. Each text is defined in the subject that sends it.
   notifications: ["notifications.ts"],
+  // Classes and their staff, rosters, due times and grades.
   classes: [
     "CohortForm.tsx",
     "assignments.ts",
@@ -96,6 +104,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "sections/change_sections.ts",
     "sections/section_name.ts",
   ],
+  // Drafts, the queue, grading, regrades, shares and access to solutions.
   submissions: [
     "EmbeddedExercise.tsx",
     "exercise_progress.ts",
@@ -110,11 +119,16 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "shares/shares.ts",
     "solutions/solution_access.ts",
   ],
+  // Export and import of a whole class.
   archives: [],
+  // The games: clusters and programs to break.
   practice: ["mistake_access.ts", "mistakes.ts", "task_runs.ts"],
+  // The order of sections, games and exercises.
   path: ["learner_stops.ts", "stops.ts"],
+  // Sign-in, sessions and tokens; merging, exporting and deleting a learner's data.
   accounts: ["account_context.ts", "account_queries.ts", "accounts.ts", "relying_party.ts"],
   lti: [],
+  // Settings, startup, middleware, access rules and metrics.
   site: [],
 };
 
@@ -304,7 +318,7 @@ function findSubjectComplaint(path: string, targetPath: string): string | undefi
   }
   if (own === other || own === "site") return undefined;
   if (names.indexOf(other) > names.indexOf(own)) {
-    return `${own} may import only the subjects below it, since there must be no cycle`;
+    return `${own} may import only the subjects listed before it, since there must be no cycle`;
   }
   const offered = SUBJECTS[other];
   if (offered === "all" || offered.includes(targetPath.slice(`server/${other}/`.length))) {

@@ -26,6 +26,9 @@ const ELECTION_MS = 150;
  * Raft without snapshots and membership changes, as in figure 2 of the paper. Subclasses override
  * the protected methods to show what goes wrong without a rule. Examples are in
  * `islands/raft_lab/programs.ts` and `islands/raft_lab/break_tasks.ts`.
+ *
+ * This Raft runs in the figures and the lab. `exercises/raft-kv/raft.ts` is the log under a learner's
+ * store, and `exercises/judge-election/raft.ts` only elects leaders, for a learner's monitor to judge.
  */
 export class RaftNode {
   private role: "follower" | "candidate" | "leader" = "follower";

@@ -13,6 +13,9 @@ type Program = Awaited<ReturnType<typeof listPrograms>>[number];
  * Queues a learner's latest passing program in each exercise. If it has a finding, the pass before
  * it is next: the best score counts, so a finding alone would not change the grade. Call it in the
  * transaction that changes a verdict or a finding.
+ *
+ * No grade reads `deep_checks`: a finding counts only after `regrades/count_findings.ts` has copied
+ * it into a regrade.
  */
 export async function refreshDeepChecks(db: Database, scope: DeepCheckScope): Promise<void> {
   const { learnerId } = scope;

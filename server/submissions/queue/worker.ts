@@ -132,6 +132,7 @@ class Worker {
     const { db, grader: { slugs }, workerCount } = this.#options;
     if (this.#verdicts.isFull) return undefined;
     this.#busyIds.add(this.#workerId);
+    // The last free worker skips the learners that the others are grading, so no learner takes all.
     const isLastFree = this.#busyIds.size === workerCount;
     const busyWorkerIds = [...this.#busyIds].filter((id) => isLastFree && id !== this.#workerId);
     for (const queue of queues) {
