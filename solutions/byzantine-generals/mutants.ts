@@ -384,6 +384,11 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
       "this.context.send(others[0], this.order);",
     ]],
   },
+  throws_on_a_missing_vote: {
+    fails: "no-exception",
+    why: "It calls a method on each vote, but a silent traitor has sent none.",
+    edits: [['vote === "attack"', 'vote!.startsWith("a")']],
+  },
   tie_goes_to_the_commander: {
     fails: "ic1",
     why: "In a tie, each lieutenant follows its own order, and these may differ.",

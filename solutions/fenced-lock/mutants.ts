@@ -424,6 +424,14 @@ export default {
     of: "variants/restarts_are_in_the_token",
     edits: [["restarts * 1_000_000", "restarts * 1_000"]],
   },
+  throws_on_a_read: {
+    fails: "no-exception",
+    why: "The storage copies the lines of every request, but a read has none.",
+    edits: [["lines = this.file.lines }", "lines }"], [
+      "this.file = { lines, token };",
+      "this.file = { lines: lines!.slice(), token };",
+    ]],
+  },
   token_changes_on_release_only: {
     fails: "larger-tokens",
     why: "If a lease ends by itself, the next worker gets the same token.",

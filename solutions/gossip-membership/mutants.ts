@@ -255,6 +255,11 @@ export default {
       ],
     ],
   },
+  throws_on_its_own_ack: {
+    fails: "no-exception",
+    why: "It assumes that every ack answers a ping that it sent for another node.",
+    edits: [["request?.target === from", "request!.target === from"]],
+  },
   timer_outlives_refutation: {
     fails: "time-to-refute",
     why: "A refutation does not stop the timer, which then buries the new incarnation.",

@@ -170,6 +170,11 @@ export class Monitor {`,
     return past.slice(Math.max(0, authors.lastIndexOf(this.authors.get(post))));`,
     ]],
   },
+  throws_on_a_new_node: {
+    fails: "no-exception",
+    why: "It creates no set for a node's first event.",
+    edits: [["this.seen.get(node) ?? new Set()", "this.seen.get(node)!"]],
+  },
   twice_is_wrong: {
     fails: "again",
     why: "It reports a post that a node delivers again.",

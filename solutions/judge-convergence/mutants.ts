@@ -210,6 +210,11 @@ export class Monitor {`,
       ],
     ],
   },
+  throws_on_an_id_with_a_letter: {
+    fails: "no-exception",
+    why: "It converts ids to integers, but an id may contain a letter.",
+    edits: [["[...updates].sort()", "updates.map(BigInt).sort()"]],
+  },
   waits_for_all_updates: {
     fails: "earlier",
     why: "It ignores nodes that have fewer than three updates.",

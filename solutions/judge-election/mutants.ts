@@ -172,6 +172,11 @@ export class Monitor {`,
       "const hasLed = ((words.get(word) ?? 0) & bit) > 0;",
     ]],
   },
+  throws_on_a_new_term: {
+    fails: "no-exception",
+    why: "It assumes that it already knows the leader of every term.",
+    edits: [["this.leaders.get(term) ?? node", "this.leaders.get(term)!.toString()"]],
+  },
   votes_count: {
     fails: "votes-twice",
     why: "It reports a node that votes for two candidates, even if only one of them leads.",

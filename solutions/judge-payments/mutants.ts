@@ -228,6 +228,11 @@ class Charges {`,
       ],
     ],
   },
+  throws_without_its_set: {
+    fails: "no-exception",
+    why: "It declares the set of charged orders, but never creates it.",
+    edits: [["charged = new Set<string>()", "charged!: Set<string>"]],
+  },
   unconfirmed_charges: {
     fails: "retries",
     why: "It reports a second order that is charged before the first one is confirmed.",

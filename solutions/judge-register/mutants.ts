@@ -169,6 +169,11 @@ export class Monitor {`,
       ],
     ],
   },
+  throws_on_a_missing_result: {
+    fails: "no-exception",
+    why: "It assumes that every story has a result for the operation.",
+    edits: [["results.get(id) === value", "results.get(id)!.toString() === value"]],
+  },
   worlds_ignore_read_results: {
     fails: "correct",
     why:

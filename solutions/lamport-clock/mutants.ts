@@ -690,6 +690,14 @@ export class LamportClock {`,
       ],
     ],
   },
+  throws_on_an_old_stamp: {
+    fails: "no-exception",
+    why: "It rejects a timestamp that is behind its own clock.",
+    edits: [[
+      "this.time = Math.max(this.time, stamp.time);",
+      'if (stamp.time < this.time) throw new Error("Time went backward");\n    this.time = stamp.time;',
+    ]],
+  },
   tie_break_by_first_digit: {
     fails: "no-ties",
     why: "The first digit of the name decides ties, so n1 and n12 stay equal.",

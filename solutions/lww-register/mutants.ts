@@ -590,6 +590,11 @@ export class LWWRegister {
     of: "variants/one_sortable_text",
     edits: [["const TURN_DIGITS = 12;", "const TURN_DIGITS = 3;"]],
   },
+  throws_on_a_delete: {
+    fails: "no-exception",
+    why: "It converts each value to a string, but a delete has no value.",
+    edits: [["this.written = { value, time,", "this.written = { value: value!.toString(), time,"]],
+  },
   tidies_values: {
     fails: "values-kept",
     why: "It removes spaces at the start and end of a value.",

@@ -193,6 +193,11 @@ export default {
     why: "All proposers retry after the same time, so they keep interrupting each other.",
     edits: [[" * (1 + this.context.random())", ""]],
   },
+  throws_on_an_empty_promise: {
+    fails: "no-exception",
+    why: "The proposer reads the ballot of a promise's proposal, even if there is none.",
+    edits: [["accepted && accepted.ballot", "accepted!.ballot"]],
+  },
   trusts_majority_of_equal_values: {
     fails: "majority-accepted",
     why: "A value counts as chosen if a majority reports it, even from different ballots.",

@@ -273,6 +273,11 @@ export default {
       ],
     ],
   },
+  throws_before_its_first_view: {
+    fails: "no-exception",
+    why: "It assumes that the first view arrives before any message.",
+    edits: [["view !== this.view?.number", "view !== this.view!.number"]],
+  },
   values_in_a_plain_object: {
     fails: "one-copy",
     why: "Values are looked up in a plain object, in which the key constructor already has one.",

@@ -413,6 +413,14 @@ export default {
       "    if (round.answers.size <= enough) return;",
     ]],
   },
+  throws_on_a_late_answer: {
+    fails: "no-exception",
+    why: "It assumes that no answer arrives after its round has ended.",
+    edits: [[
+      "this.rounds.get(number);\n    if (round === undefined) return;",
+      "this.rounds.get(number)!;",
+    ]],
+  },
   ties_keep_what_is_there: {
     fails: "one-copy",
     why:

@@ -546,6 +546,11 @@ const UNANSWERED_MAX = 2;`,
       "",
     ]],
   },
+  throws_on_an_empty_log: {
+    fails: "no-exception",
+    why: "A node reads the last entry of its log, even if the log is empty.",
+    edits: [["at(-1)?.term ?? 0", "at(-1)!.term"]],
+  },
   vote_counted_in_straw_poll: {
     fails: "leader-authority",
     why:

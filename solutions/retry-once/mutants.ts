@@ -456,6 +456,11 @@ const MAX_NODES = 9;`,
       "    this.open = [...this.open, command];",
     ]],
   },
+  throws_on_a_second_answer: {
+    fails: "no-exception",
+    why: "The shop assumes that the bank answers each order only once.",
+    edits: [["=== number);\n    if (paid === undefined) return;", "=== number)!;"]],
+  },
   timer_only_for_the_first: {
     fails: "charged",
     why:

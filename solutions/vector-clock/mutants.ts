@@ -746,6 +746,11 @@ export type Clock = readonly number[];`,
     if (difference > 0) isBehind = true;`,
     ]],
   },
+  throws_on_an_unknown_node: {
+    fails: "no-exception",
+    why: "Merging assumes that both clocks know the same nodes.",
+    edits: [["Math.max(merged[node] ?? 0, count)", "Math.max(merged[node].valueOf(), count)"]],
+  },
   two_digit_padding: {
     fails: "runs-on",
     why:
