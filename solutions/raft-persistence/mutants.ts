@@ -1234,4 +1234,76 @@ export default {
       ["log: this.log });", "log: this.log.map(() => 0) });"],
     ],
   },
+  careless_with_appends: {
+    fails: "cuts-conflicts",
+    why:
+      "A follower stores entries with its own term, and answers old leaders with success. A leader sends a wrong leaderId and prevLogTerm. All nodes apply entries instead of commands.",
+    edits: [
+      ["this.log.push(entry);", "this.log.push({ ...entry, term: this.term });"],
+      ["let success = false;", "let success = message.term < this.term;"],
+      ["command.body", "this.log[this.lastApplied - 1]"],
+      ["leaderId: this.context.id", "leaderId: peer"],
+      ["prevLogTerm: this.termAt(prevLogIndex)", "prevLogTerm: prevLogIndex === 0 ? 0 : this.term"],
+    ],
+  },
+  careless_with_replies_and_timers: {
+    fails: "leads-once",
+    why:
+      "It answers no clients, confirms no heartbeat for an empty log, draws its election timeout only once, and starts another heartbeat timer for each late vote.",
+    edits: [
+      [
+        `      this.context.reply(command.id, { ok: false });
+`,
+        "",
+      ],
+      [
+        `      if (this.role === "leader") this.context.reply(command.id, { ok: true });
+`,
+        "",
+      ],
+      [
+        '    this.context.send(from, { type: "AppendEntriesReply"',
+        `    if (success && matchIndex === 0) return;
+    this.context.send(from, { type: "AppendEntriesReply"`,
+      ],
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private jitter?: number;`,
+      ],
+      ["this.context.random()", "(this.jitter ??= this.context.random())"],
+      ['this.role !== "candidate"', 'this.role === "follower"'],
+      [
+        'else if (this.role === "leader") this.sendAppends();',
+        'else if (this.role === "leader") this.sendAppends(name);',
+      ],
+      [
+        "private sendAppends(): void",
+        'private sendAppends(timer = "heartbeat" + this.votes.length): void',
+      ],
+      ['"heartbeat", HEARTBEAT_MS', "timer, HEARTBEAT_MS"],
+    ],
+  },
+  careless_with_votes: {
+    fails: "leads-when-elected",
+    why:
+      "A candidate needs all votes, and a voter refuses a log that ends in a later term than its own. A leader sends heartbeats too rarely, and keeps its election timer.",
+    edits: [
+      [
+        "this.votes.length * 2 <= this.context.peers.length + 1",
+        "this.votes.length <= this.context.peers.length",
+      ],
+      [
+        `message.lastLogTerm > lastTerm ||
+      `,
+        "",
+      ],
+      [
+        `    this.context.clearTimer("election");
+`,
+        "",
+      ],
+      ["HEARTBEAT_MS = 50", "HEARTBEAT_MS = 150"],
+    ],
+  },
 } satisfies Mutants;

@@ -1673,4 +1673,28 @@ export default {
       ],
     ],
   },
+  careless_with_heartbeats: {
+    fails: "leads-once",
+    why:
+      "It starts another heartbeat timer for each late vote, confirms no heartbeat for an empty log, and sends a wrong leaderId and lastLogTerm.",
+    edits: [
+      ['this.role !== "candidate"', 'this.role === "follower"'],
+      [
+        'else if (this.role === "leader") this.sendAppends();',
+        'else if (this.role === "leader") this.sendAppends(name);',
+      ],
+      [
+        "private sendAppends(): void",
+        'private sendAppends(timer = "heartbeat" + this.votes.length): void',
+      ],
+      ['"heartbeat", HEARTBEAT_MS', "timer, HEARTBEAT_MS"],
+      [
+        '    this.context.send(from, { type: "AppendEntriesReply"',
+        `    if (success && matchIndex === 0) return;
+    this.context.send(from, { type: "AppendEntriesReply"`,
+      ],
+      ["leaderId: this.context.id", "leaderId: peer"],
+      ["lastLogTerm: this.termAt(lastLogIndex)", "lastLogTerm: this.termAt(1)"],
+    ],
+  },
 } satisfies Mutants;

@@ -719,4 +719,70 @@ export default {
       ],
     ],
   },
+  careless_with_appends: {
+    fails: "cuts-conflicts",
+    why:
+      "A follower stores entries with its own term, and answers old leaders with success. All nodes apply entries instead of commands.",
+    edits: [
+      ["this.log.push(entry);", "this.log.push({ ...entry, term: this.term });"],
+      ["let success = false;", "let success = message.term < this.term;"],
+      ["command.body", "this.entriesAfter(this.lastApplied - 1)[0]"],
+    ],
+  },
+  careless_with_replies_and_timers: {
+    fails: "leads-once",
+    why:
+      "It answers no clients, confirms no heartbeat for an empty log, draws its election timeout only once, and starts another heartbeat timer for each late vote.",
+    edits: [
+      [
+        `      this.context.reply(command.id, { ok: false });
+`,
+        "",
+      ],
+      [
+        `      if (this.role === "leader") this.context.reply(command.id, { ok: true });
+`,
+        "",
+      ],
+      [
+        '    this.context.send(from, { type: "AppendEntriesReply"',
+        `    if (success && matchIndex === 0) return;
+    this.context.send(from, { type: "AppendEntriesReply"`,
+      ],
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private jitter?: number;`,
+      ],
+      ["this.context.random()", "(this.jitter ??= this.context.random())"],
+      ['this.role !== "candidate"', 'this.role === "follower"'],
+      [
+        'else if (this.role === "leader") this.sendAppends();',
+        'else if (this.role === "leader") this.sendAppends(name);',
+      ],
+      [
+        "private sendAppends(): void",
+        'private sendAppends(timer = "heartbeat" + this.votes.length): void',
+      ],
+      ['"heartbeat", HEARTBEAT_MS', "timer, HEARTBEAT_MS"],
+    ],
+  },
+  careless_with_votes: {
+    fails: "leader-authority",
+    why:
+      "A candidate counts refusals as votes, and a voter refuses a log that ends in a later term than its own. A leader sends heartbeats too rarely, and only to the nodes that it has counted.",
+    edits: [
+      [" || !message.voteGranted", ""],
+      [
+        `message.lastLogTerm > lastTerm ||
+      `,
+        "",
+      ],
+      [
+        "of this.context.peers) this.sendAppend(peer);",
+        "of this.votes.slice(1)) this.sendAppend(peer);",
+      ],
+      ["HEARTBEAT_MS = 50", "HEARTBEAT_MS = 150"],
+    ],
+  },
 } satisfies Mutants;

@@ -191,4 +191,12 @@ export default {
         if saved :=`,
     ]],
   },
+  restamps_with_rare_heartbeats: {
+    fails: "cuts-conflicts",
+    why: "A follower stores entries with its own term, and a leader sends heartbeats too rarely.",
+    edits: [
+      ["self.log.append(entry)", "self.log.append(Entry(self.term, entry.command))"],
+      ["HEARTBEAT_MS = 50", "HEARTBEAT_MS = 150"],
+    ],
+  },
 } satisfies Mutants;

@@ -144,4 +144,12 @@ export default {
       "message.last_log_index >= mine[1]",
     ]],
   },
+  restamps_and_keeps_timer: {
+    fails: "cuts-conflicts",
+    why: "A follower stores entries with its own term, and a leader keeps its election timer.",
+    edits: [
+      ["self.log.append(entry)", "self.log.append(Entry(self.term, entry.command))"],
+      ['self.context.clear_timer("election")', "pass"],
+    ],
+  },
 } satisfies Mutants;

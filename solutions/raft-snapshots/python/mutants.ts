@@ -124,4 +124,16 @@ export default {
       "self.entries_after(max(self.snapshot.index, prev_log_index - 1))",
     ]],
   },
+  restamps_and_votes_by_length: {
+    fails: "cuts-conflicts",
+    why:
+      "A follower stores entries with its own term, and a voter compares only the lengths of the logs.",
+    edits: [
+      ["self.log.append(entry)", "self.log.append(Entry(self.term, entry.command))"],
+      [
+        "(message.last_log_term, message.last_log_index) >= mine",
+        "message.last_log_index >= mine[1]",
+      ],
+    ],
+  },
 } satisfies Mutants;
