@@ -16,7 +16,10 @@ export function toFieldReader(form: ReadonlyMap<string, Uint8Array>): FieldReade
 /** Texts by name. A missing name stands for "". */
 export type FormValues = Readonly<Record<string, string>>;
 
-/** The field with the values that were stored when the form's page was loaded. */
+/**
+ * The field with the values that were stored when the form's page was loaded. A script that omits
+ * it skips the check for conflicting edits.
+ */
 export const SEEN_FIELD = "seen";
 /** The field with the names of the values that the sender leaves as a colleague saved them. */
 export const KEEP_FIELD = "keep";
