@@ -10,6 +10,7 @@ import { SUBMIT_EXIT_CODES } from "../submit/submit_error.ts";
 import { locateCache } from "./locate_cache.ts";
 import { findProxy, routeFetchThrough } from "./proxy.ts";
 
+/** Installed launchers download only these files, so new code must go into one of them. */
 const FILES = ["program.mjs", "checks.mjs", "exercises.json"];
 const DOWNLOAD_MS_MAX = 120_000;
 
