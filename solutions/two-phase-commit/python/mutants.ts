@@ -31,6 +31,14 @@ export default {
         pass`,
     ]],
   },
+  forgets_after_one_confirmation: {
+    fails: "keeps-commits",
+    why: "The coordinator deletes a transaction as soon as one participant has confirmed it.",
+    edits: [[
+      "transaction = self.transactions[message.id]",
+      "transaction = self.transactions.get(message.id)\n        if transaction is None:\n            return",
+    ], ["transaction.done.add(sender)", "del self.transactions[message.id]"]],
+  },
   saves_its_function: {
     fails: "no-exception",
     why: "A participant saves itself with its context and can_commit, which are no data.",
