@@ -772,7 +772,7 @@ export interface CheckSummary {
 }
 /**
  * Checks the properties of a protocol in every order of its messages, timers and faults, or in
- * random runs. See `docs/engine.md`.
+ * random runs. See `docs/check.md`.
  *
  *     check({
  *       nodes: { n1: Clock, n2: Clock },
@@ -2179,7 +2179,7 @@ export interface FaultShares {
 }
 type NodeKey = NodeId | number;
 /**
- * A network that a scenario's `walk` steers: see `docs/engine.md`. Its methods do nothing once the
+ * A network that a scenario's `walk` steers: see `docs/suites.md`. Its methods do nothing once the
  * run is over. A node that crashes must restart before the next event.
  */
 export declare class SteeredNetwork extends HoldingNetwork {

@@ -3110,7 +3110,7 @@ function describeEvent(event, format) {
     case "skew":
       return `clock jumps by ${payload} ms`;
     case "settle":
-      return `--- all heals, and runs fairly for ${payload} ms`;
+      return `--- no faults for ${payload} ms`;
     default:
       return node === null ? kind : kind.toUpperCase();
   }
@@ -3119,7 +3119,7 @@ function describeCrash({ prevented = [] }, formatEffect, format) {
   const texts = prevented.map(
     (effect) => effect.kind === "send" ? `send to ${effect.to} ${formatJsonValue(effect.payload, effect.types, format)}` : formatEffect(effect)
   );
-  return ["CRASH in the middle", ...texts.map((text) => `not done: ${text}`)];
+  return ["CRASH inside the handler", ...texts.map((text) => `not done: ${text}`)];
 }
 function describeEffect2(effect, format) {
   const { kind, name, payload, types, message, to } = effect;
@@ -3129,7 +3129,7 @@ function describeEffect2(effect, format) {
     case "setTimer":
       return `timer ${name} in ${payload} ms`;
     case "clearTimer":
-      return `no timer ${name}`;
+      return `clear timer ${name}`;
     case "sync":
       return "sync";
     default:
@@ -4933,7 +4933,7 @@ function createLink(run, message) {
   return `${VIEWER_URL}#${base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")}`;
 }
 function describeLink(link) {
-  const start = "To step through this run, start a site with `truthlab start`, and open";
+  const start = "To step through this run, start a Truthlab site and open";
   return link.length > PRINTED_LINK_LENGTH_MAX ? `${start} this error's \`link\`. It is too long to print.` : `${start}
 ${link}`;
 }

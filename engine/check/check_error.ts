@@ -100,7 +100,7 @@ function createLink(run: Counterexample, message: string): string | undefined {
 }
 
 function describeLink(link: string): string {
-  const start = "To step through this run, start a site with `truthlab start`, and open";
+  const start = "To step through this run, start a Truthlab site and open";
   return link.length > PRINTED_LINK_LENGTH_MAX
     ? `${start} this error's \`link\`. It is too long to print.`
     : `${start}\n${link}`;

@@ -37,7 +37,7 @@ function createLock(remembers: "never" | "after the grant" | "before the grant")
 
 Deno.test("a lock passes only if it saves its holder before the grant", () => {
   assertBothThrow(createLock("never"), /^At step 6, "one holder" is false\.\n.*RESTART/s);
-  assertBothThrow(createLock("after the grant"), /^At step 5, .*CRASH in the middle/s);
+  assertBothThrow(createLock("after the grant"), /^At step 5, .*CRASH inside the handler/s);
   assert.ok(check(createLock("before the grant")).states > 1);
   const random = { runs: 50 };
   assert.deepEqual(check({ ...createLock("before the grant"), random }), { states: 0, runs: 50 });
@@ -72,7 +72,7 @@ function createEpochs(saves: "first" | "last", crashes: number) {
 Deno.test("with two crashes, a node can lose power while it restarts", () => {
   assertBothThrow(
     createEpochs("last", 2),
-    /^At step 5, .*RESTART.*CRASH in the middle.*not done: save epoch.*RESTART/s,
+    /^At step 5, .*RESTART.*CRASH inside the handler.*not done: save epoch.*RESTART/s,
   );
   for (const mode of BOTH_MODES) {
     checkUntyped({ ...createEpochs("last", 1), ...mode });

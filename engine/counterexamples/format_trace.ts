@@ -125,7 +125,7 @@ function describeEvent(event: TraceEvent, format: FormatTyped): string {
     case "skew":
       return `clock jumps by ${payload} ms`;
     case "settle":
-      return `--- all heals, and runs fairly for ${payload} ms`;
+      return `--- no faults for ${payload} ms`;
     default:
       return node === null ? kind : kind.toUpperCase();
   }
@@ -142,7 +142,7 @@ function describeCrash(
       ? `send to ${effect.to} ${formatJsonValue(effect.payload, effect.types, format)}`
       : formatEffect(effect)
   );
-  return ["CRASH in the middle", ...texts.map((text) => `not done: ${text}`)];
+  return ["CRASH inside the handler", ...texts.map((text) => `not done: ${text}`)];
 }
 
 function describeEffect(effect: TraceEffect, format: FormatTyped): string {
@@ -153,7 +153,7 @@ function describeEffect(effect: TraceEffect, format: FormatTyped): string {
     case "setTimer":
       return `timer ${name} in ${payload} ms`;
     case "clearTimer":
-      return `no timer ${name}`;
+      return `clear timer ${name}`;
     case "sync":
       return "sync";
     default:

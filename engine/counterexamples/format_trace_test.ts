@@ -22,7 +22,7 @@ Deno.test("formatTrace() lets its caller describe notes, also those that a crash
     "asks",
     "note other {internal:1}",
     "save asked {internal:1}",
-    "CRASH in the middle",
+    "CRASH inside the handler",
     "not done: asks",
   ]);
 });

@@ -111,7 +111,7 @@ Deno.test("a crash inside a handler records the effects that it prevented", () =
   deepEqual(prevented.map(({ kind }) => kind), ["save", "write", "sync", "apply", "reply", "note"]);
   deepEqual(prevented[0], { kind: "save", name: "saved" });
   equal(keepsCache, undefined);
-  match(formatTrace(trace), /no timer tick.*\n +CRASH.*\n +not done: save saved +\|/);
+  match(formatTrace(trace), /clear timer tick.*\n +CRASH.*\n +not done: save saved +\|/);
 });
 
 Deno.test("a crash inside a handler records whether the disk's cache survived", () => {
