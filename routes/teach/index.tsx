@@ -82,7 +82,7 @@ export default define.page<typeof handler>((
           {state.isInstructor
             ? "There is no class yet. Create one, and give its join code to your learners. Their " +
               "submissions, including earlier ones, then appear here."
-            : "You assist in no class yet. Ask an instructor for an invitation link."}
+            : "You are not assisting in any class yet. Ask an instructor for an invitation link."}
         </p>
       )
       : (

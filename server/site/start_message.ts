@@ -25,7 +25,7 @@ export function formatStartForTerminal(facts: StartFacts): string {
     `To teach, open      ${url}teach/open#${facts.token}  (keep this link: it is shown once)`,
     `Sandbox: ${facts.sandboxLayers}`,
     facts.sandboxAdvice !== undefined && `To do: ${facts.sandboxAdvice}`,
-    `The data is in ${facts.database ?? facts.dataDir}. Press Ctrl-C to stop.`,
+    `The data is in "${facts.database ?? facts.dataDir}". Press Ctrl-C to stop.`,
   ]);
 }
 

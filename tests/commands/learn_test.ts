@@ -118,7 +118,7 @@ Deno.test("a program is submitted from below its folder, and logout revokes the 
     const { code, output } = await run(home, ["submit", "vector-clock"], { cwd, cookie: "" });
     assert.equal(code, 0, output);
     assert.match(output, /Vector clocks: passed, 100 of 100 points/);
-    assert.match(output, /^Submitted as .+ \(anonymous, in no class\): \.\.\/program\.ts$/m);
+    assert.match(output, /^Submitted as .+ \(anonymous, not in a class\): \.\.\/program\.ts$/m);
     assert.match(output, /^Ended$/m);
 
     const tokenFile = `${home}/.config/truthlab/${new URL(site.url).host.replace(":", "_")}.token`;

@@ -37,7 +37,7 @@ Deno.test("a program is submitted, graded and reported under its learner's name"
   const passed = await submit(SOLUTION, { TRUTHLAB_TOKEN });
   assert.equal(passed.code, 0, passed.output);
   assert.match(passed.output, /^Vector clocks: passed, 100 of 100 points/);
-  assert.match(passed.output, /^Submitted as .+ \(anonymous, in no class\): solutions/m);
+  assert.match(passed.output, /^Submitted as .+ \(anonymous, not in a class\): solutions/m);
   const failed = await submitWrong(TRUTHLAB_TOKEN);
   assert.equal(failed.code, 1, failed.output);
   // The output contains the counterexample up to the failing step.

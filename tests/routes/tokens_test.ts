@@ -176,6 +176,6 @@ Deno.test("the page that allows a terminal names the account, or warns that ther
     assert.match(await read({ cookie }), /You are signed in as <strong><bdi>Ada/);
     assert.match(
       await read(),
-      /You are not signed in.*count in no class.*Allow without an account/,
+      /You are not signed in.*do not count toward a class.*Allow without an account/,
     );
   }));

@@ -54,6 +54,7 @@ export async function watchProgram(options: WatchOptions): Promise<never> {
   let running: PublicCheckRun | undefined;
   let failure = { message: "", count: 0 };
   let warning: string | undefined;
+  console.log("The checks run whenever you save. Press Ctrl-C to stop.\n");
   while (true) {
     const saved = await readProgram(options.path).catch((error: Error) => error);
     const message = typeof saved === "string" ? "" : saved.message;

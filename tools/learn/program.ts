@@ -141,12 +141,13 @@ async function submit(slug: string, file: string, isUnfolded: boolean): Promise<
   const source = await readProgram(file);
   const language = findLanguageOfFile(file).name;
   const { files, checkHints } = await readEdition(slug, language);
-  const { site, owner } = await ensureSignedIn(SITE_URL, "To submit in your name");
+  const { site, owner } = await ensureSignedIn(SITE_URL, "To sign in and submit");
   const stored = await sendProgram(site, { slug, source, language }).catch((error) => {
     throw addOwnerToRefusal(error, owner);
   });
   const { title } = (await readExercises())[slug];
-  const accountAdvice = `To use your account, run this and submit again: ${COMMAND_NAME} logout`;
+  const accountAdvice =
+    `If you meant to use an account, run this and submit again: ${COMMAND_NAME} logout`;
   const verdict = await awaitAndPrintVerdict(site, stored, {
     ...detectScreen(),
     title,

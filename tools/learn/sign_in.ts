@@ -20,7 +20,7 @@ interface SignedIn {
  * Returns a token that the site accepts: from the environment, from the last sign-in, or from a new
  * one. Replaces the saved token only if the site no longer knows it.
  *
- * @param purpose begins the sentence that asks for a sign-in: "To submit in your name".
+ * @param purpose begins the sentence that asks for a sign-in: "To sign in and submit".
  * @throws SubmitError
  */
 export async function ensureSignedIn(server: string, purpose: string): Promise<SignedIn> {

@@ -20,7 +20,7 @@ export function addOwnerToRefusal(error: unknown, owner: TokenOwner | undefined)
 /** Returns a learner's name with their classes, such as `Ada (class: Winter term)`. */
 function describeOwner({ name, hasAccount, cohorts }: TokenOwner): string {
   const classes = cohorts.length === 0
-    ? "in no class"
+    ? "not in a class"
     : `${cohorts.length === 1 ? "class" : "classes"}: ${cohorts.join(", ")}`;
   return `${name} (${hasAccount ? "" : "anonymous, "}${classes})`;
 }

@@ -54,7 +54,7 @@ export default define.page<typeof handler>((
     {isAllowed
       ? (
         <p class="mt-4 font-serif text-lg leading-relaxed text-muted">
-          Go back to it: your program is being submitted. You can disconnect it at{" "}
+          Return to your terminal for the result. To disconnect it later, open{" "}
           <a href="/account/tokens" class="text-accent underline underline-offset-4">Tokens</a>.
         </p>
       )
@@ -98,8 +98,8 @@ function AllowAnonymously({ from }: { from: string }) {
     <>
       <p class="mt-6 rounded-md border border-line bg-sunken px-4 py-3 text-[0.9375rem]">
         <strong>You are not signed in.</strong>{" "}
-        Without an account, your submissions are anonymous and count in no class. If you are in a
-        class, sign in first, or open this link in the browser in which you joined.
+        Without an account, your submissions are anonymous and do not count toward a class. If you
+        are in a class, sign in first, or open this link in the browser you used to join.
       </p>
       <div class="mt-6 flex flex-wrap gap-3">
         <ButtonLink href={`/account/sign-in?from=${encodeURIComponent(from)}`}>Sign in</ButtonLink>
