@@ -101,7 +101,7 @@ export default define.page<typeof handler>(({ data }) => {
           value={email}
           authError={authError}
           required={false}
-          hint="In a class, use your university address: it finds you on the class list."
+          hint="In a class, use your university address, so that it matches the class list."
         />
         <TextField
           label="Your name"

@@ -203,7 +203,7 @@ export function CohortFields({ draft: { values, errors }, isNew, children }: {
         {...choiceProps("solutionsOpen")}
       />
       <ChoiceField
-        hint="Earlier submissions keep their scores. An exercise that lacks the language accepts TypeScript."
+        hint="Earlier submissions keep their scores. An exercise without a Python version accepts TypeScript."
         {...choiceProps("languages")}
       />
     </div>

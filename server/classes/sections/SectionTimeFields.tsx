@@ -55,7 +55,7 @@ export function SectionTimeFields({ sections, slug, title, times }: {
       class="group col-start-2 col-end-[-1] hidden min-w-0 break-words peer-checked:block"
     >
       <summary class="text-sm">
-        <span class="font-medium text-accent">Due times of sections</span>{" "}
+        <span class="font-medium text-accent">Section due times</span>{" "}
         <span class="ml-2 text-muted group-open:hidden">
           {own.length > FOLDED_TIMES_MAX
             ? `${formatCount(own.length, "section")} have their own`
@@ -63,7 +63,7 @@ export function SectionTimeFields({ sections, slug, title, times }: {
         </span>
       </summary>
       <fieldset class="mt-2 grid min-w-0 grid-cols-[repeat(auto-fill,14rem)] gap-3">
-        <legend class="sr-only">{`Due times of sections: ${title}`}</legend>
+        <legend class="sr-only">{`Section due times: ${title}`}</legend>
         {sections.map(({ name, isEmpty }, index) => (
           <TextField
             key={name}

@@ -169,8 +169,8 @@ function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
       </p>
       <p class="mt-2 text-[0.9375rem]">
         <strong>Canvas</strong>{" "}
-        does not scale scores: an assignment that exists already must be worth 100 points. An empty
-        cell clears the grade that Canvas has, even &#8220;excused&#8221;, so check its preview.
+        does not scale scores: an existing assignment must be worth 100 points. An empty cell clears
+        the grade that Canvas has, even &#8220;excused&#8221;, so check its preview.
       </p>
       <p class="mt-2 text-[0.9375rem]">
         <strong>Moodle</strong>{" "}

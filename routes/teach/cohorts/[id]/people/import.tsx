@@ -126,7 +126,7 @@ function ChooseFile({ error }: { error: string | undefined }) {
     <form method="post" enctype="multipart/form-data" class="grid max-w-3xl gap-6">
       <p class="max-w-[60ch] font-serif text-lg leading-relaxed text-muted">
         Choose the list of participants or the gradebook that your learning platform exports, or any
-        table with names. You see the people in it before anything is stored.
+        table with names. You get a preview before anything is saved.
       </p>
       {error !== undefined && (
         <p id="file-error" role="alert" class="font-medium text-bad">
