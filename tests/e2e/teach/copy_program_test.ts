@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { startSite } from "@/tests/server/start_site.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { passExercise } from "../pass_exercise.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { visit } from "../visit.ts";
@@ -30,9 +31,11 @@ Deno.test("selecting, copying and downloading give the program without its comme
     await page.keyboard.press("ControlOrMeta+C");
     assert.equal(await readClipboard(), source);
     await page.evaluate(() => navigator.clipboard.writeText(""));
-    await page.waitForLoadState("networkidle");
-    await page.getByRole("button", { name: "Copy program" }).click();
-    await page.getByText("Copied.").waitFor();
+    // The button does nothing until its island has loaded.
+    await waitUntil("the program is copied", async () => {
+      await page.getByRole("button", { name: "Copy program" }).click();
+      return await page.getByText("Copied.").isVisible();
+    });
     assert.equal(await readClipboard(), source);
     const download = page.waitForEvent("download");
     await page.getByRole("link", { name: "Download" }).click();
