@@ -230,6 +230,14 @@ const MAX_SKEW_MS = 365 * 24 * 3_600_000;`,
       "const key = now >= time ? makeKey(now, 0, this.id) : makeKey(time, turn + 1, this.id);",
     ]],
   },
+  equal_times_clear_the_value: {
+    fails: "merge-idempotent",
+    why: "It treats equal times as a conflict and clears the value, so a duplicate deletes it.",
+    edits: [[
+      "if (state.time > time ||",
+      "if (state.time === time) this.written = { value: undefined, time, writer };\n    else if (state.time > time ||",
+    ]],
+  },
   fields_merged_apart: {
     fails: "converges",
     why: "Merging takes the larger time and the larger name, which may belong to different writes.",

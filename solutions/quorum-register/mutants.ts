@@ -226,6 +226,11 @@ export default {
       'this.context.setTimer("retry", 5 * RETRY_MS);',
     ]],
   },
+  null_becomes_a_string: {
+    fails: "only-written",
+    why: 'A read before the first write returns the string "null".',
+    edits: [["command.id, store.value", "command.id, String(store.value)"]],
+  },
   one_round_for_both_steps: {
     fails: "latest-write",
     why: "Both steps have the same number, so late answers to the first step confirm the write.",

@@ -12,6 +12,13 @@ Deno.test("every program in the stored score got the right verdict", async () =>
   }
 });
 
+Deno.test("in the stored score, a wrong program in each language fails every check", async () => {
+  const scores = [...await readGraderScores(ROOT), ...await readGraderScores(ROOT, PYTHON)];
+  const incomplete = scores.filter(({ checks, failedChecks }) => failedChecks.count < checks);
+
+  assert.deepEqual(incomplete.map(({ slug }) => slug), []);
+});
+
 Deno.test("the README has the latest rate on unseen programs", async () => {
   const readme = (await Deno.readTextFile("README.md")).replaceAll("\n", " ");
   const { caught, caughtWithDeepCheck, accepted } = LATEST_UNSEEN_ROUND;
