@@ -14,7 +14,7 @@ export function addHeadingIds(options: { prefix: string; isNested: boolean }) {
     visitNodes(tree, (node) => {
       if (!/^h[2-4]$/.test(node.tagName ?? "")) return;
       const headingText = textOf(node);
-      let id = (headingText.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ["section"]).join("-");
+      let id = toHeadingId(headingText);
       while (usedIds.has(id)) id += "-";
       usedIds.add(id);
       id = options.prefix + id;
@@ -26,4 +26,8 @@ export function addHeadingIds(options: { prefix: string; isNested: boolean }) {
     });
     file.data.headings = headings;
   };
+}
+
+export function toHeadingId(headingText: string): string {
+  return (headingText.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ["section"]).join("-");
 }

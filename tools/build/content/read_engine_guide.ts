@@ -1,3 +1,5 @@
+import { toHeadingId } from "./add_heading_ids.ts";
+
 /** The pages of the engine's guide, in order. Headings must be unique across all of them. */
 export const ENGINE_GUIDE_PATHS = ["docs/engine.md", "docs/check.md", "docs/suites.md"];
 
@@ -12,11 +14,6 @@ export async function readEngineGuide(root: string): Promise<string> {
   const guide = pages.map((page, index) => index === 0 ? page : `#${page}`).join("\n");
   return guide.replaceAll(/\]\((\w+\.md)(?:#([\w-]+))?\)/g, (link, file, anchor) => {
     const index = ENGINE_GUIDE_PATHS.indexOf(`docs/${file}`);
-    return index === -1 ? link : `](#${anchor ?? getTitleAnchor(pages[index])})`;
+    return index === -1 ? link : `](#${anchor ?? toHeadingId(pages[index].split("\n")[0])})`;
   });
-}
-
-function getTitleAnchor(page: string): string {
-  const [title] = page.split("\n");
-  return title.toLowerCase().match(/\w+/g)!.join("-");
 }
