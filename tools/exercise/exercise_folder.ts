@@ -63,7 +63,8 @@ export async function writeExerciseFolder(
     const { [programFile]: starter, ...others } = files;
     const hashes = { ...record?.hashes };
     const outdated: string[] = [];
-    for (const [name, text] of Object.entries(others)) {
+    for (const [name, source] of Object.entries(others)) {
+      const text = name.endsWith(".md") ? removeComments(source) : source;
       const hash = await sha256(text);
       if (await updateFile(join(folder, name), text, hashes[name])) hashes[name] = hash;
       else if (hashes[name] !== hash) outdated.push(name);
@@ -88,6 +89,11 @@ export function describeWrittenExercise({ path, isNew, outdated }: WrittenExerci
       `Kept your ${pathOf(name)}. To get the current version, rename it and run this again.`
     ),
   ].join("\n");
+}
+
+/** Removes the comments that tie a task to its checks, since an editor shows them. Keeps code. */
+function removeComments(markdown: string): string {
+  return markdown.replace(/(```.*?```|`[^`]*`)|\s*<!--.*?-->/gs, "$1");
 }
 
 /** Returns undefined if the folder has no valid record. */

@@ -30,6 +30,20 @@ Deno.test("writeExerciseFolder() keeps the files that the learner changed, and u
     assert.equal(await Deno.readTextFile(`${folder}/api.ts`), "new");
   }));
 
+Deno.test("writeExerciseFolder() removes a task's comments, except in code", () =>
+  withFolder(async (folder) => {
+    const code = "`<!-- a -->`\n\n```\n<!-- b -->\n```\n";
+    const task = `- One.\n  <!-- checks: a,\n  b -->\n- Two.<!-- quote: c --> Three.\n\n${code}`;
+    const files = { ...VECTOR_CLOCK.files, "README.md": task };
+
+    await writeExerciseFolder({ ...VECTOR_CLOCK, files }, folder);
+
+    assert.equal(
+      await Deno.readTextFile(`${folder}/README.md`),
+      `- One.\n- Two. Three.\n\n${code}`,
+    );
+  }));
+
 Deno.test("writeExerciseFolder() starts over without a program, and accepts a new repository", () =>
   withFolder(async (folder) => {
     await Deno.mkdir(`${folder}/.git`, { recursive: true });
