@@ -13,14 +13,31 @@ export const WRONG_PROGRAMS: readonly TestProgram[] = [
 ].flatMap(listTestPrograms).filter(({ kind }) => kind === "wrong")
   .map((each) => ({ ...each, lastPlan: Object(plans)[each.slug]?.[nameProgram(each)] }));
 
-export async function checkWrongPrograms(programs: readonly TestProgram[]): Promise<void> {
+/** The test runner takes a long silence for a hang, so results are reported in small steps. */
+const PROGRAMS_PER_STEP = 16;
+
+export async function checkWrongPrograms(
+  test: Deno.TestContext,
+  programs: readonly TestProgram[],
+): Promise<void> {
   const pool = startWorkerPool<TestProgram, Findings>(new URL("check_worker.ts", import.meta.url));
-  const results = await pool.run(programs).finally(pool.close);
-  const complaints = programs.flatMap(({ path, language }, index) => {
-    const { complaints, formulas } = results[index];
-    const falseFormulas = [...formulas].filter((formula) => isFalseFormula(formula, language));
-    return [...complaints, ...falseFormulas].map((complaint) => `${path}: ${complaint}`);
-  });
-  assert.deepEqual(complaints, []);
-  assert.ok(results.some(({ formulas, links }) => formulas.size > 0 && links.size > 0));
+  const batches = Map.groupBy(programs, (_, index) => Math.floor(index / PROGRAMS_PER_STEP));
+  let hasAnswers = false;
+  for (const batch of batches.values()) {
+    await test.step(`from ${batch[0].path}`, async () => {
+      const results = await pool.run(batch);
+      hasAnswers ||= results.some(({ formulas, links }) => formulas.size > 0 && links.size > 0);
+      assert.deepEqual(batch.flatMap((each, index) => listComplaints(each, results[index])), []);
+    });
+  }
+  pool.close();
+  assert.ok(hasAnswers);
+}
+
+function listComplaints(
+  { path, language }: TestProgram,
+  { complaints, formulas }: Findings,
+): string[] {
+  const falseFormulas = [...formulas].filter((formula) => isFalseFormula(formula, language));
+  return [...complaints, ...falseFormulas].map((complaint) => `${path}: ${complaint}`);
 }

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { checkWrongPrograms, WRONG_PROGRAMS } from "./check_wrong_programs.ts";
 import { isFalseFormula } from "./evaluate_formula.ts";
 
-Deno.test("the debugger tells the truth about every 50th wrong program", () =>
-  checkWrongPrograms(WRONG_PROGRAMS.filter((_, index) => index % 50 === 0)));
+Deno.test("the debugger tells the truth about every 50th wrong program", (test) =>
+  checkWrongPrograms(test, WRONG_PROGRAMS.filter((_, index) => index % 50 === 0)));
 
 Deno.test("a formula must hold in its own language, without its skipped operands", () => {
   assert.ok(isFalseFormula("3 === 2.5 → true"));
