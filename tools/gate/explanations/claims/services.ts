@@ -119,7 +119,12 @@ const GENERAL_CLAIMS: readonly Claim[] = [
   ),
   claim(
     "^{node} … neither attacked nor retreated {ms} after the order at step {step}",
-    ({ node, step, ms }, run) => !run.within(step, ms).has("note", { node, label: "obeys" }),
+    ({ node, step, ms }, run) =>
+      !run.within(step, ms).has("note", {
+        node,
+        label: "obeys",
+        data: oneOf(["attack", "retreat"]),
+      }),
   ),
   claim(
     "{node} heard nothing from {peer}",
