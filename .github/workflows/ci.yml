@@ -33,7 +33,7 @@ jobs:
           - { part: package, minutes: 20 }
           - { part: gate, minutes: 30 }
           - { part: test, minutes: 30 }
-          - { part: slow, minutes: 90 }
+          - { part: slow, minutes: 180 }
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
