@@ -1,7 +1,7 @@
 /**
  * Each release's own commands made its backup in tests/releases. Ada submitted a wrong and a right
  * vector clock. From 1.1.0 on, she also has a draft, and `generate` has added a class. From 1.2.0 on,
- * she has a submission and a draft in Python.
+ * she has a submission and a draft in Python. From 1.4.0 on, the class has sections and excuses.
  */
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
@@ -71,6 +71,19 @@ function readGrades(dataDir: string): string[] {
   return query(dataDir, `select ${columns} from standings`).map(describeGrade).sort();
 }
 
+/** The export shows an excuse in place of the stored grade. */
+function applyExcuses(dataDir: string, grades: readonly string[]): string[] {
+  const columns = query(dataDir, "pragma table_info(extensions)").map(({ name }) => name);
+  if (!columns.includes("is_excuse")) return [...grades];
+  const excuses = query(dataDir, "select learner_id, slug from extensions where is_excuse = 1");
+  return excuses.reduce((rest, { learner_id, slug }) => {
+    const stored = rest.find((grade) => grade.startsWith(`${learner_id} ${slug} `));
+    const attempts = stored?.split(" ").at(-1) ?? 0;
+    const excused = describeGrade({ learnerId: learner_id, slug, state: "excused", attempts });
+    return [...rest.filter((grade) => grade !== stored), excused];
+  }, [...grades]).sort();
+}
+
 function describeGrade(grade: Record<string, unknown>): string {
   const { learnerId, slug, state, score, isLate, attempts } = grade;
   return [learnerId, slug, state, score, Boolean(isLate), attempts].join(" ");
@@ -115,7 +128,7 @@ for (const version of Object.keys(releases)) {
     const site = await startSite(dataDir, { GRADERS: "0" });
     try {
       await assertLearnerWork(site.url, version);
-      await assertClasses(site.url, dataDir, grades);
+      await assertClasses(site.url, dataDir, applyExcuses(original, grades));
     } finally {
       assert.equal(await site.stop(), 0);
     }
