@@ -1719,6 +1719,8 @@ export interface Exercise {
 	readonly points?: number;
 	/** Slugs of exercises that should be done before. */
 	readonly needs: readonly string[];
+	/** Slug of the exercise whose program learners extend here, in place of the starter. */
+	readonly continues?: string;
 	/** Hints for learners whose program fails a check, public or hidden. */
 	readonly checkHints?: CheckHints;
 }

@@ -1,10 +1,10 @@
+import { createRaftNode } from "./create_raft_node.ts";
 import type { RaftProgressOptions } from "./raft_progress.ts";
 import { raftProgress } from "./raft_progress.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
 import type { PlannedCommand } from "../schedulers/walk.ts";
 import type { Scenario } from "../suite.ts";
-import type { Context, Monitor, Node, NodeId } from "../types.ts";
-import type { Exports } from "../world/guest.ts";
+import type { Monitor, NodeId } from "../types.ts";
 import type { Random } from "../world/random.ts";
 import { ScriptedPeer } from "../world/scripted_peer.ts";
 
@@ -36,7 +36,7 @@ export function watchProgress(
 export function cluster(count: number): Scenario {
   return {
     nodes: Array.from({ length: count }, (_, index) => `n${index + 1}`),
-    spawn: createNode,
+    spawn: createRaftNode,
     stepsMax: 700,
   };
 }
@@ -48,7 +48,7 @@ export function cluster(count: number): Scenario {
 export const singleNodeWithScriptedPeers: Scenario = {
   nodes: ["n1", "n2", "n3"],
   spawn: (context, program) =>
-    context.id === "n1" ? createNode(context, program) : new ScriptedPeer(context),
+    context.id === "n1" ? createRaftNode(context, program) : new ScriptedPeer(context),
   stepsMax: 100,
 };
 
@@ -57,12 +57,8 @@ export function clusterWithDeadNodes(count: number, aliveCount: number): Scenari
   const fullCluster = cluster(count);
   const isAlive = (id: string) => fullCluster.nodes.indexOf(id) < aliveCount;
   const spawn: Scenario["spawn"] = (context, program) =>
-    isAlive(context.id) ? createNode(context, program) : new ScriptedPeer(context);
+    isAlive(context.id) ? createRaftNode(context, program) : new ScriptedPeer(context);
   return { ...fullCluster, spawn };
-}
-
-function createNode(context: Context, program: Exports): Node {
-  return new (program.RaftNode as new (context: Context) => Node)(context);
 }
 
 /** Generates `count` distinct commands, sent to random nodes at random times. */

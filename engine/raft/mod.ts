@@ -16,6 +16,7 @@ export {
   watchProgress,
   withRecoveryPhase,
 } from "./clusters.ts";
+export { createRaftNode } from "./create_raft_node.ts";
 export { ELECTION_DEADLINES, LOG_DEADLINES } from "./raft_deadlines.ts";
 export { raftDemos } from "./raft_demos.ts";
 export { planRaftSwarm, type RaftSwarmOptions } from "./raft_swarm.ts";

@@ -41,6 +41,13 @@ export interface TwoWayCounter<State> {
   merge(state: State): void;
 }
 
+/** The counter from the previous exercise, which you may build on. */
+export type GrowOnlyCounter<State> = Omit<TwoWayCounter<State>, "decrement">;
+
+export interface GCounterProgram<State> {
+  readonly GCounter: new (id: NodeId) => GrowOnlyCounter<State>;
+}
+
 /**
  * Your file exports a class named `PNCounter`. Its constructor gets the
  * replica's name.

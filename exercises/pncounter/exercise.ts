@@ -9,6 +9,7 @@ export default {
   minutes: 30,
   points: 10,
   needs: ["gcounter"],
+  continues: "gcounter",
   checkHints: {
     ...CRDT_HINTS,
     "counts-alone": [
@@ -37,7 +38,7 @@ export default {
     "converges":
       "Can `merge` always tell which of two entries for one replica is newer, even after a decrement?",
     "refuses":
-      "Call the starter's `checkAmount` first in both `increment` and `decrement`, before you change anything. It throws a `RangeError` for an invalid amount.",
+      "Check the amount in both `increment` and `decrement`, before you change anything. If it is invalid, throw a `RangeError`.",
     "survives-restart": [
       {
         when: ["crash"],

@@ -61,7 +61,8 @@ export interface AppendEntriesReply {
 /**
  * The messages of figure 2 of the Raft paper. You may add fields, and send
  * messages of other types, such as a pre-vote. Your nodes receive them like all
- * others, and no check looks at them.
+ * others, and no check looks at them. From the next exercise on, a node must
+ * also understand requests that lack your fields.
  */
 export type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
 

@@ -12,11 +12,13 @@ export class RaftNode {
   private term = 0;
   private votedFor: NodeId | null = null;
   private votes = 0;
+  private log: Entry[];
 
   constructor(
     private readonly context: Context,
-    private readonly log: readonly Entry[],
+    log: readonly Entry[],
   ) {
+    this.log = [...log];
     // TODO stage 3: after a crash, a node restarts here. Load what it saved.
   }
 

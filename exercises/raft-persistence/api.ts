@@ -94,39 +94,40 @@ export interface Entry {
  * and message types of your own.
  */
 export interface RequestVote {
-  readonly type: "RequestVote";
-  readonly term: number;
-  readonly candidateId: NodeId;
-  readonly lastLogIndex: number;
-  readonly lastLogTerm: number;
+  type: "RequestVote";
+  term: number;
+  candidateId: NodeId;
+  lastLogIndex: number;
+  lastLogTerm: number;
 }
 
 export interface RequestVoteReply {
-  readonly type: "RequestVoteReply";
-  readonly term: number;
-  readonly voteGranted: boolean;
+  type: "RequestVoteReply";
+  term: number;
+  voteGranted: boolean;
 }
 
 export interface AppendEntries {
-  readonly type: "AppendEntries";
-  readonly term: number;
-  readonly leaderId: NodeId;
-  readonly prevLogIndex: number;
-  readonly prevLogTerm: number;
+  type: "AppendEntries";
+  term: number;
+  leaderId: NodeId;
+  prevLogIndex: number;
+  prevLogTerm: number;
   /** Empty if the leader has no entries to send. */
-  readonly entries: readonly Entry[];
-  readonly leaderCommit: number;
+  entries: readonly Entry[];
+  leaderCommit: number;
 }
 
 export interface AppendEntriesReply {
-  readonly type: "AppendEntriesReply";
-  readonly term: number;
-  readonly success: boolean;
+  type: "AppendEntriesReply";
+  term: number;
+  success: boolean;
   /**
    * You may add fields. For example, a leader may need to know which message
    * this reply answers. In the paper, the leader remembers what it has sent.
    */
-  readonly [hint: string]: unknown;
+  // deno-lint-ignore no-explicit-any
+  [hint: string]: any;
 }
 
 export type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
@@ -159,4 +160,9 @@ export interface RaftProgram {
   onMessage(from: NodeId, message: Message): void;
   onTimer(name: string): void;
   onCommand(command: Command): void;
+}
+
+/** The constructor gets an empty log if it requires a second argument. */
+export interface RaftNodeClass {
+  new (context: Context, log: Entry[]): Partial<RaftProgram>;
 }

@@ -9,5 +9,6 @@ export default {
   minutes: 60,
   points: 20,
   needs: ["raft-replication"],
+  continues: "raft-replication",
   checkHints: PERSISTENCE_HINTS,
 } satisfies Exercise;

@@ -2,7 +2,7 @@
 export type NodeId = string;
 
 /**
- * Everything that a node can use. What you send, apply or note is copied
+ * Everything that a node can use. What you send, save, apply or note is copied
  * immediately. It may be any plain data: numbers, strings, booleans, bigints,
  * null, undefined, and arrays, objects, Maps and Sets of these. A class
  * instance arrives as a plain object with its fields. Functions, symbols,
@@ -28,6 +28,24 @@ export interface Context {
    */
   setTimer(name: string, delayMs: number): void;
   clearTimer(name: string): void;
+  /**
+   * Writes a value to disk. It survives every crash, like all values written
+   * before.
+   */
+  save(key: string, value: unknown): void;
+  /**
+   * Writes a value to the disk's cache. A power failure loses it, unless `sync`
+   * or `save` follows.
+   */
+  write(key: string, value: unknown): void;
+  /** Makes all earlier writes durable. */
+  sync(): void;
+  /**
+   * Returns a copy of the last value that was saved or written under the key,
+   * or undefined. You know its type: `(context.load("term") as number |
+   * undefined) ?? 0`.
+   */
+  load(key: string): unknown;
   /** Applies a committed command to the state machine. Indices start at 1. */
   apply(index: number, command: unknown): void;
   /** Answers a client's command. `id` is the command's id. */
@@ -73,39 +91,40 @@ export interface Entry {
  * and message types of your own.
  */
 export interface RequestVote {
-  readonly type: "RequestVote";
-  readonly term: number;
-  readonly candidateId: NodeId;
-  readonly lastLogIndex: number;
-  readonly lastLogTerm: number;
+  type: "RequestVote";
+  term: number;
+  candidateId: NodeId;
+  lastLogIndex: number;
+  lastLogTerm: number;
 }
 
 export interface RequestVoteReply {
-  readonly type: "RequestVoteReply";
-  readonly term: number;
-  readonly voteGranted: boolean;
+  type: "RequestVoteReply";
+  term: number;
+  voteGranted: boolean;
 }
 
 export interface AppendEntries {
-  readonly type: "AppendEntries";
-  readonly term: number;
-  readonly leaderId: NodeId;
-  readonly prevLogIndex: number;
-  readonly prevLogTerm: number;
+  type: "AppendEntries";
+  term: number;
+  leaderId: NodeId;
+  prevLogIndex: number;
+  prevLogTerm: number;
   /** Empty if the leader has no entries to send. */
-  readonly entries: readonly Entry[];
-  readonly leaderCommit: number;
+  entries: readonly Entry[];
+  leaderCommit: number;
 }
 
 export interface AppendEntriesReply {
-  readonly type: "AppendEntriesReply";
-  readonly term: number;
-  readonly success: boolean;
+  type: "AppendEntriesReply";
+  term: number;
+  success: boolean;
   /**
    * You may add fields. For example, a leader may need to know which message
    * this reply answers. In the paper, the leader remembers what it has sent.
    */
-  readonly [hint: string]: unknown;
+  // deno-lint-ignore no-explicit-any
+  [hint: string]: any;
 }
 
 export type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
@@ -137,4 +156,9 @@ export interface RaftProgram {
   onMessage(from: NodeId, message: Message): void;
   onTimer(name: string): void;
   onCommand(command: Command): void;
+}
+
+/** The constructor gets an empty log if it requires a second argument. */
+export interface RaftNodeClass {
+  new (context: Context, log: Entry[]): Partial<RaftProgram>;
 }

@@ -32,8 +32,10 @@ import {
   watchProgress,
 } from "@/engine/raft/mod.ts";
 import { NO_NEEDLESS_ELECTIONS } from "@/exercises/raft-election/no_needless_elections.ts";
+import { ELECTIONS_USE_LOG } from "./elections_use_log.ts";
 import {
   CONFLICT_PLANS,
+  ELECTION_PLAN,
   FIRST_MESSAGE_PLANS,
   GAP_PLANS,
   REFUSED_HEARTBEATS_PLAN,
@@ -263,6 +265,37 @@ const oldEntryPlan = scriptedPlan(
   `,
 );
 
+/** Of five nodes, only n2 gets n1's entries. n3 replaces them in n1's log, and n1 wins again. */
+const scriptComeback = ({ before = "", after = "" }) => `
+  ${ELECT_N1_SCRIPT}
+  command n1 "a"
+  command n1 "b"
+  urge n1 > n2
+  deliver n1>n2 all
+  await n2 > n1
+  ${before}
+  ${dropInFlight("n1", "n3 n4 n5")}
+  ${elect("n3", "n4", "n5")}
+  ${replicate("n3", "n1", "x")}
+  ${elect("n1", "n4", "n5")}
+  command n1 "y"
+  ${after}
+  ${heartbeat("n1", "n4").repeat(3)}
+`;
+
+const comebackPlans = [
+  scriptedPlan(
+    "a leader that wins again",
+    cluster(5),
+    scriptComeback({ before: "deliver n2>n1 all" }),
+  ),
+  scriptedPlan(
+    "a reply from an earlier term",
+    cluster(5),
+    scriptComeback({ after: "deliver n2>n1 all" }),
+  ),
+];
+
 /** A leader is cut off and keeps accepting commands, which must never be committed. */
 const isolatedLeaderPlan = scriptedPlan(
   "an isolated leader",
@@ -368,6 +401,7 @@ export const suite: Suite = {
           ? watchFollowerOrder()
           : RAFT_PROPERTIES.applyInOrder.watch(),
     },
+    raftCheck(ELECTIONS_USE_LOG, [ELECTION_PLAN]),
     raftCheck(NO_NEEDLESS_ELECTIONS, [REFUSED_HEARTBEATS_PLAN]),
     {
       name: "entry-term",
@@ -376,7 +410,12 @@ export const suite: Suite = {
       plans: [twoTermsPlan],
     },
     raftCheck(RAFT_PROPERTIES.applyWhatWasAsked, [secondTermPlan]),
-    raftCheck(RAFT_PROPERTIES.leaderAppendOnly, [lateReplyPlan, noFaultsPlan, busyLeaderPlan]),
+    raftCheck(RAFT_PROPERTIES.leaderAppendOnly, [
+      lateReplyPlan,
+      noFaultsPlan,
+      busyLeaderPlan,
+      twoTermsPlan,
+    ]),
     {
       name: "majority-is-enough",
       promise: "A majority of the nodes is enough to apply commands.",
@@ -401,6 +440,7 @@ export const suite: Suite = {
     raftCheck(COMMIT_BY_MAJORITY, [
       ...safetyPlans,
       ...minorityPlans,
+      ...comebackPlans,
       longerLogPlan,
       busyLeaderPlan,
       longRefusalPlan,

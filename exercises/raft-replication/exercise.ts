@@ -14,6 +14,7 @@ export default {
   minutes: 120,
   points: 30,
   needs: ["raft-election"],
+  continues: "raft-election",
   checkHints: {
     ...REPLICATION_HINTS,
     "sends-again": [

@@ -78,6 +78,19 @@ export const STORING_PLANS: readonly Plan[] = [
   ),
 ];
 
+export const ELECTION_PLAN: Plan = createPlan(
+  "elections after two entries",
+  append({ entries: "a1 b1", leaderCommit: 2 }),
+  scriptPeerMessage("n3", "n1", {
+    type: "RequestVote",
+    term: 2,
+    candidateId: "n3",
+    lastLogIndex: 1,
+    lastLogTerm: 1,
+  }),
+  "urge n1 > n3\n",
+);
+
 export const GAP_PLANS: readonly Plan[] = [
   createPlan(
     "entries after a gap",

@@ -110,39 +110,40 @@ export interface Entry {
  * fields, and message types of your own.
  */
 export interface RequestVote {
-  readonly type: "RequestVote";
-  readonly term: number;
-  readonly candidateId: NodeId;
-  readonly lastLogIndex: number;
-  readonly lastLogTerm: number;
+  type: "RequestVote";
+  term: number;
+  candidateId: NodeId;
+  lastLogIndex: number;
+  lastLogTerm: number;
 }
 
 export interface RequestVoteReply {
-  readonly type: "RequestVoteReply";
-  readonly term: number;
-  readonly voteGranted: boolean;
+  type: "RequestVoteReply";
+  term: number;
+  voteGranted: boolean;
 }
 
 export interface AppendEntries {
-  readonly type: "AppendEntries";
-  readonly term: number;
-  readonly leaderId: NodeId;
-  readonly prevLogIndex: number;
-  readonly prevLogTerm: number;
+  type: "AppendEntries";
+  term: number;
+  leaderId: NodeId;
+  prevLogIndex: number;
+  prevLogTerm: number;
   /** Empty if the leader has no entries to send. */
-  readonly entries: readonly Entry[];
-  readonly leaderCommit: number;
+  entries: readonly Entry[];
+  leaderCommit: number;
 }
 
 export interface AppendEntriesReply {
-  readonly type: "AppendEntriesReply";
-  readonly term: number;
-  readonly success: boolean;
+  type: "AppendEntriesReply";
+  term: number;
+  success: boolean;
   /**
    * You may add fields. For example, a leader may need to know which message
    * this reply answers. In the paper, the leader remembers what it has sent.
    */
-  readonly [hint: string]: unknown;
+  // deno-lint-ignore no-explicit-any
+  [hint: string]: any;
 }
 
 /**
@@ -150,21 +151,22 @@ export interface AppendEntriesReply {
  * needs.
  */
 export interface InstallSnapshot {
-  readonly type: "InstallSnapshot";
-  readonly term: number;
-  readonly leaderId: NodeId;
+  type: "InstallSnapshot";
+  term: number;
+  leaderId: NodeId;
   /** The snapshot replaces all entries up to this one. */
-  readonly lastIncludedIndex: number;
-  readonly lastIncludedTerm: number;
+  lastIncludedIndex: number;
+  lastIncludedTerm: number;
   /** State after the last included entry. The snapshot is sent in one piece. */
-  readonly data: State;
+  data: State;
 }
 
 export interface InstallSnapshotReply {
-  readonly type: "InstallSnapshotReply";
-  readonly term: number;
+  type: "InstallSnapshotReply";
+  term: number;
   /** You may add fields, as in `AppendEntriesReply`. */
-  readonly [hint: string]: unknown;
+  // deno-lint-ignore no-explicit-any
+  [hint: string]: any;
 }
 
 export type Message =
@@ -203,4 +205,9 @@ export interface RaftProgram {
   onMessage(from: NodeId, message: Message): void;
   onTimer(name: string): void;
   onCommand(command: Command): void;
+}
+
+/** The constructor gets an empty log if it requires a second argument. */
+export interface RaftNodeClass {
+  new (context: Context, log: Entry[]): Partial<RaftProgram>;
 }

@@ -12,11 +12,15 @@ import {
   replicate,
 } from "@/engine/raft/mod.ts";
 import { CONTINUED_HEARTBEATS } from "@/exercises/raft-election/continued_heartbeats.ts";
+import { NO_NEEDLESS_ELECTIONS } from "@/exercises/raft-election/no_needless_elections.ts";
+import { ELECTIONS_USE_LOG } from "@/exercises/raft-replication/elections_use_log.ts";
 import {
   APPLIED_SNAPSHOT_PLAN,
+  FIRST_SNAPSHOT_PLAN,
   FOLLOWER_PLANS,
   OLD_ENTRIES_PLAN,
   OLD_LEADER_PLAN,
+  ONLY_SNAPSHOTS_PLAN,
   OWN_SNAPSHOT_PLANS,
   ScriptedLeader,
 } from "./follower_plans.ts";
@@ -139,6 +143,17 @@ const randomPlan = planWalks(
 const toN1 = new ScriptedLeader(2, [1, 1, 1, 1, 1, 2, 2]);
 const toN3 = new ScriptedLeader(2, toN1.logTerms, "n3");
 
+/** n1 has a snapshot, and nothing after it. */
+const electionPlan = scriptedPlan(
+  "elections after a snapshot",
+  cluster(3, ["n2"]),
+  `${toN1.append(0, 4, 4)}${toN3.append(0, 3)}
+  urge n3 > n1
+  deliver n3>n1 all
+  drop n1>n3 all?
+  urge n1 > n3`,
+);
+
 /**
  * Two refusals take n1 back into n3's snapshot. This needs a real leader, because a follower may
  * refuse such a message if it can tell its leader where to go on.
@@ -259,7 +274,7 @@ export const suite: Suite = {
     },
     {
       name: "answers-snapshots",
-      promise: "A follower answers even a snapshot that it does not need.",
+      promise: "A follower answers every snapshot from its leader, even one that it does not need.",
       monitor: () =>
         eventually({
           what: "n1 answered its leader's InstallSnapshot",
@@ -273,8 +288,13 @@ export const suite: Suite = {
             observation.kind === "send" &&
             Object(observation.message).type === "InstallSnapshotReply",
         }),
-      plans: [APPLIED_SNAPSHOT_PLAN],
+      plans: [FIRST_SNAPSHOT_PLAN, APPLIED_SNAPSHOT_PLAN],
     },
+    {
+      ...raftCheck(NO_NEEDLESS_ELECTIONS, [ONLY_SNAPSHOTS_PLAN]),
+      monitor: () => new WithoutSnapshots(NO_NEEDLESS_ELECTIONS.watch()),
+    },
+    raftCheck(ELECTIONS_USE_LOG, [electionPlan]),
     raftCheck(RAFT_PROPERTIES.commitByMajority, [longerLogPlan]),
     raftCheck(RAFT_PROPERTIES.logMatching, threeNodePlans),
     {

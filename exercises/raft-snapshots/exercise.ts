@@ -14,6 +14,7 @@ export default {
   minutes: 90,
   points: 20,
   needs: ["raft-persistence"],
+  continues: "raft-persistence",
   checkHints: {
     ...PERSISTENCE_HINTS,
     "message-shape":

@@ -88,6 +88,20 @@ export const APPLIED_SNAPSHOT_PLAN: Plan = createPlan(
   leader.append(3, 4, 4),
 );
 
+export const FIRST_SNAPSHOT_PLAN: Plan = createPlan(
+  "a snapshot for an empty log",
+  "settle 10ms\n",
+  leader.snapshot(4),
+  leader.append(4, 5, 5),
+);
+
+/** Lasts longer than the longest election timeout. */
+export const ONLY_SNAPSHOTS_PLAN: Plan = createPlan(
+  "one snapshot after another",
+  ...[1, 2, 3, 4, 5, 6, 7, 8].map((index) => `${leader.snapshot(index)}run 90ms\n`),
+  leader.snapshot(9),
+);
+
 export const OLD_LEADER_PLAN: Plan = createPlan(
   "a snapshot from an older term",
   laterLeader.append(0, 0),
@@ -109,7 +123,7 @@ export const FOLLOWER_PLANS: readonly Plan[] = [
     ...[6, 7, 8, 9].map((count) => crashInHandler(leader.append(5, 5, 4), count)),
     leader.append(5, 6, 6),
   ),
-  createPlan("a snapshot for an empty log", leader.snapshot(4), leader.append(4, 5, 5)),
+  FIRST_SNAPSHOT_PLAN,
   createPlan(
     "a snapshot for a short log",
     leader.append(0, 2),

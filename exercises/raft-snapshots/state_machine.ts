@@ -12,7 +12,7 @@ import {
   type Scenario,
   ScriptedPeer,
 } from "@/engine/mod.ts";
-import { DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/mod.ts";
+import { createRaftNode, DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/mod.ts";
 
 /**
  * Beginning of the trace note for a restored snapshot. The index of the last included entry
@@ -85,7 +85,7 @@ export const spawn = (
   context: Context,
   program: Exports,
   lag?: SnapshotLag,
-): Node => new (program.RaftNode as new (context: Context) => Node)(withStateMachine(context, lag));
+): Node => createRaftNode(withStateMachine(context, lag), program);
 
 /** A cluster whose nodes run the learner's program, except for some scripted peers. */
 export interface Cluster extends Scenario {

@@ -238,6 +238,8 @@ export const ELECTION_HINTS: CheckHints = {
 
 export const REPLICATION_HINTS: CheckHints = {
   ...ELECTION_HINTS,
+  "elections-use-log":
+    "Where does your election code get the index and the term of its last entry? Check both against what the node has stored by now.",
   "accepts-what-follows": CHECK_LOG,
   "applies-what-is-committed": [
     { when: ["stall"], text: APPLY_COMMITTED },

@@ -296,6 +296,7 @@ function describeThrown(thrown: unknown): string {
 function hideMeter(message: string): string {
   return message
     .replace(/ \((?:In|evaluating) '.*\$meter\$.*/s, "")
+    .replace(/\$meter\$\.\w+ is not a function or its return value/, "the spread value")
     .replace(/\$meter\$\.\w+\(.*\)/s, "(intermediate value)");
 }
 

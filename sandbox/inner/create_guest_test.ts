@@ -243,6 +243,9 @@ const REFUSALS: readonly [name: string, body: string, expected: object][] = [
   ["a call of a missing method", "return (f as any).map(f);", {
     message: "TypeError: (intermediate value).map is not a function (line 1)",
   }],
+  ["a spread of undefined", "return [...(f as any).log];", {
+    message: "TypeError: the spread value is not iterable (line 1)",
+  }],
   ["the Function constructor", "return (f as any).constructor('return 1')();", {
     message: /TypeError/,
   }],

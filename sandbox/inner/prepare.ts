@@ -71,6 +71,7 @@ function prepareText(source: string, options?: PrepareOptions): PreparedProgram 
   const edits = new Edits(stripped.code);
   const exports = extractExports(program, edits);
   escapeSesFalsePositives(stripped.code, tokens, comments, edits);
+  markOptionalParameters(program, { source, stripped }, edits);
   const probed = options?.probe &&
     attachProbe(options.probe, { program, stripped, comments }, edits);
   instrument(program, edits, { ...options, plan: probed?.plan });
@@ -102,6 +103,28 @@ function parseProgram(stripped: StrippedProgram, onToken: Token[], onComment: Co
     const problem = message.replace(/ \(\d+:\d+\)$/, "");
     throw createSyntaxError(stripped.locate(loc.line, loc.column), `${problem}.`);
   }
+}
+
+/**
+ * Gives a constructor's parameter such as `delayMs?: number` a default. Without its type, it would
+ * count as required in the class's `length`, which `createRaftNode` reads.
+ */
+function markOptionalParameters(
+  program: AstNode,
+  { source, stripped }: { readonly source: string; readonly stripped: StrippedProgram },
+  edits: Edits,
+): void {
+  const lines = source.split("\n");
+  walkSyntax(program, (node) => {
+    if (node.kind !== "constructor") return;
+    for (const { type, start, end, loc } of (node.value as AstNode).params as AstNode[]) {
+      if (type !== "Identifier") continue;
+      const { line, column } = stripped.locate(loc!.start.line, loc!.start.column);
+      if (lines[line - 1]?.[column - 1 + end - start] === "?") {
+        edits.wrap(start, end, "", "=void 0");
+      }
+    }
+  });
 }
 
 function hasPrivateNames(program: AstNode): boolean {

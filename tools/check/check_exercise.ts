@@ -208,6 +208,10 @@ export function checkExerciseDeclarations(
   for (const need of exercise.needs) {
     if (!slugs.includes(need)) complaints.push(`${place} needs ${need}: there is no such exercise`);
   }
+  const { continues } = exercise;
+  if (continues !== undefined && (continues === slug || !slugs.includes(continues))) {
+    complaints.push(`${place} continues ${continues}: name another exercise that exists`);
+  }
   for (const [path, suite] of [["exercises", examples], ["graders", grader]] as const) {
     complaints.push(...checkSuite(`${path}/${slug}`, suite, slug));
   }

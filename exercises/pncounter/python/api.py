@@ -10,6 +10,18 @@ AMOUNT_MAX = 2**53 - 1
 StateT = TypeVar("StateT")
 
 
+class GrowOnlyCounter(Protocol[StateT]):
+    """The counter from the previous exercise, which you may build on."""
+
+    def increment(self, amount: int) -> None: ...
+
+    def value(self) -> int: ...
+
+    def state(self) -> StateT: ...
+
+    def merge(self, state: StateT) -> None: ...
+
+
 class TwoWayCounter(Protocol[StateT]):
     """A replica of a counter that goes up and down.
 

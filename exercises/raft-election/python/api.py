@@ -65,7 +65,8 @@ class AppendEntriesReply:
 # The messages of figure 2 of the Raft paper. To add fields to one, write a
 # dataclass that inherits from it, and give the new fields defaults. You may
 # also send messages of your own, such as a pre-vote. Your nodes receive them
-# like all others, and no check looks at them.
+# like all others, and no check looks at them. From the next exercise on, a node
+# must also understand requests that lack your fields.
 Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
 
 

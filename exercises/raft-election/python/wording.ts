@@ -4,9 +4,7 @@ export default {
   task: [
     ["`new RaftNode(context, log)`", "`RaftNode(context, log)`"],
     ["`onMessage(from, message)`", "`on_message(sender, message)`"],
-    ["`votedFor` names", "`voted_for` names"],
-    ["Set `votedFor`", "Set `voted_for`"],
-    ["`electionTimeout`", "`election_timeout`"],
+
     ["erases the node's fields", "erases the node's attributes"],
   ],
   hints: [

@@ -3,9 +3,7 @@ import type { Wording } from "@/lib/wording.ts";
 
 export default {
   task: [
-    ["saves one object", "saves one dict"],
-    ["`votedFor`", "`voted_for`"],
-    ["`commitIndex` or `lastApplied`", "`commit_index` or `last_applied`"],
+    ["one object under", "one dict under"],
   ],
   hints: [
     ["the constructor", "`__init__`"],

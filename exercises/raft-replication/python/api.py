@@ -96,9 +96,9 @@ Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply
 class Context(Protocol):
     """Everything that a node can use.
 
-    What you send, apply or note is copied immediately. It may be any data:
-    None, numbers, strings, tuples, lists, dicts, sets, and your own enums and
-    dataclasses. Functions are rejected.
+    What you send, save, apply or note is copied immediately. It may be any
+    data: None, numbers, strings, tuples, lists, dicts, sets, and your own enums
+    and dataclasses. Functions are rejected.
     """
 
     id: NodeId
@@ -132,6 +132,31 @@ class Context(Protocol):
 
     def clear_timer(self, name: str) -> None: ...
 
+    def save(self, key: str, value: object) -> None:
+        """Writes a value to disk.
+
+        It survives every crash, like all values written before.
+        """
+        ...
+
+    def write(self, key: str, value: object) -> None:
+        """Writes a value to the disk's cache.
+
+        A power failure loses it, unless sync or save follows.
+        """
+        ...
+
+    def sync(self) -> None:
+        """Makes all earlier writes durable."""
+        ...
+
+    def load(self, key: str) -> Any:
+        """Returns a copy of the last value saved or written under the key.
+
+        Returns None if there is none.
+        """
+        ...
+
     def apply(self, index: int, command: object) -> None:
         """Applies a committed command to the state machine.
 
@@ -151,7 +176,8 @@ class Context(Protocol):
 class RaftProgram(Protocol):
     """Your file has a class named RaftNode with these methods.
 
-    Its constructor gets the context.
+    Its constructor gets the context, and an empty log if it requires one. You
+    may leave out on_command in stage 1.
     """
 
     def on_start(self) -> None:

@@ -5,14 +5,23 @@ export default {
   task: [
     ["`{ ok: false }`", "`Reply(ok=False)`"],
     ["{ ok: true }", "Reply(ok=True)"],
-    ["raise `commitIndex`", "raise `commit_index`"],
-    ["`lastApplied`", "`last_applied`"],
-    ["variable `matchIndex`", "variable `match_index`"],
-    ["`sendAppends`", "`send_appends`"],
-    ["`advanceCommit`,", "`advance_commit`,"],
-    ["`advanceCommit` after", "`advance_commit` after"],
-    ["`advanceCommit`:", "`advance_commit`:"],
-    ["`termAt`", "`term_at`"],
+    ["`{ term, command }`", "`Entry(term, command)`"],
+    ["Cast it to", "Import"],
+    ["`Command` first", "`Reply` from `api`"],
+    [
+      "<!-- checks: elections-use-log -->",
+      `To add a field, import \`dataclass\` from \`dataclasses\`, and use a subclass for all your replies:
+
+\`\`\`python
+@dataclass(frozen=True)
+class Appended(AppendEntriesReply):
+    match_index: int = 0
+\`\`\`
+
+<!-- checks: elections-use-log -->`,
+    ],
+    ["a successful reply", "a successful `Appended`"],
+    ["`lastIndex()`", "`last_index()`"],
   ],
   checkHints: PYTHON_REPLICATION_HINTS,
 } satisfies Wording;

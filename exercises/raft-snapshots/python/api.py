@@ -222,8 +222,9 @@ class Context(Protocol):
 class RaftProgram(Protocol):
     """Your file has a class named RaftNode with these methods.
 
-    Its constructor gets the context. Your calls of context take effect in
-    order, and a crash can happen between any two.
+    Its constructor gets the context, and an empty log if it requires one. Your
+    calls of context take effect in order, and a crash can happen between any
+    two.
     """
 
     def on_start(self) -> None:

@@ -2,12 +2,9 @@ import type { Wording } from "@/lib/wording.ts";
 
 export default {
   task: [
-    ["if `lastApplied`", "if `last_applied`"],
-    ["index `lastApplied`", "index `last_applied`"],
-    ["`termAt(", "`term_at("],
-    ["set `lastApplied`", "set `last_applied`"],
-    ["`commitIndex`", "`commit_index`"],
-    ["`sendAppend`", "`send_append`"],
+    ["has two new types, so make", "has two new types. Import them, and make"],
+    ["Add a field `matchIndex`", "In a subclass, add a field `match_index`"],
+    ["both 0 at first.", "both 0 at first: a dataclass `Snapshot` works well."],
   ],
   hints: [["your array", "your list"]],
 } satisfies Wording;

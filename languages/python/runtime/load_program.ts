@@ -41,6 +41,8 @@ export interface LoadedProgram {
   readonly attributes: readonly string[];
   /** By name of an export: the function, or the methods of the class. */
   readonly exports: Readonly<Record<string, readonly Signature[]>>;
+  /** By name of a class: the number of arguments that its constructor requires, at least 1. */
+  readonly argumentCounts: Readonly<Record<string, number>>;
   /** True if it has variables outside of its objects. */
   readonly hasState: boolean;
   readonly literals: readonly number[];

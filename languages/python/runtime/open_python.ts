@@ -159,12 +159,19 @@ function createExports(program: RestartingProgram, random: () => number): Export
   for (const name of Object.keys(program.program.exports)) {
     const Class = program.classes.get(name);
     const [signature] = program.running.loaded.exports[name];
-    exports[name] = Class === undefined
-      ? (...values: unknown[]) => findRunning().callFunction(globals, signature, values)
-      : function (...values: unknown[]) {
-        const running = findRunning();
-        return new Class(running, running.construct(globals, name, values));
-      };
+    if (Class === undefined) {
+      exports[name] = (...values: unknown[]) =>
+        findRunning().callFunction(globals, signature, values);
+      continue;
+    }
+    exports[name] = function (...values: unknown[]) {
+      const running = findRunning();
+      return new Class(running, running.construct(globals, name, values));
+    };
+    // As for a class in JavaScript. `createRaftNode` reads it.
+    Object.defineProperty(exports[name], "length", {
+      value: program.running.loaded.argumentCounts[name],
+    });
   }
   return exports;
 }

@@ -46,10 +46,10 @@ export async function readExerciseTexts(
       throw new Error(`${wordingPath}: in ${name}, ${error.message}`, { cause: error });
     }
   };
-  const task = translateText(reword("README.md", readme, wording.task), api);
+  const task = translateText(reword("README.md", readme, wording.task), `${api}\n${starter}`);
   // Authors' exercises may have a whole file of hints for the language.
   if (ownHints !== "") return createTexts(task, ownHints);
-  // Hints also speak of the starter's names, and of those in their own code.
+  // Hints also speak of the names in their own code.
   const names = [api, starter, hints].join("\n");
   const translated = changeProse(
     hints,

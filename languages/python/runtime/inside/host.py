@@ -177,6 +177,11 @@ def describe_program(exports: str) -> str:
                 key: interface.describe_export(program, key, kind, list(signatures.values()))
                 for key, kind in json.loads(exports).items()
             },
+            "argumentCounts": {
+                key: interface.count_required_arguments(vars(program)[key])
+                for key, kind in json.loads(exports).items()
+                if kind == "class"
+            },
             "hasState": bool(state.variables or state.caches),
             "literals": [
                 each for each in numbers if isinstance(each, int | float) and 2 <= each < 2**53

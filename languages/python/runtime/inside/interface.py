@@ -87,6 +87,16 @@ def describe_export(
     return [mark_async(each, method) for each, method in methods if callable(method)]
 
 
+def count_required_arguments(cls: type) -> int:
+    """Returns the number of arguments that a constructor requires, but at least 1."""
+    for base in cls.__mro__:
+        init = inspect.unwrap(base.__init__)
+        # A constructor with only *args passes them to its base class.
+        if isinstance(init, types.FunctionType) and init.__code__.co_argcount > 1:
+            return max(1, init.__code__.co_argcount - 1 - len(init.__defaults__ or ()))
+    return 1
+
+
 def mark_async(signature: dict[str, Any], function: Any) -> dict[str, Any]:
     return signature | {"isAsync": inspect.iscoroutinefunction(inspect.unwrap(function))}
 
