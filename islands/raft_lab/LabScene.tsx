@@ -82,7 +82,14 @@ export function LabScene(props: LabSceneProps) {
                 close={() => setInspected()}
               />
             )}
-            {hasLogs && <ServerLogs key={setup} scene={scene} ignoresWrites={lab.ignoresWrites} />}
+            {hasLogs && (
+              <ServerLogs
+                key={setup}
+                scene={scene}
+                ignoresWrites={lab.ignoresWrites}
+                isRecorded={!!recording}
+              />
+            )}
             {renderHelp && <fieldset disabled={!isHydrated}>{renderHelp(play, isBroken)}</fieldset>}
             <PropertyList world={simulation.world} hasLogs={hasLogs} />
           </>

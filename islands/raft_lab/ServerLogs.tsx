@@ -13,7 +13,12 @@ const LOGS_WIDTH = 340;
  * The logs of all servers, one below the other. Unless the program ignores writes, leaders have a
  * button to write to them.
  */
-export function ServerLogs({ scene, ignoresWrites }: { scene: Scene; ignoresWrites?: boolean }) {
+export function ServerLogs({ scene, ignoresWrites, isRecorded }: {
+  scene: Scene;
+  ignoresWrites?: boolean;
+  /** True for a recording of a program, which has no disks. */
+  isRecorded: boolean;
+}) {
   const { world } = scene.simulation;
   return (
     <div class="lab-logs">
@@ -51,7 +56,11 @@ export function ServerLogs({ scene, ignoresWrites }: { scene: Scene; ignoresWrit
           );
         })}
       </svg>
-      <p>An entry is green once its server knows that it is committed, and dashed until then.</p>
+      <p>
+        An entry is green once its server knows that it is committed, and dashed until
+        then.{isRecorded &&
+          " The lab can't show the log of a crashed server that runs this program."}
+      </p>
     </div>
   );
 }

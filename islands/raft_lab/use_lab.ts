@@ -91,9 +91,15 @@ export function useLab(
       ? listOwnPrograms(exercises, getLearnerStorage)
       : [createOwnProgram(shared)];
     setOwn(programs);
+    const query = new URLSearchParams(location.search);
     if (shared !== undefined) choose({ moment: first.moment }, programs);
-    else if (new URLSearchParams(location.search).get("program") === OWN_PROGRAM_QUERY_VALUE) {
-      const program = chooseOwnProgram(exercises, programs, readLanguage());
+    else if (query.get("program") === OWN_PROGRAM_QUERY_VALUE) {
+      const named = exercises.filter(({ slug }) => slug === query.get("exercise"));
+      const program = chooseOwnProgram(
+        named.length > 0 ? named : exercises,
+        programs,
+        readLanguage(),
+      );
       if (program === undefined) setNotice(NO_PROGRAM_MESSAGE);
       else choose({ program: program.key }, programs);
     }

@@ -1,7 +1,8 @@
-import type { Effect, Monitor, Node, Observation } from "@/engine/types.ts";
-import type { Guest } from "@/engine/world/guest.ts";
+import { createRaftNode } from "@/engine/raft/create_raft_node.ts";
+import type { Effect, Monitor, Observation } from "@/engine/types.ts";
+import { callGuest, type Guest, GuestExceptionError } from "@/engine/world/guest.ts";
 import { describeNode } from "@/engine/world/recorder.ts";
-import type { Json } from "@/engine/world/to_json.ts";
+import { type Json, toJson } from "@/engine/world/to_json.ts";
 import type { World } from "@/engine/world/world.ts";
 import type { RaftState } from "../figures/kit/raft_state.ts";
 import { createRaftClusterSetup, nameWrite } from "../figures/kit/scene/raft_cluster.ts";
@@ -10,6 +11,7 @@ import {
   type SimulationSetup,
   type TimedAction,
 } from "../figures/kit/scene/simulation.ts";
+import { LogObserver } from "./log_observer.ts";
 import { type ElectionState, RoleObserver } from "./role_observer.ts";
 
 /**
@@ -59,9 +61,7 @@ export function simulateCluster(
 ): Simulation {
   return new Simulation({
     ...createRaftClusterSetup(servers),
-    // Programs of the first Raft exercise expect a log as their second argument. It is empty here.
-    spawn: (context, { RaftNode }) =>
-      new (RaftNode as new (...values: unknown[]) => Node)(context, Object.freeze([])),
+    spawn: createRaftNode,
     guest: () => guest,
     seed,
     opening: actions,
@@ -82,12 +82,14 @@ class CallRecorder implements Monitor {
   /** Number of calls that already have their state. */
   #stateCount = 0;
   readonly #roles = new RoleObserver();
+  readonly #logs = new LogObserver();
 
   constructor(readonly guest: Guest) {}
 
   observe({ node }: { readonly node: string }, observation: Observation): undefined {
     this.#record(node, observation);
     this.#roles.observe(node, observation);
+    this.#logs.observe(node, observation);
   }
 
   #record(node: string, observation: Observation): void {
@@ -124,7 +126,14 @@ class CallRecorder implements Monitor {
     for (const call of this.#calls.slice(this.#stateCount)) {
       const index = this.world.indexOf(call.node);
       const fields = describeNode(this.guest, this.world, index);
-      call.state = findRaftState(fields, this.#roles.read(call.node));
+      const privateFields = describePrivateFields(
+        this.guest,
+        this.world.states[index].process.node,
+      );
+      call.state = {
+        ...findElectionState(fields, this.#roles.read(call.node)),
+        ...this.#logs.read(call.node, [fields, ...privateFields]),
+      };
     }
     this.#stateCount = this.#calls.length;
   }
@@ -137,12 +146,12 @@ const ROLE_PATTERN = /^(?:follower|candidate|leader)$/i;
 type ShownRaftState = Pick<RaftState, "role" | "term" | "votes" | "log" | "commitIndex">;
 
 /**
- * Finds a Raft node's state in the fields of a program. Learners may name their fields as they
+ * Finds a node's role, term and votes in its fields. Learners may name their fields as they
  * like, so the fields are recognized by their values and by parts of their names.
  *
  * @param observed the state that the node's messages show. It stands in for missing fields.
  */
-function findRaftState(fields: Json, observed: ElectionState): ShownRaftState {
+function findElectionState(fields: Json, observed: ElectionState): ElectionState {
   const entries = Object.entries(fields as Readonly<Record<string, Json>>);
   const find = <Value>(part: RegExp, hasRightType: (value: Json) => boolean) =>
     entries.find(([name, value]) => part.test(name) && hasRightType(value))?.[1] as
@@ -160,12 +169,18 @@ function findRaftState(fields: Json, observed: ElectionState): ShownRaftState {
     votes: typeof votes === "number"
       ? Array.from({ length: votes }, () => "")
       : votes ?? observed.votes,
-    log: find<RaftState["log"]>(/log|entries/i, isLog) ?? [],
-    commitIndex: find<number>(/commit/i, isNumber) ?? 0,
   };
 }
 
-function isLog(value: Json): boolean {
-  return Array.isArray(value) &&
-    value.every((entry) => typeof entry === "object" && entry !== null && "term" in entry);
+function describePrivateFields(guest: Guest, node: object | undefined): Json[] {
+  try {
+    return callGuest(
+      guest,
+      () => guest.readPrivateFields?.(node ?? {}).map((value) => toJson(value)) ?? [],
+    );
+  } catch (error) {
+    // A getter of the program threw.
+    if (error instanceof GuestExceptionError) return [];
+    throw error;
+  }
 }

@@ -42,23 +42,7 @@ export function runCluster(runtime: Runtime, { source, run }: ClusterRequest): C
 
 /** Loads a program that was written for one of the Raft exercises. */
 function loadRaft(runtime: Runtime, source: string): Guest {
-  const guest = runtime.createGuest({ source, exports: { RaftNode: "class" } });
-  // The lab passes a log, which only the first exercise expects. Python refuses an extra argument.
-  return runtime.api.includes("def on_command(") ? dropLogArgument(guest) : guest;
-}
-
-function dropLogArgument(guest: Guest): Guest {
-  return {
-    ...guest,
-    instantiate(random) {
-      const Program = guest.instantiate(random).RaftNode as new (context: unknown) => object;
-      return {
-        RaftNode: function (context: unknown) {
-          return new Program(context);
-        },
-      };
-    },
-  };
+  return runtime.createGuest({ source, exports: { RaftNode: "class" } });
 }
 
 /** Maximum duration of the search for a shorter run, before the language's factor. */

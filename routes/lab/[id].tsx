@@ -8,7 +8,7 @@ import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
 import { SHARED_PROGRAM_KEY } from "@/islands/raft_lab/use_lab.ts";
 import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { define } from "@/server/site/define.ts";
-import { ignoresWrites } from "@/server/practice/runs_in_lab.ts";
+import { ignoresWrites } from "@/islands/raft_lab/runs_in_lab.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
 import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
 

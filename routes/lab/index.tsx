@@ -4,7 +4,7 @@ import RaftLab from "@/islands/RaftLab.tsx";
 import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
 import type { Attempt } from "@/server/submissions/grading_service.ts";
 import { define } from "@/server/site/define.ts";
-import { canRunInLab, ignoresWrites } from "@/server/practice/runs_in_lab.ts";
+import { canRunInLab, ignoresWrites } from "@/islands/raft_lab/runs_in_lab.ts";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 
 /** Maximum number of attempts to choose from, for each exercise. */
