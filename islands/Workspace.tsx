@@ -7,6 +7,7 @@ import { LanguageSwitch } from "./workspace/LanguageSwitch.tsx";
 import { MaximizeButton } from "./workspace/MaximizeButton.tsx";
 import { Hints } from "./workspace/Hints.tsx";
 import { IdPrefix } from "./workspace/id_prefix.ts";
+import { HeadStart } from "./workspace/NextStage.tsx";
 import { PaneEdge } from "./workspace/PaneEdge.tsx";
 import { PaneGroup } from "./workspace/PaneGroup.tsx";
 import { PaneTabs } from "./workspace/PaneTabs.tsx";
@@ -147,6 +148,7 @@ function Task({ workspace, html }: { workspace: WorkspaceState; html: string }) 
   return (
     <>
       <StageBar workspace={workspace} />
+      <HeadStart workspace={workspace} />
       <div class="px-5 pb-5">
         <Html html={html} />
         <div class="border-t border-line pt-5">

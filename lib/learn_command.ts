@@ -6,3 +6,10 @@
 export function formatLearnCommand(origin: string): string {
   return `npx --yes --allow-remote=all --fetch-retries=0 ${origin}/learn.tgz`;
 }
+
+/** The exercise whose program `real` runs as the store. */
+export const STORE_SLUG = "raft-kv";
+/** The exercises whose programs `real` can run under the store. */
+export const REAL_RAFT_SLUGS: readonly string[] = ["raft-persistence", "raft-snapshots"];
+/** The arguments that run the learner's latest passing Raft as real processes. */
+export const FINALE_ARGUMENTS = "real --raft site";

@@ -1,7 +1,9 @@
 import type { NextStop } from "./next_stop.ts";
 
 /** The button that leads to the next stop. Without one, it leads to the table of contents. */
-export function ContinueLink({ next }: { next: NextStop | undefined }) {
+export function ContinueLink(
+  { next, prefix = "Continue" }: { next: NextStop | undefined; prefix?: string },
+) {
   return (
     <a
       href={next?.href ?? "/chapter"}
@@ -11,7 +13,7 @@ export function ContinueLink({ next }: { next: NextStop | undefined }) {
     >
       <span class="min-w-0">
         <span class="block text-[1.0625rem] font-semibold leading-snug">
-          {next === undefined ? "Back to the course" : `Continue: ${next.title}`}
+          {next === undefined ? "Back to the course" : `${prefix}: ${next.title}`}
         </span>{" "}
         {next !== undefined && (
           <span class="mt-0.5 flex flex-wrap gap-x-4 text-sm font-normal leading-snug">

@@ -6,7 +6,7 @@ import { ApiFile } from "./ApiFile.tsx";
 import { getTabClass, PANE_HEAD_CLASS } from "./PaneTabs.tsx";
 import { ProgramFile } from "./ProgramFile.tsx";
 import { ProgramNotes } from "./ProgramNotes.tsx";
-import { ProgramTools } from "./ProgramTools.tsx";
+import { ProgramTools, useResetting } from "./ProgramTools.tsx";
 import type { Workspace } from "./use_workspace.ts";
 
 const FILE_NAMES = ["program", "api"] as const;
@@ -17,37 +17,22 @@ export function CodePane({ workspace, children }: {
   /** Buttons after the tools. */
   children?: ComponentChildren;
 }) {
-  const { program, language, files, file, openFile } = workspace;
+  const { exercise, program, carry, language, files, file } = workspace;
   const [comparedKey, setComparedKey] = useState<string>();
   useEffect(() => setComparedKey(undefined), [language]);
+  const resetting = useResetting(program, files);
+  // Reset and Compare would show our starter before the learner has chosen it.
+  const isChoosing = exercise.earlierPart !== undefined && carry.state === "empty";
   return (
     <>
       <SubmitForm workspace={workspace} />
       <div class={PANE_HEAD_CLASS}>
-        <div
-          role="group"
-          aria-label="Files"
-          data-awaits-language={!program.hasScript || undefined}
-          class="flex h-full"
-        >
-          {FILE_NAMES.map((name) => (
-            <button
-              key={name}
-              type="button"
-              aria-pressed={name === file.name}
-              onClick={() => openFile({ name })}
-              class={getTabClass(name === file.name)}
-            >
-              {name + getLanguage(language).extension}
-            </button>
-          ))}
-        </div>
+        <FileTabs workspace={workspace} />
         <div class="flex items-center">
-          {file.name === "program" && files !== undefined && (
+          {file.name === "program" && files !== undefined && !isChoosing && (
             <ProgramTools
-              key={language}
               program={program}
-              starter={files.starter}
+              resetting={resetting}
               compare={() => setComparedKey("starter")}
             />
           )}
@@ -62,6 +47,7 @@ export function CodePane({ workspace, children }: {
           <ProgramFile
             workspace={workspace}
             files={files}
+            reset={resetting.reset}
             comparedKey={comparedKey}
             setComparedKey={setComparedKey}
             isHidden={file.name !== "program"}
@@ -70,6 +56,29 @@ export function CodePane({ workspace, children }: {
       )}
       <ProgramNotes workspace={workspace} />
     </>
+  );
+}
+
+function FileTabs({ workspace: { program, language, file, openFile } }: { workspace: Workspace }) {
+  return (
+    <div
+      role="group"
+      aria-label="Files"
+      data-awaits-language={!program.hasScript || undefined}
+      class="flex h-full"
+    >
+      {FILE_NAMES.map((name) => (
+        <button
+          key={name}
+          type="button"
+          aria-pressed={name === file.name}
+          onClick={() => openFile({ name })}
+          class={getTabClass(name === file.name)}
+        >
+          {name + getLanguage(language).extension}
+        </button>
+      ))}
+    </div>
   );
 }
 

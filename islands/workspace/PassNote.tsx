@@ -1,9 +1,12 @@
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { ButtonLink } from "@/components/Button.tsx";
+import { LearnCommand } from "@/components/LearnCommand.tsx";
 import { type DeepCheckState, describeDeepCheck } from "@/lib/deep_check_state.ts";
-import { isInCore, type Stop } from "@/lib/path.ts";
+import { FINALE_ARGUMENTS } from "@/lib/learn_command.ts";
+import { isInCore, type LearnerStop, type Stop } from "@/lib/path.ts";
 import Continue from "../Continue.tsx";
+import { ContinueLink } from "../path/ContinueLink.tsx";
 import { usePath } from "../path/use_path.ts";
 import type { ExerciseWork } from "./use_workspace.ts";
 
@@ -14,11 +17,12 @@ export function PassNote({ exercise, isNew, deepCheck }: {
   isNew: boolean;
   deepCheck?: DeepCheckState;
 }) {
-  const { slug, title, nextStop, hasQuestions, withholdsSolution } = exercise;
+  const { slug, title, hasQuestions, withholdsSolution } = exercise;
+  const { labPath, store } = exercise.afterPass;
   const { stops } = usePath();
   const isRaft = slug === "raft-election";
   const warmUp = isRaft ? undefined : findWarmUp(stops, slug);
-  const wayOn = <Continue after={`exercise/${slug}`} rendered={nextStop} />;
+  const wayOn = <WayOn exercise={exercise} />;
   return (
     <div
       class={`mx-4 mb-3 mt-1 rounded-xl border border-good/40 bg-good/10 p-4 sm:p-5 ${
@@ -43,9 +47,13 @@ export function PassNote({ exercise, isNew, deepCheck }: {
           {deepCheck?.state !== "failed" && <UnbrokenNote warmUp={warmUp} deepCheck={deepCheck} />}
         </div>
       </div>
+      {store !== undefined && <Finale store={store} />}
       <div class="mt-4 flex flex-wrap items-center gap-3">
         {isRaft && <OwnRaftButton>{wayOn}</OwnRaftButton>}
         {wayOn}
+        {labPath !== undefined && (
+          <ButtonLink href={labPath} kind="secondary">Try to break it in the lab</ButtonLink>
+        )}
         {!withholdsSolution && (
           <ButtonLink href={`/exercises/${slug}/solution`} kind="secondary">
             See our solution
@@ -60,6 +68,42 @@ export function PassNote({ exercise, isNew, deepCheck }: {
           </a>: up to three optional questions.
         </p>
       )}
+    </div>
+  );
+}
+
+/** Leads to the next part or to the missing store, or else along the path. The core offers both. */
+function WayOn({ exercise: { slug, nextStop, afterPass } }: { exercise: ExerciseWork }) {
+  const { nextPart, store } = afterPass;
+  const alongPath = <Continue after={`exercise/${slug}`} rendered={nextStop} />;
+  if (nextPart === undefined) {
+    return store?.isDone === false ? <ContinueLink next={store} /> : alongPath;
+  }
+  return (
+    <div class="ways-on">
+      <ContinueLink prefix="Next part" next={{ ...nextPart, turn: "Builds on your program" }} />
+      {afterPass.isInCore && alongPath}
+    </div>
+  );
+}
+
+/** The command that runs the learner's Raft on their own machine. */
+function Finale({ store }: { store: LearnerStop }) {
+  const [origin, setOrigin] = useState<string>();
+  useEffect(() => setOrigin(location.origin), []);
+  return (
+    <div class="mt-4 space-y-2 text-[0.9375rem]">
+      <p>
+        <strong class="font-semibold">Run your Raft for real.</strong> {!store.isDone && (
+          <>
+            It needs a store on top, so first write{" "}
+            <a href={store.href} class="underline underline-offset-4">“{store.title}”</a>.{" "}
+          </>
+        )}
+        With Node 20 or later, this command starts your Raft and your store as three processes on
+        your machine. Then press <kbd>k</kbd> to kill the leader.
+      </p>
+      {origin !== undefined && <LearnCommand origin={origin} args={FINALE_ARGUMENTS} />}
     </div>
   );
 }

@@ -1,8 +1,7 @@
-import type { AttemptSummary } from "@/components/AttemptList.tsx";
-import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { getLanguage } from "@/languages/languages.ts";
 import { describeMoment } from "@/lib/describe_moment.ts";
 import { readAttempt } from "./api_client.ts";
-import type { ServerDraft } from "./draft_sync.ts";
+import { BeginningChoice } from "./BeginningChoice.tsx";
 import { type ComparableProgram, ProgramDiff } from "./ProgramDiff.tsx";
 import { DraftConflict } from "./DraftConflict.tsx";
 import type { ProgramFiles } from "./use_work_in_language.ts";
@@ -17,13 +16,14 @@ export interface ProgramFileProps {
    */
   readonly comparedKey: string | undefined;
   readonly setComparedKey: (other: string | undefined) => void;
+  readonly reset: () => void;
   readonly isHidden: boolean;
 }
 
 /** The program in the editor (a text area until that has loaded), or compared with another one. */
 export function ProgramFile(props: ProgramFileProps) {
-  const { workspace, files: { starter, source }, comparedKey, setComparedKey, isHidden } = props;
-  const { program, draftSync, attempts, language, exercise } = workspace;
+  const { workspace, files, reset, comparedKey, setComparedKey, isHidden } = props;
+  const { program, draftSync, language, exercise } = workspace;
   // The server does not know the learner's language. Until the script runs, the style sheet decides.
   const isGuess = !program.hasScript && exercise.languages.length > 1;
   return (
@@ -35,10 +35,18 @@ export function ProgramFile(props: ProgramFileProps) {
           compare={() => setComparedKey("theirs")}
         />
       )}
+      {exercise.earlierPart !== undefined && draftSync.theirs === undefined && (
+        <BeginningChoice
+          workspace={workspace}
+          files={files}
+          part={exercise.earlierPart}
+          reset={reset}
+        />
+      )}
       {comparedKey !== undefined && (
         <ProgramDiff
           key={comparedKey}
-          others={listComparablePrograms({ language, starter, attempts, theirs: draftSync.theirs })}
+          others={listComparablePrograms(workspace, files)}
           language={language}
           initialKey={comparedKey}
           readProgram={program.read}
@@ -62,7 +70,7 @@ export function ProgramFile(props: ProgramFileProps) {
           autocapitalize="off"
           wrap="off"
           aria-label={program.label}
-          defaultValue={source}
+          defaultValue={files.source}
           onInput={program.handleChange}
           class={`w-full flex-1 resize-none bg-sunken p-3 font-mono text-[0.8125rem] leading-normal ${
             program.hasEditor ? "hidden" : "block"
@@ -74,20 +82,25 @@ export function ProgramFile(props: ProgramFileProps) {
   );
 }
 
+const BEGINNING_LABELS = {
+  starter: "the starter",
+  pass: "your pass of the previous part",
+  attempt: "your attempt at the previous part",
+  nothing: "an empty file",
+};
+
 /** Lists the programs that the learner's program can be compared with. */
-function listComparablePrograms({ language, starter, attempts, theirs }: {
-  readonly language: LanguageName;
-  readonly starter: string;
-  /** The learner's attempts, newest first. */
-  readonly attempts: readonly AttemptSummary[];
-  readonly theirs: ServerDraft | undefined;
-}): readonly ComparableProgram[] {
+function listComparablePrograms(
+  { language, attempts, draftSync: { theirs } }: Workspace,
+  { beginning }: ProgramFiles,
+): readonly ComparableProgram[] {
   const others: ComparableProgram[] = attempts.map(({ id, createdAt, standing }, index) => ({
     key: id,
     label: `attempt ${attempts.length - index}, ${standing}, ${describeMoment(createdAt)}`,
     load: () => readAttempt(id),
   })).filter((_, index) => getLanguage(attempts[index].language).name === language);
-  others.unshift({ key: "starter", label: "the starter", load: () => Promise.resolve(starter) });
+  const label = BEGINNING_LABELS[beginning.kind];
+  others.unshift({ key: "starter", label, load: () => Promise.resolve(beginning.source) });
   if (theirs !== undefined) {
     const load = () => Promise.resolve(theirs.source);
     others.unshift({ key: "theirs", label: "the other draft", load });

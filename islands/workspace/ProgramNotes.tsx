@@ -10,7 +10,9 @@ import type { Workspace } from "./use_workspace.ts";
  * editor's description for screen readers.
  */
 export function ProgramNotes({ workspace }: { workspace: Workspace }) {
-  const { program, language, draftSync: { place } } = workspace;
+  const { program, language, carry, exercise, draftSync: { place } } = workspace;
+  const origin = carry.state === "untouched" &&
+    `This is your program from “${exercise.earlierPart?.title}”.`;
   return (
     <>
       <p role="status" class={program.formatError === "" ? "" : "px-3 py-1 text-sm text-warn"}>
@@ -25,7 +27,7 @@ export function ProgramNotes({ workspace }: { workspace: Workspace }) {
           ? <TypeErrors program={program} />
           : `One ${getLanguage(language).title} file of at most ${SOURCE_SIZE_MAX}.`}
         {program.isDraftSaved
-          ? <span>{DRAFT_PLACE_TEXTS[place]}</span>
+          ? <span>{origin || DRAFT_PLACE_TEXTS[place]}</span>
           : (
             <strong class="font-medium text-warn">
               This browser cannot save your draft. Copy it before you leave the page.

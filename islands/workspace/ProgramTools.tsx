@@ -1,16 +1,49 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { ProgramEditor } from "./use_program.ts";
+import type { ProgramFiles } from "./use_work_in_language.ts";
+
+interface Resetting {
+  readonly reset: () => void;
+  /** Set after a reset has replaced a program. */
+  readonly undo?: () => void;
+}
+
+/** Resets the program to its beginning, and keeps the one that it replaces. */
+export function useResetting(program: ProgramEditor, files: ProgramFiles | undefined): Resetting {
+  const [replacedSource, setReplacedSource] = useState("");
+  useEffect(() => setReplacedSource(""), [files]);
+  const undo = () => {
+    program.replace(replacedSource);
+    setReplacedSource("");
+  };
+  return {
+    reset() {
+      if (files === undefined || program.read() === files.beginning.source) return;
+      setReplacedSource(program.read());
+      program.replace(files.beginning.source);
+    },
+    undo: replacedSource.trim() === "" ? undefined : undo,
+  };
+}
 
 /** Buttons above the program, except Run and Submit. */
-export function ProgramTools({ program, starter, compare }: {
+export function ProgramTools({ program, resetting, compare }: {
   program: ProgramEditor;
-  starter: string;
+  resetting: Resetting;
   compare: () => void;
 }) {
   return (
     <>
       {program.editor.current?.canFormat && <FormatButton program={program} />}
-      {program.hasScript && <ResetButton program={program} starter={starter} />}
+      {program.hasScript && (
+        <button
+          type="button"
+          onClick={resetting.undo ?? resetting.reset}
+          class={QUIET_BUTTON_CLASS}
+        >
+          {resetting.undo ? "Undo the reset" : "Reset"}
+        </button>
+      )}
       {program.hasScript && (
         <button type="button" onClick={compare} class={QUIET_BUTTON_CLASS}>Compare</button>
       )}
@@ -29,25 +62,6 @@ function FormatButton({ program }: { program: ProgramEditor }) {
       class={QUIET_BUTTON_CLASS}
     >
       Format
-    </button>
-  );
-}
-
-function ResetButton({ program, starter }: { program: ProgramEditor; starter: string }) {
-  const [replacedSource, setReplacedSource] = useState<string>();
-  const canUndo = replacedSource !== undefined;
-  return (
-    <button
-      type="button"
-      onClick={() => {
-        const previousSource = program.read();
-        if (!canUndo && previousSource === starter) return;
-        program.replace(replacedSource ?? starter);
-        setReplacedSource(canUndo ? undefined : previousSource);
-      }}
-      class={QUIET_BUTTON_CLASS}
-    >
-      {canUndo ? "Undo the reset" : "Reset"}
     </button>
   );
 }

@@ -67,10 +67,14 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
 }
 
 function createRanHeadline(
-  { outcome, stageHeadline }: Extract<RunStatus, { kind: "ran" }>,
+  { outcome, stageHeadline, isUntouched }: Extract<RunStatus, { kind: "ran" }>,
 ): ResultHeadline {
   switch (outcome.kind) {
     case "not gradable":
+      // It has passed the earlier part, so it only lacks something that this one asks for.
+      if (isUntouched) {
+        return { title: "Not yet: this part asks for more", detail: "", verdict: "failed" };
+      }
       return { title: "The program cannot run", detail: "", verdict: "not gradable" };
     case "ran out":
       return { title: "The program ran out of time or memory", detail: "", verdict: "ran out" };

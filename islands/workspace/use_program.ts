@@ -77,8 +77,8 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
     setTypeCheck({ kind: "waiting" });
     if (files === undefined) return;
     const area = textarea.current!;
-    // Text typed before the script ran takes precedence over the draft.
-    if (area.value === files.source) area.value = drafts.read() ?? area.value;
+    // Text typed before the script ran takes precedence over the draft. HTML drops a first blank line.
+    if (area.value.trim() === files.source.trim()) area.value = drafts.read() ?? files.source;
     let isCancelled = false;
     loadEditor({
       slug,

@@ -17,7 +17,12 @@ export type RunStatus =
   | { readonly kind: "running"; readonly stats?: Stats }
   | { readonly kind: "stopped" }
   /** `stageHeadline` is set if the checks ran stage by stage. */
-  | { readonly kind: "ran"; readonly outcome: RunOutcome; readonly stageHeadline?: string }
+  | {
+    readonly kind: "ran";
+    readonly outcome: RunOutcome;
+    readonly stageHeadline?: string;
+    readonly isUntouched?: boolean;
+  }
   | { readonly kind: "sending" }
   | {
     readonly kind: "grading";
@@ -61,6 +66,8 @@ export interface RunResultOptions {
   /** False until the worker that runs the program should load ahead of the first Run. */
   readonly warmsUp: boolean;
   readonly read: () => string;
+  /** True while the program is unchanged from the earlier part. */
+  readonly isUntouched: boolean;
 }
 
 const NO_RESULT: RunStatus = { kind: "none" };
@@ -69,10 +76,11 @@ const LOAD_ERROR_MESSAGE =
 
 /** Runs and submits programs, and keeps the result of the latest Run or Submit in each language. */
 export function useRunResult(options: RunResultOptions) {
-  const { language, read, staging } = options;
+  const { language, read, staging, isUntouched } = options;
   const [statuses, setStatuses] = useState<Partial<Record<LanguageName, RunStatus>>>({});
   const latestOperations = useRef(new Map<LanguageName, RunOrSubmit>()).current;
   const runner = useRunner(options);
+  useArrivalRun(options, runner.load, () => latestOperations.has(language));
 
   const startOperation = (): RunOrSubmit => {
     const operation: RunOrSubmit = {
@@ -97,7 +105,8 @@ export function useRunResult(options: RunResultOptions) {
     const outcome = await loaded.run(read(), { isLatest, onProgress, staging: staging.request });
     if (outcome.kind === "stopped") return show(outcome);
     const stages = outcome.kind === "done" && isLatest() ? outcome.stages : undefined;
-    show({ kind: "ran", outcome, stageHeadline: stages && staging.record(stages.passedCount) });
+    const stageHeadline = stages && staging.record(stages.passedCount, isUntouched);
+    show({ kind: "ran", outcome, stageHeadline, isUntouched });
   };
 
   const stop = () => {
@@ -110,6 +119,27 @@ export function useRunResult(options: RunResultOptions) {
     return startOperation();
   });
   return { status: statuses[language] ?? NO_RESULT, run, stop, clear, ...submission };
+}
+
+/** Quietly tries a program that has just arrived, so that nobody works on a stage that it passes. */
+function useArrivalRun(
+  { language, read, staging, isUntouched, warmsUp }: RunResultOptions,
+  loadRunner: () => Promise<ProgramRunner | undefined>,
+  hasOperation: () => boolean,
+): void {
+  const isDue = warmsUp && isUntouched && staging.progress.carriedCount === undefined;
+  useEffect(() => {
+    if (!isDue || staging.request === undefined) return;
+    const source = read();
+    loadRunner().then(async (runner) => {
+      // This would stop the learner's own Run.
+      if (hasOperation()) return;
+      const outcome = await runner?.client.run(source, {}, { staging: staging.request });
+      if (outcome?.kind === "done" && outcome.stages) {
+        staging.recordArrival(outcome.stages.passedCount);
+      }
+    }, () => {});
+  }, [isDue, language]);
 }
 
 /** Loads the runner for a language on first use, and closes it when the language changes. */

@@ -41,6 +41,13 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
     setShown(stage);
     if (stage !== "whole" && stage <= progress.bestCount + 1) setReached(Math.max(reached, stage));
   };
+  const store = (passedCount: number, isUntouched: boolean): StageProgress => {
+    const next = addRun(readStageProgress(slug)[language] ?? progress, passedCount, isUntouched);
+    setProgress(next);
+    writeStageProgress(slug, language, next);
+    if (isUntouched) setReached((before) => Math.min(before, passedCount + 1));
+    return next;
+  };
   return {
     progress,
     shown,
@@ -54,11 +61,11 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
       show(stage);
       setFocusRequests(focusRequests + 1);
     },
+    /** Records how far the program from the earlier part gets, and leaves the text where it is. */
+    recordArrival: (passedCount: number): void => void store(passedCount, true),
     /** Records how far a run got, and returns the headline of its result. */
-    record(passedCount: number): string {
-      const next = addRun(readStageProgress(slug)[language] ?? progress, passedCount);
-      setProgress(next);
-      writeStageProgress(slug, language, next);
+    record(passedCount: number, isUntouched = false): string {
+      const next = store(passedCount, isUntouched);
       // The text and the hints at hand are those of the stage that failed.
       if (passedCount < current) {
         setShown((before) => before === "whole" ? before : passedCount + 1);

@@ -3,12 +3,15 @@ import type { ExerciseHelp } from "@/components/failure/FailureHelp.tsx";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
 import { type ExerciseFiles, loadExerciseFiles } from "../run/load_exercise_files.ts";
 import { findUsedLanguage, useLanguage } from "../use_language.ts";
+import { type Beginning, chooseBeginning } from "./earlier_part.ts";
 import type { ExerciseWork } from "./use_workspace.ts";
 
 /** The exercise's files in one language, and the program with which the learner starts. */
 export interface ProgramFiles extends ExerciseFiles {
-  /** Program of the latest submission in the language, or the starter. */
+  /** The program to open if there is no draft. Empty if the learner has to choose one. */
   readonly source: string;
+  /** The program for Reset and Compare: the starter, or the learner's own from the earlier part. */
+  readonly beginning: { readonly kind: Beginning["kind"]; readonly source: string };
 }
 
 /** The parts of an exercise that depend on the chosen language. */
@@ -24,18 +27,22 @@ export interface WorkInLanguage {
 
 /** Follows the learner's choice of a language. The page brings only the default language's files. */
 export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
-  const { slug, starter, apiSource, source, sourceByLanguage } = exercise;
+  const { slug, starter, apiSource } = exercise;
   const language = findUsedLanguage(useLanguage()[0], exercise.languages);
-  const [filesByLanguage, setFiles] = useState<Partial<Record<LanguageName, ProgramFiles>>>({
-    [DEFAULT_LANGUAGE.name]: { starter, api: apiSource, source },
-  });
+  const [filesByLanguage, setFiles] = useState<Partial<Record<LanguageName, ProgramFiles>>>(() => ({
+    [DEFAULT_LANGUAGE.name]: addPrograms(
+      { starter, api: apiSource },
+      exercise,
+      DEFAULT_LANGUAGE.name,
+    ),
+  }));
   const [loadError, setLoadError] = useState("");
   const files = filesByLanguage[language];
   const load = () => {
     setLoadError("");
     if (files !== undefined) return;
     loadExerciseFiles(slug, language).then(({ starter, api }) => {
-      const loaded = { starter, api, source: sourceByLanguage[language] ?? starter };
+      const loaded = addPrograms({ starter, api }, exercise, language);
       setFiles((others) => ({ [language]: loaded, ...others }));
     }, (error: Error) => setLoadError(error.message));
   };
@@ -45,4 +52,23 @@ export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
     checkHints: { ...exercise.checkHints, ...exercise.checkHintsByLanguage[language] },
   };
   return { language, files, help, loadError, loadAgain: load };
+}
+
+function addPrograms(
+  files: ExerciseFiles,
+  { earlierPart, sourceByLanguage }: ExerciseWork,
+  language: LanguageName,
+): ProgramFiles {
+  const { kind, source = files.starter } = chooseBeginning(earlierPart, language);
+  const needsChoice = earlierPart !== undefined && kind !== "pass";
+  return {
+    ...files,
+    source: toEditorText(sourceByLanguage[language] ?? (needsChoice ? "" : source)),
+    beginning: { kind, source: toEditorText(source) },
+  };
+}
+
+/** A text area converts Windows line ends, which would then look like the learner's changes. */
+function toEditorText(source: string): string {
+  return source.replace(/\r\n?/g, "\n");
 }

@@ -10,6 +10,9 @@ import type { CodeDisplay } from "../debugger/shown_step.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { NextStop } from "../path/next_stop.ts";
 import type { HintsProps } from "./Hints.tsx";
+import type { AfterPass } from "./after_pass.ts";
+import type { EarlierPart } from "./earlier_part.ts";
+import { useCarry } from "./use_carry.ts";
 import { useDraftSync } from "./use_draft_sync.ts";
 import { type ProgramEditor, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
@@ -35,10 +38,11 @@ export interface ExerciseWork {
   readonly starter: string;
   /** Text of the exercise's `api.ts`. */
   readonly apiSource: string;
-  /** Initial program in the default language: that of its latest submission, or the starter. */
-  readonly source: string;
-  /** Program of the latest submission in each other language. */
+  /** Program of the latest submission in each language. */
   readonly sourceByLanguage: Partial<Record<LanguageName, string>>;
+  /** Set if the exercise continues another one. */
+  readonly earlierPart?: EarlierPart;
+  readonly afterPass: AfterPass;
   readonly attempts: readonly AttemptSummary[];
   /** False for learners without a class, who see only checks. */
   readonly showsPoints: boolean;
@@ -73,21 +77,23 @@ export type Workspace = ReturnType<typeof useWorkspace>;
 
 /** State of a workspace: the program, and the result of the last Run or Submit. */
 export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
-  const { slug } = exercise;
   const work = useWorkInLanguage(exercise);
   const { language, files } = work;
+  const edition = { slug: exercise.slug, language, files };
   const [file, openFile] = useState<OpenFile>({ name: "program" });
   useEffect(() => openFile(({ name }) => ({ name })), [language]);
   const program: ProgramEditor = useProgram({
-    slug,
-    language,
-    files,
+    ...edition,
     checksTypes: layout.isInUse,
     onRun: () => run(),
     showApi: (definition) => openFile({ name: "api", definition }),
-    onChange: () => draftSync.handleChange(),
+    onChange() {
+      draftSync.handleChange();
+      carry.handleChange();
+    },
   });
-  const draftSync = useDraftSync({ slug, language, files, program });
+  const carry = useCarry({ ...edition, program });
+  const draftSync = useDraftSync({ ...edition, program });
   const staging = useStages(exercise, language);
   const result = useRunResult({
     ...exercise,
@@ -95,6 +101,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     language,
     warmsUp: layout.isInUse && program.hasEditor,
     read: program.read,
+    isUntouched: carry.state === "untouched",
   });
   const start = (operation: () => void): void => {
     if (files === undefined) return;
@@ -125,6 +132,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     openFile,
     program,
     draftSync,
+    carry,
     staging,
     run,
     send,

@@ -6,6 +6,8 @@ export interface StageProgress {
   readonly passedCount: number;
   /** The most that any run has passed. */
   readonly bestCount: number;
+  /** Number of stages that the unchanged program from the earlier part passed, if it was tried. */
+  readonly carriedCount?: number;
 }
 
 /** A stage is broken if it has passed before, and the last run failed in it. */
@@ -13,8 +15,22 @@ export type StageState = "passed" | "broken" | "not yet";
 
 export const NO_PROGRESS: StageProgress = { passedCount: 0, bestCount: 0 };
 
-export function addRun({ bestCount }: StageProgress, passedCount: number): StageProgress {
-  return { passedCount, bestCount: Math.max(bestCount, passedCount) };
+/** @param isUntouched true if the program is unchanged from the earlier part. */
+export function addRun(
+  progress: StageProgress,
+  passedCount: number,
+  isUntouched = false,
+): StageProgress {
+  // The stages that passed before belong to the program that this one has replaced.
+  if (isUntouched) return { passedCount, bestCount: passedCount, carriedCount: passedCount };
+  return { ...progress, passedCount, bestCount: Math.max(progress.bestCount, passedCount) };
+}
+
+/** Praises the stages that needed no new work, as long as the program is at just that point. */
+export function describeHeadStart({ passedCount, carriedCount }: StageProgress): string {
+  if (passedCount === 0 || passedCount !== carriedCount) return "";
+  const names = ["stage 1", "stages 1 and 2"][passedCount - 1] ?? `stages 1 to ${passedCount}`;
+  return `Your earlier work pays off: the program that you brought already passes ${names}.`;
 }
 
 /** Returns the state of the stage with this number, from 1. */

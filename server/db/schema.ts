@@ -584,7 +584,7 @@ export interface MistakeTable {
   family: string | null;
   /** The sentence of that family: "forgets its vote in a crash". */
   does: string | null;
-  /** 1 if the program is the exercise's starter. It then has no family. */
+  /** 1 if the program is the starter, or unchanged from the earlier part. It then has no family. */
   is_starter: Generated<number>;
   /** The first stage that it fails, from 1, or one more than the last. Null if unknown. */
   stage: number | null;

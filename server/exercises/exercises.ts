@@ -24,6 +24,18 @@ export async function listExercises(root: string): Promise<ExerciseEntry[]> {
   return entries.sort((one, other) => rank(one) - rank(other) || one.order - other.order);
 }
 
+/** Lists the parts that an exercise continues, the nearest first. */
+export function listEarlierParts(
+  exercises: readonly ExerciseEntry[],
+  { continues }: Exercise,
+): ExerciseEntry[] {
+  const part = exercises.find(({ slug }) => slug === continues);
+  // Leaving out the part ends a cycle.
+  return part === undefined
+    ? []
+    : [part, ...listEarlierParts(exercises.filter((each) => each !== part), part)];
+}
+
 /** Lists the folders in `exercises/`, sorted by name. */
 export async function listExerciseSlugs(root: string): Promise<string[]> {
   const slugs: string[] = [];

@@ -58,6 +58,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/api/break/day/:date/calls": "anyone",
   "/api/break/day/:date/solution": "anyone",
   "/api/exercises/:slug/attempts": "own",
+  "/api/exercises/:slug/earlier-part": "own",
   "/api/exercises/:slug/draft": "own",
   "/api/exercises/:slug/files": "anyone",
   "/api/exercises/:slug/hints": "own",

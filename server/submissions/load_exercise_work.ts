@@ -1,5 +1,7 @@
+import type { AttemptSummary } from "@/components/AttemptList.tsx";
 import { selectTaskRules } from "@/explanations/rules/task_rules.ts";
 import { planNextStop } from "@/islands/path/next_stop.ts";
+import { planAfterPass } from "@/islands/workspace/after_pass.ts";
 import type { ExerciseWork } from "@/islands/workspace/use_workspace.ts";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
 import type { LearnerStop } from "@/lib/path.ts";
@@ -9,7 +11,7 @@ import type { Stage } from "@/lib/stages/stage.ts";
 import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
 import { findHiddenNamesRule, listAllowedLanguages } from "@/server/classes/cohort_rules.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
-import type { ExercisePage } from "@/server/exercises/exercises.ts";
+import { type ExercisePage, listEarlierParts } from "@/server/exercises/exercises.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { listPublicChecks, readPublicCheckHints } from "@/server/exercises/public_check_hints.ts";
@@ -20,6 +22,7 @@ import { loadTaskVersions } from "@/server/exercises/TaskVersions.tsx";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { chooseDisplayedVerdict } from "./Attempts.tsx";
 import type { LearnerTask } from "./ExerciseTask.tsx";
+import { loadEarlierPart } from "./carried_programs.ts";
 import type { Attempt, GradingService } from "./grading_service.ts";
 import { listLostPasses } from "./regrades/regrades.ts";
 import { seesPoints } from "./sees_points.ts";
@@ -39,8 +42,7 @@ export async function loadExerciseWork(
   const { learner, services: { db, grading } } = state;
   const { slug, title, starter, api } = exercise;
   const attempts = learner ? await grading.attempts(learner.id, slug) : [];
-  const { [DEFAULT_LANGUAGE.name]: source = starter, ...sourceByLanguage } =
-    await readNewestSources(grading, attempts);
+  const exercises = await grading.exercises();
   const hidesChecks = learner && await findHiddenNamesRule(db, learner.id, slug) !== "all";
   const openedHints = learner ? await listOpenedHints(db, learner.id, slug) : [];
   const cohorts = learner ? await listCohortsOfLearner(db, learner.id) : [];
@@ -54,8 +56,9 @@ export async function loadExerciseWork(
     taskRules: await readVisibleRules(slug, languages, hidesChecks === true),
     starter,
     apiSource: api,
-    source,
-    sourceByLanguage,
+    sourceByLanguage: await readNewestSources(grading, attempts),
+    earlierPart: await loadEarlierPart(db, learner?.id, listEarlierParts(exercises, exercise)),
+    afterPass: planAfterPass(exercise, exercises, stops),
     hints: {
       ...await renderHints(slug, openedHints),
       languages,
@@ -63,14 +66,7 @@ export async function loadExerciseWork(
     },
     ...await readCheckHints(exercise, languages, hidesChecks === true),
     languages,
-    attempts: attempts.map((attempt) => ({
-      id: attempt.id,
-      language: attempt.language,
-      createdAt: attempt.createdAt,
-      standing: chooseDisplayedVerdict(attempt),
-      score: attempt.verdict?.score ?? null,
-      comments: attempt.comments,
-    })),
+    attempts: attempts.map(summarizeAttempt),
     showsPoints: await seesPoints({ state }),
     hasQuestions: hasQuestions(exercise),
     withholdsSolution: hasPassed
@@ -85,6 +81,12 @@ export async function loadExerciseWork(
     regradeFailures: learner ? await listLostPasses(db, learner.id, slug) : [],
   };
   return { work, task };
+}
+
+function summarizeAttempt(attempt: Attempt): AttemptSummary {
+  const { id, language, createdAt, verdict, comments } = attempt;
+  const standing = chooseDisplayedVerdict(attempt);
+  return { id, language, createdAt, standing, score: verdict?.score ?? null, comments };
 }
 
 /** Returns the program of the newest attempt in each language. */

@@ -179,6 +179,7 @@ async function shareFailingRun(tab: Tab, { url }: TestSite): Promise<void> {
 
 async function shareLongRun(tab: Tab, { url }: TestSite): Promise<void> {
   await openExercise(tab, url, "raft-persistence");
+  await tab.click(".workspace button", /^Start from ours/);
   await tab.click(".workspace button", /^Run\b/);
 
   assert.match(await openCopiedLink(tab), /\/t\/[\w-]{11}$/);

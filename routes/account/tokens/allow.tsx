@@ -62,7 +62,8 @@ export default define.page<typeof handler>((
         <form method="post">
           <p class="mt-4 font-serif text-lg leading-relaxed text-muted">
             A program on <strong class="break-words text-ink">{name}</strong>{" "}
-            wants to submit exercises in your name. Allow it only if your terminal shows this code:
+            wants to read your programs and submit exercises in your name. Allow it only if your
+            terminal shows this code:
           </p>
           <p class="mt-6 font-mono text-3xl font-semibold">{createConfirmationCode(hash)}</p>
           <input type="hidden" name="name" value={name} />

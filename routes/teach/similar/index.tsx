@@ -26,7 +26,7 @@ const PAIRS_SHOWN_MAX = 100;
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { query, exercises, cohorts, mayCompareAll, programs, comparisons } =
+    const { query, exercises, cohorts, mayCompareAll, programs, untouchedCount, comparisons } =
       await findSimilarPrograms(ctx);
     const pairs = [...comparisons.values()].flatMap(({ pairs }) => pairs);
     const unreadable = [...comparisons.values()].flatMap(({ unreadable }) => unreadable);
@@ -58,6 +58,7 @@ export const handler = define.handlers({
       found: foundPairs.length,
       compared,
       unreadable: unreadable.length,
+      untouched: untouchedCount,
     };
     const form = { query, exercises, cohorts, mayCompareAll, sectionFilter };
     return page({ cohort, form, query: { ...query, section }, search, rows, counts });
@@ -82,6 +83,10 @@ export default define.page<typeof handler>(({ data, state }) => {
         } ${SIMILARITY_MIN * 100} % or more.`}
         {counts.unreadable > 0 &&
           ` ${counts.unreadable} could not be read because of syntax errors.`}
+        {counts.untouched > 0 &&
+          ` Left out: ${
+            formatCount(counts.untouched, "program")
+          } unchanged from the previous part.`}
         {search !== "" && ` Your search finds ${formatCount(counts.found, "pair")}.`}
         {search === "" && query.section !== "" &&
           ` Somebody from ${query.section} is in ${formatCount(counts.found, "pair")}.`}
@@ -182,9 +187,10 @@ function MethodExplanation() {
         hide a copy. It uses winnowing (Schleimer, Wilkerson and Aiken, 2003): shared passages of
         {" "}
         {GUARANTEE_THRESHOLD} tokens are always found, passages of fewer than {NOISE_THRESHOLD}{" "}
-        never. Code from the starter does not count. If ten or more programs in one language are
-        compared, neither does code that more than half of them share. The percentage refers to the
-        shorter program. A program is only compared with programs in the same language.
+        never. Code from the starter, or from those of earlier parts, does not count. If ten or more
+        programs in one language are compared, neither does code that more than half of them share.
+        The percentage refers to the shorter program. A program is only compared with programs in
+        the same language.
       </p>
     </section>
   );

@@ -2,6 +2,7 @@ import { sql } from "kysely";
 import type { CheckResult } from "@/engine/types.ts";
 import { ROOT } from "@/lib/root.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { readExercise } from "@/server/exercises/exercises.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
@@ -162,11 +163,13 @@ export async function describeMistakeOf(
   count: number,
 ): Promise<string | undefined> {
   const mistake = await db.selectFrom("mistakes").where("submission_id", "=", id)
-    .select(["is_starter", "does", "check_name", "verdict"]).executeTakeFirst();
+    .select(["slug", "is_starter", "does", "check_name", "verdict"]).executeTakeFirst();
   if (mistake === undefined) return undefined;
   const { does, check_name: name } = mistake;
   const check = does === null && name !== null ? await findCheck(db, id, name) : undefined;
-  return describeMistake({ ...mistake, isStarter: mistake.is_starter === 1, check }, count);
+  const isStarter = mistake.is_starter === 1;
+  const exercise = isStarter ? await readExercise(ROOT, mistake.slug) : undefined;
+  return describeMistake({ ...mistake, isStarter, continues: exercise?.continues, check }, count);
 }
 
 /** Reads a check from the verdict, since today's suite may have other checks or other words. */

@@ -1,7 +1,9 @@
 import { sha256 } from "@/lib/hash_files.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { readExercise } from "@/server/exercises/exercises.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";
+import { isUntouchedCarry } from "../carried_programs.ts";
 import type { Grader } from "../grader/grader.ts";
 import { isCrash, releaseBackgroundJob, releaseIfRejected } from "../queue/background_jobs.ts";
 import { countUngradedSubmissions } from "../queue/queue.ts";
@@ -96,10 +98,12 @@ export class NamingWorker {
   }
 
   async #examine(job: NamingJob): Promise<Naming> {
-    const { root, grader } = this.#options;
+    const { db, root, grader } = this.#options;
     const { slug, source, language } = job;
     const { version, families, stages } = this.#catalogs.get(slug)!;
-    const isUnchanged = await isStarter(root, job);
+    const { continues } = await readExercise(root, slug) ?? {};
+    const isUnchanged = await isStarter(root, job) ||
+      await isUntouchedCarry(db, job.submission_id, continues);
     const family = isUnchanged || families.length === 0
       ? undefined
       : await grader.nameMistake(slug, source, language);

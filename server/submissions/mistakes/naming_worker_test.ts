@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { describeMistakeOf } from "@/server/classes/mistakes/class_mistakes.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { explainLastStatement } from "@/tests/support/storage/explain_query.ts";
 import { type GradedProgram, storeGraded } from "@/tests/support/storage/store_graded.ts";
@@ -21,7 +22,7 @@ function createWorker(db: Database, { version = "1", does = "forgets" } = {}) {
     log: () => {},
     readFamilies: (name) => Promise.resolve(name === slug ? { version, families } : undefined),
     grader: {
-      slugs: [slug, "paxos"],
+      slugs: [slug, "paxos", "pncounter"],
       findStage: () => Promise.resolve(2),
       nameMistake(_, source) {
         sources.push(source);
@@ -82,6 +83,19 @@ Deno.test("NamingWorker knows the starter in each language, however an editor sa
     const rows = await db.selectFrom("mistakes").orderBy("learner_id").selectAll().execute();
     assert.deepEqual(rows.map((row) => row.is_starter), [1, 1, 0]);
     assert.equal(sources.length, 1);
+  }));
+
+Deno.test("NamingWorker knows a program that is unchanged from the earlier part", () =>
+  withDatabase(async (db) => {
+    await submit(db, "ada", "grows\r\n", { verdict: "passed", failed: [] });
+    await submit(db, "bob", "counts", { verdict: "passed", failed: [] });
+    const untouched = await submit(db, "ada", "grows\n", { slug: "pncounter" });
+    const changed = await submit(db, "bob", "counts down", { slug: "pncounter" });
+
+    await createWorker(db).work();
+
+    assert.match(await describeMistakeOf(db, untouched, 1), /^is unchanged from the previous part/);
+    assert.match(await describeMistakeOf(db, changed, 1), /^breaks the promise/);
   }));
 
 Deno.test("NamingWorker stores the stage, also of an equal program and of one that ran out", () =>

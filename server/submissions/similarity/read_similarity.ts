@@ -4,7 +4,13 @@ import { type FinalProgram, listFinalPrograms, type SubmissionChoice } from "./f
 import { comparePrograms, type ProgramComparison } from "./compare_programs.ts";
 import { isSiteStaff, listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import { listCohortExercises } from "@/server/classes/cohorts.ts";
-import type { ExercisePage } from "@/server/exercises/exercises.ts";
+import type { Database } from "@/server/db/schema.ts";
+import {
+  type ExerciseCatalog,
+  type ExercisePage,
+  listEarlierParts,
+} from "@/server/exercises/exercises.ts";
+import { isUntouchedCarry } from "../carried_programs.ts";
 import { readExerciseIn } from "../read_exercise_in.ts";
 import type { SubmissionContext } from "../load_submission.ts";
 import { withRosterNames } from "@/server/people/roster_names.ts";
@@ -27,6 +33,8 @@ export interface SimilarityReport {
   readonly mayCompareAll: boolean;
   /** The compared programs, by the id of their submission. */
   readonly programs: ReadonlyMap<string, FinalProgram>;
+  /** Number of programs that are left out, since they are unchanged from the earlier part. */
+  readonly untouchedCount: number;
   /** A program is only compared with those in its language. */
   readonly comparisons: ReadonlyMap<LanguageName, ProgramComparison>;
 }
@@ -62,7 +70,8 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
     cohortId,
     studyingStaffId: findStudyingStaffId(ctx),
   });
-  const programs = await withRosterNames(db, finalPrograms, cohortId);
+  const written = await dropUntouchedCarries(db, finalPrograms, exercise);
+  const programs = await withRosterNames(db, written, cohortId);
   return {
     query,
     title: exercise.title,
@@ -70,18 +79,43 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
     cohorts,
     mayCompareAll,
     programs: new Map(programs.map((program) => [program.id, program])),
-    comparisons: await compareByLanguage(exercise, programs),
+    untouchedCount: finalPrograms.length - written.length,
+    comparisons: await compareByLanguage(await loadAllParts(grading, exercise), programs),
   };
 }
 
-async function compareByLanguage(
+/** Keeps every program with points, so that handing in a copy twice does not hide it. */
+async function dropUntouchedCarries(
+  db: Database,
+  programs: readonly FinalProgram[],
+  { continues }: ExercisePage,
+): Promise<FinalProgram[]> {
+  const kept: FinalProgram[] = [];
+  for (const program of programs) {
+    if (program.score > 0 || !await isUntouchedCarry(db, program.id, continues)) kept.push(program);
+  }
+  return kept;
+}
+
+/** A program may have grown from the starter of any earlier part. */
+async function loadAllParts(
+  catalog: ExerciseCatalog,
   exercise: ExercisePage,
+): Promise<ExercisePage[]> {
+  const earlier = listEarlierParts(await catalog.exercises(), exercise);
+  const pages = await Promise.all(earlier.map(({ slug }) => catalog.exercise(slug)));
+  return [exercise, ...pages.filter((page) => page !== undefined)];
+}
+
+async function compareByLanguage(
+  parts: readonly ExercisePage[],
   programs: readonly FinalProgram[],
 ): Promise<SimilarityReport["comparisons"]> {
   const comparisons = new Map<LanguageName, ProgramComparison>();
   for (const [language, group] of Map.groupBy(programs, ({ language }) => language)) {
-    const { starter, api } = await readExerciseIn(exercise, language);
-    comparisons.set(language, await comparePrograms(group, [starter, api], language));
+    const editions = await Promise.all(parts.map((part) => readExerciseIn(part, language)));
+    const givenTexts = editions.flatMap(({ starter, api }) => [starter, api]);
+    comparisons.set(language, await comparePrograms(group, givenTexts, language));
   }
   return comparisons;
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
+import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
 
@@ -14,7 +15,7 @@ const site = await openSharedSite();
 
 async function run(page: Page): Promise<void> {
   await page.goto(`${site.url}/exercises/${SLUG}`);
-  await page.locator(".cm-content").waitFor();
+  await pasteProgram(page, await Deno.readTextFile(`exercises/${SLUG}/starter.ts`));
   await page.getByRole("button", { name: "Run", exact: true }).click();
 }
 

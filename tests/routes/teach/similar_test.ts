@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import {
   enqueueSubmission,
   leaseSubmission,
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 
 const SOURCE = await Deno.readTextFile("solutions/vector-clock/solution.ts");
 
@@ -86,4 +88,26 @@ Deno.test("/teach/similar compares Python with Python, without its starter", () 
     assert.match(html, /&lt;b>ada and &lt;b>bob/);
     assert.match(await (await openPage("/teach/similar/pair?one=p1&other=p2")).text(), /<mark/);
     assert.equal((await openPage("/teach/similar/pair?one=p5&other=p6")).status, 404);
+  }));
+
+Deno.test("/teach/similar ignores untouched carried programs, and the starters of earlier parts", () =>
+  withFakeSite(async (site) => {
+    site.grading.exercises = () => listExercises(Deno.cwd());
+    site.grading.exercise = (slug) => readExercise(Deno.cwd(), slug);
+    const slug = "raft-persistence";
+    const starter = await Deno.readTextFile("exercises/raft-election/starter.ts");
+    for (const learnerId of ["ada", "bob"]) {
+      await storeGraded(site.db, {
+        learnerId,
+        slug: "raft-replication",
+        source: SOURCE,
+        verdict: "passed",
+      });
+      await storeGraded(site.db, { learnerId, slug, source: SOURCE });
+      await storeGraded(site.db, { learnerId: `${learnerId}2`, slug, source: starter });
+    }
+
+    const html = await (await (await openTeaching(site))(`/teach/similar?slug=${slug}`)).text();
+
+    assert.match(html, /2 programs compared, 0 pairs share.* Left out: 2 programs unchanged/);
   }));

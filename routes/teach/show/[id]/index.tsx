@@ -21,9 +21,9 @@ export const handler = define.handlers({
     const families = await readFamilies(slug);
     const fitting = family && families && chooseFittingCheck(verdict.checks, families, family);
     const check = fitting || sortChecks(verdict.checks).find((each) => each.verdict === "failed");
-    const isStarter = is_starter === 1;
-    const predicate = describeMistake({ isStarter, does, check, verdict: verdict.verdict }, 1);
-    const exerciseTitle = (await grading.exercise(slug))?.title ?? slug;
+    const { title: exerciseTitle = slug, continues } = await grading.exercise(slug) ?? {};
+    const facts = { isStarter: is_starter === 1, continues, does, check, verdict: verdict.verdict };
+    const predicate = describeMistake(facts, 1);
     const heading = `This program ${predicate}`;
     return page({ submission, exerciseTitle, heading, isNamed: does !== null, check });
   },
