@@ -3,14 +3,15 @@
  * learner saves the program. See `deno task exercise --help`.
  */
 import { listExercises } from "@/server/exercises/exercises.ts";
-import { readLanguageFiles } from "@/server/exercises/language_files.ts";
+import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { getLanguage } from "@/languages/languages.ts";
 import { ROOT } from "@/lib/root.ts";
 import { buildImages } from "./build/build_images.ts";
+import { chooseFirstProgram } from "./exercise/choose_first_program.ts";
 import { readExerciseFiles } from "./exercise/exercise_files.ts";
 import { describeWrittenExercise, writeExerciseFolder } from "./exercise/exercise_folder.ts";
 import { loadCheckoutRuntime } from "./exercise/load_checkout_runtime.ts";
-import { ANY_LANGUAGE, chooseLanguage } from "./exercise/program_file.ts";
+import { ANY_LANGUAGE } from "./exercise/program_file.ts";
 import { createCheckCommand } from "./exercise/public_checks.ts";
 import { watchProgram } from "./exercise/watch_program.ts";
 import { quoteArgument } from "./terminal/quote_argument.ts";
@@ -28,7 +29,8 @@ const HELP =
   --watch          run the public checks whenever your program is saved, until Ctrl-C
   --unfold         with --watch: print every failure with all steps and data, not just 60 lines
 
-Files that you changed are kept.
+Files that you changed are kept. An exercise that continues another one begins with a copy of your
+program from that one's folder.
 Exit code: 0 done, 1 the folder could not be written, ${EXIT_USAGE} wrong usage.`;
 
 async function writeExercise(
@@ -36,14 +38,25 @@ async function writeExercise(
   folder: string,
   options: { readonly language?: string; readonly watch: boolean; readonly unfold: boolean },
 ): Promise<void> {
-  const slugs = (await listExercises(ROOT)).map((each) => each.slug).sort();
+  const exercises = await listExercises(ROOT);
+  const slugs = exercises.map((each) => each.slug).sort();
   if (!slugs.includes(slug)) {
     throw new UsageError(`There is no exercise "${slug}": choose one of ${slugs.join(", ")}`);
   }
-  const language = chooseLanguage(options.language, folder);
+  const { continues } = exercises.find((each) => each.slug === slug)!;
+  const first = await chooseFirstProgram({
+    folder,
+    languageOption: options.language,
+    languages: await listLanguagesOf(ROOT, slug),
+    earlier: exercises.find((each) => each.slug === continues),
+    commandName: "deno task exercise",
+    readStarter: async (slug, language) => (await readLanguageFiles(ROOT, slug, language))?.starter,
+  });
+  if (first === undefined) return;
+  const { language, carried } = first;
   const files = await readExerciseFiles(ROOT, slug, language);
-  const written = await writeExerciseFolder({ slug, files }, folder);
-  console.log(describeWrittenExercise(written));
+  const written = await writeExerciseFolder({ slug, files, carried }, folder);
+  console.log(describeWrittenExercise(written, { continues, carried }));
   const { path } = written;
   const submitCommand = `deno task submit ${slug} ${quoteArgument(path)} --server URL`;
   if (options.watch) {

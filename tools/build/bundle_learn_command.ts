@@ -1,7 +1,7 @@
 import type { Plugin } from "esbuild";
 import { hashRuntime } from "@/languages/images.ts";
 import { DEFAULT_LANGUAGE, getLanguage, type LanguageName } from "@/languages/languages.ts";
-import { listExercises } from "@/server/exercises/exercises.ts";
+import { type ExerciseEntry, listExercises } from "@/server/exercises/exercises.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readExerciseFiles } from "../exercise/exercise_files.ts";
 import type { Edition, SiteExercise } from "../learn/site_exercises.ts";
@@ -28,6 +28,7 @@ export const bundleLearnCommand: BuildStep = {
     "islands/figures/kit",
     "islands/raft_lab",
     "islands/run",
+    "islands/workspace/earlier_part.ts",
     ...["exercise", "grade", "learn", "real", "submit", "terminal"].map((name) => `tools/${name}`),
     "server/accounts/new_token.ts",
     "server/exercises",
@@ -51,7 +52,7 @@ export const bundleLearnCommand: BuildStep = {
       platform: "node",
     });
     const entries = await Promise.all(
-      exercises.map(async ({ slug, title }) => [slug, await readSiteExercise(root, slug, title)]),
+      exercises.map(async (exercise) => [exercise.slug, await readSiteExercise(root, exercise)]),
     );
     const folder = `${root}/_fresh/learn`;
     await Deno.writeTextFile(
@@ -64,12 +65,16 @@ export const bundleLearnCommand: BuildStep = {
   },
 };
 
-async function readSiteExercise(root: string, slug: string, title: string): Promise<SiteExercise> {
+async function readSiteExercise(
+  root: string,
+  { slug, title, unit, continues }: ExerciseEntry,
+): Promise<SiteExercise> {
   const otherLanguages: Partial<Record<LanguageName, Edition>> = {};
   for (const name of await listLanguagesOf(root, slug)) {
     if (name !== DEFAULT_LANGUAGE.name) otherLanguages[name] = await readEdition(root, slug, name);
   }
-  return { title, ...await readEdition(root, slug, DEFAULT_LANGUAGE.name), otherLanguages };
+  const edition = await readEdition(root, slug, DEFAULT_LANGUAGE.name);
+  return { title, unit, continues, ...edition, otherLanguages };
 }
 
 async function readEdition(root: string, slug: string, name: LanguageName): Promise<Edition> {

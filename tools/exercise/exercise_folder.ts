@@ -13,15 +13,33 @@ const RECORD_FILE = ".truthlab.json";
 
 interface FolderRecord {
   readonly slug: string;
-  /** Hashes of the exercise's files, by name. A file with another hash is the learner's work. */
+  /**
+   * Hashes of the exercise's files, by name. A file with another hash is the learner's work. The
+   * program has one only if it was copied from the earlier part.
+   */
   readonly hashes: Readonly<Record<string, string>>;
+}
+
+/** A program that takes the starter's place. */
+export interface CarriedProgram {
+  readonly source: string;
+  /** Says where it comes from. Undefined for an empty file. */
+  readonly origin?: string;
+}
+
+export interface FolderContent {
+  readonly slug: string;
+  readonly files: ExerciseFiles;
+  readonly carried?: CarriedProgram;
 }
 
 export interface WrittenExercise {
   /** Path of the learner's program. */
   readonly path: string;
-  /** True if the program is the starter that was just written. */
+  /** True if the program was just written. */
   readonly isNew: boolean;
+  /** True if the program began as a copy from the earlier part. */
+  readonly isCarried: boolean;
   /** Names of the files that were kept, although the exercise has a new version of them. */
   readonly outdated: readonly string[];
 }
@@ -52,7 +70,7 @@ export async function findExerciseFolder(slug: string, cwd: string): Promise<str
  * @throws UsageError if the folder cannot be written, or contains another project.
  */
 export async function writeExerciseFolder(
-  { slug, files }: { readonly slug: string; readonly files: ExerciseFiles },
+  { slug, files, carried }: FolderContent,
   folder: string,
 ): Promise<WrittenExercise> {
   try {
@@ -69,9 +87,12 @@ export async function writeExerciseFolder(
       if (await updateFile(join(folder, name), text, hashes[name])) hashes[name] = hash;
       else if (hashes[name] !== hash) outdated.push(name);
     }
-    await writeFile(join(folder, RECORD_FILE), `${JSON.stringify({ slug, hashes }, null, 2)}\n`);
     const path = join(folder, programFile);
-    return { path, isNew: await createFileIfMissing(path, starter), outdated };
+    const isNew = await createFileIfMissing(path, carried?.source ?? starter);
+    if (isNew) delete hashes[programFile];
+    if (isNew && carried?.origin !== undefined) hashes[programFile] = await sha256(carried.source);
+    await writeFile(join(folder, RECORD_FILE), `${JSON.stringify({ slug, hashes }, null, 2)}\n`);
+    return { path, isNew, isCarried: programFile in hashes, outdated };
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(`Cannot write to ${folder}: choose a folder that you can write to`);
@@ -79,16 +100,31 @@ export async function writeExerciseFolder(
 }
 
 /** Tells the learner what `writeExerciseFolder` did. */
-export function describeWrittenExercise({ path, isNew, outdated }: WrittenExercise): string {
+export function describeWrittenExercise(
+  { path, isNew, isCarried, outdated }: WrittenExercise,
+  { continues, carried }: { readonly continues?: string; readonly carried?: CarriedProgram } = {},
+): string {
   const pathOf = (name: string) => join(dirname(path), name);
+  const news = carried?.origin === undefined
+    ? `Wrote ${path}. Start with ${pathOf("README.md")}, and then write your program.`
+    : `Copied ${carried.origin} to ${path}.\nRead ${
+      pathOf("README.md")
+    }, and then extend your program.`;
+  const mayCarry = continues !== undefined && !isCarried;
   return [
-    isNew
-      ? `Wrote ${path}. Start with ${pathOf("README.md")}, and then write your program.`
-      : `Kept the existing ${path}.`,
+    isNew ? news : `Kept the existing ${path}.`,
+    ...mayCarry
+      ? [`To use your program from ${continues} instead, rename this one and run this again.`]
+      : [],
     ...outdated.map((name) =>
       `Kept your ${pathOf(name)}. To get the current version, rename it and run this again.`
     ),
   ].join("\n");
+}
+
+/** Returns whether `source` is still the program that was copied to `path` from the earlier part. */
+export async function isUntouchedCopy(path: string, source: string): Promise<boolean> {
+  return (await readRecord(dirname(path)))?.hashes?.[basename(path)] === await sha256(source);
 }
 
 /** Removes the comments that tie a task to its checks, since an editor shows them. Keeps code. */

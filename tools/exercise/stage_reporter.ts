@@ -2,6 +2,7 @@ import type { StagesResult, Staging } from "@/islands/run/protocol.ts";
 import type { WrittenStage } from "@/lib/stages/parse_stages.ts";
 import {
   addRun,
+  describeHeadStart,
   describeStageRun,
   findStageState,
   NO_PROGRESS,
@@ -30,22 +31,30 @@ export class StageReporter {
   /**
    * Records a run, and describes it: all stages and, if the learner has reached a new one, the run
    * of the last one and the new task.
+   *
+   * @param isUntouched true if the program is unchanged from the earlier part.
    */
   report(
     { passedCount, demo }: StagesResult,
     format: ReportFormat,
+    isUntouched = false,
   ): { headline: string; parts: ReportPart[] } {
     const current = this.#findCurrentStage();
     const isNew = passedCount > (this.#progress?.bestCount ?? -1);
-    const progress = this.#progress = addRun(this.#progress ?? NO_PROGRESS, passedCount);
+    const progress = this.#progress = addRun(
+      this.#progress ?? NO_PROGRESS,
+      passedCount,
+      isUntouched,
+    );
     const next = this.stages.at(passedCount);
     const demoParts = isNew && demo
       ? [wrapText(demo.about, format), createStoryPart(demo.run, demo.about, format)]
       : [];
+    const headStart = isUntouched ? wrapText(describeHeadStart(progress), format) : "";
     const task = isNew && next ? createTaskPart(next, format) : "";
     return {
       headline: describeStageRun(this.stages, progress, current),
-      parts: [...demoParts, this.#formatList(progress, format), task],
+      parts: [...demoParts, headStart, this.#formatList(progress, format), task],
     };
   }
 

@@ -13,6 +13,7 @@ import { formatOutput } from "../terminal/format_output.ts";
 import type { Inspection } from "../terminal/inspect_failure.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { detectScreen, joinLines, type Screen, wrapText } from "../terminal/wrap_text.ts";
+import { isUntouchedCopy } from "./exercise_folder.ts";
 import { describeMisnamedCopy } from "./program_file.ts";
 import type { RuntimeInput } from "./runtime_input.ts";
 import { StageReporter } from "./stage_reporter.ts";
@@ -93,16 +94,19 @@ function startChecks(
     if (answer.kind === "progress") showProgress(answer.stats);
     if (answer.kind === "inspected") inspection = answer.inspection;
   });
-  run.outcome.then((outcome) => {
-    if (outcome.kind !== "stopped") {
-      printResults(outcome, {
-        ...options,
-        reporter,
-        inspection,
-        tookMs: performance.now() - startMs,
-      });
-    }
-  });
+  Promise.all([run.outcome, isUntouchedCopy(options.path, source)]).then(
+    ([outcome, isUntouched]) => {
+      if (outcome.kind !== "stopped") {
+        printResults(outcome, {
+          ...options,
+          reporter,
+          inspection,
+          isUntouched,
+          tookMs: performance.now() - startMs,
+        });
+      }
+    },
+  );
   return run;
 }
 
@@ -116,21 +120,25 @@ function showProgress({ schedules, events }: Stats): void {
 
 function printResults(
   outcome: RunOutcome,
-  { nextCommand, readme, checkHints, isUnfolded, reporter, inspection, tookMs }: WatchOptions & {
-    readonly reporter: StageReporter;
-    readonly inspection?: Inspection;
-    readonly tookMs: number;
-  },
+  { nextCommand, readme, checkHints, isUnfolded, reporter, inspection, isUntouched, tookMs }:
+    & WatchOptions
+    & {
+      readonly reporter: StageReporter;
+      readonly inspection?: Inspection;
+      readonly isUntouched: boolean;
+      readonly tookMs: number;
+    },
 ): void {
   const format = { ...detectScreen(), checkHints, taskRules: parseTaskRules(readme), isUnfolded };
   const output = outcome.output ? formatOutput(outcome.output, format) : "";
   if (outcome.kind !== "done") {
-    return printReport([output, formatHeadline(outcome.kind, outcome.reason, format)], format);
+    const title = isUntouched && outcome.kind === "not gradable" ? "not yet" : outcome.kind;
+    return printReport([output, formatHeadline(title, outcome.reason, format)], format);
   }
   const { checks, verdict, stats } = outcome;
   const totals = `${formatCount(stats.schedules)} schedules, ${formatCount(stats.events)} events`;
   const seconds = (tookMs / 1000).toFixed(1);
-  const report = outcome.stages && reporter.report(outcome.stages, format);
+  const report = outcome.stages && reporter.report(outcome.stages, format, isUntouched);
   const headline = report?.headline ?? describeResults("public checks", checks);
   const limits = joinLines(describeLimits(checks));
   const isFinished = verdict === "passed" && !outcome.stages?.hasMore;

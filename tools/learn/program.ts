@@ -4,16 +4,22 @@ import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
-import { findLanguageOfFile, getLanguage, type LanguageName } from "@/languages/languages.ts";
+import {
+  findLanguageOfFile,
+  getLanguage,
+  type LanguageName,
+  LANGUAGES,
+} from "@/languages/languages.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
+import { chooseFirstProgram } from "../exercise/choose_first_program.ts";
 import {
   describeWrittenExercise,
   findExerciseFolder,
   writeExerciseFolder,
 } from "../exercise/exercise_folder.ts";
-import { chooseLanguage, findSubmittedFile, nameProgramFile } from "../exercise/program_file.ts";
+import { findSubmittedFile, nameProgramFile } from "../exercise/program_file.ts";
 import { createMissingLanguageError, type LoadRuntime } from "../exercise/runtime_input.ts";
 import type { CheckCommand } from "../exercise/start_public_checks.ts";
 import { watchProgram } from "../exercise/watch_program.ts";
@@ -30,10 +36,11 @@ import { type Command, runAndReport } from "../terminal/run_command.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 import { detectScreen, joinLines } from "../terminal/wrap_text.ts";
 import { fetchImage } from "./fetch_image.ts";
+import { listWaysOn } from "./list_ways_on.ts";
 import { locateCache } from "./locate_cache.ts";
 import { ensureSignedIn, signOut } from "./sign_in.ts";
-import { type Edition, findEdition, type SiteExercises } from "./site_exercises.ts";
-import { createSitePrograms } from "./site_programs.ts";
+import { type Edition, findEdition, listWithSlugs, type SiteExercises } from "./site_exercises.ts";
+import { createEarlierPartSite, createSitePrograms } from "./site_programs.ts";
 
 const SITE_URL = process.env.TRUTHLAB_SITE ?? new URL(import.meta.url).origin;
 // Narrower permissions would protect nothing: the command starts Deno to run the checks, and a
@@ -52,6 +59,7 @@ const HELP = `Solve the exercises of ${SITE_URL} in your own editor.
 The first command writes an exercise to a folder, and runs its public checks whenever you save your
 program. The second one submits your program, and waits for the verdict. SLUG is the exercise, such
 as vector-clock. Both also work inside the exercise's folder, and keep the files that you changed.
+An exercise that continues another one begins with a copy of your program for that one.
 The first submission signs you in through your browser. logout signs you out, and revokes the token.
 real runs your store from raft-kv as three processes on this machine: see real --help.
 A result takes at most 60 lines. --unfold prints every failure, with all steps and data.
@@ -63,6 +71,11 @@ debug your program with your own Python, use 3.10 or later: the folder's README.
 Exit code of submit: 0 passed, 1 failed, 2 ran out, 3 not gradable, 4 grader error, 64 wrong usage,
 69 site not reachable, 75 try again later, 77 not allowed.
 Exit code of logout: 0 done, 69 signed out, but the token was not revoked.`;
+
+interface Options {
+  readonly language?: string;
+  readonly unfold: boolean;
+}
 
 /** Reads a file that lies beside this one, on the disk or on the site. */
 async function readSiteFile(name: string): Promise<string> {
@@ -81,6 +94,11 @@ async function readEdition(slug: string, language: LanguageName): Promise<Editio
   const edition = findEdition(await readExercises(), slug, language);
   if (edition === undefined) throw createMissingLanguageError(slug, language);
   return edition;
+}
+
+async function readStarter(slug: string, language: LanguageName): Promise<string | undefined> {
+  return findEdition(await readExercises(), slug, language)
+    ?.files[nameProgramFile(getLanguage(language))];
 }
 
 const loadRuntime: LoadRuntime = async (slug, language) => {
@@ -120,12 +138,26 @@ function createChildCommand(argument: string, denoOptions: readonly string[]): C
 async function writeAndWatch(
   slug: string,
   folder: string,
-  language: LanguageName,
-  isUnfolded: boolean,
-): Promise<never> {
+  { language: languageOption, unfold: isUnfolded }: Options,
+): Promise<void> {
+  const exercises = await readExercises();
+  const { continues } = exercises[slug];
+  const first = await chooseFirstProgram({
+    folder,
+    languageOption,
+    languages: LANGUAGES.map(({ name }) => name).filter((name) =>
+      findEdition(exercises, slug, name)
+    ),
+    earlier: listWithSlugs(exercises).find((each) => each.slug === continues),
+    commandName: COMMAND_NAME,
+    readStarter,
+    site: createEarlierPartSite(SITE_URL, slug),
+  });
+  if (first === undefined) return;
+  const { language, carried } = first;
   const { files, checkHints } = await readEdition(slug, language);
-  const written = await writeExerciseFolder({ slug, files }, folder);
-  console.log(`${describeWrittenExercise(written)}\n`);
+  const written = await writeExerciseFolder({ slug, files, carried }, folder);
+  console.log(`${describeWrittenExercise(written, { continues, carried })}\n`);
   return await watchProgram({
     path: written.path,
     readme: files["README.md"],
@@ -160,12 +192,16 @@ async function submit(slug: string, file: string, isUnfolded: boolean): Promise<
       owner?.hasAccount === false ? accountAdvice : "",
     ]),
   });
+  if (verdict.verdict === "passed") {
+    const pass = { slug, language, siteUrl: SITE_URL, commandName: COMMAND_NAME };
+    for (const way of listWaysOn(await readExercises(), pass)) console.log(`\n${way}`);
+  }
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
 
 async function runSubcommand(
   words: readonly string[],
-  { language, unfold }: { readonly language?: string; readonly unfold: boolean },
+  { language, unfold }: Options,
 ): Promise<number | void> {
   if (words[0] === "logout") {
     if (words.length > 1) throw new UsageError(`Usage: ${COMMAND_NAME} logout`);
@@ -181,7 +217,7 @@ async function runSubcommand(
   const ownFolder = await findExerciseFolder(slug, process.cwd());
   if (!isSubmission) {
     const folder = path ?? ownFolder;
-    return await writeAndWatch(slug, folder, chooseLanguage(language, folder), unfold);
+    return await writeAndWatch(slug, folder, { language, unfold });
   }
   if (language !== undefined) {
     throw new UsageError("The file's ending says the language: leave out --language");
@@ -207,9 +243,7 @@ const command: Command<typeof OPTIONS> = {
 
 const realCommand = createRealCommand(`${COMMAND_NAME} real`, {
   cwd: process.cwd(),
-  readStarter: async (slug, language) =>
-    findEdition(await readExercises(), slug, language)
-      ?.files[nameProgramFile(getLanguage(language))],
+  readStarter,
   site: createSitePrograms(SITE_URL),
 }, { nodeCommand: createNodeCommand, loadRuntime });
 

@@ -24,15 +24,14 @@ interface SignedIn {
  * @throws SubmitError
  */
 export async function ensureSignedIn(server: string, purpose: string): Promise<SignedIn> {
-  const tokenFromEnvironment = readTokenVariable();
-  const token = tokenFromEnvironment ?? await readSavedToken(server);
+  const token = await findToken(server);
   if (token === undefined) return await signIn(server, purpose);
   const site = { server, token };
   try {
     return { site, owner: await fetchTokenOwner(site) };
   } catch (error) {
     if (!(error instanceof InvalidTokenError)) throw error;
-    if (tokenFromEnvironment !== undefined) {
+    if (readTokenVariable() !== undefined) {
       throw new InvalidTokenError(`${TOKEN_VARIABLE}: ${error.message}`);
     }
     console.log("Your last sign-in is no longer valid.");
@@ -56,6 +55,11 @@ export async function signOut(server: string): Promise<void> {
   console.log("Signed out on this computer.");
   await revokeToken({ server, token });
   console.log(`The token no longer works on ${server}.`);
+}
+
+/** Returns the token from the environment or the last sign-in, which may no longer be valid. */
+export async function findToken(server: string): Promise<string | undefined> {
+  return readTokenVariable() ?? await readSavedToken(server);
 }
 
 function readTokenVariable(): string | undefined {

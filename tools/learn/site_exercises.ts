@@ -14,6 +14,8 @@ export interface Edition {
 /** The default language is at the top level, where Deno's cached copies of the program read it. */
 export interface SiteExercise extends Edition {
   readonly title: string;
+  readonly unit: string;
+  readonly continues?: string;
   readonly otherLanguages: Readonly<Partial<Record<LanguageName, Edition>>>;
 }
 
@@ -29,4 +31,10 @@ export function findEdition(
   return language === DEFAULT_LANGUAGE.name
     ? exercises[slug]
     : exercises[slug]?.otherLanguages[language];
+}
+
+export function listWithSlugs(
+  exercises: SiteExercises,
+): (SiteExercise & { readonly slug: string })[] {
+  return Object.entries(exercises).map(([slug, exercise]) => ({ ...exercise, slug }));
 }

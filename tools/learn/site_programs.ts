@@ -1,14 +1,17 @@
+import type { EarlierPart } from "@/islands/workspace/earlier_part.ts";
 import { getLanguage, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import type { EarlierPartSite } from "../exercise/choose_first_program.ts";
 import type { FoundProgram, SitePrograms } from "../real/find_programs.ts";
 import { describeNetworkError } from "../submit/describe_network_error.ts";
 import type { SiteLogin } from "../submit/site_client.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "../submit/submit_error.ts";
-import { ensureSignedIn } from "./sign_in.ts";
+import { ensureSignedIn, findToken } from "./sign_in.ts";
 
 const REQUEST_MS_MAX = 60_000;
 
 interface Attempt {
   readonly id: string;
+  readonly slug: string;
   readonly language?: LanguageName;
   readonly createdAt: string;
   readonly verdict: { readonly verdict: string } | null;
@@ -24,7 +27,11 @@ export function createSitePrograms(server: string): SitePrograms {
   let signedIn: ReturnType<typeof ensureSignedIn> | undefined;
   async function get<Body>(path: string): Promise<Body | undefined> {
     signedIn ??= ensureSignedIn(server, "To fetch your programs");
-    return await fetchJson((await signedIn).site, path);
+    return await fetchJson(
+      (await signedIn).site,
+      path,
+      "try again later, or name a file with --store",
+    );
   }
   const listAttempts = async (slug: string) =>
     await get<Attempt[]>(`/api/exercises/${slug}/attempts`) ?? [];
@@ -53,11 +60,32 @@ export function createSitePrograms(server: string): SitePrograms {
         ? { source: draft.source, language: draft.language, origin }
         : await fetchSubmission(attempt, `yours, from your last submission of ${slug}`);
     },
-    async fetchPassed(slug) {
-      const passed = (await listAttempts(slug)).find(({ verdict }) =>
-        verdict?.verdict === "passed"
-      );
-      return await fetchSubmission(passed, `yours, from your last pass of ${slug}`);
+    async fetchPassed(slugs) {
+      const [latest] = (await Promise.all(slugs.map(listAttempts))).flat()
+        .filter(({ verdict }) => verdict?.verdict === "passed")
+        .sort((one, other) => other.createdAt.localeCompare(one.createdAt));
+      return latest &&
+        await fetchSubmission(latest, `yours, from your last pass of ${latest.slug}`);
+    },
+  };
+}
+
+/** Fetches the learner's work on the part before an exercise. */
+export function createEarlierPartSite(server: string, slug: string): EarlierPartSite {
+  const fetchPart = (site: SiteLogin, advice: string) =>
+    fetchJson<EarlierPart>(site, `/api/exercises/${slug}/earlier-part`, advice);
+  return {
+    async fetchIfSignedIn() {
+      const token = await findToken(server);
+      if (token === undefined) return undefined;
+      // The public checks work offline, and so does a program from the folder of the earlier part.
+      return await fetchPart({ server, token }, "looking on this computer instead").catch((
+        error: Error,
+      ) => void console.log(error.message));
+    },
+    async signInAndFetch() {
+      const { site } = await ensureSignedIn(server, "To fetch your program");
+      return await fetchPart(site, "try again later");
     },
   };
 }
@@ -67,7 +95,7 @@ export function createSitePrograms(server: string): SitePrograms {
  *
  * @throws SubmitError
  */
-async function fetchJson<Body>({ server, token }: SiteLogin, path: string) {
+async function fetchJson<Body>({ server, token }: SiteLogin, path: string, advice: string) {
   try {
     const response = await fetch(server + path, {
       headers: { Accept: "application/json", Authorization: `Bearer ${token}` },
@@ -82,8 +110,9 @@ async function fetchJson<Body>({ server, token }: SiteLogin, path: string) {
   } catch (error) {
     throw new SubmitError(
       SUBMIT_EXIT_CODES.unavailable,
-      `Cannot fetch your programs from ${server} (${describeNetworkError(error as Error)}): try ` +
-        "again later, or name a file with --store",
+      `Cannot fetch your programs from ${server} (${
+        describeNetworkError(error as Error)
+      }): ${advice}`,
     );
   }
 }

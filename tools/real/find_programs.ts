@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
-import { findExerciseFolder } from "../exercise/exercise_folder.ts";
+import { REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
+import { findExerciseFolder, isUntouchedCopy } from "../exercise/exercise_folder.ts";
 import { createAmbiguityError, PROGRAM_FILES } from "../exercise/program_file.ts";
 import { readProgram } from "../grade/read_program.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 
-export const STORE_SLUG = "raft-kv";
-export const RAFT_SLUG = "raft-persistence";
+const [RAFT_SLUG] = REAL_RAFT_SLUGS;
 
 export interface FoundProgram {
   readonly source: string;
@@ -25,7 +25,8 @@ export interface FoundPrograms {
 /** The learner's work on a site. Both methods return undefined if there is no such program. */
 export interface SitePrograms {
   fetchLatest(slug: string): Promise<FoundProgram | undefined>;
-  fetchPassed(slug: string): Promise<FoundProgram | undefined>;
+  /** Returns the latest pass of any of these exercises. */
+  fetchPassed(slugs: readonly string[]): Promise<FoundProgram | undefined>;
 }
 
 export interface Places {
@@ -50,25 +51,33 @@ export interface Choices {
  */
 export async function findPrograms(choices: Choices, places: Places): Promise<FoundPrograms> {
   const localStore = await readLocalProgram(STORE_SLUG, choices.store, places);
-  const store = localStore ?? await places.site?.fetchLatest(STORE_SLUG);
+  const store = localStore ?? await fetchStore(places);
   if (store === undefined) {
     throw new UsageError(
-      `You have no store yet: solve the exercise ${STORE_SLUG}, or name a file with --store`,
+      `You have no store yet, and Raft needs one to answer clients: first solve the exercise ${STORE_SLUG}, or name a file with --store`,
     );
   }
   if (choices.raft === "ours") return { store, raft: { origin: "ours, as you asked" } };
-  const localRaft = await readLocalProgram(RAFT_SLUG, choices.raft, places);
-  if (localRaft !== undefined) return { store, raft: localRaft };
+  for (const slug of REAL_RAFT_SLUGS) {
+    const raft = await readLocalProgram(slug, choices.raft, places);
+    if (raft !== undefined) return { store, raft };
+  }
   if (localStore !== undefined && choices.raft !== "site") {
     const advice = places.site === undefined ? "--raft FILE" : "--raft site";
     const origin = `ours, since your ${RAFT_SLUG} is not here (try ${advice})`;
     return { store, raft: { origin } };
   }
-  const raft = await places.site?.fetchPassed(RAFT_SLUG);
+  const raft = await places.site?.fetchPassed(REAL_RAFT_SLUGS);
   if (raft === undefined && choices.raft === "site") {
     throw new UsageError(`You have not passed ${RAFT_SLUG} on the site: leave out --raft`);
   }
   return { store, raft: raft ?? { origin: `ours, since you have not passed ${RAFT_SLUG} yet` } };
+}
+
+async function fetchStore({ site, readStarter }: Places): Promise<FoundProgram | undefined> {
+  const store = await site?.fetchLatest(STORE_SLUG);
+  const isStarter = store && store.source === await readStarter(STORE_SLUG, store.language);
+  return isStarter ? await site?.fetchPassed([STORE_SLUG]) : store;
 }
 
 async function readLocalProgram(
@@ -88,7 +97,11 @@ async function readLocalProgram(
   for (const path of PROGRAM_FILES.map((name) => join(folder, name))) {
     if (!existsSync(join(cwd, path))) continue;
     const program = await read(path);
-    if (program.source !== await readStarter(slug, program.language)) programs.set(path, program);
+    const isStarter = program.source === await readStarter(slug, program.language);
+    // A program that is unchanged from the earlier part has not learned this one yet.
+    if (!isStarter && !await isUntouchedCopy(join(cwd, path), program.source)) {
+      programs.set(path, program);
+    }
   }
   if (programs.size <= 1) return [...programs.values()][0];
   const option = slug === STORE_SLUG ? "--store" : "--raft";

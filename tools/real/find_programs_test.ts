@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
-import { type Choices, findPrograms, RAFT_SLUG, STORE_SLUG } from "./find_programs.ts";
+import { REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
+import { type Choices, findPrograms } from "./find_programs.ts";
+
+const [RAFT_SLUG] = REAL_RAFT_SLUGS;
 
 /** Returns the sources of store and Raft, given the programs in folders and on the site. */
 async function find(
@@ -22,7 +25,7 @@ async function find(
     const { store, raft } = await findPrograms(choices, {
       cwd,
       readStarter: () => Promise.resolve("starter"),
-      site: { fetchLatest: fetchProgram, fetchPassed: fetchProgram },
+      site: { fetchLatest: fetchProgram, fetchPassed: ([slug]) => fetchProgram(slug) },
     });
     return [store.source, raft.source];
   } finally {

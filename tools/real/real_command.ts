@@ -1,9 +1,10 @@
+import { REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
 import { ANY_PROGRAM_FILE } from "../exercise/program_file.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
 import { SubmitError } from "../submit/submit_error.ts";
 import type { Command } from "../terminal/run_command.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { findPrograms, type Places, RAFT_SLUG, STORE_SLUG } from "./find_programs.ts";
+import { findPrograms, type Places } from "./find_programs.ts";
 import {
   type Installation,
   RUN_MINUTES_MAX,
@@ -41,8 +42,8 @@ function formatHelp(name: string, hasSite: boolean): string {
   ${name} [--store FILE] [--raft FILE]
 
   --store  your program for ${STORE_SLUG}. Default: ${ANY_PROGRAM_FILE} in the folder ${STORE_SLUG}
-  --raft   your program for ${RAFT_SLUG}, or "ours". Default: your program in the folder
-           ${RAFT_SLUG} if you have one, and otherwise ours
+  --raft   your program for ${REAL_RAFT_SLUGS.join(" or ")}, or "ours". Default: your program
+           in the first of these folders that has one, and otherwise ours
 
 A file that ends with .py is Python. Store and Raft may be in different languages.${
     hasSite ? SITE_HELP : ""

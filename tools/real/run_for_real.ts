@@ -1,11 +1,12 @@
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
+import { REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
 import type { LoadRuntime } from "../exercise/runtime_input.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { checkHistory, type HistoryVerdict } from "./check_history.ts";
 import { Cluster, type ClusterNode } from "./cluster.ts";
-import { type FoundProgram, type FoundPrograms, RAFT_SLUG, STORE_SLUG } from "./find_programs.ts";
+import type { FoundProgram, FoundPrograms } from "./find_programs.ts";
 import {
   describeCall,
   formatAdvice,
@@ -22,7 +23,7 @@ import { runBackgroundClients } from "./run_background_clients.ts";
 import { Screen } from "./screen.ts";
 import { serveHttp } from "./serve_http.ts";
 
-/** Maximum length of a run. Without snapshots, the log would outgrow a Raft that saves all of it. */
+/** Maximum length of a run. Logs and snapshots only grow here, and many Rafts save them whole. */
 export const RUN_MINUTES_MAX = 20;
 /** Number of leaders killed in a run without a terminal. */
 export const UNATTENDED_KILL_COUNT = 3;
@@ -64,7 +65,8 @@ export async function runForReal(
   });
   const programs = {
     store: await load(STORE_SLUG, store),
-    raft: raft.source === undefined ? undefined : await load(RAFT_SLUG, raft),
+    // The last part's API includes those of the others.
+    raft: raft.source === undefined ? undefined : await load(REAL_RAFT_SLUGS.at(-1)!, raft),
   };
   const isLive = Screen.isAvailable();
   const events: string[] = [];

@@ -2,7 +2,7 @@ import { Buffer } from "node:buffer";
 import { deserialize, serialize } from "node:v8";
 import type { Context, Data, Node, NodeId } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
-import type { Message } from "@/exercises/raft-persistence/api.ts";
+import type { Message } from "@/exercises/raft-snapshots/api.ts";
 import { belongsToRaft } from "./raft.ts";
 import { CLIENT, type Role, SAVE_ADVICE } from "../protocol.ts";
 import type { Storage } from "./host.ts";
@@ -24,6 +24,12 @@ interface Body {
   readonly entry: string;
 }
 
+/** A store cannot hand over its state, so a snapshot holds the commands that led to it. */
+interface Snapshot {
+  /** One line of JSON for each `Body`. In Python's API, a state has only strings. */
+  readonly history: string;
+}
+
 export interface OwnRaftOptions {
   readonly program: Program;
   /** Keeps the term. Saving it through the Raft's context would also sync the Raft's writes. */
@@ -34,7 +40,7 @@ export interface OwnRaftOptions {
 }
 
 /**
- * Puts the learner's `RaftNode` from raft-persistence under a store. That class has no methods for
+ * Puts the learner's `RaftNode` under a store. That class has no methods for
  * its role and term, so they are read from the messages that it sends. This is safe for reads: a
  * node can only help a new leader by sending a message of the new term.
  */
@@ -47,6 +53,7 @@ export class OwnRaft implements ReplicatedLog {
   readonly #idPrefix: string;
   /** The highest term that the node had sent before its restart. */
   readonly #termAtStart: number;
+  #history = "";
   #commandCount = 0;
   #appliedTerm = 0;
   /** The null with which this node began to lead. */
@@ -56,20 +63,19 @@ export class OwnRaft implements ReplicatedLog {
     this.#options = options;
     this.#idPrefix = `${context.id}.${context.random().toString(36).slice(2)}`;
     this.term = this.#termAtStart = options.storage.load(TERM_KEY) as number | undefined ?? 0;
-    this.#raft = options.program.create<Node>(
-      {
-        ...context,
-        send: (to, message) => {
-          context.send(to, message);
-          if (typeof message === "object" && belongsToRaft(message)) {
-            this.#observe(message as Message);
-          }
-        },
-        apply: (_index, command) => this.#receiveCommitted(command),
-        // The store answers the clients.
-        reply() {},
-      } satisfies Context,
-    );
+    const raftContext = {
+      ...context,
+      send: (to: NodeId, message: Data) => {
+        context.send(to, message);
+        if (isRaftMessage(message)) this.#observe(message);
+      },
+      apply: (_index: number, command: Data) => this.#receiveCommitted(command),
+      // The store answers the clients.
+      reply() {},
+      snapshot: (): Snapshot => ({ history: this.#history }),
+      restore: (_index: number, snapshot: Data) => this.#restore(snapshot),
+    };
+    this.#raft = options.program.createRaft(raftContext);
   }
 
   /**
@@ -108,7 +114,7 @@ export class OwnRaft implements ReplicatedLog {
     }
     if (type === "RequestVote" && this.role !== "leader") this.role = "candidate";
     if (type === "AppendEntriesReply" && message.success) this.role = "follower";
-    if (type !== "AppendEntries") return;
+    if (type !== "AppendEntries" && type !== "InstallSnapshot") return;
     this.role = "leader";
     if (this.#firstEntry?.term === term) return;
     this.#firstEntry = { id: this.#submit(null), term, isApplied: false };
@@ -136,11 +142,27 @@ export class OwnRaft implements ReplicatedLog {
     return id;
   }
 
+  /** Gives the store the commands of a snapshot that it has not applied yet. */
+  #restore(snapshot: Data): void {
+    const { history } = Object(copyData(snapshot)) as Partial<Snapshot>;
+    if (typeof history !== "string") {
+      throw new TypeError("Cannot restore a state that does not come from context.snapshot()");
+    }
+    if (!history.startsWith(this.#history)) {
+      throw new RangeError(
+        "Cannot restore a snapshot that lacks commands which this node has applied",
+      );
+    }
+    const lines = history.slice(this.#history.length).split("\n").slice(0, -1);
+    for (const line of lines) this.#receiveCommitted(JSON.parse(line));
+  }
+
   /** Accepts all that raft-persistence allows: a whole command, its body, or nothing. */
   #receiveCommitted(command: Data): void {
     if (command === null || command === undefined) return;
     const { id, term, entry } = copyData(Object(command).body ?? command) as Body;
     if (typeof term !== "number") throw new TypeError("No client has sent the applied command");
+    this.#history += `${JSON.stringify({ id, term, entry })}\n`;
     // A replaced leader may have forwarded the entry. Stores expect to lose such entries.
     if (term < this.#appliedTerm) return;
     this.#appliedTerm = term;
@@ -149,4 +171,11 @@ export class OwnRaft implements ReplicatedLog {
       this.#options.apply(deserialize(Buffer.from(entry, "base64")), term);
     });
   }
+}
+
+function isRaftMessage(message: Data): message is Message {
+  const isAboutSnapshot = ["InstallSnapshot", "InstallSnapshotReply"].includes(
+    Object(message).type,
+  );
+  return typeof message === "object" && (isAboutSnapshot || belongsToRaft(message));
 }

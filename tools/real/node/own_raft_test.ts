@@ -95,3 +95,17 @@ Deno.test("a Raft fails if it restarts in a lower term, but may send a late repl
     message: /forgotten its term. It was in term 3 [^]* RequestVote in term 1 /,
   });
 });
+
+Deno.test("a snapshot gives a store exactly the entries that it lacks", () => {
+  const [leader, follower] = [start(), start()];
+  leader.send("AppendEntries", 3);
+  for (const { raft } of [leader, follower]) raft.apply(1, leader.commands[0]);
+  const older = leader.raft.snapshot();
+  leader.log.append("x");
+  leader.raft.apply(2, leader.commands[1]);
+
+  follower.raft.restore(2, leader.raft.snapshot());
+
+  assert.deepEqual(follower.applied, [[null, 3], ["x", 3]]);
+  assert.throws(() => follower.raft.restore(1, older), /lacks commands/);
+});

@@ -1,3 +1,5 @@
+import { createRaftNode } from "@/engine/raft/create_raft_node.ts";
+import type { Context, Node } from "@/engine/types.ts";
 import { callGuest, type Guest, GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import type { Failure } from "../protocol.ts";
 
@@ -34,6 +36,10 @@ export class Program {
 
   create<Instance>(context: unknown): Instance {
     return this.call(() => new this.#class(context) as Instance);
+  }
+
+  createRaft(context: Context): Node {
+    return this.call(() => createRaftNode(context, { RaftNode: this.#class }));
   }
 
   call<Result>(body: () => Result): Result {

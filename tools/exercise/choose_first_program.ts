@@ -1,0 +1,127 @@
+/** Finds the program for the new folder of an exercise that continues another one. */
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import process from "node:process";
+import {
+  chooseBeginning,
+  type EarlierPart,
+  explainChoice,
+  type Part,
+  SPOILER_WARNING,
+  START_LABELS,
+} from "@/islands/workspace/earlier_part.ts";
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { readProgram } from "../grade/read_program.ts";
+import { askToChoose, type Option } from "../terminal/ask_to_choose.ts";
+import { type CarriedProgram, findExerciseFolder, isUntouchedCopy } from "./exercise_folder.ts";
+import { chooseLanguage, nameProgramFile } from "./program_file.ts";
+
+export interface EarlierPartSite {
+  /** Returns undefined if the learner is not signed in, or the site does not answer. */
+  fetchIfSignedIn(): Promise<EarlierPart | undefined>;
+  signInAndFetch(): Promise<EarlierPart | undefined>;
+}
+
+export interface FirstProgramRequest {
+  readonly folder: string;
+  /** The value of `--language`. */
+  readonly languageOption: string | undefined;
+  /** The exercise's languages, the default first. */
+  readonly languages: readonly LanguageName[];
+  /** Undefined if the exercise continues none. */
+  readonly earlier: Part | undefined;
+  /** Begins the command that writes an exercise's folder. */
+  readonly commandName: string;
+  readonly readStarter: (slug: string, language: LanguageName) => Promise<string | undefined>;
+  /** Undefined in a checkout. */
+  readonly site?: EarlierPartSite;
+  /** Default: `askToChoose`. */
+  readonly ask?: typeof askToChoose;
+}
+
+export interface FirstProgram {
+  readonly language: LanguageName;
+  /** Undefined for the starter, or if the folder already has a program. */
+  readonly carried?: CarriedProgram;
+}
+
+type Search = FirstProgramRequest & { readonly earlier: Part };
+
+/**
+ * Takes the learner's pass from the site, or else their program from the earlier part's folder, or
+ * else asks. Returns undefined if they choose to do the earlier part first.
+ */
+export async function chooseFirstProgram(
+  request: FirstProgramRequest,
+): Promise<FirstProgram | undefined> {
+  const { folder, languageOption, earlier, site } = request;
+  const language = chooseLanguage(languageOption, folder);
+  const hasProgram = existsSync(locateProgram(folder, language));
+  if (earlier === undefined || hasProgram || !request.languages.includes(language)) {
+    return { language };
+  }
+  const languages = languageOption === undefined ? request.languages : [language];
+  return await findProgram({ ...request, earlier, languages }, await site?.fetchIfSignedIn());
+}
+
+async function findProgram(
+  search: Search,
+  part: EarlierPart | undefined,
+): Promise<FirstProgram | undefined> {
+  const local = await findLocalProgram(search);
+  const passes =
+    part?.programs.filter(({ language, hasPassed }) =>
+      hasPassed && search.languages.includes(language)
+    ) ?? [];
+  const pass = passes.find(({ language }) => language === local?.language) ?? passes.at(0);
+  if (pass === undefined) return local ?? await askHowToBegin(search, part);
+  const origin = `your last pass of ${search.earlier.slug}`;
+  return { language: pass.language, carried: { source: pass.source, origin } };
+}
+
+/** Looks beside the new folder, and where the command would write the earlier part. */
+async function findLocalProgram(
+  { folder, earlier: { slug }, languages, readStarter }: Search,
+): Promise<FirstProgram | undefined> {
+  for (const place of [join(folder, "..", slug), await findExerciseFolder(slug, process.cwd())]) {
+    for (const language of languages) {
+      const path = locateProgram(place, language);
+      if (!existsSync(path) || statSync(path).size === 0) continue;
+      const source = await readProgram(path);
+      const isUnchanged = source === await readStarter(slug, language) ||
+        await isUntouchedCopy(path, source);
+      if (!isUnchanged) return { language, carried: { source, origin: path } };
+    }
+  }
+}
+
+async function askHowToBegin(
+  search: Search,
+  part: EarlierPart | undefined,
+): Promise<FirstProgram | undefined> {
+  const { earlier, languages, languageOption, commandName, site, ask = askToChoose } = search;
+  const language = part?.programs.find((each) => languages.includes(each.language))?.language ??
+    languages[0];
+  const { kind, source } = chooseBeginning(part, language);
+  const origin = kind === "attempt" ? `your latest attempt at ${earlier.slug}` : undefined;
+  const question = part === undefined
+    ? `This part continues your program from “${earlier.title}”, but no folder ${earlier.slug} here has one. ${SPOILER_WARNING}`
+    : explainChoice(part, language);
+  const options: Option<"earlier" | "fetch" | "start">[] = [["earlier", "Do the earlier part"]];
+  if (site !== undefined && part === undefined) {
+    options.push(["fetch", "Sign in, and fetch your program from the site"]);
+  }
+  // A script gets the last option, so it still gets a folder.
+  options.push(["start", START_LABELS[kind]]);
+  const answer = await ask(question, options);
+  if (answer === "fetch") return await findProgram(search, await site?.signInAndFetch());
+  if (answer === "start") {
+    return { language, carried: source === undefined ? undefined : { source, origin } };
+  }
+  const flag = languageOption === undefined ? "" : ` --language ${language}`;
+  console.log(`To do the earlier part, run: ${commandName} ${earlier.slug}${flag}`);
+}
+
+function locateProgram(folder: string, language: LanguageName): string {
+  return join(folder, nameProgramFile(getLanguage(language)));
+}
