@@ -6,6 +6,7 @@ export default {
     ["`{ ok: false }`", "`Reply(ok=False)`"],
     ["{ ok: true }", "Reply(ok=True)"],
     ["`{ term, command }`", "`Entry(term, command)`"],
+    [" If yours is `readonly`, keep a copy instead.", ""],
     ["Cast it to", "Import"],
     ["`Command` first", "`Reply` from `api`"],
     [
