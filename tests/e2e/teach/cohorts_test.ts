@@ -78,7 +78,7 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
     await page.getByRole("link", { name: "Overview" }).click();
     await page.getByRole("heading", { name: "Most common mistakes" }).waitFor();
     await assertAccessible(page);
-    await page.goBack();
+    await page.goto(`${home}/exercises/${SLUG}`);
     await page.getByRole("link", { name: /^Show one/ }).first().click();
     await page.getByRole("heading", { name: /^This program / }).waitFor();
     assert.doesNotMatch(await page.locator("main").innerText(), /Ada/);
