@@ -82,14 +82,7 @@ export function LabScene(props: LabSceneProps) {
                 close={() => setInspected()}
               />
             )}
-            {hasLogs && (
-              <ServerLogs
-                key={setup}
-                scene={scene}
-                ignoresWrites={lab.ignoresWrites}
-                isRecorded={!!recording}
-              />
-            )}
+            {hasLogs && <ServerLogs key={setup} scene={scene} ignoresWrites={lab.ignoresWrites} />}
             {renderHelp && <fieldset disabled={!isHydrated}>{renderHelp(play, isBroken)}</fieldset>}
             <PropertyList world={simulation.world} hasLogs={hasLogs} />
           </>

@@ -13,13 +13,10 @@ const LOGS_WIDTH = 340;
  * The logs of all servers, one below the other. Unless the program ignores writes, leaders have a
  * button to write to them.
  */
-export function ServerLogs({ scene, ignoresWrites, isRecorded }: {
-  scene: Scene;
-  ignoresWrites?: boolean;
-  /** True for a recording of a program, which has no disks. */
-  isRecorded: boolean;
-}) {
-  const { world } = scene.simulation;
+export function ServerLogs({ scene, ignoresWrites }: { scene: Scene; ignoresWrites?: boolean }) {
+  const { world, setup } = scene.simulation;
+  // A recording of a program leaves out its disks.
+  const isRecorded = setup.knownUntilMs !== undefined;
   return (
     <div class="lab-logs">
       <svg

@@ -22,7 +22,8 @@ export function CodePane({ workspace, children }: {
   useEffect(() => setComparedKey(undefined), [language]);
   const resetting = useResetting(program, files);
   // Reset and Compare would show our starter before the learner has chosen it.
-  const isChoosing = exercise.earlierPart !== undefined && carry.state === "empty";
+  const isChoosing = exercise.earlierPart !== undefined && carry.state === "empty" &&
+    resetting.undo === undefined;
   return (
     <>
       <SubmitForm workspace={workspace} />

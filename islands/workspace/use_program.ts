@@ -77,7 +77,8 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
     setTypeCheck({ kind: "waiting" });
     if (files === undefined) return;
     const area = textarea.current!;
-    // Text typed before the script ran takes precedence over the draft. HTML drops a first blank line.
+    // Text typed before the script ran takes precedence over the draft. Trim both, since HTML
+    // drops a leading line break.
     if (area.value.trim() === files.source.trim()) area.value = drafts.read() ?? files.source;
     let isCancelled = false;
     loadEditor({

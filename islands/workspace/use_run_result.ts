@@ -138,7 +138,7 @@ function useArrivalRun(
       if (outcome?.kind === "done" && outcome.stages) {
         staging.recordArrival(outcome.stages.passedCount);
       }
-    }, () => {});
+    }, () => {/* Run reports this failure. */});
   }, [isDue, language]);
 }
 

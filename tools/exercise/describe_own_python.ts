@@ -50,7 +50,8 @@ your editor's debugger. Save this next to them as \`try_it.py\`, and run \`pytho
 ${writeExample(api, starter)}
 \`\`\`
 
-If your constructor takes more arguments, add them. Then call your code with the values from a failing run.
+If your constructor takes more arguments, add them. Then call your code with the values from a
+failing run.
 ${mockAdvice}`;
 }
 

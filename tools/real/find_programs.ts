@@ -54,7 +54,8 @@ export async function findPrograms(choices: Choices, places: Places): Promise<Fo
   const store = localStore ?? await fetchStore(places);
   if (store === undefined) {
     throw new UsageError(
-      `You have no store yet, and Raft needs one to answer clients: first solve the exercise ${STORE_SLUG}, or name a file with --store`,
+      `You have no store yet, and Raft needs one to answer clients: first solve the ` +
+        `exercise ${STORE_SLUG}, or name a file with --store`,
     );
   }
   if (choices.raft === "ours") return { store, raft: { origin: "ours, as you asked" } };
@@ -98,7 +99,7 @@ async function readLocalProgram(
     if (!existsSync(join(cwd, path))) continue;
     const program = await read(path);
     const isStarter = program.source === await readStarter(slug, program.language);
-    // A program that is unchanged from the earlier part has not learned this one yet.
+    // An unchanged copy from the earlier part is no more a solution than the starter.
     if (!isStarter && !await isUntouchedCopy(join(cwd, path), program.source)) {
       programs.set(path, program);
     }

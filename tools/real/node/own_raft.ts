@@ -40,9 +40,9 @@ export interface OwnRaftOptions {
 }
 
 /**
- * Puts the learner's `RaftNode` under a store. That class has no methods for
- * its role and term, so they are read from the messages that it sends. This is safe for reads: a
- * node can only help a new leader by sending a message of the new term.
+ * Puts the learner's `RaftNode` under a store. That class has no methods for its role and term, so
+ * they are read from the messages that it sends. This is safe for reads: a node can only help a new
+ * leader by sending a message of the new term.
  */
 export class OwnRaft implements ReplicatedLog {
   role: Role = "follower";
