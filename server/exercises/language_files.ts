@@ -74,8 +74,8 @@ export async function readTask(root: string, slug: string, name: LanguageName): 
   const readme = await readIfPresent(`${root}/exercises/${slug}/README.md`) ?? "";
   if (language.translateText === undefined) return readme;
   const { task: edits = [] } = await readWording(root, slug, language);
-  const api = await Deno.readTextFile(`${root}/${locateFiles(slug, language).api}`);
-  return language.translateText(applyEdits(readme, edits), api);
+  const { api = "", starter = "" } = await readLanguageFiles(root, slug, name) ?? {};
+  return language.translateText(applyEdits(readme, edits), `${api}\n${starter}`);
 }
 
 async function readWording(root: string, slug: string, language: Language): Promise<Wording> {
