@@ -1,7 +1,7 @@
 import { getLanguage } from "@/languages/languages.ts";
 import { SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
-import { KeyboardHelp } from "./KeyboardHelp.tsx";
 import type { DraftPlace } from "./use_draft_sync.ts";
+import { useModule } from "./use_module.ts";
 import type { ProgramEditor } from "./use_program.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -11,6 +11,7 @@ import type { Workspace } from "./use_workspace.ts";
  */
 export function ProgramNotes({ workspace }: { workspace: Workspace }) {
   const { program, language, carry, exercise, draftSync: { place } } = workspace;
+  const help = useModule(program.hasEditor, () => import("./KeyboardHelp.tsx"));
   const origin = carry.state === "untouched" &&
     `This is your program from “${exercise.earlierPart?.title}”.`;
   return (
@@ -36,7 +37,7 @@ export function ProgramNotes({ workspace }: { workspace: Workspace }) {
         {program.hasEditor && (
           <span class="keys ml-auto">
             <kbd>Esc</kbd>, then <kbd>Tab</kbd> leaves the editor.{" "}
-            <KeyboardHelp canFormat={program.editor.current!.canFormat} />
+            {help && <help.KeyboardHelp canFormat={program.editor.current!.canFormat} />}
           </span>
         )}
       </div>

@@ -20,6 +20,9 @@ import { useDeepCheck } from "./use_deep_check.ts";
 import type { RunStatus } from "./use_run_result.ts";
 import type { Workspace } from "./use_workspace.ts";
 
+// A learner who returns after a pass sees the note before any result.
+export { PassNote };
+
 export interface ResultDetailsProps {
   readonly workspace: Workspace;
   readonly hasPassed: boolean;

@@ -2,14 +2,13 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import { createResultHeadline } from "./create_result_headline.ts";
-import { PassNote } from "./PassNote.tsx";
 import type { RunStatus } from "./use_run_result.ts";
 import type { Workspace } from "./use_workspace.ts";
 
 /** Result of the last Run or Submit: a summary, and each check with its run. */
 export function Results({ workspace }: { workspace: Workspace }) {
   const { status, language, showNewestAttempt } = workspace;
-  const { details, hasFailed } = useDetails(status.kind !== "none");
+  const { details, hasFailed } = useDetails(status.kind !== "none" || workspace.hasPassed);
   const { verdict } = createResultHeadline(status);
   const isStaged = status.kind === "ran" && status.stageHeadline !== undefined;
   const { passedCount, bestCount } = workspace.staging.progress;
@@ -26,8 +25,8 @@ export function Results({ workspace }: { workspace: Workspace }) {
           />
         )}
       </Summary>
-      {status.kind === "none" && workspace.hasPassed && (
-        <PassNote exercise={workspace.exercise} isNew={false} />
+      {status.kind === "none" && workspace.hasPassed && details && (
+        <details.PassNote exercise={workspace.exercise} isNew={false} />
       )}
       {status.kind !== "none" && details && (
         <details.ResultDetails

@@ -100,8 +100,8 @@ async function playFigure(tab: Tab, { url }: TestSite): Promise<void> {
   assert.equal(userSelect, "none");
 }
 
-async function openExercise(tab: Tab, url: string, slug = SLUG): Promise<void> {
-  await tab.browser.goto(`${url}/exercises/${slug}`);
+async function openExercise(tab: Tab, url: string): Promise<void> {
+  await tab.browser.goto(`${url}/exercises/${SLUG}`);
   await tab.read(".cm-content", /export/);
 }
 
@@ -178,8 +178,9 @@ async function shareFailingRun(tab: Tab, { url }: TestSite): Promise<void> {
 }
 
 async function shareLongRun(tab: Tab, { url }: TestSite): Promise<void> {
-  await openExercise(tab, url, "raft-persistence");
+  await tab.browser.goto(`${url}/exercises/raft-persistence`);
   await tab.click(".workspace button", /^Start from ours/);
+  await tab.read(".cm-content", /export/);
   await tab.click(".workspace button", /^Run\b/);
 
   assert.match(await openCopiedLink(tab), /\/t\/[\w-]{11}$/);
