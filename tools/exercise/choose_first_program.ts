@@ -105,8 +105,8 @@ async function askHowToBegin(
   const { kind, source } = chooseBeginning(part, language);
   const origin = kind === "attempt" ? `your latest attempt at ${earlier.slug}` : undefined;
   const question = part === undefined
-    ? `This part continues your program from “${earlier.title}”, but no folder ` +
-      `${earlier.slug} here has one. ${SPOILER_WARNING}`
+    ? `This part continues your program from “${earlier.title}”, but there is no ` +
+      `${earlier.slug} folder with your work here. ${SPOILER_WARNING}`
     : explainChoice(part, language);
   const options: Option<"earlier" | "fetch" | "start">[] = [["earlier", "Do the earlier part"]];
   if (site !== undefined && part === undefined) {

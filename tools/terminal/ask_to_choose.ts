@@ -17,7 +17,7 @@ export async function askToChoose<Value>(
   console.log(`${wrapText(question, detectScreen(), { head: "" })}\n`);
   if (!process.stdin.isTTY) {
     const [value, label] = options.at(-1)!;
-    console.log(`There is no terminal to ask in, so this takes the choice “${label}”.\n`);
+    console.log(`The input is not a terminal, so the default applies: “${label}”.\n`);
     return value;
   }
   for (const [index, [, label]] of options.entries()) console.log(`  ${index + 1}  ${label}`);
