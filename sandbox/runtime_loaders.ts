@@ -1,7 +1,7 @@
 /** Like `runtimes.ts`, for child processes: each loads only the language of its job. */
 import type { OpenRuntime } from "@/languages/language.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import { openTypeScript } from "./inner/open_typescript.ts";
+import { openTypeScript } from "./inner/create_guest.ts";
 
 export const RUNTIME_LOADERS: Readonly<Record<LanguageName, () => Promise<OpenRuntime>>> = {
   typescript: () => Promise.resolve(openTypeScript),

@@ -2,9 +2,8 @@ import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { suite } from "@/exercises/vector-clock/examples.ts";
 import { suite as counterSuite } from "@/graders/gcounter/grader.ts";
-import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { createGuest, openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
-import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
 import { runSuite } from "../run_suite.ts";
 import { replayCounterexample } from "./replay_request.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { TYPESCRIPT } from "@/languages/typescript/language.ts";
 import { applyEdits } from "@/lib/apply_edits.ts";
-import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import { readSolutions } from "@/server/submissions/solutions/read_solutions.ts";
 import { readRaftState } from "../figures/kit/raft_state.ts";
 import { findLeader } from "../figures/kit/scene/raft_cluster.ts";

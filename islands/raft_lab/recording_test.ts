@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { suite } from "@/exercises/raft-persistence/examples.ts";
 import { TYPESCRIPT } from "@/languages/typescript/language.ts";
-import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import { findLeader, readLogEntries } from "../figures/kit/scene/raft_cluster.ts";
 import { type SceneAction, Simulation } from "../figures/kit/scene/simulation.ts";
 import type { ClusterRequest, RunAnswer } from "../run/protocol.ts";

@@ -4,7 +4,7 @@ import type { Plan, Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import type { Language } from "@/languages/language.ts";
 import { TYPESCRIPT } from "@/languages/typescript/language.ts";
-import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import type {
   DemoRequest,
   ReplayRunRequest,

@@ -3,7 +3,6 @@
  * parses other texts. This one is always in UTC, and keeps its time in an ordinary field, so that a
  * search can copy and compare it and a trace can show it.
  */
-import { freezeDeep } from "./lockdown.ts";
 
 interface ProgramDate {
   /** Milliseconds since 1970, or NaN. */
@@ -20,7 +19,7 @@ const ISO_PATTERN =
 
 const prototype: Record<PropertyKey, unknown> = {};
 
-/** Returns a frozen `Date` class that reads a clock. All such classes share one frozen prototype. */
+/** Returns a frozen `Date` class that reads a clock. All such classes share one prototype. */
 export function createDate(readClock: () => number): object {
   const now = () => Math.floor(readClock());
   function ProgramDate(this: ProgramDate, ...values: unknown[]): string | undefined {
@@ -39,7 +38,7 @@ function convertArguments(values: readonly unknown[]): number {
 }
 
 /** Reads ISO 8601, the format of `toISOString`. Returns NaN for any other text. */
-const parse = freezeDeep((text: string): number => {
+const parse = (text: string): number => {
   const match = ISO_PATTERN.exec(text);
   if (match === null) return NaN;
   const [year, month = 1, day = 1, hours = 0, minutes = 0, seconds = 0, fraction = 0] = match
@@ -53,7 +52,7 @@ const parse = freezeDeep((text: string): number => {
   date.setUTCFullYear(year!, month - 1, day);
   const ms = date.setUTCHours(hours, minutes, seconds, Math.round(fraction * 1e9) / 1e6);
   return sign === "-" ? ms + offsetMs : ms - offsetMs;
-});
+};
 
 /** Takes the place of a built-in method, on a built-in date that never reaches the program. */
 function delegate(name: string): Method {
@@ -110,11 +109,15 @@ function listMethods(): [name: string, method: Method][] {
   return Object.entries(methods);
 }
 
+/**
+ * The `constructor` of all dates, which cannot read the clock of any node. It leads to all that the
+ * nodes' classes share, so it must be frozen deeply before a program runs.
+ */
+export const SHARED_DATE: object = createDate(() => 0);
+
 for (const [name, value] of listMethods()) Object.defineProperty(prototype, name, { value });
 Object.defineProperties(prototype, {
-  // All nodes share it, so it cannot read the clock of any.
-  constructor: { value: createDate(() => 0) },
+  constructor: { value: SHARED_DATE },
   [Symbol.toPrimitive]: { value: Date.prototype[Symbol.toPrimitive] },
   [Symbol.toStringTag]: { value: "Date" },
 });
-freezeDeep(prototype);

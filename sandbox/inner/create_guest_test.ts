@@ -1,9 +1,8 @@
 import "./lockdown.ts";
 import assert from "node:assert/strict";
 import { callGuest, type Guest } from "@/engine/world/guest.ts";
-import { createGuest } from "./create_guest.ts";
+import { createGuest, openTypeScript } from "./create_guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
-import { openTypeScript } from "./open_typescript.ts";
 import { prepare } from "./prepare.ts";
 
 const EXPORTS = { run: "function" } as const;

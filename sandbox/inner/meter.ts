@@ -1,5 +1,5 @@
 import { type Limit, LimitExceededError } from "@/engine/world/guest.ts";
-import { lineOf } from "./stack_frames.ts";
+import type { Realm } from "./realm.ts";
 
 /** Name of the meter in instrumented code. Programs must not use it. */
 export const METER = "$meter$";
@@ -41,9 +41,15 @@ export class Meter {
   #exceededLimit: Limit | undefined;
   /** The line at which the program exceeded the limit, if known. */
   #limitLine: number | undefined;
+  readonly #lineOf: Realm["lineOf"];
   readonly #onLine: (line: number) => void;
 
-  constructor(onLine: (line: number) => void = () => {}, fuelTotal = FUEL_TOTAL) {
+  constructor(
+    lineOf: Realm["lineOf"],
+    onLine: (line: number) => void = () => {},
+    fuelTotal = FUEL_TOTAL,
+  ) {
+    this.#lineOf = lineOf;
     this.#onLine = onLine;
     this.#remainingFuel = fuelTotal;
   }
@@ -140,7 +146,7 @@ export class Meter {
   /** Returns the line of the learner's file that caused an error, if known. */
   findLine(error: unknown): number | undefined {
     this.rememberLine(error);
-    return this.#lineByError.get(error as Error) ?? lineOf(error);
+    return this.#lineByError.get(error as Error) ?? this.#lineOf(error);
   }
 
   /** Records the current line as the one that caused an error, unless the error has one. */

@@ -16,7 +16,7 @@ import { describeOutcome } from "@/islands/program_question/describe_outcome.ts"
 import type { Change } from "@/languages/changes.ts";
 import { getLanguage, type LanguageName, LANGUAGES, locateFiles } from "@/languages/languages.ts";
 import { translateResult } from "@/languages/translate_result.ts";
-import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import { hasQuestions } from "@/lib/program_question.ts";
 import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { ROOT } from "@/lib/root.ts";

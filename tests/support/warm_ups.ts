@@ -9,7 +9,7 @@ import { locateImage } from "@/languages/images.ts";
 import { LANGUAGES, locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { openPython } from "@/languages/python/runtime/open_python.ts";
-import { openTypeScript } from "@/sandbox/inner/open_typescript.ts";
+import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
 
 const createPythonGuest = openPython(await Deno.readFile(await locateImage(".", PYTHON)));
 

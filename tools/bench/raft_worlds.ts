@@ -3,7 +3,8 @@ import type { Guest } from "@/engine/world/guest.ts";
 import type { Context, Node } from "@/engine/types.ts";
 import { walk } from "@/engine/schedulers/walk.ts";
 import { World } from "@/engine/world/world.ts";
-import { createGuest, type GuestOptions } from "@/sandbox/inner/create_guest.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import type { GuestOptions } from "@/sandbox/inner/load_program.ts";
 import { median, readOwnCpuMs } from "./benchmark.ts";
 import { RaftNode } from "@/islands/figures/kit/raft_node.ts";
 

@@ -66,7 +66,7 @@ const SINGLE_FILE_OPTIONS = {
 
 /** Imports of each language's runtime. A worker contains only its own. */
 const RUNTIME_IMPORTS: Readonly<Record<LanguageName, string>> = {
-  typescript: `{ openTypeScript as open } from "@/sandbox/inner/open_typescript.ts"`,
+  typescript: `{ openTypeScript as open } from "@/sandbox/inner/create_guest.ts"`,
   python: `{ openPython as open } from "@/languages/python/runtime/open_python.ts"`,
 };
 
