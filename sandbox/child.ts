@@ -221,7 +221,7 @@ export class ChildProcess {
         `time. ${TIME_HINT}`;
       return { kind: "ran out", limit: "time", reason };
     }
-    // `describeLimit` in `inner/meter.ts` has the message for a single value that grows too large.
+    // TypeScript's `describeLimit` has the message for a single value that grows too large.
     const isOutOfHeap = signal === "SIGTRAP" || code === 133 || signal === "SIGABRT" ||
       code === 134;
     if (isOutOfHeap || /out of memory|allocation failed/i.test(stderrText)) {

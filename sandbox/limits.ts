@@ -1,6 +1,6 @@
 /**
  * Limits that the operating system and V8 enforce for a child process. Those of the inner sandbox
- * are much lower: see `inner/meter.ts`.
+ * are much lower: see `languages/typescript/runtime/meter.ts`.
  */
 export interface ProcessLimits {
   /**

@@ -156,7 +156,11 @@ async function bench(namePrefixes: readonly string[], options: BenchOptions): Pr
     throw new UsageError(`No benchmark's name starts with ${namePrefixes.join(" or ")}`);
   }
   if (isJson) {
-    const engineHash = await hashFiles(Deno.cwd(), ["engine", "sandbox/inner"]);
+    const engineHash = await hashFiles(Deno.cwd(), [
+      "engine",
+      "languages/typescript",
+      "sandbox/inner",
+    ]);
     console.log(
       JSON.stringify(
         { date: new Date().toISOString(), engine: engineHash, figures: results },

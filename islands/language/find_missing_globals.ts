@@ -1,10 +1,10 @@
 import type ts from "typescript";
-import { advise } from "@/sandbox/inner/advice.ts";
+import { advise } from "@/languages/typescript/runtime/advice.ts";
 import {
   describeUnknownName,
   KNOWN_GLOBALS,
   MISSING_GLOBALS,
-} from "@/sandbox/inner/known_globals.ts";
+} from "@/languages/typescript/runtime/known_globals.ts";
 import type { TypeScript } from "./create_editor_language_service.ts";
 import type { ProgramDiagnostic } from "./protocol.ts";
 

@@ -2,8 +2,8 @@
 import { freezeDeep } from "./lockdown.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import type { OpenRuntime, Program } from "@/languages/language.ts";
-import { type GuestOptions, loadProgram } from "./load_program.ts";
-import type { Realm } from "./realm.ts";
+import { type GuestOptions, loadProgram } from "@/languages/typescript/runtime/load_program.ts";
+import type { Realm } from "@/languages/typescript/runtime/realm.ts";
 import { HAS_CALL_SITES, lineOf, PROGRAM_URL } from "./stack_frames.ts";
 
 declare const Compartment: new (

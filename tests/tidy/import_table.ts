@@ -171,7 +171,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   puzzles: { may: ["engine", "lib"], packages: [], because: "browsers run its checks" },
   languages: {
     may: ["engine", "lib"],
-    packages: ["node:buffer", "@lezer/javascript", "@lezer/python"],
+    packages: ["node:buffer", "@lezer/javascript", "@lezer/python", "acorn", "sucrase"],
     because: "a language runs in the browser too, and knows neither exercises nor the sandbox",
   },
   sandbox: {
@@ -180,7 +180,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   "sandbox/inner": {
     may: ["engine", "languages", "lib"],
-    because: "the compartment runs in the browser too",
+    because: "the lockdown runs in the browser too",
   },
   fresh: { may: ["lib"], because: "it stands in for a library" },
   explanations: {

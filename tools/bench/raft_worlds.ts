@@ -4,7 +4,7 @@ import type { Context, Node } from "@/engine/types.ts";
 import { walk } from "@/engine/schedulers/walk.ts";
 import { World } from "@/engine/world/world.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
-import type { GuestOptions } from "@/sandbox/inner/load_program.ts";
+import type { GuestOptions } from "@/languages/typescript/runtime/load_program.ts";
 import { median, readOwnCpuMs } from "./benchmark.ts";
 import { RaftNode } from "@/islands/figures/kit/raft_node.ts";
 

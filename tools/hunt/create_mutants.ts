@@ -1,12 +1,12 @@
 import { type Comment, parse } from "acorn";
-import { stripTypes } from "@/sandbox/inner/strip_types.ts";
+import { stripTypes } from "@/languages/typescript/runtime/strip_types.ts";
 import {
   type AstNode,
   childrenOf,
   isFunction,
   nameOf,
   walkSyntax,
-} from "@/sandbox/inner/syntax_tree.ts";
+} from "@/languages/typescript/runtime/syntax_tree.ts";
 
 /** A program with one automatic change. */
 export interface AutomaticMutant {

@@ -1,5 +1,5 @@
 import { tokenizer, tokTypes } from "acorn";
-import { stripTypes } from "@/sandbox/inner/strip_types.ts";
+import { stripTypes } from "@/languages/typescript/runtime/strip_types.ts";
 import type { SourceToken } from "./source_token.ts";
 
 /**

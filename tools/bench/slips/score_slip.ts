@@ -3,8 +3,12 @@ import { parse } from "acorn";
 import { debugRun } from "@/debugger/debug_run.ts";
 import type { DebugQuestion, DebugReply, Link } from "@/debugger/protocol.ts";
 import { findStartStep } from "@/explanations/story/find_start_step.ts";
-import { stripTypes } from "@/sandbox/inner/strip_types.ts";
-import { type AstNode, isFunction, walkSyntax } from "@/sandbox/inner/syntax_tree.ts";
+import { stripTypes } from "@/languages/typescript/runtime/strip_types.ts";
+import {
+  type AstNode,
+  isFunction,
+  walkSyntax,
+} from "@/languages/typescript/runtime/syntax_tree.ts";
 import { openSlip, type Slip, type StalledSlip } from "./draw_slips.ts";
 
 /** "step" is the baseline: the lines that ran in the step at which the story starts. */

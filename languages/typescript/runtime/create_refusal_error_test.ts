@@ -1,8 +1,8 @@
-import "./lockdown.ts";
+import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { callGuest } from "@/engine/world/guest.ts";
 import { LoadError } from "@/languages/load_error.ts";
-import { createGuest } from "./create_guest.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { MISSING_GLOBALS } from "./known_globals.ts";
 
 /** Loads a program and creates its node. Returns the message of the `LoadError`, if there is one. */

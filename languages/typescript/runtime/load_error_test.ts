@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { SourcePosition } from "@/engine/types.ts";
-import { createGuest } from "./create_guest.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { readPositionField } from "@/languages/load_error.ts";
 
 /** Returns the position of the error that keeps a program from loading. */

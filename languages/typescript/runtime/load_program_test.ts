@@ -1,7 +1,7 @@
-import "./lockdown.ts";
+import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { callGuest, type Guest } from "@/engine/world/guest.ts";
-import { createGuest, openTypeScript } from "./create_guest.ts";
+import { createGuest, openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import { prepare } from "./prepare.ts";
 

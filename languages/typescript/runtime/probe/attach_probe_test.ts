@@ -1,8 +1,8 @@
-import "../lockdown.ts";
+import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { callGuest } from "@/engine/world/guest.ts";
 import { FULL_LENGTH_MAX, type Outline, type ProbedValue } from "@/languages/probe.ts";
-import { createGuest, type GuestOptions } from "../create_guest.ts";
+import { createGuest, type GuestOptions } from "@/sandbox/inner/create_guest.ts";
 
 /** Code, and a part of its reports: `=` is a write, `~` a change, `<` and `>` a function. */
 const PROGRAMS: readonly (readonly [string, string])[] = [

@@ -1,8 +1,8 @@
-import "./lockdown.ts";
+import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { cloneGraph, encodeGraph } from "@/engine/schedulers/search/graph.ts";
 import { callGuest, type Exports, type Guest } from "@/engine/world/guest.ts";
-import { createGuest } from "./create_guest.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { prepare } from "./prepare.ts";
 
 interface Reader {

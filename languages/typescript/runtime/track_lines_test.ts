@@ -1,10 +1,10 @@
-import "./lockdown.ts";
+import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import type { Scenario } from "@/engine/suite.ts";
 import type { Node } from "@/engine/types.ts";
 import { callGuest } from "@/engine/world/guest.ts";
-import { createGuest } from "./create_guest.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
 const PRELUDE = "function nothing(): any {\n  return undefined;\n}\n";
 
