@@ -55,7 +55,7 @@ interface TimedVerdict {
 }
 
 /** Grades programs one after the other, each in a new child process. */
-async function gradeEach(
+export async function gradeEach(
   grader: Grader,
   programs: readonly TestProgram[],
 ): Promise<TimedVerdict[]> {

@@ -12,8 +12,9 @@ const INSIDE_MODULES = [
   "simulator",
   "refusals",
   "library",
-  "built_ins",
   "parts",
+  "printed_text",
+  "built_ins",
   "saving",
   "counters",
   "deep_copies",
@@ -30,6 +31,7 @@ const INSIDE_MODULES = [
   "advice",
   "forgiven",
   "timer_names",
+  "printed_values",
   "host",
 ];
 

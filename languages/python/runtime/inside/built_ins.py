@@ -9,6 +9,7 @@ import types
 from typing import Any, NoReturn
 
 import library
+import printed_text
 import refusals
 import simulator
 
@@ -59,8 +60,9 @@ def print_text(
 ) -> None:
     if file is not None and file is not simulator.STREAM:
         print(*values, sep=sep, end=end, file=file)
-    elif simulator.is_printing:
-        simulator.write((" " if sep is None else sep).join(map(str, values)))
+    elif simulator.is_printing or printed_text.has_own_methods or sep != " ":
+        convert = str if printed_text.is_noticed else printed_text.convert_printed
+        simulator.write((" " if sep is None else sep).join(map(convert, values)))
 
 
 def skip_breakpoint(*_values: object, **_keywords: object) -> None:

@@ -22,6 +22,8 @@ import interface
 import library
 import namesakes
 import parts
+import printed_text
+import printed_values
 import redraws
 import refused_uses
 import saving
@@ -90,7 +92,7 @@ def connect(engine: Any, on_raise: Any, on_line: Any, printer: Any) -> None:
 
 
 def listen(tells_lines: bool, prints: bool) -> None:
-    simulator.is_printing = prints
+    simulator.is_printing = prints or printed_text.is_noticed
     for each in saving.list_code(code):
         sys.monitoring.set_local_events(TOOL, each, EVENTS.LINE if tells_lines else 0)
 
@@ -122,6 +124,7 @@ def compile_program(source: str) -> None:
 def rewrite(tree: ast.Module, nodes: list[ast.AST]) -> bool:
     """Changes the program's syntax tree in place. Returns False if there was nothing to change."""
     has_changed = forgiven.rewrite(program_source, nodes)
+    has_changed |= printed_values.rewrite(program_source, nodes)
     has_async = any(type(node) is ast.AsyncFunctionDef for node in nodes)
     if has_async and not built_ins.has_own_loop(program_source):
         built_ins.refuse_async_calls(tree)
@@ -134,7 +137,7 @@ def load_imports() -> list[type]:
 
 
 def run_program() -> None:
-    builtins = built_ins.create_builtins() | forgiven.BUILTINS | hooks
+    builtins = built_ins.create_builtins() | forgiven.BUILTINS | printed_text.BUILTINS | hooks
     vars(program).update(__builtins__=builtins, __file__=saving.FILE_NAME)
     saving.program_globals = vars(program)
     saving.add_constants(saving.list_code(code))
@@ -232,6 +235,11 @@ def install_globals(values: list[object]) -> None:
     state.install(values)
     if redraws.is_due:
         redraws.run()
+
+
+def list_variables(values: list[object], *objects: object) -> list[object]:
+    state.store()
+    return [*values[: len(state.variables)], *objects]
 
 
 def pickle_all(*values: object) -> bytes | None:

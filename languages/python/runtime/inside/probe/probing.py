@@ -7,6 +7,7 @@ from typing import Any
 
 import describing
 import host
+import printed_text
 import saving
 from host import hooks
 from instrumenting import FUNCTION_MARK, Instrumenter
@@ -28,6 +29,7 @@ def compile_again(source: str, *functions: Any) -> None:
     hooks.update((f"<{each.__name__}>", each) for each in functions)
     # A stand-in adds a frame to a call, and describing needs some at the deepest point.
     sys.setrecursionlimit(3 * host.DEPTH_MAX)
+    printed_text.is_probed = True
     tree = ast.parse(host.program_source, optimize=0)
     sites = Sites(source, tree)
     host.rewrite(tree, list(ast.walk(tree)))
