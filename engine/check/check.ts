@@ -14,6 +14,8 @@ export interface CheckSummary {
   readonly states: number;
   /** Number of random runs. 0 for a search. */
   readonly runs: number;
+  /** Present if the nodes have state that the search cannot see: why it may have missed some runs. */
+  readonly incomplete?: string;
 }
 
 /**
@@ -38,9 +40,17 @@ export function check<Classes extends NodeClasses, Crashes extends number = 0>(
     const failure = findFailure(protocol);
     if (failure !== undefined) throw createCheckError(protocol, failure);
   });
-  const summary = { states: protocol.runContext.stats.states, runs: protocol.settings.random.runs };
+  const summary = summarize(protocol);
   assertAllHappened(protocol, summary);
   return summary;
+}
+
+function summarize({ runContext, settings, hiddenState }: Protocol): CheckSummary {
+  const counts = { states: runContext.stats.states, runs: settings.random.runs };
+  if (hiddenState === undefined) return counts;
+  const incomplete = `The search covered the nodes' ordinary fields, but ${hiddenState}. ` +
+    "If a node's behavior depends on that, move it into an ordinary field.";
+  return { ...counts, incomplete };
 }
 
 function findFailure(protocol: Protocol): FailingRun | undefined {
@@ -68,9 +78,12 @@ function checkStart(protocol: Protocol): FailingRun | undefined {
 }
 
 /** Throws if the other properties may only hold because too little has happened. */
-function assertAllHappened(protocol: Protocol, { states, runs }: CheckSummary): void {
+function assertAllHappened(protocol: Protocol, { states, runs, incomplete }: CheckSummary): void {
   const extent = runs > 0 ? `${runs} random runs` : `${states} states of the search`;
   const [name] = protocol.neverTrue;
+  if (name !== undefined && incomplete !== undefined) {
+    throw new Error(`"${name}" is false in the ${extent}. ${incomplete}`);
+  }
   if (name !== undefined) throw new Error(`"${name}" is false in all ${extent}.`);
   if (protocol.settings.linearizable === undefined || protocol.hasReturned) return;
   throw new Error(

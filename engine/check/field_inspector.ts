@@ -1,5 +1,6 @@
 import { COPIED_BYTES_MAX } from "../schedulers/search/graph.ts";
 import type { NodeId } from "../types.ts";
+import { findOutsideWrite } from "./find_outside_write.ts";
 
 /** The classes that a search copies by their content alone. */
 const COLLECTIONS: readonly (new () => object)[] = [Array, Map, Set, Uint8Array];
@@ -13,6 +14,7 @@ export class FieldInspector {
   readonly #isShared: (value: object) => boolean;
   /** A search tells classes apart by their names. */
   readonly #prototypesByName = new Map<string, object>();
+  readonly #readClasses = new Set<unknown>();
 
   /** @param isShared returns true for the values that all copies share. */
   constructor(id: NodeId, isShared: (value: object) => boolean) {
@@ -32,6 +34,20 @@ export class FieldInspector {
         const name = typeof at === "function" && /this\.(#[\p{L}\p{N}_$]+)/u.exec(`${at}`)?.[1];
         if (name) return `${path}.${name} is private`;
       }
+    });
+  }
+
+  /** Describes the first state that a class keeps outside of ordinary fields. Reads each class once. */
+  findOutsideState(node: object): string | undefined {
+    return this.#walk(node, (value, path) => {
+      const Class: unknown = value.constructor;
+      if (this.#readClasses.has(Class)) return;
+      this.#readClasses.add(Class);
+      for (let at = Class; typeof at === "function"; at = Object.getPrototypeOf(at)) {
+        const name = findOutsideWrite(`${at}`, [...Object.keys(value), ...Object.keys(at)]);
+        if (name !== undefined) return `${path} changes ${name}, which is outside its fields`;
+      }
+      return this.findPrivateMember(node);
     });
   }
 

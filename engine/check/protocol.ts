@@ -30,6 +30,8 @@ export class Protocol {
   readonly neverTrue: Set<string>;
   /** True once an operation has returned in some run: see `OperationHistory`. */
   hasReturned = false;
+  /** Describes state that a finished search could not see. */
+  hiddenState: string | undefined;
   /** The last exception of a handler or property. */
   thrown: unknown;
   /** The prototype of the object that properties get. It rejects unknown names. */

@@ -140,6 +140,7 @@ class StateSearch {
       }
     }
     runContext.stats.states = this.#table.size;
+    this.#protocol.hiddenState = this.#inspect("findOutsideState");
     this.#protocol.hasReturned ||= this.#listLocals().some(({ transitions }) =>
       [...transitions.values()].some(({ observations }) => observations.some(isReturn))
     );
@@ -154,7 +155,7 @@ class StateSearch {
   }
 
   /** Returns the first problem in any state of any node. */
-  #inspect(method: "findProblem" | "findPrivateMember"): string | undefined {
+  #inspect(method: keyof FieldInspector): string | undefined {
     for (const { node, object } of this.#listLocals()) {
       const problem = object && this.#inspectors[node][method](object);
       if (problem !== undefined) return problem;
