@@ -7,11 +7,13 @@ import type {
   Scenario,
 } from "../suite.ts";
 import type { NodeId, Schedule } from "../types.ts";
+import { LimitExceededError } from "../world/guest.ts";
 import { Recorder } from "../world/recorder.ts";
 import { createWorld } from "./run_scenario.ts";
 import { runScript, type ScenarioScript, ScriptError } from "./script.ts";
 import { isViolationInevitable } from "./search/is_violation_inevitable.ts";
 import {
+  comparesInputs,
   exploreInFastestMode,
   type NodeCopyMode,
   type SearchStart,
@@ -102,10 +104,35 @@ class SearchPlanRun {
 
   run(): PlanResult {
     const prelude = this.#runPrelude();
-    const options = () => this.#createSearchOptions(prelude.schedule);
+    const { result, mode } = this.#exploreFrom(prelude);
+    const isOpen = result.unfinished !== undefined && result.exception === undefined &&
+      result.cutOff === undefined && result.found.includes(undefined);
+    if (!isOpen || !comparesInputs(mode)) return result;
+    // That search has skipped nothing, but stayed shallow. This one goes as deep as for a program
+    // that hides nothing.
+    try {
+      const deeper = this.#exploreFrom(prelude, { ...mode, comparison: "visible state" }).result;
+      return {
+        ...deeper,
+        found: result.found.map((run, index) => run ?? deeper.found[index]),
+        unfinished: result.unfinished,
+        coverage: `${result.coverage}; ${deeper.coverage}`,
+      };
+    } catch (error) {
+      // Merging nodes that only look alike can lead to inputs that no real run has.
+      if (error instanceof LimitExceededError) return result;
+      throw error;
+    }
+  }
+
+  #exploreFrom(
+    prelude: SearchPrelude,
+    first?: NodeCopyMode,
+  ): { readonly result: PlanResult; readonly mode: NodeCopyMode } {
     return exploreInFastestMode(
-      options,
-      (searchStart, mode) => this.#explore(searchStart, mode, prelude),
+      () => this.#createSearchOptions(prelude.schedule),
+      (searchStart, mode) => ({ result: this.#explore(searchStart, mode, prelude), mode }),
+      first,
     );
   }
 
@@ -132,7 +159,8 @@ class SearchPlanRun {
     );
     passingIndexes.forEach((monitor, place) => found[monitor] = suspicions.found[place]);
     const { exception, cutOff, unconfirmedCount } = suspicions;
-    const isFinished = result.isFinished && unconfirmedCount === 0;
+    const isFinished = result.isFinished && unconfirmedCount === 0 &&
+      mode.comparison !== "visible state";
     return {
       found,
       exception,
@@ -221,10 +249,11 @@ class SearchPlanRun {
     const extentText = isFinished
       ? `all ${count} states of ${boundsText}`
       : `${count} states of ${boundsText}, to a depth of ${depth} steps; not all`;
-    const modeText = mode.canCopy
-      ? ""
-      : ", by replaying, since the program hides some of its state";
-    return extentText + modeText;
+    if (mode.comparison === "visible state") {
+      return `${extentText}, told apart by their visible parts`;
+    }
+    if (!comparesInputs(mode)) return extentText;
+    return `${extentText}, by replaying, since the program hides some of its state`;
   }
 }
 

@@ -14,6 +14,15 @@ export interface Guest {
   /** The way in which its language writes data. Default: that of TypeScript. */
   readonly notation?: Notation;
   /**
+   * How a search can get at a node's whole state. Default: "copy", as far as a test of the copies
+   * can tell.
+   *
+   * - "copy": a copy of its object has it all.
+   * - "read": it takes `readVariables` or `readPrivateFields`, too.
+   * - "none": even those may miss some of it.
+   */
+  readonly stateAccess?: "copy" | "read" | "none";
+  /**
    * Evaluates the program. Each call creates new state that no other call shares. Throws
    * `GuestError`.
    *
@@ -22,7 +31,7 @@ export interface Guest {
   instantiate(random?: () => number): Exports;
   /**
    * Resets the variables of a result of `instantiate`. Objects from before keep theirs. A search
-   * calls it when a node starts, since it uses one instance for all starts of that node.
+   * that copies nodes calls it when one starts, since it uses one instance for all its starts.
    */
   restart?(exports: Exports): void;
   /**
@@ -60,6 +69,10 @@ export interface Guest {
   withLogListener?(onLog: (...values: unknown[]) => void): Guest | undefined;
   /** Returns the values of an object's `#` fields, for checks of what a program keeps in memory. */
   readPrivateFields?(instance: object): readonly unknown[];
+  /** Returns the top-level variables of a result of `instantiate`, or of an exported class's object. */
+  readVariables?(owner: object): readonly unknown[];
+  /** Reads a function or class. An outermost one is the program's, and sees only top-level variables. */
+  readFunction?(value: object): { readonly code: string; readonly isOutermost: boolean };
   /**
    * Returns the likely mistakes in the program. Call it after all runs. If a check has failed, it
    * takes the time to look for more of them.

@@ -25,7 +25,7 @@ export const APPLIED_COMMANDS_MAX = 3;
 export const shortLogs: MonitorFactory = ({ guest }, scenario) => {
   const { lastSpawned, lags } = scenario as Cluster;
   return new ShortLogs(
-    (node) => callGuest(guest, () => findTexts(guest, lastSpawned.get(node))),
+    (node) => callGuest(guest, () => findTexts(guest, lastSpawned.get(node)!)),
     (node) => lags.get(node)!.commandCount,
   );
 };
@@ -152,9 +152,9 @@ function listCommands(data: Data): string[] {
 /** Maximum number of values that the search for entries looks at in one node. */
 const INSPECTED_VALUES_MAX = 10_000;
 
-/** Returns all strings that an object holds in any layout, except for those in messages. */
-function findTexts(guest: Guest, root: unknown): string[] {
-  const seen = new Set([root]);
+/** Returns all strings in a node's fields and variables, in any layout, except for those in messages. */
+function findTexts(guest: Guest, node: object): string[] {
+  const seen = new Set<unknown>([node, guest.readVariables?.(node)]);
   for (const value of seen) {
     if (typeof value !== "object" || value === null || "prevLogIndex" in value) continue;
     const parts = value instanceof Map ? value.values() : Object.values(value);

@@ -28,6 +28,9 @@ export function mayHoldKey(root: unknown, { guest, key, openIds }: KeySearch): b
     if (seen.size > VALUES_MAX || Symbol.iterator in value && !isCollection(value)) return true;
     for (const part of listParts(value)) seen.add(part);
     for (const part of guest.readPrivateFields?.(value) ?? []) seen.add(part);
+    for (const part of guest.readVariables?.(value) ?? []) {
+      if (typeof part !== "function" || !guest.readFunction?.(part).isOutermost) seen.add(part);
+    }
   }
   return false;
 }

@@ -1,6 +1,9 @@
 const RANDOM_RUNS_PATTERN = /^([\d,]+) (?:random schedules|schedules by priority)/;
 const SCENARIOS_PATTERN = /^(\d+) scenarios$/;
-const SEARCH_PATTERN = /^all ([\d,]+) states/;
+const FULL_SEARCH_PATTERN = /^all ([\d,]+) states/;
+const PARTIAL_SEARCH_PATTERN = /^([\d,]+) states of/;
+/** Ends the line of a search that had to guess which states are equal. */
+const GUESSING_SEARCH_TEXT = "told apart by their visible parts";
 
 /**
  * Describes for learners how much a check has tried: "83 prepared runs, 924 random runs, and every
@@ -16,15 +19,26 @@ export function describeCoverage(coverage: string): string {
     }, 0);
   const scenarioCount = sumCounts(SCENARIOS_PATTERN) +
     parts.filter((part) => part.startsWith("the scenario ")).length;
-  const stateCount = sumCounts(SEARCH_PATTERN);
   const triedParts = [
     formatRunCount(scenarioCount, "prepared"),
     formatRunCount(sumCounts(RANDOM_RUNS_PATTERN), "random"),
-    stateCount === 0
-      ? ""
-      : `every order of events in small clusters (${formatCount(stateCount)} states)`,
+    describeSearches(sumCounts(FULL_SEARCH_PATTERN), sumCounts(PARTIAL_SEARCH_PATTERN)),
   ].filter(Boolean);
   return new Intl.ListFormat("en-US").format(triedParts);
+}
+
+/** Says that the program's style has weakened a search, or returns "". */
+export function describeWeakenedSearch(checks: readonly { readonly coverage: string }[]): string {
+  if (!checks.some(({ coverage }) => coverage.includes(GUESSING_SEARCH_TEXT))) return "";
+  return "The search may have skipped some orders of events, since it could not read all of " +
+    "the nodes' state. A function in a field or a generator can cause this.";
+}
+
+/** Takes the numbers of states in the searches that finished, and in those that did not. */
+function describeSearches(fullCount: number, partialCount: number): string {
+  if (fullCount + partialCount === 0) return "";
+  const orders = partialCount === 0 ? "every order" : "some orders";
+  return `${orders} of events in small clusters (${formatCount(fullCount + partialCount)} states)`;
 }
 
 function formatRunCount(count: number, kind: string): string {

@@ -42,3 +42,11 @@ Deno.test("describeCoverage() adds up the runs of every kind of plan", () => {
   assert.equal(describeCoverage(coverageOf(scripts.slice(0, 1))), "1 prepared run");
   assert.equal(describeCoverage(""), "");
 });
+
+Deno.test("describeCoverage() does not say every order if a search has stopped early", () => {
+  const searches = [100, 3].map((statesMax) =>
+    planSearch(`${statesMax}`, SCENARIO, { bounds: {}, boundsInWords: "no faults", statesMax })
+  );
+
+  assert.match(describeCoverage(coverageOf(searches)), /^some orders of events in small clusters/);
+});

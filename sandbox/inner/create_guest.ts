@@ -5,6 +5,7 @@ import type { OpenRuntime, Program } from "@/languages/language.ts";
 import { type GuestOptions, loadProgram } from "@/languages/typescript/runtime/load_program.ts";
 import type { Realm } from "@/languages/typescript/runtime/realm.ts";
 import { HAS_CALL_SITES, lineOf, PROGRAM_URL } from "./stack_frames.ts";
+import { readCode } from "./tame_globals.ts";
 
 declare const Compartment: new (
   options: Readonly<Record<string, unknown>>,
@@ -14,6 +15,7 @@ const REALM: Realm = {
   programUrl: PROGRAM_URL,
   hasCallSites: HAS_CALL_SITES,
   lineOf,
+  readCode,
   freezeDeep,
   createCompartment: () => new Compartment({ __options__: true, globals: {} }),
 };

@@ -2,6 +2,7 @@
  * Side effect, before lockdown: removes or replaces globals that SES allows, but that would make
  * programs non-deterministic.
  */
+import { METER } from "@/languages/typescript/runtime/realm.ts";
 import { replaceSorts } from "./replace_sorts.ts";
 import { HAS_CALL_SITES, switchOffStacks } from "./stack_frames.ts";
 
@@ -21,3 +22,19 @@ for (const name of ["resize", "transfer", "transferToFixedLength"]) {
 }
 replaceSorts();
 if (!HAS_CALL_SITES) switchOffStacks();
+
+const { toString } = Function.prototype;
+
+/** Returns the code of a function, including what the meter has inserted. */
+export function readCode(value: object): string {
+  return Reflect.apply(toString, value, []);
+}
+
+// A slip such as `this.lastIndex + 1` turns a method into text. That text must not show inserted code,
+// which also differs between a run and its replay in the debugger.
+Object.assign(Function.prototype, {
+  toString(this: () => unknown): string {
+    const code = readCode(this);
+    return code.includes(METER) ? `function ${this.name}() { ... }` : code;
+  },
+});

@@ -1,4 +1,5 @@
 import type { ProgramWarning } from "@/engine/world/guest.ts";
+import { describeWeakenedSearch } from "@/explanations/results/describe_coverage.ts";
 import { describeLimits } from "@/explanations/results/describe_limits.ts";
 import { describeResults } from "@/explanations/results/describe_results.ts";
 import { formatCount } from "@/lib/format_count.ts";
@@ -51,7 +52,8 @@ export function formatWarnings(
 
 /** Counts the checks that did not pass, says why some are undecided, and explains the points. */
 function summarize({ verdict, reason, checks, scoreReason }: SubmissionVerdict): string {
-  if (verdict === "passed" || checks.length === 0) return reason;
+  if (verdict === "passed") return joinLines([reason, describeWeakenedSearch(checks)]);
+  if (checks.length === 0) return reason;
   return joinLines([
     `${describeResults("checks", checks)}.`,
     // A limit of the whole process, such as its CPU time, belongs to no check.

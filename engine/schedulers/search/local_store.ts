@@ -8,6 +8,7 @@ import { cloneGraph, Cloner, encodeGraph, type EncodeOptions, NotCopyableError }
 import type { PastInput } from "./input_log.ts";
 import { isSameGraph } from "./is_same_graph.ts";
 import { type OrderedState, ReorderedStates } from "./reordered_states.ts";
+import { StateRevealer } from "./reveal_state.ts";
 import type { Permutation } from "./symmetry.ts";
 
 /** An input that makes a node run one of its handlers. */
@@ -24,6 +25,8 @@ export interface LocalState extends OrderedState {
   readonly isRunning: boolean;
   /** The program's object; undefined while the node is down, or if it cannot be copied. */
   readonly object: Node | undefined;
+  /** The data that stands for the object in comparisons, if it cannot be copied. */
+  readonly revealed?: unknown;
   readonly cloner: Cloner<Node> | undefined;
   readonly durable: ReadonlyMap<string, Data>;
   readonly unsynced: ReadonlyMap<string, Data>;
@@ -47,7 +50,10 @@ export interface LocalState extends OrderedState {
 /** The parts of a local state that distinguish it from others. */
 type LocalContent =
   & Pick<LocalState, "node" | "durable" | "unsynced" | "timers" | "clockMs">
-  & { readonly object?: Node };
+  & Partial<Pick<LocalState, "object" | "revealed" | "history">>;
+
+/** The two ways to get an object of a local state: by copying, or by replaying. */
+type ObjectSource = Pick<LocalState, "cloner" | "history">;
 
 /** The last step on the way to a local state. */
 interface PreviousStep {
@@ -76,8 +82,8 @@ export interface Transition {
 }
 
 /**
- * Thrown if the same input has different results in equal states: the program hides part of its
- * state.
+ * Thrown if the program hides part of its state: a part cannot be read, or the same input has
+ * different results in equal states.
  */
 export class HiddenStateError extends Error {
   override name = "HiddenState";
@@ -91,6 +97,15 @@ export class ClockReadError extends Error {
   override name = "ReadsClock";
 }
 
+/**
+ * When two nodes that cannot be copied count as equal:
+ *
+ * - "whole state": if all their parts are. A part that cannot be read throws `HiddenStateError`.
+ * - "inputs": if they have had the same inputs. That merges few states, so a search stays shallow.
+ * - "visible state": if the parts that can be read are. A search goes deep, but may skip states.
+ */
+export type NodeComparison = "whole state" | "inputs" | "visible state";
+
 export interface LocalStoreOptions {
   readonly processes: readonly Process[];
   readonly programs: readonly Exports[];
@@ -98,6 +113,8 @@ export interface LocalStoreOptions {
   readonly guest: Guest;
   /** False: nodes are rebuilt by replaying their inputs, since the program cannot be copied. */
   readonly canCopy: boolean;
+  /** Only if `canCopy` is false. Default: "inputs". */
+  readonly comparison?: NodeComparison;
   /** True: the node's own clock is part of its state. */
   readonly hasClock: boolean;
   /** True: the order in which a node filled a Map or Set is part of its state. */
@@ -134,39 +151,47 @@ export class LocalStore {
   readonly #inputs: Input[] = [];
   readonly #inputIds = new Map<string, number>();
   readonly #canonicalIds = new Map<string, number>();
-  readonly #keep: (value: object) => boolean;
+  /** The contexts, the programs, and their functions. */
+  readonly #kept = new WeakSet<object>();
+  readonly #keep = (value: object): boolean => this.#kept.has(value);
+  /** By node: the instance of the program that it has started with last. */
+  readonly #programs: Exports[];
+  readonly #revealer: StateRevealer;
+  /** By node: the state of its live object, while replaying. A step from there needs no replay. */
+  readonly #liveSources: (ObjectSource | undefined)[] = [];
   /** Options for encoding objects so that those with the same text always behave the same. */
   readonly #exactOptions: EncodeOptions;
   /** The order of Map and Set entries in the object that is being interned. */
   #order = "";
   readonly #constantRandom: Pick<Random, "unit">;
-  readonly #reordered = new ReorderedStates<LocalState, Cloner<Node>, number>({
+  readonly #reordered = new ReorderedStates<LocalState, ObjectSource, number>({
     reader: "node",
     ordersMax: ORDERS_MAX,
     inputsOf: (local) => local.transitions.keys(),
-    isSame: (local, cloner, inputId) => this.#hasSameResult(local, cloner, inputId),
+    isSame: (local, source, inputId) => this.#hasSameResult(local, source, inputId),
   });
   #transitionCount = 0;
   #hasReadClock = false;
 
   constructor(options: LocalStoreOptions) {
     this.#options = options;
-    const kept = new Set<object>();
-    for (
-      const shared of [...options.processes.map(({ context }) => context), ...options.programs]
-    ) {
-      kept.add(shared);
-      for (const value of Object.values(shared)) {
-        if (typeof value === "function") kept.add(value);
-      }
-    }
-    this.#keep = (value) => kept.has(value);
+    this.#programs = [...options.programs];
+    for (const { context } of options.processes) this.#share(context);
+    for (const program of options.programs) this.#share(program);
+    this.#revealer = new StateRevealer(options.guest, this.#keep);
     this.#exactOptions = {
       keep: this.#keep,
       isOrdered: true,
       onReorder: options.hasOrder ? undefined : (part) => this.#order += part,
     };
     this.#constantRandom = { unit: () => options.dice };
+  }
+
+  #share(shared: object): void {
+    this.#kept.add(shared);
+    for (const value of Object.values(shared)) {
+      if (typeof value === "function") this.#kept.add(value);
+    }
   }
 
   get(id: number): LocalState {
@@ -203,16 +228,11 @@ export class LocalStore {
     past: readonly PastInput[],
     random: Pick<Random, "unit">,
   ): LocalState {
-    const { durable, unsynced, node: live } = this.#options.processes[node];
-    const disk = { durable: new Map(durable), unsynced: new Map(unsynced) };
-    const object = this.#options.canCopy ? cloneGraph(live, this.#keep) : live;
-    return this.#intern({
-      node,
-      ...disk,
-      ...now,
-      object,
-      history: this.#retrace(node, past, random),
-    });
+    const process = this.#options.processes[node];
+    const disk = { durable: new Map(process.durable), unsynced: new Map(process.unsynced) };
+    const copy = this.#options.canCopy ? cloneGraph(process.node, this.#keep) : undefined;
+    const history = this.#retrace(node, past, random);
+    return this.#intern({ node, ...disk, ...now, object: copy ?? process.node, history });
   }
 
   /**
@@ -301,9 +321,9 @@ export class LocalStore {
   }
 
   /** Returns whether a step has the same result with another object as with the state's own. */
-  #hasSameResult(local: LocalState, cloner: Cloner<Node>, inputId: number): boolean {
+  #hasSameResult(local: LocalState, source: ObjectSource, inputId: number): boolean {
     const expected = local.transitions.get(inputId)!;
-    const { to, effects, threw } = this.#applyInput(local, inputId, cloner);
+    const { to, effects, threw } = this.#applyInput(local, inputId, source);
     return to === expected.to && (threw !== undefined) === expected.isException &&
       isSameGraph(effects, expected.effects);
   }
@@ -339,14 +359,12 @@ export class LocalStore {
   #applyInput(
     local: LocalState,
     inputId: number,
-    cloner = local.cloner,
+    source: ObjectSource = local,
   ): { readonly to: LocalState; readonly effects: readonly Effect[]; readonly threw?: string } {
     const process = this.#options.processes[local.node];
     const input = this.#inputs[inputId];
-    this.#restore(local, cloner);
-    const clockMs = input.kind === "timer"
-      ? Math.max(local.clockMs, local.timers.get(input.name) ?? 0)
-      : local.clockMs;
+    this.#restore(local, source);
+    const clockMs = clockAt(local, input);
     const exceptionMessage = this.#runHandler(process, input, clockMs);
     const effects = process.effects;
     process.effects = [];
@@ -356,7 +374,7 @@ export class LocalStore {
     const history = { before: local, inputId };
     // Nodes ignore many messages, and comparing is cheaper than interning.
     const isUnchanged = this.#options.canCopy && timers === local.timers &&
-      durable === local.durable && isSameGraph(object, cloner?.original);
+      durable === local.durable && isSameGraph(object, source.cloner?.original);
     const to = isUnchanged
       ? local
       : this.#intern({ node: local.node, durable, unsynced, timers, clockMs, object, history });
@@ -367,21 +385,36 @@ export class LocalStore {
    * Puts the process into a state: by copying the object, or by replaying all inputs since its last
    * start.
    */
-  #restore(local: LocalState, cloner = local.cloner): void {
+  #restore(local: LocalState, source: ObjectSource): void {
     const process = this.#options.processes[local.node];
+    if (this.#options.canCopy || source.history === undefined) {
+      process.node = source.cloner?.clone();
+    } else if (this.#liveSources[local.node] !== source) this.#replay(source.history);
+    this.#liveSources[local.node] = undefined;
     process.effects = [];
     process.isRunning = local.isRunning;
-    if (this.#options.canCopy || local.history === undefined) {
-      process.node = cloner?.clone();
-    } else {
-      const { before, inputId, read } = local.history;
-      const input = this.#inputs[inputId];
-      this.#restore(before);
-      const clockMs = input.kind === "timer" ? local.clockMs : before.clockMs;
-      this.#rerunHandler(process, input, read ?? { clockMs });
-      process.effects = [];
-    }
     lendDisk(process, local);
+  }
+
+  /** Repeats all inputs from a node's last start up to a step. Returns that step's exception. */
+  #replay(last: PreviousStep): string | undefined {
+    const process = this.#options.processes[last.before.node];
+    const steps = [last];
+    for (let at = last.before; at.history !== undefined; at = at.history.before) {
+      steps.push(at.history);
+    }
+    let exceptionMessage: string | undefined;
+    for (const { before, inputId, read } of steps.reverse()) {
+      const input = this.#inputs[inputId];
+      lendDisk(process, before);
+      process.effects = [];
+      exceptionMessage = this.#rerunHandler(
+        process,
+        input,
+        read ?? { clockMs: clockAt(before, input) },
+      );
+    }
+    return exceptionMessage;
   }
 
   /** Runs a handler again with the values it read the first time. */
@@ -401,16 +434,15 @@ export class LocalStore {
     clockMs: number,
     random: Pick<Random, "unit"> = this.#constantRandom,
   ): string | undefined {
-    const { guest, spawn, programs, processes } = this.#options;
+    const { guest, spawn } = this.#options;
     process.environment.random = random;
-    const program = programs[processes.indexOf(process)];
     let thrown: unknown;
     let hasThrown = false;
     this.#watchClock(process, clockMs);
-    if (input.kind === "boot") guest.restart?.(program);
+    const program = input.kind === "boot" ? this.#restartProgram(process) : undefined;
     guest.enter();
     try {
-      if (input.kind === "boot") process.node = spawn(process.context, program);
+      if (program !== undefined) process.node = spawn(process.context, program);
       callHandler(process.node!, input);
     } catch (error) {
       thrown = error;
@@ -419,6 +451,19 @@ export class LocalStore {
       guest.leave();
     }
     return hasThrown ? guest.explain(thrown) : undefined;
+  }
+
+  /** Returns the program for a node that starts, with its variables as the file declares them. */
+  #restartProgram(process: Process): Exports {
+    const { guest, processes, canCopy } = this.#options;
+    const node = processes.indexOf(process);
+    if (canCopy) guest.restart?.(this.#programs[node]);
+    else {
+      guest.discard?.(this.#programs[node]);
+      this.#programs[node] = guest.instantiate(process.context.random);
+      this.#share(this.#programs[node]);
+    }
+    return this.#programs[node];
   }
 
   #watchClock(process: Process, clockMs: number): void {
@@ -443,48 +488,46 @@ export class LocalStore {
   /** Repeats all inputs since the last start without copying anything, and compares the result. */
   #selfTest(local: LocalState, inputId: number, transition: Transition): void {
     const process = this.#options.processes[local.node];
-    const inputs: PreviousStep[] = [{ before: local, inputId }];
-    for (let at = local; at.history !== undefined; at = at.history.before) inputs.push(at.history);
-    inputs.reverse();
-    let exceptionMessage: string | undefined;
-    for (const { before, inputId: id, read } of inputs) {
-      lendDisk(process, before);
-      process.effects = [];
-      const each = this.#inputs[id];
-      const isTimer = each.kind === "timer";
-      const clockMs = isTimer ? before.timers.get(each.name) ?? 0 : before.clockMs;
-      exceptionMessage = this.#rerunHandler(process, each, read ?? { clockMs });
-    }
+    const exceptionMessage = this.#replay({ before: local, inputId });
     const isSame = (exceptionMessage !== undefined) === transition.isException &&
       encode(process.effects) === encode(transition.effects) &&
-      encodeGraph(process.node, this.#exactOptions) ===
-        encodeGraph(transition.to.object, this.#exactOptions);
+      this.#encodeForTest(process.node) === this.#encodeForTest(transition.to.object);
     process.effects = [];
     if (isSame) return;
     const { kind } = this.#inputs[inputId];
     throw new HiddenStateError(`A ${kind} did different things to equal states`);
   }
 
-  #intern(made: LocalContent & { readonly history?: PreviousStep }): LocalState {
+  /** A sample of steps can afford to look for parts that copies lose, such as a field of an array. */
+  #encodeForTest(object: Node | undefined): string {
+    const data = this.#options.testsAllSteps ? object : this.#revealer.reveal(object).data;
+    return encodeGraph(data, this.#exactOptions);
+  }
+
+  #intern(made: LocalContent): LocalState {
     const { node, durable, unsynced, timers, clockMs, object, history } = made;
+    const { canCopy, comparison = "inputs" } = this.#options;
+    const isReplayed = !canCopy && history !== undefined;
+    const revealed = isReplayed && comparison !== "inputs" ? this.#reveal(made) : undefined;
     this.#order = "";
-    // If the program cannot be copied, its fields may not contain its whole state. Then only equal
-    // inputs guarantee equal states.
-    const key = !this.#options.canCopy && history !== undefined
+    const key = isReplayed && comparison === "inputs"
       ? `${node} ${history.before.id} ${history.inputId}`
-      : `${node} ${this.#describe(made, this.#exactOptions)}`;
+      : `${node} ${this.#describe(isReplayed ? { ...made, revealed } : made, this.#exactOptions)}`;
     const order = this.#order;
-    const cloner = object === undefined ? undefined : new Cloner(object, this.#keep);
+    const cloner = canCopy && object !== undefined ? new Cloner(object, this.#keep) : undefined;
     const known = this.#byKey.get(key);
     if (known !== undefined) {
-      if (cloner !== undefined) this.#reordered.add(known, order, cloner);
+      if (object !== undefined) this.#reordered.add(known, order, { cloner, history });
+      if (isReplayed && order === known.order) this.#liveSources[node] = known;
       return known;
     }
     const local: LocalState = {
       id: this.#locals.length,
       node,
       isRunning: object !== undefined,
-      object,
+      // A node that is replayed would keep a whole instance of the program in memory.
+      object: canCopy ? object : undefined,
+      revealed,
       cloner,
       durable,
       unsynced,
@@ -500,6 +543,14 @@ export class LocalStore {
     return local;
   }
 
+  #reveal({ node, object }: LocalContent): unknown {
+    const { guest, comparison } = this.#options;
+    const variables = guest.readVariables?.(this.#programs[node]);
+    const { data, isComplete } = this.#revealer.reveal([variables, object]);
+    if (isComplete || comparison === "visible state") return data;
+    throw new HiddenStateError("A part of a node cannot be read");
+  }
+
   #describe(local: LocalContent, how: EncodeOptions): string {
     const { durable, unsynced, clockMs } = local;
     const { isOrdered, rename } = how;
@@ -509,8 +560,15 @@ export class LocalStore {
     const timers: string[] = [];
     local.timers.forEach((dueMs, name) => timers.push(`${name}+${dueMs - clockMs}`));
     const clock = this.#options.hasClock ? clockMs : "";
-    return `${clock} ${timers.sort().join()} ${disk} ${encodeGraph(local.object, how)}`;
+    return `${clock} ${timers.sort().join()} ${disk} ${
+      encodeGraph(local.revealed ?? local.object, how)
+    }`;
   }
+}
+
+/** Returns the time on a node's clock when it gets an input. */
+function clockAt({ clockMs, timers }: LocalState, input: Input): number {
+  return input.kind === "timer" ? Math.max(clockMs, timers.get(input.name) ?? 0) : clockMs;
 }
 
 /** A handler only reads its disk, and requests changes as effects, so it needs no copy. */

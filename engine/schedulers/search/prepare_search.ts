@@ -9,7 +9,12 @@ import type { World } from "../../world/world.ts";
 import { createWorld } from "../run_scenario.ts";
 import type { PlannedCommand } from "../walk.ts";
 import { InputLog } from "./input_log.ts";
-import { ClockReadError, HiddenStateError, NotCopyableError } from "./local_store.ts";
+import {
+  ClockReadError,
+  HiddenStateError,
+  type NodeComparison,
+  NotCopyableError,
+} from "./local_store.ts";
 import { OrderReadError } from "./reordered_states.ts";
 import { decodeAction, type SearchBounds, Space, STEP_KIND } from "./space.ts";
 
@@ -17,6 +22,8 @@ import { decodeAction, type SearchBounds, Space, STEP_KIND } from "./space.ts";
 export interface NodeCopyMode {
   /** False: nodes are built again by replaying their inputs. */
   readonly canCopy: boolean;
+  /** Only if `canCopy` is false. Default: "inputs". */
+  readonly comparison?: NodeComparison;
   /** True: a node's own clock is part of its state. */
   readonly hasClock: boolean;
   /** True: the order in which a node filled a Map or Set is part of its state. */
@@ -132,8 +139,8 @@ function createSpace(
   const { nodes, spawn } = scenario;
   const { guest }: { guest: Guest } = runContext;
   const programs = processes.map(({ context }) => guest.instantiate(context.random));
-  // Symmetry reduction needs the complete state of a node.
-  const symmetricNodes = mode.canCopy ? options.symmetricNodes : [];
+  // Symmetry reduction needs the state of a node.
+  const symmetricNodes = comparesInputs(mode) ? [] : options.symmetricNodes;
   return new Space({
     ...options,
     ...mode,
@@ -160,19 +167,34 @@ export function exploreInFastestMode<Result>(
 ): Result {
   let mode = first;
   for (;;) {
+    const startOptions = options();
+    const { guest } = startOptions.runContext;
+    if (mode.canCopy && (guest.stateAccess ?? "copy") !== "copy") mode = fallBack(mode, guest);
     try {
-      return explore(prepareSearch(options(), mode), mode);
+      return explore(prepareSearch(startOptions, mode), mode);
     } catch (error) {
       if (error instanceof ClockReadError) mode = { ...mode, hasClock: true };
       else if (error instanceof OrderReadError) {
         mode = { ...mode, [error.reader === "node" ? "hasOrder" : "hasMonitorOrder"]: true };
       } else if (
-        mode.canCopy && (error instanceof HiddenStateError || error instanceof NotCopyableError)
+        !comparesInputs(mode) &&
+        (error instanceof HiddenStateError || error instanceof NotCopyableError)
       ) {
-        mode = { ...mode, canCopy: false };
+        mode = fallBack(mode, guest);
       } else throw error;
     }
   }
+}
+
+/** Returns the next mode for a program that hides some of its state from this one. */
+function fallBack(mode: NodeCopyMode, { stateAccess = "none" }: Guest): NodeCopyMode {
+  const comparison = mode.canCopy && stateAccess !== "none" ? "whole state" : "inputs";
+  return { ...mode, canCopy: false, comparison };
+}
+
+/** Returns whether a mode knows nothing of a node but its inputs. */
+export function comparesInputs({ canCopy, comparison = "inputs" }: NodeCopyMode): boolean {
+  return !canCopy && comparison === "inputs";
 }
 
 /** Converts an action of the state space to an action of a schedule. */

@@ -23,7 +23,7 @@ import type { Process } from "../../world/process.ts";
 import type { PlannedCommand } from "../walk.ts";
 import type { Context, Data, Monitor, Node, NodeId, Violation } from "../../types.ts";
 import { encodeAction, STEP_KIND, withCrashAfter } from "./action_code.ts";
-import { type LocalState, LocalStore } from "./local_store.ts";
+import { type LocalState, LocalStore, type NodeComparison } from "./local_store.ts";
 import { MessageStore } from "./message_store.ts";
 import { MonitorStates, type MonitorStep } from "./monitor_states.ts";
 import { type LocalMoves, type Move, MoveStore } from "./move_store.ts";
@@ -77,6 +77,7 @@ export interface SpaceOptions {
   /** True: delivered messages stay in flight, so that they can arrive any number of times. */
   readonly keepsMessages?: boolean;
   readonly canCopy: boolean;
+  readonly comparison?: NodeComparison;
   readonly hasClock: boolean;
   /** True: the order in which a node filled a Map or Set is part of its state. */
   readonly hasOrder?: boolean;

@@ -32,8 +32,8 @@ export interface SuspicionsOptions {
  * - The monitor reports what a new one does not, or what it does not if time passes. That is an
  *   error of the grader.
  * - The program exceeds a limit. That is a real run, so the program can no longer pass.
- * - The program acts differently, since a search has a constant `random()`, clocks that advance
- *   only for their own timers, and one instance of the program's variables. The path proves
+ * - The program acts differently, since a search has a constant `random()` and clocks that advance
+ *   only for their own timers, and may have merged nodes that only look alike. The path proves
  *   nothing, and the search goes on.
  */
 export class Suspicions {

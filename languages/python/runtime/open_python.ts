@@ -93,7 +93,11 @@ class RestartingProgram {
 }
 
 function createGuest(program: RestartingProgram, listeners: ProgramListeners): Guest {
+  // A copy of an object gets its own variables, which the program's functions would not see.
+  const isCopyable = !program.running.loaded.hasState ||
+    !Object.values(program.program.exports).includes("function");
   return {
+    stateAccess: isCopyable ? "copy" : "read",
     source: program.program.source,
     literals: program.running.loaded.literals,
     notation: new PythonNotation(listClasses(program.running.shapes, program.program.source)),
@@ -103,7 +107,7 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
       }
       return createExports(program, random);
     },
-    restart: (exports) => restarts.get(exports)?.(),
+    restart: (exports) => instances.get(exports)?.restart(),
     enter() {
       program.callCount++;
       program.ensureRunning().enter(listeners);
@@ -135,18 +139,33 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
     },
     readPrivateFields: (instance) =>
       instance instanceof PythonObject ? [instance.readFields()] : [],
+    readVariables: (owner) =>
+      owner instanceof PythonObject
+        ? owner.readVariables()
+        : instances.get(owner)?.readVariables() ?? [],
   };
 }
 
-const instances = new WeakMap<Exports, Instance>();
-/** By result of `createExports`: a function that gives it new variables. */
-const restarts = new WeakMap<Exports, () => void>();
+/** The handle of a result of `createExports`. */
+interface ProgramInstance extends Instance {
+  /** Gives it new variables. */
+  restart(): void;
+  readVariables(): readonly unknown[];
+}
+
+const instances = new WeakMap<object, ProgramInstance>();
 
 /** Returns the program's functions and classes, with variables that no other call shares. */
 function createExports(program: RestartingProgram, random: () => number): Exports {
   let owner: RunningProgram | undefined;
   let globals: Globals;
-  const instance = { isDiscarded: false };
+  const instance: ProgramInstance = {
+    isDiscarded: false,
+    restart() {
+      if (program.running.loaded.hasState) owner = undefined;
+    },
+    readVariables: () => findRunning().readVariables(globals),
+  };
   const findRunning = (): RunningProgram => {
     if (owner !== program.running) {
       globals = (owner = program.running).createGlobals(instance, random);
@@ -155,7 +174,6 @@ function createExports(program: RestartingProgram, random: () => number): Export
   };
   const exports: Record<string, unknown> = {};
   instances.set(exports, instance);
-  if (program.running.loaded.hasState) restarts.set(exports, () => owner = undefined);
   for (const name of Object.keys(program.program.exports)) {
     const Class = program.classes.get(name);
     const [signature] = program.running.loaded.exports[name];
@@ -197,6 +215,10 @@ class PythonObject extends ForeignObject {
 
   readFields(): unknown {
     return this.#fields ??= this.#running.readFields(this.#receiver);
+  }
+
+  readVariables(): readonly unknown[] {
+    return this.#running.readVariables(this.#receiver.globals);
   }
 
   override readLabeledFields(): unknown {

@@ -223,8 +223,7 @@ export class RunningProgram {
     const pickled = receiver.handle.pickled ??
       this.meter.guard(() => this.#store.pickle(receiver.handle));
     let { globals } = receiver;
-    // Otherwise the copy would change what its original shares with the variables.
-    if (pickled.refersToGlobals) {
+    if (this.loaded.hasState) {
       globals = new Globals(globals.instance, globals.random);
       globals.pickled = this.meter.guard(() => this.#store.pickle(receiver.globals));
     }
@@ -233,8 +232,23 @@ export class RunningProgram {
     return { globals, handle, engineValues: receiver.engineValues };
   }
 
-  readState({ handle }: Receiver): unknown {
+  /** Returns all that an object's behavior depends on, which includes the variables outside of it. */
+  readState({ handle, globals }: Receiver): unknown {
+    if (this.loaded.hasState) return this.readVariables(globals, handle);
     return this.meter.guard(() => this.#stateReader.read(this.#store.load(handle), []));
+  }
+
+  /** Returns the variables outside of objects, and any objects that may share parts with them. */
+  readVariables(globals: Globals, ...objects: Handle[]): unknown[] {
+    const python = this.#python;
+    if (!this.loaded.hasState) return [];
+    return this.meter.guard(() => {
+      const pointers = [globals, ...objects].map((each) => python.hold(this.#store.load(each)));
+      const list = python.run("list_variables", ...pointers);
+      const variables = this.#stateReader.read(list, []) as unknown[];
+      python.release(list);
+      return variables;
+    });
   }
 
   /** Runs Python with a receiver's variables, and with access to its context only. */

@@ -34,6 +34,10 @@ its name with \`this[name]()\`.`,
   host: `A program runs in a sandbox, without files, a network or an environment. Use constants \
 for settings, and \`console.log\` for output.`,
   other: "A program has only a part of JavaScript. Use plain objects, arrays, Maps and Sets.",
+  decorator: `Delete it, and call a helper inside the method instead:
+  update() {
+    return logged(() => { ... });
+  }`,
   meter: "Choose another name.",
 };
 

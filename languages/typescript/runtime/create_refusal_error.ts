@@ -1,3 +1,4 @@
+import type { SourcePosition } from "@/engine/types.ts";
 import { LoadError } from "@/languages/load_error.ts";
 import { advise } from "./advice.ts";
 import type { Refusal } from "./find_refusals.ts";
@@ -24,6 +25,11 @@ export function createRefusalError(refusals: readonly Refusal[], program: AstNod
     return [...lines, advise(topic, hasContext)].join("\n");
   });
   return new LoadError(paragraphs.join("\n\n"), refusals[0].locate());
+}
+
+export function createDecoratorError(position: SourcePosition): LoadError {
+  const problem = `Line ${position.line}: A decorator is not available here.`;
+  return new LoadError(`${problem}\n${advise("decorator", false)}`, position);
 }
 
 function formatLines(places: readonly Refusal[]): string {

@@ -2,7 +2,7 @@ import type { SourcePosition } from "@/engine/types.ts";
 import type { Topic } from "./advice.ts";
 import { allDeclaredNames } from "./bound_names.ts";
 import { MISSING_GLOBALS } from "./known_globals.ts";
-import { METER } from "./meter.ts";
+import { METER } from "./realm.ts";
 import type { StrippedProgram } from "./strip_types.ts";
 import { type AstNode, isFunction, isRead, nameOf, walkSyntax } from "./syntax_tree.ts";
 

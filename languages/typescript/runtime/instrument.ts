@@ -1,9 +1,10 @@
 import { allDeclaredNames } from "./bound_names.ts";
 import type { Edits } from "./edits.ts";
 import { findRecursive } from "./find_recursive.ts";
+import { isOutermost } from "./find_state_access.ts";
 import { describeUnknownName, KNOWN_GLOBALS } from "./known_globals.ts";
-import { METER } from "./meter.ts";
 import type { ReportPlan } from "./probe/report_plan.ts";
+import { METER } from "./realm.ts";
 import {
   type AstNode,
   hasOptionalChaining,
@@ -24,6 +25,9 @@ export interface InstrumentOptions {
   /** The code that reports to a probe. */
   readonly plan?: ReportPlan;
 }
+
+/** A comment in the code of exactly those functions and classes that are not inside another scope. */
+export const OUTERMOST_MARK = `/*${METER}*/`;
 
 const USE_FUEL_CODE = `if(--${METER}.fuel<0)${METER}.throwOutOfFuel();`;
 const COUNT_DEPTH_CODE = `if(++${METER}.depth>${METER}.depthMax)${METER}.throwTooDeep();`;
@@ -74,6 +78,10 @@ export function instrument(
     plan?.apply(node, edits);
     if (node.type === "CallExpression" || node.type === "NewExpression") {
       countSlowBuiltIn(node, edits);
+    }
+    if ((isFunction(node) || node.type === "ClassDeclaration") && isOutermost(ancestors)) {
+      const { start } = node.body as AstNode;
+      edits.wrap(start, start, OUTERMOST_MARK, "");
     }
     if (isFunction(node)) instrumentFunction(node, edits, recursive.has(node));
     else if (isLoop(node)) instrumentLoop(node.body as AstNode, edits);

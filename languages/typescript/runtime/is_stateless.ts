@@ -3,14 +3,14 @@ import { allDeclaredNames } from "./bound_names.ts";
 import { type AstNode, isFunction, nameOf, walkSyntax } from "./syntax_tree.ts";
 
 /**
- * Returns the names of a file's top-level functions and classes if the file has no state of its
- * own, so that one evaluation can serve all nodes. Returns undefined if that is not certain.
+ * Returns true if a file has no state of its own, so that one evaluation can serve all nodes.
+ * Returns false if that is not certain.
  *
  * Such a file contains only functions, classes without static state, and primitive constants at the
  * top level, and calls nothing there. Its functions and classes are frozen, too. If this analysis
  * overlooks something, the program throws, instead of sharing state between nodes.
  */
-export function findStatelessDeclarations(program: AstNode): Set<string> | undefined {
+export function isStateless(program: AstNode): boolean {
   const names: ModuleNames = {
     frozen: new Set(),
     primitives: new Set(["undefined", "NaN", "Infinity"]),
@@ -19,13 +19,13 @@ export function findStatelessDeclarations(program: AstNode): Set<string> | undef
   };
   for (const statement of program.body as AstNode[]) {
     const declaration = (statement.declaration as AstNode | null | undefined) ?? statement;
-    if (!isStatelessStatement(declaration, names)) return undefined;
+    if (!isStatelessStatement(declaration, names)) return false;
   }
-  let isStateless = true;
+  let hasSuspect = false;
   walkSyntax(program, (node, ancestors) => {
-    if (isStateless && isSuspicious(node, ancestors, names)) isStateless = false;
+    hasSuspect ||= isSuspicious(node, ancestors, names);
   });
-  return isStateless ? names.frozen : undefined;
+  return !hasSuspect;
 }
 
 interface ModuleNames {

@@ -3,22 +3,20 @@ import { type Exports, type Guest, GuestError } from "@/engine/world/guest.ts";
 import type { Program, ProgramListeners } from "@/languages/language.ts";
 import { LoadError } from "@/languages/load_error.ts";
 import { SHARED_DATE } from "./create_date.ts";
+import { createExplain, type Explain } from "./explain_exception.ts";
+import { OUTERMOST_MARK } from "./instrument.ts";
 import { KNOWN_GLOBALS } from "./known_globals.ts";
-import { METER, Meter } from "./meter.ts";
+import { Meter } from "./meter.ts";
 import { createNodeGlobals, type NodeSources } from "./node_globals.ts";
 import { NodeInstances } from "./node_instances.ts";
 import { prepare, type PreparedProgram } from "./prepare.ts";
 import { REPORTER } from "./probe/reporter.ts";
-import type { Compartment, Realm } from "./realm.ts";
+import { type Compartment, METER, type Realm } from "./realm.ts";
 
-/** Maximum length of an exception's message. */
-const MESSAGE_LENGTH_MAX = 300;
 /** Maximum number of unexpected exports named in an error message. */
 const EXPORTS_SHOWN_MAX = 5;
 /** Maximum number of characters of an export's name in an error message. */
 const NAME_LENGTH_MAX = 40;
-/** The description of an error with a message of `describeUnknownName`. */
-const MISSING_GLOBAL_TEXT = /^ReferenceError: \w+ is not available here/;
 
 export interface GuestOptions extends ProgramListeners {
   /**
@@ -32,12 +30,6 @@ export interface GuestOptions extends ProgramListeners {
   readonly fuelTotal?: number;
 }
 
-/** A guest (the learner's program that plays the nodes), with a result of static analysis. */
-export interface SandboxedGuest extends Guest {
-  /** False if copying a node's fields would miss some of its state. */
-  readonly isCopyable: boolean;
-}
-
 /**
  * Loads a learner's program into a compartment of its own, with a fuel meter.
  *
@@ -47,10 +39,14 @@ export function loadProgram(
   realm: Realm,
   { source, exports }: Pick<Program, "source" | "exports">,
   options: GuestOptions = {},
-): SandboxedGuest {
+): Guest {
   const { onLine, onLog, probe, tracksLines = !realm.hasCallSites } = options;
   const prepared = prepare(source, { tellsLines: onLine !== undefined, tracksLines, probe });
-  const meter = new Meter(realm.lineOf, onLine, options.fuelTotal);
+  const meter = new Meter(
+    { lineOf: realm.lineOf, restoreMessage: prepared.restoreMessage },
+    onLine,
+    options.fuelTotal,
+  );
   const explain = createExplain(meter, prepared);
   const evaluate = compile(realm, prepared, { meter, onLog });
   const evaluateAndCheck = (sources?: NodeSources) => {
@@ -68,15 +64,14 @@ export function loadProgram(
   let explained: { readonly thrown?: unknown; readonly line?: number } = {};
   return {
     source,
-    isCopyable: prepared.isCopyable,
+    stateAccess: prepared.stateAccess,
     instantiate(random) {
       if (prepared.usesNodeGlobals) return nodeInstances.instantiate(random);
-      if (prepared.statelessNames === undefined || options.isAlwaysFresh) {
+      if (!prepared.isStateless || options.isAlwaysFresh) {
         return evaluateAndCheck().exports;
       }
-      return sharedExports ??= realm.freezeDeep(evaluateAndCheck()).exports;
+      return sharedExports ??= freezeEvaluated(realm, evaluateAndCheck());
     },
-    restart: (exports) => nodeInstances.restart(exports),
     enter() {
       nodeInstances.random.reset();
       meter.start();
@@ -99,24 +94,42 @@ export function loadProgram(
     withLogListener: (onLog) =>
       source.includes("console") ? loadProgram(realm, { source, exports }, { onLog }) : undefined,
     readPrivateFields: (instance) => meter.readPrivateFields(instance),
+    readVariables: (owner) => readVariables(nodeInstances.findEvaluated(owner) ?? owner),
+    readFunction(value) {
+      const code = realm.readCode(value);
+      return { code, isOutermost: code.includes(OUTERMOST_MARK) };
+    },
     listWarnings: () => nodeInstances.listWarnings(),
-  };
-}
-
-/** Returns a function that describes an exception, or throws the refusal if a global was missing. */
-function createExplain(meter: Meter, { refusal }: PreparedProgram): Explain {
-  return (thrown, line) => {
-    const text = explainException(meter, thrown, line);
-    if (refusal !== undefined && MISSING_GLOBAL_TEXT.test(text)) throw refusal;
-    return text;
   };
 }
 
 /** Result of evaluating the program once. */
 interface Evaluated {
   readonly exports: Exports;
-  /** The top-level functions and classes, if all nodes share this evaluation. */
-  readonly shared: readonly unknown[];
+  /** Returns the current values of all top-level names. */
+  readonly read: () => readonly unknown[];
+}
+
+/** The evaluations that have state, by their exports and by their exported classes' prototypes. */
+const evaluations = new WeakMap<object, Evaluated>();
+
+function registerEvaluated(evaluated: Evaluated): Evaluated {
+  evaluations.set(evaluated.exports, evaluated);
+  for (const value of Object.values(evaluated.exports)) {
+    const prototype: unknown = typeof value === "function" && value.prototype;
+    if (prototype instanceof Object) evaluations.set(prototype, evaluated);
+  }
+  return evaluated;
+}
+
+/** See `Guest.readVariables`. */
+function readVariables(owner: object): readonly unknown[] {
+  return (evaluations.get(owner) ?? evaluations.get(Object.getPrototypeOf(owner)))?.read() ?? [];
+}
+
+function freezeEvaluated({ freezeDeep }: Realm, { exports, read }: Evaluated): Exports {
+  freezeDeep(read());
+  return freezeDeep(exports);
 }
 
 /**
@@ -147,11 +160,10 @@ function compile(
   const exportFields = [...prepared.exports].map(([name, local]) =>
     `[${JSON.stringify(name)}]:typeof ${local}==="undefined"?undefined:${local}`
   );
-  const sharedNames = [...prepared.statelessNames ?? []];
   // The prefix shares a line with the beginning of the program, so that line numbers stay the same.
   const code =
     `(function(${METER},${REPORTER},${names.join()}){"use strict";return function(){${prepared.code}
-;return{exports:{${exportFields.join()}},shared:[${sharedNames.join()}]}}})\n//# sourceURL=${realm.programUrl}`;
+;return{exports:{${exportFields.join()}},read:()=>[${prepared.topLevelNames.join()}]}}})\n//# sourceURL=${realm.programUrl}`;
   const evaluator = evaluateText(compartment, code);
   const bind = (values: Readonly<Record<string, unknown>>) =>
     evaluator(meter, prepared.reporter, ...names.map((name) => values[name])) as () => Evaluated;
@@ -159,7 +171,10 @@ function compile(
   return (sources, options) => {
     isMuted = options?.isMuted ?? false;
     try {
-      return sources === undefined ? evaluate() : bind(createNodeGlobals(globals, sources))();
+      const evaluated = sources === undefined
+        ? evaluate()
+        : bind(createNodeGlobals(globals, sources))();
+      return prepared.isStateless ? evaluated : registerEvaluated(evaluated);
     } finally {
       isMuted = false;
     }
@@ -182,9 +197,6 @@ function evaluateText(compartment: Compartment, code: string): Evaluator {
 }
 
 const LOG_METHODS = ["log", "info", "warn", "error", "debug"];
-
-/** Describes a thrown value. If it is about a missing global, throws the list of all of them. */
-type Explain = (thrown: unknown, line: number | undefined) => string;
 
 function runMetered(meter: Meter, evaluate: () => Evaluated, explain: Explain): Evaluated {
   let thrown: unknown;
@@ -252,53 +264,3 @@ function describeExports(found: Exports): string {
     names.length > shownNames.length ? " and more" : ""
   } instead.`;
 }
-
-/** Describes a thrown value. Reading it may run the program's code, so this is metered too. */
-function explainException(meter: Meter, thrown: unknown, line: number | undefined): string {
-  meter.start();
-  let text: string;
-  try {
-    text = describeThrown(thrown);
-    meter.recordEngineLimit(thrown);
-  } catch {
-    text = "something that cannot be shown";
-  }
-  meter.stop();
-  const shown = text.toWellFormed().slice(0, MESSAGE_LENGTH_MAX);
-  return line === undefined ? shown : `${shown.replace(/\.$/, "")} (line ${line})`;
-}
-
-function describeThrown(thrown: unknown): string {
-  if (typeof thrown !== "object" || thrown === null) {
-    const shown = typeof thrown === "string" ? JSON.stringify(thrown) : String(thrown);
-    return `${shown}, which is no Error: only an Error knows its line`;
-  }
-  const { name, message } = thrown as { name?: unknown; message?: unknown };
-  if (typeof name !== "string" || typeof message !== "string") return "an object that is no Error";
-  const hint = FROZEN_OBJECT_HINTS.find(([words]) => words.test(message))?.[1];
-  const shown = hideMeter(message.slice(0, MESSAGE_LENGTH_MAX));
-  return `${name}: ${hint === undefined ? shown : `${shown.replace(/\.$/, "")}: ${hint}`}`;
-}
-
-/** Removes the meter from the code that an engine quotes, since the learner did not write it. */
-function hideMeter(message: string): string {
-  return message
-    .replace(/ \((?:In|evaluating) '.*\$meter\$.*/s, "")
-    .replace(/\$meter\$\.\w+ is not a function or its return value/, "the spread value")
-    .replace(/\$meter\$\.\w+\(.*\)/s, "(intermediate value)");
-}
-
-const FROZEN_OBJECT_HINT = "it is frozen, so change a copy of it instead";
-/** Messages of the engines when a program changes a frozen object, such as the context. */
-const FROZEN_OBJECT_HINTS: readonly (readonly [RegExp, string])[] = [
-  // V8
-  [/^Cannot (?:assign to read only property|delete property)/, FROZEN_OBJECT_HINT],
-  [/^Cannot add property .* not extensible$/, FROZEN_OBJECT_HINT],
-  // SpiderMonkey
-  [/^(?:\d+|".*") is read-only$|^property .* can't be deleted$/, FROZEN_OBJECT_HINT],
-  [/^can't define .* (?:not extensible|non-writable length)$/, FROZEN_OBJECT_HINT],
-  // JavaScriptCore, which has one message for frozen objects and for constants
-  [/^Attempting to define property on object that is not extensible/, FROZEN_OBJECT_HINT],
-  [/^(?:Unable to delete property|Array length is not writable)/, FROZEN_OBJECT_HINT],
-  [/^Attempted to assign to readonly property/, `either it is a const, or ${FROZEN_OBJECT_HINT}`],
-];

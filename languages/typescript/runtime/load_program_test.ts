@@ -190,9 +190,8 @@ Deno.test("prepare() recognizes ordinary programs as stateless", () => {
     "return [1, 2].sort(compare).filter(isSmall); } } function compare(a: T, b: T) { return a - b; } " +
     "const isSmall = (x: T) => x < LIMIT; export function run() {}";
 
-  assert.ok(prepare(stateless).statelessNames !== undefined);
-  assert.equal(prepare(stateless).isCopyable, false);
-  assert.equal(prepare(`let n = 0; ${stateless}`).statelessNames, undefined);
+  assert.ok(prepare(stateless).isStateless);
+  assert.equal(prepare(`let n = 0; ${stateless}`).isStateless, false);
 });
 
 /** Forbidden operations of a program, and the expected result. */
@@ -240,10 +239,10 @@ const REFUSALS: readonly [name: string, body: string, expected: object][] = [
     message: "ReferenceError: clok is not defined (line 1)",
   }],
   ["a call of a missing method", "return (f as any).map(f);", {
-    message: "TypeError: (intermediate value).map is not a function (line 1)",
+    message: "TypeError: f.map is not a function (line 1)",
   }],
   ["a spread of undefined", "return [...(f as any).log];", {
-    message: "TypeError: the spread value is not iterable (line 1)",
+    message: "TypeError: f.log is not iterable (line 1)",
   }],
   ["the Function constructor", "return (f as any).constructor('return 1')();", {
     message: /TypeError/,

@@ -1,8 +1,7 @@
 import { type Limit, LimitExceededError } from "@/engine/world/guest.ts";
+import { readOwn } from "./probe/value_describer.ts";
 import type { Realm } from "./realm.ts";
-
-/** Name of the meter in instrumented code. Programs must not use it. */
-export const METER = "$meter$";
+import type { RestoreMessage } from "./restore_message.ts";
 
 /** Maximum number of steps in one handler: function calls and loop iterations. */
 export const FUEL_PER_CALL = 2_000_000;
@@ -18,8 +17,13 @@ const FREE_SIZE = 64;
 /** Number of items that a built-in can process for one step of fuel. */
 const ITEMS_PER_STEP = 16;
 
+/** Length above which a message is the program's own, and quotes no inserted code. */
+const QUOTING_MESSAGE_LENGTH_MAX = 1_000;
+
 /** How much of each kind of work takes about as long as a call: see `Guest.countOwnWork`. */
 const AMOUNTS_PER_CALL = { fuel: 300, items: 100, characters: 800 } as const;
+
+type ErrorReader = Pick<Realm, "lineOf"> & { readonly restoreMessage: RestoreMessage };
 
 /**
  * Measures how much work a program does, in steps of fuel. Instrumented code uses fuel at every
@@ -41,15 +45,15 @@ export class Meter {
   #exceededLimit: Limit | undefined;
   /** The line at which the program exceeded the limit, if known. */
   #limitLine: number | undefined;
-  readonly #lineOf: Realm["lineOf"];
+  readonly #errors: ErrorReader;
   readonly #onLine: (line: number) => void;
 
   constructor(
-    lineOf: Realm["lineOf"],
+    errors: ErrorReader,
     onLine: (line: number) => void = () => {},
     fuelTotal = FUEL_TOTAL,
   ) {
-    this.#lineOf = lineOf;
+    this.#errors = errors;
     this.#onLine = onLine;
     this.#remainingFuel = fuelTotal;
   }
@@ -119,6 +123,11 @@ export class Meter {
     this.rememberLine(error);
     this.recordEngineLimit(error);
     if (this.#exceededLimit !== undefined) throw error;
+    // The program may print the message, or send it.
+    const message = error instanceof TypeError && readOwn(error, "message");
+    if (typeof message !== "string" || message.length > QUOTING_MESSAGE_LENGTH_MAX) return;
+    const value = this.#errors.restoreMessage(message, this.findLine(error));
+    Reflect.defineProperty(error as Error, "message", { value });
   }
 
   /**
@@ -146,7 +155,7 @@ export class Meter {
   /** Returns the line of the learner's file that caused an error, if known. */
   findLine(error: unknown): number | undefined {
     this.rememberLine(error);
-    return this.#lineByError.get(error as Error) ?? this.#lineOf(error);
+    return this.#lineByError.get(error as Error) ?? this.#errors.lineOf(error);
   }
 
   /** Records the current line as the one that caused an error, unless the error has one. */

@@ -20,10 +20,8 @@ export interface NodeInstancesOptions {
 export class NodeInstances {
   readonly random: LibraryRandom = new LibraryRandom();
   readonly #options: NodeInstancesOptions;
-  readonly #restarts = new WeakMap<Exports, () => void>();
+  readonly #evaluated = new WeakMap<object, Exports>();
   #exportedFunctions: readonly string[] | undefined;
-  /** True if the top level draws a number or reads the clock, so it differs with each start. */
-  #isTopLevelVarying = false;
   #warnings: readonly ProgramWarning[] | undefined;
 
   constructor(options: NodeInstancesOptions) {
@@ -33,14 +31,17 @@ export class NodeInstances {
   /** @param ownRandom serves a program without a context. */
   instantiate(ownRandom: () => number = createOwnRandom()): Exports {
     let context: Partial<NodeSources> = {};
-    let evaluated: Exports | undefined;
     const sources: NodeSources = {
       random: () => this.random.draw(context.random ?? ownRandom),
       now: () => context.now?.() ?? this.#readMissingClock(),
     };
-    const find = (name: string) =>
-      (evaluated ??= this.#options.evaluate(sources))[name] as () => unknown;
     const exports: Record<string, unknown> = Object.create(null);
+    const find = (name: string) => {
+      if (!this.#evaluated.has(exports)) {
+        this.#evaluated.set(exports, this.#options.evaluate(sources));
+      }
+      return this.#evaluated.get(exports)![name] as () => unknown;
+    };
     for (const name of this.#exportedFunctions ??= this.#check()) {
       exports[name] = function (...values: unknown[]) {
         if (new.target === undefined) return Reflect.apply(find(name), undefined, values);
@@ -48,13 +49,12 @@ export class NodeInstances {
         return Reflect.construct(find(name), values);
       };
     }
-    if (this.#isTopLevelVarying) this.#restarts.set(exports, () => evaluated = undefined);
     return exports;
   }
 
-  /** See `Guest.restart`. */
-  restart(exports: Exports): void {
-    this.#restarts.get(exports)?.();
+  /** Returns the file's own exports behind a result of `instantiate`, once it has been called. */
+  findEvaluated(exports: object): Exports | undefined {
+    return this.#evaluated.get(exports);
   }
 
   listWarnings(): readonly ProgramWarning[] {
@@ -63,11 +63,7 @@ export class NodeInstances {
 
   /** Evaluates the file once outside of any node. Returns the names of its functions and classes. */
   #check(): string[] {
-    const read = (source: () => number) => () => {
-      this.#isTopLevelVarying = true;
-      return source();
-    };
-    const exports = this.#options.check({ random: read(createOwnRandom()), now: read(() => 0) });
+    const exports = this.#options.check({ random: createOwnRandom(), now: () => 0 });
     return Object.keys(exports).filter((name) => typeof exports[name] === "function");
   }
 

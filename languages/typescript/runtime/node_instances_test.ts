@@ -36,13 +36,11 @@ Deno.test("each node gets the random numbers and the clock of its own context", 
   assert.deepEqual(guest.listWarnings!(true), []);
 });
 
-Deno.test("the top level uses the node's context, also when a search restarts the node", () => {
+Deno.test("the top level uses the node's context", () => {
   const guest = load("START", "const START = [Math.random(), Date.now()];");
-  const exports = guest.instantiate();
 
-  const before = start(guest, createContext(0.25, 7), exports);
-  guest.restart!(exports);
-  const after = start(guest, createContext(0.5, 9), exports);
+  const before = start(guest, createContext(0.25, 7));
+  const after = start(guest, createContext(0.5, 9));
 
   assert.deepEqual([before.read(), after.read()], [[0.25, 7], [0.5, 9]]);
 });

@@ -1,16 +1,19 @@
 import { type Comment, parse, type Token } from "acorn";
-import { GuestError } from "@/engine/world/guest.ts";
-import { createRefusalError } from "./create_refusal_error.ts";
+import type { SourcePosition } from "@/engine/types.ts";
+import { type Guest, GuestError } from "@/engine/world/guest.ts";
+import { createDecoratorError, createRefusalError } from "./create_refusal_error.ts";
 import { Edits } from "./edits.ts";
 import { escapeSesFalsePositives } from "./escape_ses_false_positives.ts";
 import { extractExports } from "./extract_exports.ts";
 import { findRefusals } from "./find_refusals.ts";
+import { findStateAccess, listTopLevelNames } from "./find_state_access.ts";
 import { instrument, type InstrumentOptions } from "./instrument.ts";
-import { findStatelessDeclarations } from "./is_stateless.ts";
-import { createSyntaxError, type LoadError } from "@/languages/load_error.ts";
+import { isStateless } from "./is_stateless.ts";
+import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Probe } from "@/languages/probe.ts";
 import { attachProbe } from "./probe/attach_probe.ts";
 import type { Reporter } from "./probe/reporter.ts";
+import { createRestoreMessage, type RestoreMessage } from "./restore_message.ts";
 import { usesNodeGlobals } from "./uses_node_globals.ts";
 import { isTooDeep, type StrippedProgram, stripTypes } from "./strip_types.ts";
 import { type AstNode, walkSyntax } from "./syntax_tree.ts";
@@ -28,16 +31,11 @@ export interface PreparedProgram {
   readonly reporter?: Reporter;
   /** For each exported name, the local name of its value. */
   readonly exports: ReadonlyMap<string, string>;
-  /**
-   * Names of top-level functions and classes, if the file has no state of its own. All nodes then
-   * share one frozen evaluation.
-   */
-  readonly statelessNames: ReadonlySet<string> | undefined;
-  /**
-   * False if copying nodes would miss some of the program's state: private fields, or variables at
-   * the top level.
-   */
-  readonly isCopyable: boolean;
+  readonly restoreMessage: RestoreMessage;
+  readonly topLevelNames: readonly string[];
+  /** True if the file has no state of its own. All nodes then share one frozen evaluation. */
+  readonly isStateless: boolean;
+  readonly stateAccess: Guest["stateAccess"];
   /** True if it may use `Math.random`, `Date` or `performance`. Nodes then share no evaluation. */
   readonly usesNodeGlobals: boolean;
   /** If it names globals that the sandbox lacks: the error to throw once it reaches one of them. */
@@ -57,8 +55,14 @@ export function prepare(source: string, options?: PrepareOptions): PreparedProgr
     if (!(error instanceof GuestError) && isTooDeep(error)) {
       throw new GuestError("The file is nested too deeply to be read: split it into parts.");
     }
-    throw error;
+    // The parsers stop at the first decorator, so no other refusal is known.
+    const position = error instanceof LoadError ? error.position : undefined;
+    throw position && isAtDecorator(source, position) ? createDecoratorError(position) : error;
   }
+}
+
+function isAtDecorator(source: string, { line, column = 1 }: SourcePosition): boolean {
+  return /^@[\p{L}_$(]/u.test(source.split("\n")[line - 1]?.slice(column - 1) ?? "");
 }
 
 function prepareText(source: string, options?: PrepareOptions): PreparedProgram {
@@ -75,14 +79,15 @@ function prepareText(source: string, options?: PrepareOptions): PreparedProgram 
   const probed = options?.probe &&
     attachProbe(options.probe, { program, stripped, comments }, edits);
   instrument(program, edits, { ...options, plan: probed?.plan });
-  const stateless = findStatelessDeclarations(program);
-  const isCopyable = stateless !== undefined && !hasPrivateNames(program);
+  const isFileStateless = isStateless(program);
   return {
     code: edits.apply(),
     reporter: probed?.reporter,
     exports,
-    statelessNames: stateless,
-    isCopyable,
+    restoreMessage: createRestoreMessage(program, edits, probed?.nodes),
+    topLevelNames: listTopLevelNames(program),
+    isStateless: isFileStateless,
+    stateAccess: findStateAccess(program, isFileStateless),
     usesNodeGlobals: usesNodeGlobals(program),
     refusal: refusals.length === 0 ? undefined : createRefusalError(refusals, program),
   };
@@ -100,6 +105,7 @@ function parseProgram(stripped: StrippedProgram, onToken: Token[], onComment: Co
   } catch (error) {
     const { loc, message } = error as { loc?: { line: number; column: number }; message: string };
     if (loc === undefined) throw error;
+
     const problem = message.replace(/ \(\d+:\d+\)$/, "");
     throw createSyntaxError(stripped.locate(loc.line, loc.column), `${problem}.`);
   }
@@ -125,12 +131,4 @@ function markOptionalParameters(
       }
     }
   });
-}
-
-function hasPrivateNames(program: AstNode): boolean {
-  let hasPrivateName = false;
-  walkSyntax(program, (node) => {
-    if (node.type === "PrivateIdentifier") hasPrivateName = true;
-  });
-  return hasPrivateName;
 }

@@ -1,3 +1,6 @@
+/** Name of the meter in instrumented code. All inserted names begin with it, and no others may. */
+export const METER = "$meter$";
+
 /**
  * The locked-down JavaScript realm in which programs run. The sandbox provides it, so that no
  * program can be loaded before the lockdown.
@@ -9,6 +12,8 @@ export interface Realm {
   readonly hasCallSites: boolean;
   /** Returns the line of the learner's file that caused an error, if it is known. */
   readonly lineOf: (error: unknown) => number | undefined;
+  /** Returns the code of a function, which `toString` hides if it is instrumented. */
+  readonly readCode: (value: object) => string;
   /** Freezes a value and all that can be reached from it. */
   readonly freezeDeep: <Value>(value: Value) => Value;
   readonly createCompartment: () => Compartment;

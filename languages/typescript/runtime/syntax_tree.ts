@@ -18,6 +18,13 @@ export function walkSyntax(
   visitTree(node);
 }
 
+/** Lists a node and all its descendants, parents first. */
+export function listSyntax(root: AstNode): AstNode[] {
+  const nodes: AstNode[] = [];
+  walkSyntax(root, (node) => nodes.push(node));
+  return nodes;
+}
+
 /** Results of `childrenOf`, since a program is walked about ten times and its tree never changes. */
 const childrenCache = new WeakMap<AstNode, readonly AstNode[]>();
 

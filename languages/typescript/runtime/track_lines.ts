@@ -1,5 +1,5 @@
 import type { Edits } from "./edits.ts";
-import { METER } from "./meter.ts";
+import { METER } from "./realm.ts";
 import { type AstNode, hasOptionalChaining, isFunction, isLoop } from "./syntax_tree.ts";
 
 /**

@@ -7,7 +7,6 @@ import { listSites } from "./list_sites.ts";
 import { ReportPlan } from "./report_plan.ts";
 import { createReporter, type Reporter } from "./reporter.ts";
 import { resolveNames } from "./resolve_names.ts";
-import { restoreMessage } from "./restore_message.ts";
 
 interface ParsedProgram {
   readonly program: AstNode;
@@ -20,7 +19,7 @@ export function attachProbe(
   probe: Probe,
   { program, stripped, comments }: ParsedProgram,
   edits: Edits,
-): { readonly plan: ReportPlan; readonly reporter: Reporter } {
+): { readonly plan: ReportPlan; readonly reporter: Reporter; readonly nodes: readonly AstNode[] } {
   const parents = new Map<AstNode, AstNode>();
   walkSyntax(program, (node, ancestors) => parents.set(node, ancestors.at(-1)!));
   const listed = listSites({ program, stripped, parents });
@@ -35,8 +34,7 @@ export function attachProbe(
   const plan = new ReportPlan(parents, declarations);
   for (const each of listed) if (each.site.parent === undefined) plan.add(each, false);
   const nodes = listed.map(({ node }) => node);
-  const reporter = createReporter(probe, sites, (thrown) => restoreMessage(thrown, nodes, edits));
-  return { plan, reporter };
+  return { plan, reporter: createReporter(probe, sites), nodes };
 }
 
 function blankComments(code: string, comments: readonly Comment[]): string {

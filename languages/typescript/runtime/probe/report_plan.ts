@@ -57,7 +57,7 @@ export class ReportPlan {
     this.#wrapContents(
       body,
       `const ${FRAME}=${REPORTER}.open(${each.number});${start};try{`,
-      `}catch(error){throw ${REPORTER}.restoreMessage(error)}finally{${FRAME}.leave()}`,
+      `}finally{${FRAME}.leave()}`,
     );
   }
 
@@ -86,8 +86,8 @@ export class ReportPlan {
     const writes = this.#writeTargets(each, "target");
     if (node.left) this.#wrap(node.body as AstNode, `{${writes};`, "}");
     if (node.handler) {
-      const { param, body } = node.handler as Record<string, AstNode>;
-      this.#wrapContents(body, `${REPORTER}.restoreMessage(${param?.name ?? ""});${writes};`, "");
+      const { body } = node.handler as Record<string, AstNode>;
+      this.#wrapContents(body, `${writes};`, "");
     }
   }
 

@@ -1,6 +1,6 @@
 /** The objects that a probed program calls. A method returns the value that it gets, unchanged. */
 import type { Probe, Site } from "@/languages/probe.ts";
-import { METER } from "../meter.ts";
+import { METER } from "../realm.ts";
 import { isCollection, readOwn, ValueDescriber } from "./value_describer.ts";
 
 /** Names in instrumented code. Programs cannot use a name that begins with the meter's. */
@@ -12,14 +12,11 @@ export interface Reporter {
   readonly values: readonly ((value: unknown) => unknown)[];
   /** Returns a frame for a call of a function or, without a site, for the value of a field. */
   open(site?: number): Frame;
-  /** Removes the added code from the message of an error. */
-  restoreMessage(thrown: unknown): unknown;
 }
 
 export function createReporter(
   probe: Probe,
   sites: readonly Site[],
-  restoreMessage: Reporter["restoreMessage"],
 ): Reporter {
   // A field's statement comes two sites before its target.
   const privateFields = sites.filter(({ kind }, index) =>
@@ -34,11 +31,11 @@ export function createReporter(
       return value;
     };
   });
-  const context = { probe, describer, restoreMessage };
-  return { values, restoreMessage, open: (site) => new Frame(site, context) };
+  const context = { probe, describer };
+  return { values, open: (site) => new Frame(site, context) };
 }
 
-interface FrameContext extends Pick<Reporter, "restoreMessage"> {
+interface FrameContext {
   readonly probe: Probe;
   readonly describer: ValueDescriber;
 }
@@ -73,8 +70,6 @@ class Frame {
   run(body: (frame: Frame) => unknown): unknown {
     try {
       return body(this);
-    } catch (error) {
-      throw this.context.restoreMessage(error);
     } finally {
       this.leave();
     }
