@@ -69,6 +69,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "tests/exercises/inherited_mutants_test.ts",
     "tests/exercises/mutant_pairs_test.ts",
     "tests/exercises/questions_test.ts",
+    "tests/exercises/restyled/large_sample_test.ts",
     "tests/exercises/stages/variants_test.ts",
     "tests/exercises/starters_and_variants_test.ts",
     "tests/kill",
