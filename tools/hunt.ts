@@ -15,7 +15,8 @@ const HELP = `Hunts for wrong programs that a grader passes, and for right ones 
   deno task hunt [--variants] [--effort N] [SLUG...]
 
   SLUG        hunt only in these exercises
-  --variants  hunt in the variants too, not only in the solution
+  --variants  make all changes in the variants too. Default: only the subtle ones, such as
+              comparing numbers as text
   --effort N  number of other seeds, and factor for the budget of placed faults. With 0, it
               only compares the survivors with their list. Default: 1
 
@@ -40,7 +41,7 @@ async function hunt(slugs: readonly string[], effort: string, variants: boolean)
       seed: HIDDEN_SUITE_SEED,
       effort: Number(effort),
       load: (source) => createGuest(source, suite.exports),
-      programs: listCorrectPrograms(folders).filter(({ name }) => variants || name === "solution"),
+      programs: listCorrectPrograms(folders),
       hasVariants: variants,
       survivors: await readSurvivors(folders),
       print: console.log,

@@ -144,7 +144,8 @@ export class CalmRun {
       this.#offer("tear", this.#allows("torn crash"), torn);
     }
     this.#offer("crash", this.#allows("crash"));
-    this.#offer("isolate", this.#allows("partition"));
+    // The messages on its cut links are lost.
+    this.#offer("isolate", this.#allows("partition") && this.#allows("loss"));
     if (fault?.kind === "crash") world.crash(node, this.#allows("power failure"));
     else if (fault?.kind === "isolate") {
       const others = world.nodes.map((_, other) => other).filter((other) => other !== node);

@@ -7,6 +7,7 @@ import {
   nameOf,
   walkSyntax,
 } from "@/languages/typescript/runtime/syntax_tree.ts";
+import { type Change, type Mutate, quote, rangeOf, textOf } from "./change.ts";
 
 /** A program with one automatic change. */
 export interface AutomaticMutant {
@@ -20,23 +21,20 @@ export interface AutomaticMutant {
   readonly source: string;
 }
 
-/** Replaces the code from `start` to `end`. */
-interface Change {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-  readonly words: string;
-}
+const SLIPS: readonly Mutate[] = [deleteStatement, swapEffects, changeComparison, changeConstant];
 
-/** Creates all mutants of a program, in the order of its code. */
-export function createMutants(program: string): AutomaticMutant[] {
+/** Creates all mutants of a program, in the order of its code. Default: those with simple slips. */
+export function createMutants(
+  program: string,
+  kinds: readonly Mutate[] = SLIPS,
+): AutomaticMutant[] {
   const { code, tree } = parseWithoutComments(stripTypes(program).code);
   const mutants: AutomaticMutant[] = [];
   const countsByName = new Map<string, number>();
   walkSyntax(tree, (node, ancestors) => {
     if ([...ancestors, node].some(isLogging)) return;
     const parent = ancestors.at(-1);
-    const changes = [deleteStatement, swapEffects, changeComparison, changeConstant]
+    const changes = kinds
       .flatMap((mutate) => parent === undefined ? [] : mutate(node, ancestors, code));
     for (const { start, end, text, words } of changes) {
       const name = `${describeScope(ancestors)}: ${words}`;
@@ -161,21 +159,4 @@ function describeScope(ancestors: readonly AstNode[]): string {
     if (node.type === "MethodDefinition") return nameOf(node.key);
   });
   return names.filter((name) => name !== undefined).join(".") || "top level";
-}
-
-const QUOTE_LENGTH_MAX = 48;
-
-/** Returns the beginning of a node's code in one line, whatever its formatting. */
-function quote(node: AstNode, code: string): string {
-  const text = textOf(node, code).replace(/\s+/g, " ").replace(/;$/, "").replaceAll('"', "'")
-    .replace(/\bthis\./g, "").replace(/([([]) /g, "$1").replace(/,? ([)\]])/g, "$1").trim();
-  return text.length <= QUOTE_LENGTH_MAX ? text : `${text.slice(0, QUOTE_LENGTH_MAX - 3)}...`;
-}
-
-function textOf({ start, end }: AstNode, code: string): string {
-  return code.slice(start, end);
-}
-
-function rangeOf({ start, end }: AstNode): Pick<Change, "start" | "end"> {
-  return { start, end };
 }

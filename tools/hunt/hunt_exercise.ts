@@ -3,19 +3,24 @@ import type { CorrectProgram } from "../mutants/correct_programs.ts";
 import { type AutomaticMutant, createMutants } from "./create_mutants.ts";
 import type { Finding } from "./explain_failure.ts";
 import { Hunter, type HunterOptions } from "./hunter.ts";
+import { SUBTLE_MISTAKES } from "./subtle_mistakes.ts";
 
 export interface HuntOptions extends Omit<HunterOptions, "solution"> {
-  /** The solution, and the variants to hunt in. */
+  /** The solution and all variants. */
   readonly programs: readonly CorrectProgram[];
-  /** True if `programs` has all variants, so that their listed survivors must turn up. */
+  /** False: the variants get only the subtle mistakes, which are few. */
   readonly hasVariants: boolean;
   readonly survivors: Survivors;
   readonly print: (text: string) => void;
 }
 
+/** Many subtle edits change nothing, such as comparing two names as text, so these are no problem. */
+const DOUBTFUL_ADVICE = "these subtle edits pass. Add a script for each one that is a mistake:";
+
 /** Hunts for gaps and false alarms in one grader, and prints them. Returns their number. */
 export function huntExercise(options: HuntOptions): number {
-  const { suite: { slug }, programs, survivors, hasVariants, effort, print } = options;
+  const { suite: { slug }, survivors, hasVariants, effort, print } = options;
+  const programs = options.programs.filter(({ name }) => hasVariants || name === "solution");
   const solution = programs.find(({ name }) => name === "solution")!.text;
   const hunter = new Hunter({ ...options, solution });
   const listPath = `solutions/${slug}/survivors.ts`;
@@ -26,7 +31,8 @@ export function huntExercise(options: HuntOptions): number {
     print(`${slug}: ${problem}`);
   };
   for (const program of programs) report(findFalseAlarm(hunter, program, effort));
-  const mutants = listMutants(programs, solution);
+  const subtle = listSubtleMutants(options.programs);
+  const mutants = [...listMutants(programs, solution), ...subtle];
   const passing = mutants.filter(({ name, source }) => {
     try {
       return hunter.passes(source);
@@ -36,6 +42,7 @@ export function huntExercise(options: HuntOptions): number {
     }
   });
   const listed = new Set(survivors.flatMap((group) => group.mutants));
+  const doubtful: string[] = [];
   let wrongCount = 0;
   for (const { name, line, source } of passing) {
     const result = effort === 0 ? undefined : hunter.attack(source);
@@ -43,7 +50,9 @@ export function huntExercise(options: HuntOptions): number {
     if (result !== undefined && "script" in result) {
       wrongCount++;
       report(`the grader misses ${mutant}. Add this script to it.\n${formatFinding(result)}`);
-    } else if (!listed.has(name)) {
+    } else if (listed.has(name)) continue;
+    else if (subtle.some((each) => each.name === name)) doubtful.push(`    ${mutant}`);
+    else {
       report(
         `new survivor ${mutant}. Strengthen the grader, or say in ${listPath} why it is right.`,
       );
@@ -57,13 +66,16 @@ export function huntExercise(options: HuntOptions): number {
       : "no longer exists. Delete it";
     report(`the survivor ${JSON.stringify(name)} ${reason} from ${listPath}.`);
   }
-  const subject = hasVariants ? `the solution and ${programs.length - 1} variants` : "the solution";
+  const subject = hasVariants
+    ? `the solution and ${programs.length - 1} variants`
+    : "the solution, or subtle ones of its variants";
   print(
     `${slug}: ${mutants.length} mutants of ${subject}: ${
       mutants.length - passing.length
     } caught, ` +
       `${wrongCount} missed, ${passing.length - wrongCount} survived. ${hunter.describeAttacks()}`,
   );
+  if (doubtful.length > 0) print(`${slug}: ${DOUBTFUL_ADVICE}\n${doubtful.join("\n")}`);
   return problemCount;
 }
 
@@ -90,6 +102,20 @@ function listMutants(programs: readonly CorrectProgram[], solution: string): Aut
       .map((mutant) => ({ ...mutant, name: `${program.name} ${mutant.name}` }))
   );
   return [...ofSolution, ...ofVariants];
+}
+
+/** Lists each subtle mistake once, in the first program that can make it. */
+function listSubtleMutants(programs: readonly CorrectProgram[]): AutomaticMutant[] {
+  const byName = new Map<string, AutomaticMutant>();
+  for (const program of programs) {
+    const prefix = program.name === "solution" ? "" : `${program.name} `;
+    for (const mutant of createMutants(program.text, SUBTLE_MISTAKES)) {
+      if (!byName.has(mutant.name)) {
+        byName.set(mutant.name, { ...mutant, name: prefix + mutant.name });
+      }
+    }
+  }
+  return [...byName.values()];
 }
 
 function formatFinding({ check, message, scenarioInWords, script, isReproduced }: Finding): string {
