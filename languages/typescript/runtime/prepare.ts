@@ -77,7 +77,7 @@ function prepareText(source: string, options?: PrepareOptions): PreparedProgram 
   escapeSesFalsePositives(stripped.code, tokens, comments, edits);
   markOptionalParameters(program, { source, stripped }, edits);
   const probed = options?.probe &&
-    attachProbe(options.probe, { program, stripped, comments }, edits);
+    attachProbe(options.probe, { program, stripped, comments });
   instrument(program, edits, { ...options, plan: probed?.plan });
   const isFileStateless = isStateless(program);
   return {

@@ -105,6 +105,13 @@ class Identity:
     __gt__ = __mod__ = __and__ = __add__ = __lt__
 
 
+library.rename(print_text, "print")
+library.rename(skip_breakpoint, "breakpoint")
+library.rename(read_globals, "globals")
+library.rename(Identity, "id")
+library.rename(Identity.__init__, "id")
+
+
 def refuse_address() -> NoReturn:
     reason = "id() gives no number here, since an address differs from run to run"
     raise RuntimeError(f"{reason}: {refusals.advise('names')}")

@@ -100,7 +100,14 @@ class PartialModule(ReadOnlyModule):
         return refusals.find_unavailable(self.__name__, name)
 
 
+def rename(stand_in: Any, name: str) -> None:
+    """Gives a function or class the name of the one that it replaces, since errors show it."""
+    stand_in.__name__ = stand_in.__qualname__ = name
+
+
 def prepare(working_modules: list[str]) -> None:
+    rename(ReadOnlyModule, "module")
+    rename(PartialModule, "module")
     working_names.extend(name.partition(".")[0] for name in working_modules)
     for name in COMMON_MODULES.split():
         load_module(name)

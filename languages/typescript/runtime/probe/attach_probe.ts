@@ -18,7 +18,6 @@ interface ParsedProgram {
 export function attachProbe(
   probe: Probe,
   { program, stripped, comments }: ParsedProgram,
-  edits: Edits,
 ): { readonly plan: ReportPlan; readonly reporter: Reporter; readonly nodes: readonly AstNode[] } {
   const parents = new Map<AstNode, AstNode>();
   walkSyntax(program, (node, ancestors) => parents.set(node, ancestors.at(-1)!));
