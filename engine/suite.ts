@@ -54,6 +54,11 @@ export interface Scoring {
    * nothing. Only the runs of safety rules may have faults.
    */
   readonly basicWork: Readonly<Record<string, string>>;
+  /**
+   * Other runs, with the same rules. A program that gets through all of these also does the basic
+   * work, so that one wrong line need not cost all points.
+   */
+  readonly otherBasicWork?: Readonly<Record<string, string>>;
   /** Names of the checks that are main safety rules. */
   readonly safetyRules: readonly string[] | "all";
 }

@@ -1,4 +1,4 @@
-import type { Check, Plan, Suite } from "../suite.ts";
+import type { Check, Plan, RunContext, Scoring, Suite } from "../suite.ts";
 import { type Guest, LimitExceededError } from "../world/guest.ts";
 import { limitWork, SUITE_WORK_MAX } from "../world/limit_work.ts";
 
@@ -10,10 +10,17 @@ const WORK_SHARE = 1 / 8;
  * run on their own, since an exception or a limit may end the suite before it reaches them.
  */
 export function doesBasicWork(suite: Suite, guest: Guest, seed: number): boolean {
+  const { basicWork = {}, otherBasicWork } = suite.scoring ?? {};
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed, slug: suite.slug, stats };
+  return [basicWork, otherBasicWork].some((work) =>
+    work !== undefined && passesAll(listBasicRuns(suite, work), runContext)
+  );
+}
+
+function passesAll(runs: ReturnType<typeof listBasicRuns>, runContext: RunContext): boolean {
   try {
-    return listBasicRuns(suite).every(({ check, plan }) => {
+    return runs.every(({ check, plan }) => {
       const { found, exception, cutOff } = plan.run(runContext, [check.monitor]);
       return found[0] === undefined && exception === undefined && cutOff === undefined;
     });
@@ -33,8 +40,11 @@ export function doesBasicWorkWithinLimit(
 }
 
 /** Looks up the checks and plans that a suite names as its basic work. */
-export function listBasicRuns({ slug, checks, scoring }: Suite): { check: Check; plan: Plan }[] {
-  return Object.entries(scoring?.basicWork ?? {}).map(([checkName, planName]) => {
+export function listBasicRuns(
+  { slug, checks, scoring }: Suite,
+  work: Scoring["basicWork"] = scoring?.basicWork ?? {},
+): { check: Check; plan: Plan }[] {
+  return Object.entries(work).map(([checkName, planName]) => {
     const check = checks.find(({ name }) => name === checkName);
     const plan = check?.plans.find(({ name }) => name === planName);
     if (check === undefined || plan === undefined) {

@@ -616,6 +616,10 @@ export const suite: Suite = {
       "everybody-delivers": "one post",
       "order-of-writing": "the second post overtakes the first",
     },
+    otherBasicWork: {
+      "everybody-delivers": "one post",
+      "causes-first": "the answer arrives before its question",
+    },
     safetyRules: ["only-posts", "once", "order-of-writing", "causes-first"],
   },
   // The results appear in this order, so the checks that help learners most come first.

@@ -106,6 +106,16 @@ const mergedSumPlan = scriptedPlan(
   `,
 );
 
+const oneMergePlan = scriptedPlan(
+  "five and three",
+  threeReplicaScenario,
+  `
+  command n1 {"update":{"add":5},"to":["n2"]}
+  command n2 {"update":{"add":3},"to":[]}
+  deliver n1>n2
+  `,
+);
+
 const crashPlan = scriptedPlan(
   "a crash between two increments",
   threeReplicaScenario,
@@ -193,6 +203,7 @@ export const suite = crdtSuite(gcounter, {
     basicWork: {
       "counts-all": "five, three and two",
     },
+    otherBasicWork: { "counts-all": "five and three" },
     safetyRules: [
       "counts-alone",
       "counts-all",
@@ -220,6 +231,7 @@ export const suite = crdtSuite(gcounter, {
   plans: {
     scripts: [
       mergedSumPlan,
+      oneMergePlan,
       crashPlan,
       lateOldStatePlan,
       largeCountsPlan,

@@ -506,6 +506,7 @@ export const suite: Suite = {
     basicWork: {
       "one-message": "a message down the alphabet",
     },
+    otherBasicWork: { "one-node": "events of one node" },
     safetyRules: [
       "one-node",
       "one-message",

@@ -386,6 +386,10 @@ export const suite = crdtSuite(register, {
       "values-kept": "a clock that is an hour fast",
       "overwrites-what-was-seen": "a clock that is an hour fast",
     },
+    otherBasicWork: {
+      "converges": "three writes at the same time",
+      "later-wins": "an older delete arrives after a newer value",
+    },
     safetyRules: [
       "writes-alone",
       "values-kept",

@@ -500,6 +500,7 @@ export const suite = crdtSuite(cart, {
     basicWork: {
       "removes-what-was-seen": "eggs are left",
     },
+    otherBasicWork: { "quantities-add-up": "the same article at three replicas" },
     safetyRules: [
       "holds-alone",
       "quantities-add-up",

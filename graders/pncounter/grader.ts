@@ -82,6 +82,16 @@ const largeCountsPlan = scriptedPlan(
   `,
 );
 
+const upAndDownPlan = scriptedPlan(
+  "five up and three down",
+  threeReplicaScenario,
+  `
+  command n1 {"update":{"increment":5},"to":["n2"]}
+  deliver n1>n2
+  command n1 {"update":{"decrement":3},"to":[]}
+  `,
+);
+
 /** An old state of n2 must not undo the decrement at n1. */
 const lateOldStatePlan = scriptedPlan(
   "what was counted down stays down",
@@ -182,6 +192,7 @@ export const suite = crdtSuite(pncounter, {
     basicWork: {
       "counts-all": "what was counted down stays down",
     },
+    otherBasicWork: { "counts-all": "five up and three down" },
     safetyRules: [
       "counts-alone",
       "counts-all",
@@ -217,6 +228,7 @@ export const suite = crdtSuite(pncounter, {
   plans: {
     scripts: [
       lateOldStatePlan,
+      upAndDownPlan,
       belowZeroPlan,
       crashPlan,
       largeCountsPlan,

@@ -118,6 +118,12 @@ const noMessagesPlan = scriptedPlan(
   `,
 );
 
+const twoPostsPlan = scriptedPlan(
+  "two posts of one replica",
+  { ...fewEventsScenario, nodes: ["n1", "n2", "n3"], faults: {} },
+  `command n1 {"op":"post","to":[]}\n`.repeat(2),
+);
+
 const manyEventsAlonePlan = scriptedPlan(
   "twelve posts of one replica",
   { ...busyReplicasScenario, faults: {} },
@@ -200,6 +206,7 @@ const PLANS: readonly Plan[] = [
   noMessagesPlan,
   crossingMessagesPlan,
   manyEventsAlonePlan,
+  twoPostsPlan,
   largeNodeIdsPlan,
   similarNodeIdsPlan,
   concurrentEventsPlan,
@@ -560,6 +567,7 @@ export const suite: Suite = {
     basicWork: {
       "happens-before": "strangers who never met",
     },
+    otherBasicWork: { "happens-before": "two posts of one replica" },
     safetyRules: [
       "own-step",
       "happens-before",
