@@ -769,6 +769,8 @@ export interface CheckSummary {
 	readonly states: number;
 	/** Number of random runs. 0 for a search. */
 	readonly runs: number;
+	/** Present if the nodes have state that the search cannot see: why it may have missed some runs. */
+	readonly incomplete?: string;
 }
 /**
  * Checks the properties of a protocol in every order of its messages, timers and faults, or in
@@ -1087,6 +1089,15 @@ export interface Guest {
 	/** The way in which its language writes data. Default: that of TypeScript. */
 	readonly notation?: Notation;
 	/**
+	 * How a search can get at a node's whole state. Default: "copy", as far as a test of the copies
+	 * can tell.
+	 *
+	 * - "copy": a copy of its object has it all.
+	 * - "read": it takes `readVariables` or `readPrivateFields`, too.
+	 * - "none": even those may miss some of it.
+	 */
+	readonly stateAccess?: "copy" | "read" | "none";
+	/**
 	 * Evaluates the program. Each call creates new state that no other call shares. Throws
 	 * `GuestError`.
 	 *
@@ -1095,7 +1106,7 @@ export interface Guest {
 	instantiate(random?: () => number): Exports;
 	/**
 	 * Resets the variables of a result of `instantiate`. Objects from before keep theirs. A search
-	 * calls it when a node starts, since it uses one instance for all starts of that node.
+	 * that copies nodes calls it when one starts, since it uses one instance for all its starts.
 	 */
 	restart?(exports: Exports): void;
 	/**
@@ -1133,6 +1144,13 @@ export interface Guest {
 	withLogListener?(onLog: (...values: unknown[]) => void): Guest | undefined;
 	/** Returns the values of an object's `#` fields, for checks of what a program keeps in memory. */
 	readPrivateFields?(instance: object): readonly unknown[];
+	/** Returns the top-level variables of a result of `instantiate`, or of an exported class's object. */
+	readVariables?(owner: object): readonly unknown[];
+	/** Reads a function or class. An outermost one is the program's, and sees only top-level variables. */
+	readFunction?(value: object): {
+		readonly code: string;
+		readonly isOutermost: boolean;
+	};
 	/**
 	 * Returns the likely mistakes in the program. Call it after all runs. If a check has failed, it
 	 * takes the time to look for more of them.
@@ -1501,6 +1519,11 @@ interface Scoring {
 	 * nothing. Only the runs of safety rules may have faults.
 	 */
 	readonly basicWork: Readonly<Record<string, string>>;
+	/**
+	 * Other runs, with the same rules. A program that gets through all of these also does the basic
+	 * work, so that one wrong line need not cost all points.
+	 */
+	readonly otherBasicWork?: Readonly<Record<string, string>>;
 	/** Names of the checks that are main safety rules. */
 	readonly safetyRules: readonly string[] | "all";
 }

@@ -5178,6 +5178,8 @@ var Protocol = class {
   neverTrue;
   /** True once an operation has returned in some run: see `OperationHistory`. */
   hasReturned = false;
+  /** Describes state that a finished search could not see. */
+  hiddenState;
   /** The last exception of a handler or property. */
   thrown;
   /** The prototype of the object that properties get. It rejects unknown names. */
@@ -5686,6 +5688,109 @@ var ReorderedStates = class {
   }
 };
 
+// engine/schedulers/search/reveal_state.ts
+var DEPTH_MAX2 = 200;
+var StateRevealer = class {
+  #guest;
+  #keep;
+  /** Numbers for the code of functions. Each start of a node may create them again. */
+  #codeNumbers = /* @__PURE__ */ new Map();
+  #revealed = /* @__PURE__ */ new Map();
+  #isComplete = true;
+  constructor(guest, keep) {
+    this.#guest = guest;
+    this.#keep = keep;
+  }
+  reveal(root) {
+    this.#revealed.clear();
+    this.#isComplete = true;
+    const data = this.#revealPart(root, 0);
+    return { data, isComplete: this.#isComplete };
+  }
+  #revealPart(value, depth) {
+    if (!hasIdentity(value)) return value;
+    const known = this.#revealed.get(value);
+    if (known !== void 0) return known;
+    const parts = [];
+    this.#revealed.set(value, parts);
+    const reveal = (part) => this.#revealPart(part, depth + 1);
+    if (typeof value === "symbol") parts.push("symbol", value.description);
+    else if (depth > DEPTH_MAX2) this.#isComplete = false;
+    else if (value instanceof ForeignObject) this.#addForeignParts(parts, value, reveal);
+    else if (this.#keep(value) && !this.#isOutermost(value)) parts.push("kept");
+    else this.#addParts(parts, value, reveal);
+    return parts;
+  }
+  /** Copying shows whether all of the object can be read, and which values of the engine it has. */
+  #addForeignParts(parts, value, reveal) {
+    try {
+      value.copy((part) => {
+        parts.push(reveal(part));
+        return part;
+      });
+    } catch (error) {
+      if (!(error instanceof NotCopyableError)) throw error;
+      this.#isComplete = false;
+    }
+    parts.push(value.readState());
+  }
+  #addParts(parts, value, reveal) {
+    parts.push(this.#revealContent(value, reveal));
+    if (ArrayBuffer.isView(value)) return;
+    const fields = {};
+    const keys = typeof value === "function" ? Object.keys(value) : Reflect.ownKeys(value);
+    for (const key of keys) {
+      const { value: part, get, set } = Object.getOwnPropertyDescriptor(value, key);
+      const isOrdinary = typeof key === "string" && key !== "__proto__" && !get && !set;
+      if (isOrdinary && part === void 0 && Array.isArray(value)) continue;
+      if (isOrdinary) fields[key] = reveal(part);
+      else parts.push(reveal([key, part, get, set]));
+    }
+    parts.push(fields);
+    const prototype = Object.getPrototypeOf(value);
+    if (prototype === Object.prototype || prototype === Array.prototype) return;
+    parts.push(readClassName(prototype) ?? reveal(prototype));
+    parts.push(this.#guest.readPrivateFields?.(value).map(reveal));
+  }
+  /** Reveals what an object holds outside of its fields. */
+  #revealContent(value, reveal) {
+    if (Array.isArray(value)) return "array";
+    if (typeof value === "function") {
+      const { code = "", isOutermost = false } = this.#guest.readFunction?.(value) ?? {};
+      this.#isComplete &&= isOutermost;
+      return this.#numberCode(code);
+    }
+    if (value instanceof Map || value instanceof Set) {
+      const entries = /* @__PURE__ */ new Map();
+      const { forEach } = value instanceof Map ? Map.prototype : Set.prototype;
+      const add = (part, key) => entries.set(reveal(key), reveal(part));
+      Reflect.apply(forEach, value, [add]);
+      return entries;
+    }
+    if (value instanceof RegExp) return `${value.source}/${value.flags}`;
+    const tag = Object.prototype.toString.call(value);
+    this.#isComplete &&= tag === "[object Object]" || tag === "[object Error]";
+    if (!ArrayBuffer.isView(value) || value.byteLength > COPIED_BYTES_MAX) return 0;
+    return new Uint8Array(value.buffer, value.byteOffset, value.byteLength).slice();
+  }
+  #isOutermost(value) {
+    return typeof value === "function" && this.#guest.readFunction?.(value).isOutermost === true;
+  }
+  #numberCode(code) {
+    const number = this.#codeNumbers.get(code) ?? this.#codeNumbers.size;
+    this.#codeNumbers.set(code, number);
+    return number;
+  }
+};
+function hasIdentity(value) {
+  if (typeof value === "object") return value !== null;
+  return typeof value === "function" || typeof value === "symbol";
+}
+function readClassName(prototype) {
+  if (prototype === null || !Object.hasOwn(prototype, "constructor")) return void 0;
+  return String(prototype.constructor?.name);
+}
+
 // engine/schedulers/search/local_store.ts
 var HiddenStateError = class extends Error {
   name = "HiddenState";
@@ -5703,7 +5808,14 @@ var LocalStore = class {
   #inputs = [];
   #inputIds = /* @__PURE__ */ new Map();
   #canonicalIds = /* @__PURE__ */ new Map();
-  #keep;
+  /** The contexts, the programs, and their functions. */
+  #kept = /* @__PURE__ */ new WeakSet();
+  #keep = (value) => this.#kept.has(value);
+  /** By node: the instance of the program that it has started with last. */
+  #programs;
+  #revealer;
+  /** By node: the state of its live object, while replaying. A step from there needs no replay. */
+  #liveSources = [];
   /** Options for encoding objects so that those with the same text always behave the same. */
   #exactOptions;
   /** The order of Map and Set entries in the object that is being interned. */
@@ -5713,26 +5825,28 @@ var LocalStore = class {
     reader: "node",
     ordersMax: ORDERS_MAX,
     inputsOf: (local) => local.transitions.keys(),
-    isSame: (local, cloner, inputId) => this.#hasSameResult(local, cloner, inputId)
+    isSame: (local, source, inputId) => this.#hasSameResult(local, source, inputId)
   });
   #transitionCount = 0;
   #hasReadClock = false;
   constructor(options) {
     this.#options = options;
-    const kept = /* @__PURE__ */ new Set();
-    for (const shared of [...options.processes.map(({ context }) => context), ...options.programs]) {
-      kept.add(shared);
-      for (const value of Object.values(shared)) {
-        if (typeof value === "function") kept.add(value);
-      }
-    }
-    this.#keep = (value) => kept.has(value);
+    this.#programs = [...options.programs];
+    for (const { context } of options.processes) this.#share(context);
+    for (const program of options.programs) this.#share(program);
+    this.#revealer = new StateRevealer(options.guest, this.#keep);
     this.#exactOptions = {
       keep: this.#keep,
       isOrdered: true,
       onReorder: options.hasOrder ? void 0 : (part) => this.#order += part
     };
     this.#constantRandom = { unit: () => options.dice };
+  }
+  #share(shared) {
+    this.#kept.add(shared);
+    for (const value of Object.values(shared)) {
+      if (typeof value === "function") this.#kept.add(value);
+    }
   }
   get(id) {
     return this.#locals[id];
@@ -5755,16 +5869,11 @@ var LocalStore = class {
   }
   /** Returns the current state of a world's process, together with its history. */
   capture(node, now, past, random) {
-    const { durable, unsynced, node: live } = this.#options.processes[node];
-    const disk = { durable: new Map(durable), unsynced: new Map(unsynced) };
-    const object = this.#options.canCopy ? cloneGraph(live, this.#keep) : live;
-    return this.#intern({
-      node,
-      ...disk,
-      ...now,
-      object,
-      history: this.#retrace(node, past, random)
-    });
+    const process = this.#options.processes[node];
+    const disk = { durable: new Map(process.durable), unsynced: new Map(process.unsynced) };
+    const copy = this.#options.canCopy ? cloneGraph(process.node, this.#keep) : void 0;
+    const history = this.#retrace(node, past, random);
+    return this.#intern({ node, ...disk, ...now, object: copy ?? process.node, history });
   }
   /**
    * Repeats what a node did before the search, with the same clock and random numbers, and returns
@@ -5837,9 +5946,9 @@ var LocalStore = class {
     return transition;
   }
   /** Returns whether a step has the same result with another object as with the state's own. */
-  #hasSameResult(local, cloner, inputId) {
+  #hasSameResult(local, source, inputId) {
     const expected = local.transitions.get(inputId);
-    const { to, effects, threw } = this.#applyInput(local, inputId, cloner);
+    const { to, effects, threw } = this.#applyInput(local, inputId, source);
     return to === expected.to && threw !== void 0 === expected.isException && isSameGraph(effects, expected.effects);
   }
   /**
@@ -5868,11 +5977,11 @@ var LocalStore = class {
     };
   }
   /** Runs the handler for an input, on a copy of the state's own object or of another one. */
-  #applyInput(local, inputId, cloner = local.cloner) {
+  #applyInput(local, inputId, source = local) {
     const process = this.#options.processes[local.node];
     const input = this.#inputs[inputId];
-    this.#restore(local, cloner);
-    const clockMs = input.kind === "timer" ? Math.max(local.clockMs, local.timers.get(input.name) ?? 0) : local.clockMs;
+    this.#restore(local, source);
+    const clockMs = clockAt(local, input);
     const exceptionMessage = this.#runHandler(process, input, clockMs);
     const effects = process.effects;
     process.effects = [];
@@ -5880,7 +5989,7 @@ var LocalStore = class {
     const { durable, unsynced } = diskAfter(local, effects);
     const object = process.node;
     const history = { before: local, inputId };
-    const isUnchanged = this.#options.canCopy && timers === local.timers && durable === local.durable && isSameGraph(object, cloner?.original);
+    const isUnchanged = this.#options.canCopy && timers === local.timers && durable === local.durable && isSameGraph(object, source.cloner?.original);
     const to = isUnchanged ? local : this.#intern({ node: local.node, durable, unsynced, timers, clockMs, object, history });
     return { to, effects, threw: exceptionMessage };
   }
@@ -5888,21 +5997,35 @@ var LocalStore = class {
    * Puts the process into a state: by copying the object, or by replaying all inputs since its last
    * start.
    */
-  #restore(local, cloner = local.cloner) {
+  #restore(local, source) {
     const process = this.#options.processes[local.node];
+    if (this.#options.canCopy || source.history === void 0) {
+      process.node = source.cloner?.clone();
+    } else if (this.#liveSources[local.node] !== source) this.#replay(source.history);
+    this.#liveSources[local.node] = void 0;
     process.effects = [];
     process.isRunning = local.isRunning;
-    if (this.#options.canCopy || local.history === void 0) {
-      process.node = cloner?.clone();
-    } else {
-      const { before, inputId, read } = local.history;
-      const input = this.#inputs[inputId];
-      this.#restore(before);
-      const clockMs = input.kind === "timer" ? local.clockMs : before.clockMs;
-      this.#rerunHandler(process, input, read ?? { clockMs });
-      process.effects = [];
-    }
     lendDisk(process, local);
+  }
+  /** Repeats all inputs from a node's last start up to a step. Returns that step's exception. */
+  #replay(last) {
+    const process = this.#options.processes[last.before.node];
+    const steps = [last];
+    for (let at = last.before; at.history !== void 0; at = at.history.before) {
+      steps.push(at.history);
+    }
+    let exceptionMessage;
+    for (const { before, inputId, read } of steps.reverse()) {
+      const input = this.#inputs[inputId];
+      lendDisk(process, before);
+      process.effects = [];
+      exceptionMessage = this.#rerunHandler(
+        process,
+        input,
+        read ?? { clockMs: clockAt(before, input) }
+      );
+    }
+    return exceptionMessage;
   }
   /** Runs a handler again with the values it read the first time. */
   #rerunHandler(process, input, { clockMs, randomResults: results }) {
@@ -5911,16 +6034,15 @@ var LocalStore = class {
     return this.#runHandler(process, input, clockMs, random);
   }
   #runHandler(process, input, clockMs, random = this.#constantRandom) {
-    const { guest, spawn, programs, processes } = this.#options;
+    const { guest, spawn } = this.#options;
     process.environment.random = random;
-    const program = programs[processes.indexOf(process)];
     let thrown;
     let hasThrown = false;
     this.#watchClock(process, clockMs);
-    if (input.kind === "boot") guest.restart?.(program);
+    const program = input.kind === "boot" ? this.#restartProgram(process) : void 0;
     guest.enter();
     try {
-      if (input.kind === "boot") process.node = spawn(process.context, program);
+      if (program !== void 0) process.node = spawn(process.context, program);
       callHandler(process.node, input);
     } catch (error) {
       thrown = error;
@@ -5929,6 +6051,18 @@ var LocalStore = class {
       guest.leave();
     }
     return hasThrown ? guest.explain(thrown) : void 0;
+  }
+  /** Returns the program for a node that starts, with its variables as the file declares them. */
+  #restartProgram(process) {
+    const { guest, processes, canCopy } = this.#options;
+    const node = processes.indexOf(process);
+    if (canCopy) guest.restart?.(this.#programs[node]);
+    else {
+      guest.discard?.(this.#programs[node]);
+      this.#programs[node] = guest.instantiate(process.context.random);
+      this.#share(this.#programs[node]);
+    }
+    return this.#programs[node];
   }
   #watchClock(process, clockMs) {
     this.#clockMs = clockMs;
@@ -5949,40 +6083,40 @@ var LocalStore = class {
   /** Repeats all inputs since the last start without copying anything, and compares the result. */
   #selfTest(local, inputId, transition) {
     const process = this.#options.processes[local.node];
-    const inputs = [{ before: local, inputId }];
-    for (let at = local; at.history !== void 0; at = at.history.before) inputs.push(at.history);
-    inputs.reverse();
-    let exceptionMessage;
-    for (const { before, inputId: id, read } of inputs) {
-      lendDisk(process, before);
-      process.effects = [];
-      const each = this.#inputs[id];
-      const isTimer = each.kind === "timer";
-      const clockMs = isTimer ? before.timers.get(each.name) ?? 0 : before.clockMs;
-      exceptionMessage = this.#rerunHandler(process, each, read ?? { clockMs });
-    }
-    const isSame3 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && encodeGraph(process.node, this.#exactOptions) === encodeGraph(transition.to.object, this.#exactOptions);
+    const exceptionMessage = this.#replay({ before: local, inputId });
+    const isSame3 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && this.#encodeForTest(process.node) === this.#encodeForTest(transition.to.object);
     process.effects = [];
     if (isSame3) return;
     const { kind } = this.#inputs[inputId];
     throw new HiddenStateError(`A ${kind} did different things to equal states`);
   }
+  /** A sample of steps can afford to look for parts that copies lose, such as a field of an array. */
+  #encodeForTest(object) {
+    const data = this.#options.testsAllSteps ? object : this.#revealer.reveal(object).data;
+    return encodeGraph(data, this.#exactOptions);
+  }
   #intern(made) {
     const { node, durable, unsynced, timers, clockMs, object, history } = made;
+    const { canCopy, comparison = "inputs" } = this.#options;
+    const isReplayed = !canCopy && history !== void 0;
+    const revealed = isReplayed && comparison !== "inputs" ? this.#reveal(made) : void 0;
     this.#order = "";
-    const key = !this.#options.canCopy && history !== void 0 ? `${node} ${history.before.id} ${history.inputId}` : `${node} ${this.#describe(made, this.#exactOptions)}`;
+    const key = isReplayed && comparison === "inputs" ? `${node} ${history.before.id} ${history.inputId}` : `${node} ${this.#describe(isReplayed ? { ...made, revealed } : made, this.#exactOptions)}`;
     const order = this.#order;
-    const cloner = object === void 0 ? void 0 : new Cloner(object, this.#keep);
+    const cloner = canCopy && object !== void 0 ? new Cloner(object, this.#keep) : void 0;
     const known = this.#byKey.get(key);
     if (known !== void 0) {
-      if (cloner !== void 0) this.#reordered.add(known, order, cloner);
+      if (object !== void 0) this.#reordered.add(known, order, { cloner, history });
+      if (isReplayed && order === known.order) this.#liveSources[node] = known;
       return known;
     }
     const local = {
       id: this.#locals.length,
       node,
       isRunning: object !== void 0,
-      object,
+      // A node that is replayed would keep a whole instance of the program in memory.
+      object: canCopy ? object : void 0,
+      revealed,
       cloner,
       durable,
       unsynced,
@@ -5997,6 +6131,13 @@ var LocalStore = class {
     this.#locals.push(local);
     return local;
   }
+  #reveal({ node, object }) {
+    const { guest, comparison } = this.#options;
+    const variables = guest.readVariables?.(this.#programs[node]);
+    const { data, isComplete } = this.#revealer.reveal([variables, object]);
+    if (isComplete || comparison === "visible state") return data;
+    throw new HiddenStateError("A part of a node cannot be read");
+  }
   #describe(local, how) {
     const { durable, unsynced, clockMs } = local;
     const { isOrdered, rename } = how;
@@ -6004,9 +6145,12 @@ var LocalStore = class {
     const timers = [];
     local.timers.forEach((dueMs, name) => timers.push(`${name}+${dueMs - clockMs}`));
     const clock = this.#options.hasClock ? clockMs : "";
-    return `${clock} ${timers.sort().join()} ${disk} ${encodeGraph(local.object, how)}`;
+    return `${clock} ${timers.sort().join()} ${disk} ${encodeGraph(local.revealed ?? local.object, how)}`;
   }
 };
+function clockAt({ clockMs, timers }, input) {
+  return input.kind === "timer" ? Math.max(clockMs, timers.get(input.name) ?? 0) : clockMs;
+}
 function lendDisk(process, { durable, unsynced }) {
   process.durable = durable;
   process.unsynced = unsynced;
@@ -7126,7 +7270,7 @@ function createSpace(options, mode, monitors, processes) {
   const { nodes, spawn } = scenario;
   const { guest } = runContext;
   const programs = processes.map(({ context }) => guest.instantiate(context.random));
-  const symmetricNodes = mode.canCopy ? options.symmetricNodes : [];
+  const symmetricNodes = comparesInputs(mode) ? [] : options.symmetricNodes;
   return new Space({
     ...options,
     ...mode,
@@ -7143,17 +7287,27 @@ function createSpace(options, mode, monitors, processes) {
 function exploreInFastestMode(options, explore, first = { canCopy: true, hasClock: false }) {
   let mode = first;
   for (; ; ) {
+    const startOptions = options();
+    const { guest } = startOptions.runContext;
+    if (mode.canCopy && (guest.stateAccess ?? "copy") !== "copy") mode = fallBack(mode, guest);
     try {
-      return explore(prepareSearch(options(), mode), mode);
+      return explore(prepareSearch(startOptions, mode), mode);
     } catch (error) {
       if (error instanceof ClockReadError) mode = { ...mode, hasClock: true };
       else if (error instanceof OrderReadError) {
         mode = { ...mode, [error.reader === "node" ? "hasOrder" : "hasMonitorOrder"]: true };
-      } else if (mode.canCopy && (error instanceof HiddenStateError || error instanceof NotCopyableError)) {
-        mode = { ...mode, canCopy: false };
+      } else if (!comparesInputs(mode) && (error instanceof HiddenStateError || error instanceof NotCopyableError)) {
+        mode = fallBack(mode, guest);
       } else throw error;
     }
   }
+}
+function fallBack(mode, { stateAccess = "none" }) {
+  const comparison = mode.canCopy && stateAccess !== "none" ? "whole state" : "inputs";
+  return { ...mode, canCopy: false, comparison };
+}
+function comparesInputs({ canCopy, comparison = "inputs" }) {
+  return !canCopy && comparison === "inputs";
 }
 function toScheduleAction(space, code, { scenario: { nodes }, commands }) {
   const { kind, torn, argument } = decodeAction(code);
@@ -7429,6 +7583,33 @@ function computeDigest(words, length) {
   digest2[1] = finalizeHash(high ^ low);
 }
 
+// engine/check/find_outside_write.ts
+var NAME = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
+var STRINGS_AND_COMMENTS = /\/\/.*|\/\*[^]*?\*\/|(["'`])(?:\\.|(?!\1)[^\\])*\1/g;
+var DECLARATIONS = [
+  /\b(?:const|let|var)\b.*?(?:[=;]|\sof\s|\sin\s)/gs,
+  /,\s*[\w$]+\s*=(?!=)/g,
+  /(?<!\b(?:if|for|while|switch)\s*)\([^()]*\)\s*(?:\{|=>)/g,
+  /[\w$]+\s*=>/g
+];
+var PLACE = String.raw`(?<![.#\p{L}\p{N}_$])(${NAME.source})((?:\.get\([^()]*\)|\??\.#?[\w$]+|\[[^\]]*\]+)*)`;
+var CHANGING_CALL = /\.(?:add|clear|delete|pop|push|set|shift|splice|unshift)\(/.source;
+var OPERATOR = /\s*(?:\+\+|--|(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>]))/.source;
+var WRITES = [
+  new RegExp(`${PLACE}(?:${CHANGING_CALL}|${OPERATOR})`, "gu"),
+  new RegExp(String.raw`(?:\+\+|--|\bdelete\s)${PLACE}`, "gu")
+];
+var KEYWORDS = ["this", "super", "return", "else", "Reflect"];
+function findOutsideWrite(source, fields) {
+  const code = source.replace(STRINGS_AND_COMMENTS, '""');
+  const declarations = DECLARATIONS.flatMap((pattern) => code.match(pattern) ?? []);
+  const ownNames = [...KEYWORDS, ...declarations.join(" ").match(NAME) ?? []];
+  for (const [text, name, path] of WRITES.flatMap((pattern) => [...code.matchAll(pattern)])) {
+    const declaresField = fields.includes(name) && path === "" && /[\w$]\s*=$/.test(text);
+    if (!declaresField && !ownNames.includes(name)) return name;
+  }
+}
+
 // engine/check/field_inspector.ts
 var COLLECTIONS = [Array, Map, Set, Uint8Array];
 var FieldInspector = class {
@@ -7436,6 +7617,7 @@ var FieldInspector = class {
   #isShared;
   /** A search tells classes apart by their names. */
   #prototypesByName = /* @__PURE__ */ new Map();
+  #readClasses = /* @__PURE__ */ new Set();
   /** @param isShared returns true for the values that all copies share. */
   constructor(id, isShared) {
     this.#id = id;
@@ -7452,6 +7634,19 @@ var FieldInspector = class {
         const name = typeof at === "function" && /this\.(#[\p{L}\p{N}_$]+)/u.exec(`${at}`)?.[1];
         if (name) return `${path}.${name} is private`;
       }
+    });
+  }
+  /** Describes the first state that a class keeps outside of ordinary fields. Reads each class once. */
+  findOutsideState(node) {
+    return this.#walk(node, (value, path) => {
+      const Class = value.constructor;
+      if (this.#readClasses.has(Class)) return;
+      this.#readClasses.add(Class);
+      for (let at = Class; typeof at === "function"; at = Object.getPrototypeOf(at)) {
+        const name = findOutsideWrite(`${at}`, [...Object.keys(value), ...Object.keys(at)]);
+        if (name !== void 0) return `${path} changes ${name}, which is outside its fields`;
+      }
+      return this.findPrivateMember(node);
     });
   }
   #walk(node, inspect) {
@@ -7529,7 +7724,7 @@ function listParts(value) {
 }
 
 // engine/check/search_states.ts
-var DEPTH_MAX2 = 1e3;
+var DEPTH_MAX3 = 1e3;
 var MESSAGES_MAX = 100;
 var USE_RANDOM = "try random runs with `random: { runs: 1000 }`";
 function searchStates(protocol) {
@@ -7622,6 +7817,7 @@ var StateSearch = class {
       }
     }
     runContext.stats.states = this.#table.size;
+    this.#protocol.hiddenState = this.#inspect("findOutsideState");
     this.#protocol.hasReturned ||= this.#listLocals().some(
       ({ transitions }) => [...transitions.values()].some(({ observations }) => observations.some(isReturn))
     );
@@ -7743,8 +7939,8 @@ var StateSearch = class {
     if (this.#table.size > statesMax) {
       giveUp(`more than ${statesMax} states`, "use fewer nodes or faults, raise `statesMax`");
     }
-    if (depth > DEPTH_MAX2) {
-      giveUp(`runs of more than ${DEPTH_MAX2} steps`, "stop after a few rounds");
+    if (depth > DEPTH_MAX3) {
+      giveUp(`runs of more than ${DEPTH_MAX3} steps`, "stop after a few rounds");
     }
     if (row.length - this.#space.messagesOffset > MESSAGES_MAX) {
       giveUp(`more than ${MESSAGES_MAX} messages in flight`, "send fewer");
@@ -7765,9 +7961,15 @@ function check(options) {
     const failure = findFailure(protocol);
     if (failure !== void 0) throw createCheckError(protocol, failure);
   });
-  const summary = { states: protocol.runContext.stats.states, runs: protocol.settings.random.runs };
+  const summary = summarize(protocol);
   assertAllHappened(protocol, summary);
   return summary;
+}
+function summarize({ runContext, settings, hiddenState }) {
+  const counts = { states: runContext.stats.states, runs: settings.random.runs };
+  if (hiddenState === void 0) return counts;
+  const incomplete = `The search covered the nodes' ordinary fields, but ${hiddenState}. If a node's behavior depends on that, move it into an ordinary field.`;
+  return { ...counts, incomplete };
 }
 function findFailure(protocol) {
   const before = sampleRuns(protocol, true);
@@ -7786,9 +7988,12 @@ function checkStart(protocol) {
   if (world.queue.items.some(({ isGone }) => !isGone)) return void 0;
   throw new Error("Nothing happens: let a node send a message or set a timer in onStart()");
 }
-function assertAllHappened(protocol, { states, runs }) {
+function assertAllHappened(protocol, { states, runs, incomplete }) {
   const extent = runs > 0 ? `${runs} random runs` : `${states} states of the search`;
   const [name] = protocol.neverTrue;
+  if (name !== void 0 && incomplete !== void 0) {
+    throw new Error(`"${name}" is false in the ${extent}. ${incomplete}`);
+  }
   if (name !== void 0) throw new Error(`"${name}" is false in all ${extent}.`);
   if (protocol.settings.linearizable === void 0 || protocol.hasReturned) return;
   throw new Error(
@@ -8831,10 +9036,16 @@ function needsFault({ counterexample }) {
 // engine/scoring/does_basic_work.ts
 var WORK_SHARE = 1 / 8;
 function doesBasicWork(suite, guest, seed) {
+  const { basicWork = {}, otherBasicWork } = suite.scoring ?? {};
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed, slug: suite.slug, stats };
+  return [basicWork, otherBasicWork].some(
+    (work) => work !== void 0 && passesAll(listBasicRuns(suite, work), runContext)
+  );
+}
+function passesAll(runs, runContext) {
   try {
-    return listBasicRuns(suite).every(({ check: check2, plan }) => {
+    return runs.every(({ check: check2, plan }) => {
       const { found, exception, cutOff } = plan.run(runContext, [check2.monitor]);
       return found[0] === void 0 && exception === void 0 && cutOff === void 0;
     });
@@ -8846,8 +9057,8 @@ function doesBasicWork(suite, guest, seed) {
 function doesBasicWorkWithinLimit(suite, guest, { seed, workMax = SUITE_WORK_MAX }) {
   return doesBasicWork(suite, limitWork(guest, WORK_SHARE * workMax).guest, seed);
 }
-function listBasicRuns({ slug, checks, scoring }) {
-  return Object.entries(scoring?.basicWork ?? {}).map(([checkName, planName]) => {
+function listBasicRuns({ slug, checks, scoring }, work = scoring?.basicWork ?? {}) {
+  return Object.entries(work).map(([checkName, planName]) => {
     const check2 = checks.find(({ name }) => name === checkName);
     const plan = check2?.plans.find(({ name }) => name === planName);
     if (check2 === void 0 || plan === void 0) {
@@ -9188,7 +9399,7 @@ function deliverChosen(world, { from, to, isChosen }) {
 var EDGE_SHARE_MAX = 0.6;
 var OCCURRENCES_MAX = 3;
 var FIELDS_MAX2 = 8;
-var DEPTH_MAX3 = 3;
+var DEPTH_MAX4 = 3;
 var EdgeFinder = class {
   /** Index of the command that is running. */
   command = 0;
@@ -9244,7 +9455,7 @@ var EdgeFinder = class {
     }
     if (kind !== "save" && kind !== "write" || isProvidedKey(code, effect.key)) return void 0;
     const place = `${node} ${effect.key}`;
-    const change = describeChange(this.#values.get(place), effect.value, DEPTH_MAX3);
+    const change = describeChange(this.#values.get(place), effect.value, DEPTH_MAX4);
     this.#values.set(place, effect.value);
     return `${kind} ${withoutNumbers(effect.key)} ${change}`;
   }
@@ -10207,7 +10418,7 @@ var PctPlanRuns = class {
 
 // engine/schedulers/search/is_violation_inevitable.ts
 var STATES_MAX = 1e3;
-var DEPTH_MAX4 = 60;
+var DEPTH_MAX5 = 60;
 function isViolationInevitable(options) {
   try {
     return exploreInFastestMode(
@@ -10254,7 +10465,7 @@ var EscapeSearch = class {
     const key = row.join();
     const isOnPath = this.#isOnPath.get(key);
     if (isOnPath !== void 0) return !isOnPath;
-    if (depth >= DEPTH_MAX4 || this.#isOnPath.size >= STATES_MAX) return false;
+    if (depth >= DEPTH_MAX5 || this.#isOnPath.size >= STATES_MAX) return false;
     this.#isOnPath.set(key, true);
     this.#successorRows = [];
     this.#successorCount = 0;
@@ -10375,10 +10586,27 @@ var SearchPlanRun = class {
   }
   run() {
     const prelude = this.#runPrelude();
-    const options = () => this.#createSearchOptions(prelude.schedule);
+    const { result, mode } = this.#exploreFrom(prelude);
+    const isOpen = result.unfinished !== void 0 && result.exception === void 0 && result.cutOff === void 0 && result.found.includes(void 0);
+    if (!isOpen || !comparesInputs(mode)) return result;
+    try {
+      const deeper = this.#exploreFrom(prelude, { ...mode, comparison: "visible state" }).result;
+      return {
+        ...deeper,
+        found: result.found.map((run, index) => run ?? deeper.found[index]),
+        unfinished: result.unfinished,
+        coverage: `${result.coverage}; ${deeper.coverage}`
+      };
+    } catch (error) {
+      if (error instanceof LimitExceededError) return result;
+      throw error;
+    }
+  }
+  #exploreFrom(prelude, first) {
     return exploreInFastestMode(
-      options,
-      (searchStart, mode) => this.#explore(searchStart, mode, prelude)
+      () => this.#createSearchOptions(prelude.schedule),
+      (searchStart, mode) => ({ result: this.#explore(searchStart, mode, prelude), mode }),
+      first
     );
   }
   #explore(searchStart, mode, prelude) {
@@ -10404,7 +10632,7 @@ var SearchPlanRun = class {
     );
     passingIndexes.forEach((monitor, place) => found[monitor] = suspicions.found[place]);
     const { exception, cutOff, unconfirmedCount } = suspicions;
-    const isFinished = result.isFinished && unconfirmedCount === 0;
+    const isFinished = result.isFinished && unconfirmedCount === 0 && mode.comparison !== "visible state";
     return {
       found,
       exception,
@@ -10482,8 +10710,11 @@ var SearchPlanRun = class {
     const { length } = this.#scenario.nodes;
     const boundsText = `${length} nodes, ${boundsInWords}${words}`;
     const extentText = isFinished ? `all ${count} states of ${boundsText}` : `${count} states of ${boundsText}, to a depth of ${depth} steps; not all`;
-    const modeText = mode.canCopy ? "" : ", by replaying, since the program hides some of its state";
-    return extentText + modeText;
+    if (mode.comparison === "visible state") {
+      return `${extentText}, told apart by their visible parts`;
+    }
+    if (!comparesInputs(mode)) return extentText;
+    return `${extentText}, by replaying, since the program hides some of its state`;
   }
 };
 function explainUnfinished(result, unconfirmedCount) {

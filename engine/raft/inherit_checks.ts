@@ -76,7 +76,7 @@ const ACTIONS_BY_VERB: Readonly<Record<string, Action["kind"]>> = {
 
 function fitsWorld({ scenario: { nodes }, script }: ScriptedRun, world: DeclaredWorld): boolean {
   return nodes.length >= world.nodes.min && nodes.length <= world.nodes.max &&
-    parseScript(script).every(({ verb }) =>
-      allowsAction(world, { kind: ACTIONS_BY_VERB[verb] ?? verb } as Action)
+    parseScript(script).every(({ verb, torn }) =>
+      allowsAction(world, { kind: ACTIONS_BY_VERB[verb] ?? verb, torn } as Action)
     );
 }

@@ -144,6 +144,28 @@ const WAITING_PLANS = [
   ]),
 ];
 
+/** A proposer begins its next attempt while the one before it is about to succeed. */
+const OVERTAKEN_PLANS = [
+  planScript("a second client's attempt begins before the first one's answers", THREE_NODES, [
+    propose("n1", "v1"),
+    propose("n1", "v2"),
+    "timeout n1?",
+    ...deliverEach("n1>n2 n2>n1"),
+    "timeout n1?",
+    ...deliverEach("n1>n2 n1>n3#2 n2>n1 n3>n1"),
+  ]),
+  planScript("a retry overtakes a proposer's messages to itself", THREE_NODES, [
+    propose("n1", "v1"),
+    ...deliverEach("n1>n3 n3>n1 n1>n2 n2>n1"),
+    "timeout n1?",
+    ...deliverEach("n1>n1#3 n1>n2 n1>n1#2 n2>n1 n1>n1#5 n1>n3#3"),
+  ]),
+];
+
+function deliverEach(messages: string): string[] {
+  return messages.split(" ").map((message) => `deliver ${message}?`);
+}
+
 /** Returns lines in which a proposer and one other node promise, and nothing else arrives. */
 function promiseWith(proposer: NodeId, other: NodeId): string[] {
   return [
@@ -196,6 +218,7 @@ const RECOVERING_PLANS: readonly Plan[] = [
   ...RESTART_PLANS,
   ...HALVES_PLANS,
   ...WAITING_PLANS,
+  ...OVERTAKEN_PLANS,
   CRASH_POINTS,
   ...planInterruptions(1, [], 8),
   ...planInterruptions(2, [], 24),

@@ -64,6 +64,23 @@ export const RARE_SCHEDULES: readonly Plan[] = [
     run.deliverAll([...answers, ...run.ask(a, "Accept", [a, d])]);
   }),
 
+  plan("two accepted ballots are many rounds apart", 3, (run, [a, b, c], random) => {
+    run.collectPromises(b, [b, a]);
+    run.collectPromises(a, [a, b]);
+    run.ask(a, "Accept", [a]);
+    // The later ballot gets one more digit, which makes it the lower one as text.
+    for (let left = random.between(1, 7); left > 0; left--) {
+      for (const proposer of [c, b]) {
+        // A proposer may keep its ballot until an acceptor rejects it.
+        run.deliverAll(run.ask(proposer, "Accept", [proposer]));
+        run.collectPromises(proposer, [b, c]);
+      }
+    }
+    run.ask(b, "Accept", [b, c]);
+    run.deliverAll(run.ask(c, "Accept", [c]));
+    run.collectPromises(c, [c, a]);
+  }),
+
   plan("a promise with a value arrives after the majority", 3, (run, [a, b, c]) => {
     run.collectPromises(a, [a, b]);
     run.ask(a, "Accept", [a]);

@@ -160,6 +160,22 @@ function takeTurns(adversary: Adversary): void {
   audit(adversary);
 }
 
+/** A restarted server repeats its last life, and gets that life's replies instead of new ones. */
+function repeatLife(adversary: Adversary): void {
+  adversary.copyShare = 1;
+  for (let left = adversary.random.between(2, 3); left >= 0; left--) {
+    adversary.stabilize();
+    work(adversary, 1);
+    const { primary, backup } = adversary.view;
+    if (backup === null || !adversary.isAcknowledged) return;
+    if (left === 0) adversary.block(backup, primary);
+    adversary.restart(primary);
+  }
+  adversary.run(ROUND_MS);
+  adversary.deliverLate(adversary.view.primary);
+  audit(adversary);
+}
+
 /** View numbers get a second digit, while messages from the first views still arrive. */
 function changeViewsOften(adversary: Adversary): void {
   adversary.copyShare = 0.5;
@@ -236,6 +252,7 @@ export const SAFETY_PLANS: readonly Plan[] = [
   planAttack("the primary is interrupted", 2, 75, interruptPrimary),
   planAttack("commands overtake the state", 3, 60, overtakeState),
   planAttack("the servers take turns", 2, 60, takeTurns),
+  planAttack("a server repeats its last life", 2, 8, repeatLife),
   planAttack("many views", 3, 8, changeViewsOften),
   planMoves("two servers change roles", 2, 80, audit),
   planMoves("three servers change roles", 3, 50, audit),

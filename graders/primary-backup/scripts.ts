@@ -13,6 +13,7 @@ import {
   RECOVER,
   request,
 } from "@/exercises/primary-backup/cluster.ts";
+import { nameSilenceTimer } from "@/exercises/primary-backup/view_service.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
 
 const LONG_OUTAGE = `linger ${WORLD.outageMsMax}ms`;
@@ -111,6 +112,22 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     drop n3>n4 all?
     ${failOver("n3", "n4")}
     ${read("n4", "c3")}`,
+  ),
+  scriptedPlan(
+    "the backup takes over while it may still be applying a write",
+    cluster(3),
+    `${FIRST_WRITE}
+    ${append("n2", "c2", "+2")}
+    await n2
+    crash n2
+    timeout n1 ${nameSilenceTimer("n2")}
+    deliver n2>n3 all?
+    deliver n1>n3 all
+    run 1000ms
+    ${expectPrimary("n3")}
+    ${read("n3", "c3")}
+    ${failOver("n3", "n4")}
+    ${read("n4", "c4")}`,
   ),
   scriptedPlan(
     "a retry after a long time",

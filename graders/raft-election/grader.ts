@@ -22,6 +22,7 @@ import { NO_NEEDLESS_ELECTIONS } from "@/exercises/raft-election/no_needless_ele
 import { WORLD } from "@/exercises/raft-election/world.ts";
 import { ANSWERED_HEARTBEATS } from "@/exercises/raft-election/answered_heartbeats.ts";
 import { planTermEdges } from "./batch_edges.ts";
+import { LATE_REPLY_PLANS } from "./late_replies.ts";
 import { ACCURATE_CLOCK_SWARM, SWARM } from "./swarms.ts";
 import { RANDOM_TIMEOUTS } from "@/exercises/raft-election/random_timeouts.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
@@ -302,6 +303,7 @@ const ONE_NODE_PLANS = [
   ...CANDIDATE_PLANS,
   ...TIMER_PLANS,
   ...RESTART_PLANS,
+  ...LATE_REPLY_PLANS,
   ...LONG_FAULT_PLANS,
 ];
 const TERM_EDGE_PLANS = planTermEdges(cluster(3, { programs: 1 }));
@@ -328,6 +330,11 @@ export const suite: Suite = {
     basicWork: {
       "progress": "three nodes in calm",
       "one-vote-per-term": "two candidates ask in one term",
+    },
+    otherBasicWork: {
+      "stands-in-silence": "nobody speaks",
+      "leads-when-elected": "one vote of two others (at once)",
+      "heartbeats-go-on": "one vote of two others (at once)",
     },
     safetyRules: RAFT_SAFETY_RULES,
   },
@@ -359,7 +366,12 @@ export const suite: Suite = {
       ACCURATE_CLOCK_SWARM,
     ]),
     electionCheck(ANSWERED_HEARTBEATS, [...TIMER_PLANS, ...VOTER_PLANS, ...LONG_FAULT_PLANS]),
-    electionCheck(ELECTION_AFTER_SILENCE, [...TIMER_PLANS, ...VOTER_PLANS, ...LONG_FAULT_PLANS]),
+    electionCheck(ELECTION_AFTER_SILENCE, [
+      ...TIMER_PLANS,
+      ...VOTER_PLANS,
+      ...LATE_REPLY_PLANS,
+      ...LONG_FAULT_PLANS,
+    ]),
     electionCheck(
       NO_NEEDLESS_ELECTIONS,
       [

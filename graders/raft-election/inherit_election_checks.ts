@@ -54,11 +54,14 @@ export function inheritElectionChecks(own: readonly Check[], heir: ElectionHeir)
  * Returns the `spawn` of a later exercise's cluster in which n1 runs the program. Unlike
  * `ScriptedPeer`, its peers send the fields that the program adds to messages.
  */
-export function spawnAmongPeers(heir: Speaker): Scenario["spawn"] {
+export function spawnAmongPeers(
+  heir: Speaker,
+  Peer: typeof ElectionPeer = ElectionPeer,
+): Scenario["spawn"] {
   return (context, program) =>
     context.id === "n1"
       ? heir.spawn(context, program)
-      : new ElectionPeer(context, createDialect(context, program, heir));
+      : new Peer(context, createDialect(context, program, heir));
 }
 
 type Speaker = Pick<ElectionHeir, "spawn" | "plainTypes">;

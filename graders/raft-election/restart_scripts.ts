@@ -95,8 +95,33 @@ const TORN_RESTART_PLAN = createPlan(
   askN1("n3", 50),
 );
 
+/** Like `TORN_VOTE_PLANS`, for a node that votes a moment later, when a timer fires. */
+const TORN_LATE_VOTE_PLANS = Array.from({ length: VOTE_EFFECTS_MAX }, (_, index) =>
+  createPlan(
+    `a crash after effect ${index + 1} of the timer that follows a request`,
+    nodeWithLogScenario,
+    WAIT_FOR_ELECTION,
+    askN1("n2", 50),
+    askN1("n3", 51).replace(/await .*/, `timeout n1, crash after ${index + 1}?\nrestart n1?`),
+    askN1("n3", 50),
+  ));
+
+/** n1 votes while it may still be writing the term. That older write must not replace the vote. */
+const OVERTAKEN_WRITE_PLAN = createPlan(
+  "a vote right after a new term, and the power fails later",
+  nodeWithLogScenario,
+  WAIT_FOR_ELECTION,
+  scriptVoteRequest("n3", 50),
+  askN1("n2", 50),
+  "run 140ms",
+  POWER_CUT_N1,
+  askN1("n3", 50),
+);
+
 export const RESTART_PLANS: readonly Plan[] = [
   ...POWER_FAILURE_PLANS,
   ...TORN_VOTE_PLANS,
   TORN_RESTART_PLAN,
+  ...TORN_LATE_VOTE_PLANS,
+  OVERTAKEN_WRITE_PLAN,
 ];

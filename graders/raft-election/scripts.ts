@@ -456,6 +456,14 @@ function createLateVotePlans(when: string, wait: ScenarioScript): Plan[] {
       scriptVotes("n3"),
       "settle 100ms",
     ),
+    // A node that counts a moment later may find the vote still in its queue.
+    createPlan(
+      `a vote, and right after it a candidate of a later term (${when})`,
+      preVoteCluster(3),
+      wait,
+      scriptVotes("n3"),
+      scriptVoteRequest("n2", 50),
+    ),
     createPlan(
       `votes for one who has crashed since (${when})`,
       preVoteCluster(3),

@@ -48,6 +48,30 @@ const createScriptedPlan = (name: string, script: string, scenario = threeNodeSc
 
 const TWELVE_COMMANDS = "abcdefghijkl".split("").map((id) => createAdd(id));
 
+const createGets = (prefix: string, length: number): Command[] =>
+  Array.from({ length }, (_, index) => createGet(`${prefix}${index + 1}`));
+
+/** Plans in which one node's count has a single digit, and another's has two. */
+const SECOND_DIGIT_PLANS: readonly Plan[] = [
+  // A store may count its rounds from 0 or from 1, and may begin its term with one.
+  ...[8, 9, 10].map((count) =>
+    scriptedPlan(
+      `an old leader with one of five nodes, after ${count} reads`,
+      cluster(5),
+      `${elect("n1", "n2", "n3", "n4", "n5")}
+      ${scriptCommandsInTurn("n1", EXCHANGE_ALL, ...createGets("a", count))}
+      ${elect("n3", "n4", "n5")}${scriptCommandsInTurn("n3", "exchange n3 n4 n5\n", createAdd("b"))}
+      ${scriptCommandsInTurn("n1", "exchange n1 n2\n", ...createGets("c", 3))}`,
+    )
+  ),
+  createScriptedPlan(
+    "a read at a follower that has three of twelve writes",
+    `${ELECT_N1_SCRIPT}${scriptCommandsInTurn("n1", EXCHANGE_ALL, ...TWELVE_COMMANDS.slice(0, 3))}
+    ${scriptCommandsInTurn("n1", "exchange n1 n2\n", ...TWELVE_COMMANDS.slice(3))}drop n1>n3 all?
+    ${scriptCommandsInTurn("n3", EXCHANGE_ALL, createGet("z"))}`,
+  ),
+];
+
 export const SCRIPTED_PLANS: readonly Plan[] = [
   createScriptedPlan(
     "the first read",
@@ -206,14 +230,22 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     }${scriptCommand("n1", createGet("c"))}deliver n2>n1?`,
   ),
   // n2 has the entry, but cannot know that it is committed. After a restart, it has applied nothing.
-  ...["", "crash n2\nrestart n2\n"].map((restart) =>
+  ...[
+    { suffix: "", restart: "", scenario: threeNodeScenario },
+    {
+      suffix: " that has restarted",
+      restart: "crash n2\nrestart n2\n",
+      scenario: lateTermScenario,
+    },
+    { suffix: ", in term 1000", restart: "", scenario: lateTermScenario },
+  ].map(({ suffix, restart, scenario }) =>
     createScriptedPlan(
-      `a read at a new leader${restart && " that has restarted"}`,
+      `a read at a new leader${suffix}`,
       `${ELECT_N1_SCRIPT}${scriptCommand("n1", createAdd("a"))}
       deliver n1>n2 all?\ndeliver n2>n1 all?\ncrash n1\n${restart}
       timeout n2 raft:election\ndeliver n2>n3?\ndeliver n3>n2?\ndrop n2>n3 all?
       ${scriptCommand("n2", createGet("b"))}deliver n2>n3 all?\ndeliver n3>n2 all?`,
-      restart === "" ? threeNodeScenario : lateTermScenario,
+      scenario,
     )
   ),
   createScriptedPlan(
@@ -261,6 +293,7 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
       scriptCommandsInTurn("n2", "exchange n2 n3\n", createAdd("a"))
     }${scriptCommand("n1", createGet("b"))}run 50ms`,
   ),
+  ...SECOND_DIGIT_PLANS,
 ];
 
 export const READ_PLANS: readonly Plan[] = [
@@ -306,6 +339,13 @@ export const RECOVERY_PLANS: readonly Plan[] = [
     `${ELECT_N1_SCRIPT}${scriptCommand("n1", createGet("a"))}drop n1>n2 all?\ndrop n1>n3 all?\n${
       scriptRecovery(threeNodeScenario.nodes, createGet("a"))
     }`,
+  ),
+  scriptedPlan(
+    "a late confirmation arrives after a question got lost",
+    threeNodeScenario,
+    `${ELECT_N1_SCRIPT}${scriptCommand("n1", createGet("a"))}deliver n1>n3 all?\nexchange n1 n2
+    ${scriptCommand("n1", createGet("b"))}drop n1>n2 all?\ndrop n1>n3 all?\ndeliver n3>n1 all?
+    ${scriptRecovery(threeNodeScenario.nodes, createGet("b"))}`,
   ),
   scriptedPlan(
     "a command that was lost with its leader",

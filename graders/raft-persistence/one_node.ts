@@ -97,6 +97,14 @@ export const LONGEST_LOG_PLAN = scriptedPlan(
     "settle 100ms",
 );
 
+/** Work that n1 began at one of the entries ends after the later ones. It must not undo them. */
+export const OVERTAKEN_WORK_PLAN = scriptedPlan(
+  "many entries in a row, and the power fails later",
+  singleNodeWithScriptedPeers,
+  `${LONGEST_LOG_SCRIPTS.slice(0, HISTORY_LENGTH).join("")}run 140ms\n` + POWER_CUT_N1 +
+    LONGEST_LOG_SCRIPTS[HISTORY_LENGTH] + ACCEPTED,
+);
+
 /** n1 restarts with a log of each length, since it may load its entries in batches. */
 export const EVERY_LENGTH_PLAN = scriptedPlan(
   "the power fails after each of many entries",

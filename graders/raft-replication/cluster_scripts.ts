@@ -268,6 +268,39 @@ const REPLACED_COMMANDS_SCRIPT = `
 `;
 
 /** Plans in which the nodes' logs differ. */
+/** The reverse of `ENTRY_BEFORE_VOTE_SCRIPT`: n3 votes while it may still be storing an entry. */
+const VOTE_BEFORE_ENTRY_SCRIPT = `
+  ${elect("n1", "n2", "n3")}
+  urge n2 > n3
+  partition n1 | n2
+  command n1 "a"
+  await n1
+  deliver n1>n3 all ?
+  deliver n2>n3 all
+  run 60ms
+  command n2 "b"
+  run 120ms
+`;
+
+/** n3 gets a new leader while it may still be storing the entries of the old one. */
+const LEADER_BEFORE_ANSWER_SCRIPT = `
+  ${elect("n1", "n2", "n3", "n4", "n5")}
+  ${scriptCommands(3)}
+  urge n1 > n3
+  ${dropInFlight("n1", "n2 n4 n5")}
+  ${elect("n2", "n4", "n5")}
+  deliver n1>n3 all
+  deliver n2>n3 all
+  partition n1 | n2 n3 n4 n5
+  cut n2 > n3 n5
+  command n2 "x"
+  run 120ms
+`;
+
+/** The next leader has term 9, which is larger than 10 and 11 as text. */
+const EIGHT_TERMS_SCRIPT =
+  (elect("n4", "n1", "n2", "n3", "n5") + elect("n5", "n1", "n2", "n3", "n4")).repeat(4);
+
 const UNEQUAL_LOG_PLANS: readonly Plan[] = [
   scriptedPlan("figure 8 in three nodes", threeNodeScenario, FIGURE_8_WITH_THREE_SCRIPT),
   scriptedPlan("figure 8", fiveNodeScenario, FIGURE_8_SCRIPT),
@@ -311,6 +344,12 @@ const UNEQUAL_LOG_PLANS: readonly Plan[] = [
   ),
 ];
 
+const NINTH_TERM_PLAN = scriptedPlan(
+  "answers of term nine come two terms late",
+  fiveNodeScenario,
+  EIGHT_TERMS_SCRIPT + scriptManyOverwrittenEntries("", "deliver n2>n1 all ?"),
+);
+
 export const CLUSTER_PLANS: readonly Plan[] = [
   scriptedPlan("two clients ask for the same", threeNodeScenario, SAME_COMMAND_SCRIPT),
   scriptedPlan("a long log", threeNodeScenario, LONG_LOG_SCRIPT),
@@ -322,6 +361,18 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   scriptedPlan("commands that look like nothing", threeNodeScenario, EMPTY_COMMANDS_SCRIPT),
   ...UNEQUAL_LOG_PLANS,
   ...UNEQUAL_LOG_PLANS.map(withMoreHeartbeats),
+  scriptedPlan(
+    "a vote comes between an entry and its answer",
+    threeNodeScenario,
+    VOTE_BEFORE_ENTRY_SCRIPT,
+  ),
+  scriptedPlan(
+    "a new leader comes between entries and their answer",
+    fiveNodeScenario,
+    LEADER_BEFORE_ANSWER_SCRIPT,
+  ),
+  NINTH_TERM_PLAN,
+  withMoreHeartbeats(NINTH_TERM_PLAN),
   // The last heartbeats give a leader time to go back and send its first batch.
   scriptedPlan(
     "over a hundred entries of an old term",

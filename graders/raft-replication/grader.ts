@@ -137,8 +137,8 @@ const createProgressCheck = (
   monitor: (_, { nodes }) => watchProgress(nodes, aspect),
 });
 
-/** Clusters with as many dead nodes as Raft tolerates. */
-const BARE_MAJORITY_PLANS = [[2, 3], [3, 5]].map(([alive, count]): Plan => {
+/** Clusters with as many dead nodes as Raft tolerates, and one without any. */
+const MAJORITY_PLANS = [[2, 3], [3, 5], [3, 3]].map(([alive, count]): Plan => {
   const scenario = clusterWithDeadNodes(count, alive);
   const script = `run 1000ms\n${recoveryScript(scenario.nodes.slice(0, alive))}`;
   return scriptedPlan(`${alive} of ${count}`, scenario, script);
@@ -241,7 +241,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   {
     name: "majority-is-enough",
     promise: "A majority of the nodes is enough to apply commands.",
-    plans: [...BARE_MAJORITY_PLANS, LARGE_NUMBERS_PLAN],
+    plans: [...MAJORITY_PLANS, LARGE_NUMBERS_PLAN],
     monitor: (_, { nodes }) => {
       const majority = majorityOf(nodes.length);
       return watchProgress(nodes.slice(0, majority), "applied everywhere", nodes.slice(majority));
@@ -257,6 +257,7 @@ export const suite: Suite = {
     basicWork: {
       "majority-is-enough": "2 of 3",
     },
+    otherBasicWork: { "majority-is-enough": "3 of 3" },
     safetyRules: RAFT_SAFETY_RULES,
   },
   checks: inheritElectionChecks(REPLICATION_CHECKS, {

@@ -8,7 +8,7 @@ import {
   PROFILES,
   scriptedPlan,
 } from "@/engine/mod.ts";
-import { elect, planRaftSwarm, RECOVERY_MS } from "@/engine/raft/mod.ts";
+import { dropInFlight, elect, planRaftSwarm, RECOVERY_MS } from "@/engine/raft/mod.ts";
 import { heartbeat } from "@/graders/raft-replication/leader_steps.ts";
 import {
   cluster,
@@ -282,6 +282,16 @@ export const CLUSTER_PLANS: readonly Plan[] = [
     "a candidate crashes after it has won",
     threeNodeScenario,
     `${elect("n1", "n3")}drop n1>n2 all?\ncrash n1\nrestart n1\n${elect("n2", "n1")}`,
+  ),
+  // As text, the index of the conflict is below that of the snapshot.
+  scriptedPlan(
+    "n3 has a snapshot of four entries, and a conflict at the twelfth",
+    threeNodeScenario,
+    `${elect("n3", "n1", "n2")}${scriptManyCommands("n3", "n1 n2", 1, 4)}
+    ${scriptCommands("n3", 50, 8)}${dropInFlight("n3", "n1 n2")}
+    ${elect("n1", "n2")}${scriptCommands("n1", 60, 8)}urge n1 > n2\ndeliver n1>n2 all\nawait n2 > n1
+    drop n2>n1 all?\ndrop n1>n3 all?\n${elect("n2", "n1")}
+    ${scriptManyCommands("n2", "n3", 70, 1)}run 200ms`,
   ),
   planWalks("three nodes that crash", {
     ...withCommands(threeNodeScenario, 60, 3_000),

@@ -34,6 +34,7 @@ import {
   TORN_VOTE_PLANS,
   VOTE_PLANS,
 } from "./one_node.ts";
+import { SECOND_SNAPSHOT_PLANS } from "./second_snapshots.ts";
 import { SnapshotCountsInElections } from "./snapshot_counts_in_elections.ts";
 import { STALE_TAIL_PLANS, trustScriptedLeader } from "./stale_tails.ts";
 import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
@@ -41,7 +42,12 @@ import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 const ALL_PLANS: readonly Plan[] = [...ONE_NODE_PLANS, ...CLUSTER_PLANS];
 const EDGE_PLANS = [planFollowerEdges(oneNodeScenario), planLeaderEdges(cluster(2))];
 /** Plans in which n1 restores what a crash has left on its disk. */
-const RESTORING_PLANS = [...ALL_PLANS, ...REPEATED_SNAPSHOT_PLANS, ...EDGE_PLANS];
+const RESTORING_PLANS = [
+  ...ALL_PLANS,
+  ...REPEATED_SNAPSHOT_PLANS,
+  ...SECOND_SNAPSHOT_PLANS,
+  ...EDGE_PLANS,
+];
 
 const createCheck = (
   name: string,
@@ -80,7 +86,13 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
     "keeps-its-log",
     "A node keeps exactly the entries that it has confirmed and no leader has replaced, in its log or in a snapshot, and applies the committed ones.",
     (_, { nodes }) => nodes.length === 2 ? new AppliedEntriesKept() : confirmedEntriesKept(),
-    [...ONE_NODE_PLANS, ...TORN_COMPACTION_PLANS, ...REPEATED_SNAPSHOT_PLANS, ...EDGE_PLANS],
+    [
+      ...ONE_NODE_PLANS,
+      ...TORN_COMPACTION_PLANS,
+      ...REPEATED_SNAPSHOT_PLANS,
+      ...SECOND_SNAPSHOT_PLANS,
+      ...EDGE_PLANS,
+    ],
   ),
   createCheck(
     "rejects-old-leaders",

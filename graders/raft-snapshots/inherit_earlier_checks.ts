@@ -14,6 +14,7 @@ import {
 import { PERSISTENCE_CHECKS } from "@/graders/raft-persistence/grader.ts";
 import { REPLICATION_CHECKS } from "@/graders/raft-replication/grader.ts";
 import { RECOVERY_PLANS, SNAPSHOT_TERM_PLANS } from "./clusters.ts";
+import { LATE_MESSAGE_PLANS } from "./late_messages.ts";
 import { SPEAKER, TERM_EDGE_PLANS, TORN_CUT_PLANS, TORN_ELECTION_PLANS } from "./one_node.ts";
 
 /** Checks that compare a follower's answers with a log from which nothing is deleted. */
@@ -36,6 +37,7 @@ const CHECKS_OF_SWARM = ["term-monotone", "answered-stays", "answers-clients"];
 /** By inherited check: the plans that this exercise adds to it. */
 const ADDED_PLANS: Readonly<Record<string, readonly Plan[]>> = {
   "term-monotone": [...SNAPSHOT_TERM_PLANS, ...TORN_ELECTION_PLANS, ...TERM_EDGE_PLANS],
+  "stands-in-silence": LATE_MESSAGE_PLANS,
   "waits-for-leader": SNAPSHOT_TERM_PLANS,
   "answers-clients": RECOVERY_PLANS.filter(({ kind }) => kind === "script"),
 };

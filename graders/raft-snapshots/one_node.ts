@@ -242,11 +242,12 @@ export const ONE_NODE_PLANS: readonly Plan[] = [
   ...SEARCH_PLANS,
 ];
 
+/** As text, the old term is the higher one. */
 export const OLD_LEADER_PLAN: Plan = scriptedPlan(
   "a snapshot from an old leader",
   oneNodeScenario,
-  scriptPeerMessage("n3", "n1", { ...createAppendEntries(0, 0), term: 2, leaderId: "n3" }) +
-    scriptLeaderMessage(createInstallSnapshot(5)) + "settle 100ms",
+  scriptPeerMessage("n3", "n1", { ...createAppendEntries(0, 0), term: 10, leaderId: "n3" }) +
+    scriptLeaderMessage(createInstallSnapshot(5), 9) + "settle 100ms",
 );
 
 const createVoteRequest = (candidateId: "n2" | "n3", term: number, lastLogIndex: number) =>
@@ -271,7 +272,12 @@ export const VOTE_PLANS: readonly Plan[] = [
         scriptLeaderMessage(message, 2) + crash +
         createVoteRequest("n3", 2, 9),
     )
-  )
+  ).concat(scriptedPlan(
+    `${name.replace("before", "while")}, and the power fails later`,
+    votingScenario,
+    scriptLeaderMessage(createAppendEntries(0, 8)) + scriptLeaderMessage(message) +
+      `${createVoteRequest("n2", 2, 9)}run 90ms\n${POWER_CUT_N1}${createVoteRequest("n3", 2, 9)}`,
+  ))
 );
 
 export const TERM_EDGE_PLANS: readonly Plan[] = planTermEdges(votingScenario);

@@ -27,6 +27,7 @@ const AUDIT_PLANS: readonly Plan[] = [
 const RECOVERY_PLANS: readonly Plan[] = [
   planMoves("two groups repeat a move", TWO_GROUPS, "repeatMove", 15),
   planMoves("three groups repeat a move", THREE_GROUPS, "repeatMove", 5),
+  planMoves("new leaders repeat a move", TWO_GROUPS, "repeatAfterRestart", 10),
   planMoves("two groups recover", TWO_GROUPS, "recoverFromTrouble", 50),
   planMoves("two groups with four shards recover", CROWDED_GROUPS, "recoverFromTrouble", 60),
   planMoves("three groups recover", THREE_GROUPS, "recoverFromTrouble", 25),

@@ -22,7 +22,7 @@ import { SHUT_DOWN } from "@/exercises/sharded-store/group_server.ts";
 import { type Order, Workload } from "./workload.ts";
 
 /** The public methods of `Run` that play a whole run. */
-type Story = "audit" | "recoverFromTrouble" | "stallMove" | "repeatMove";
+type Story = "audit" | "recoverFromTrouble" | "stallMove" | "repeatMove" | "repeatAfterRestart";
 
 export function planMoves(name: string, cluster: Cluster, story: Story, runs: number): Plan {
   const walk = (world: World, random: Random): void => new Run(world, random, cluster)[story]();
@@ -100,9 +100,9 @@ class Run extends SteeredNetwork {
 
   /**
    * Repeats a move, and loses one of its stages while the old messages arrive again. No leader
-   * changes, since a new one would start all over.
+   * changes during the move, since a new one would start all over.
    */
-  repeatMove(): void {
+  repeatMove(restartsBefore = false): void {
     const { random } = this;
     const workload = this.#workload;
     this.shares = { copied: 1 };
@@ -116,6 +116,7 @@ class Run extends SteeredNetwork {
     }
     this.#runFor(500);
     this.shares = {};
+    if (restartsBefore) { for (const group of [from, to]) this.restart(group); }
     this.#send([workload.moveBack()]);
     const [sender, receiver] = random.pick([[from, to], [from, to], [to, from], [from, from], [
       to,
@@ -128,6 +129,11 @@ class Run extends SteeredNetwork {
     if (random.chance(0.3)) this.#send([workload.drawMove()]);
     this.unblock("lost");
     this.#recover();
+  }
+
+  /** New leaders may number their messages as the old ones did. */
+  repeatAfterRestart(): void {
+    this.repeatMove(true);
   }
 
   /** Interrupts a handover for minutes. Clients and the controller may carry on meanwhile. */

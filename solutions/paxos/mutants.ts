@@ -261,4 +261,13 @@ export default {
       ],
     ],
   },
+  accepted_ballots_as_text: {
+    fails: "adopts-value",
+    why: "A proposer compares accepted ballots as text, so it prefers 22 to 101.",
+    of: "variants/repeats_until_rejected",
+    edits: [[
+      "      if ((message.accepted?.ballot ?? 0) > attempt.best.ballot)",
+      "      const reported = String(message.accepted?.ballot ?? 0);\n      if (reported > String(attempt.best.ballot))",
+    ]],
+  },
 } satisfies Mutants;

@@ -310,6 +310,82 @@ export default {
     this.context.setTimer("resend", RESEND_MS);`,
     ]],
   },
+  view_count_repeats: {
+    fails: "nothing-lost",
+    why: "An ack names a view by a count that begins again after a restart, so an old ack counts.",
+    edits: [
+      ["& { view: number; index: number }", "& { view: number; index: number; count: number }"],
+      [
+        "  private next = 0;",
+        `  private next = 0;
+  private viewCount = 0;`,
+      ],
+      [
+        "    this.next = 0;",
+        `    this.next = 0;
+    this.viewCount++;`,
+      ],
+      [
+        "    const { view, index } = message;",
+        `    const { view, index, count } = message;
+    if (message.type === "ack") {
+      if (count !== this.viewCount || this.view?.primary !== this.context.id) return;
+      if (index === 0 || this.queue.length > 0) this.onAck(this.view.number, index);
+      return;
+    }`,
+      ],
+      [
+        `    if (message.type === "ack") return this.onAck(view, index);
+`,
+        "",
+      ],
+      [
+        `this.context.send(from, { type: "ack", view, index });`,
+        `this.context.send(from, { type: "ack", view, index, count });`,
+      ],
+      [
+        `    if (index === 0) this.context.send(backup, { type: "state", view, index, values, answers });`,
+        `    const header = { view, index, count: this.viewCount };
+    if (index === 0) this.context.send(backup, { type: "state", ...header, values, answers });`,
+      ],
+      [
+        `else this.context.send(backup, { type: "forward", view, index, command });`,
+        `else this.context.send(backup, { type: "forward", ...header, command });`,
+      ],
+    ],
+  },
+  write_is_applied_after_takeover: {
+    fails: "one-copy",
+    why:
+      "The backup applies a write 5 ms late, even if it has taken over and sent its state since.",
+    edits: [
+      [
+        "  private next = 0;",
+        `  private next = 0;
+  private pending: [NodeId, Message & { type: "forward" }] | undefined;`,
+      ],
+      [
+        `  onTimer(): void {
+    this.advance();`,
+        `  onTimer(name: string): void {
+    if (name !== "apply") return this.advance();
+    const [from, { view, index, command }] = this.pending!;
+    this.pending = undefined;
+    this.execute(command);
+    if (view === this.view?.number) this.next++;
+    this.context.send(from, { type: "ack", view, index });`,
+      ],
+      [
+        `    if (message.type === "ack") return this.onAck(view, index);`,
+        `    if (message.type === "ack") return this.onAck(view, index);
+    if (message.type === "forward" && index === this.next) {
+      if (this.pending === undefined) this.context.setTimer("apply", 5);
+      this.pending ??= [from, message];
+      return;
+    }`,
+      ],
+    ],
+  },
   writes_overtake_reads: {
     fails: "answers",
     why: "A write goes before the reads in the queue, so a read starves while writes keep coming.",

@@ -500,6 +500,16 @@ const UNANSWERED_MAX = 2;`,
         if (isCurrent && message.voteGranted) this.addVote(from);`,
     ]],
   },
+  late_vote_stops_timer: {
+    fails: "stands-in-silence",
+    why:
+      "A vote of an earlier election stops the timer of a candidate, which then never stands again.",
+    edits: [[
+      "  private onVote(from: NodeId, term: number): void {",
+      `  private onVote(from: NodeId, term: number): void {
+    if (this.role === "candidate" && term < this.term) this.context.clearTimer("election");`,
+    ]],
+  },
   leader_times_out: {
     fails: "waits-for-leader",
     why:
@@ -531,6 +541,36 @@ const UNANSWERED_MAX = 2;`,
     this.save();
 `,
     ]],
+  },
+  request_ids_repeat: {
+    fails: "leader-authority",
+    why: "Request ids begin again after a restart, so a vote of an earlier term counts.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private requestId = 0;`,
+      ],
+      [
+        "this.onVote(from, message.term);",
+        "if (message.id === this.requestId) this.onVote(from, this.term);",
+      ],
+      [
+        "    this.term++;",
+        `    this.term++;
+    this.requestId++;`,
+      ],
+      [
+        `        type: "RequestVote",`,
+        `        type: "RequestVote",
+        id: this.requestId,`,
+      ],
+      [
+        `    this.context.send(from, { type: "RequestVoteReply", term: this.term, voteGranted });`,
+        `    const { id } = request;
+    this.context.send(from, { type: "RequestVoteReply", id, term: this.term, voteGranted });`,
+      ],
+    ],
   },
   shorter_log_wins: {
     fails: "up-to-date",

@@ -689,4 +689,25 @@ const MAX_REMEMBERED_IDS = 512;`,
       this.context.clearTimer("flush");`,
     ]],
   },
+  rounds_compared_as_text: {
+    fails: "fresh-reads",
+    why: "Rounds are compared as text, so a confirmation of round 9 counts for round 10.",
+    of: "variants/shared_read_rounds",
+    edits: [["acked >= round", "String(acked) >= String(round)"]],
+  },
+  applied_count_as_text: {
+    fails: "fresh-reads",
+    why: "A follower compares counts of entries as text, so with 3 it thinks that it has all 13.",
+    of: "variants/followers_answer_reads",
+    edits: [["this.applied < count", "String(this.applied) < String(count)"]],
+  },
+  late_confirmation_stops_retries: {
+    fails: "answers",
+    why: "A confirmation of an earlier round stops the timer that repeats the current one.",
+    of: "variants/reads_board_the_next_round",
+    edits: [[
+      "    if (tenure === null || tenure.term !== term",
+      '    if (tenure?.term === term && round < tenure.round) this.context.clearTimer("retry");\n    if (tenure === null || tenure.term !== term',
+    ]],
+  },
 } satisfies Mutants;

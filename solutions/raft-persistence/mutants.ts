@@ -94,6 +94,36 @@ export default {
       ],
     ],
   },
+  checkpoint_replaces_newer_log: {
+    fails: "keeps-its-log",
+    why:
+      "A checkpoint of every eighth entry takes 20 ms, and then replaces the newer log on the disk.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private checkpoint: Entry[] = [];`,
+      ],
+      [
+        `    if (name === "election") this.startElection();`,
+        `    if (name === "checkpoint") {
+      const { term, votedFor } = this;
+      return this.context.save("state", { term, votedFor, log: this.checkpoint.splice(0) });
+    }
+    if (name === "election") this.startElection();`,
+      ],
+      [
+        `    if (hasChanged) this.persist();
+  }`,
+        `    if (hasChanged) this.persist();
+    if (hasChanged && this.log.length % 8 === 0 && this.checkpoint.length === 0) {
+      this.checkpoint = [...this.log];
+      this.context.setTimer("checkpoint", 20);
+    }
+  }`,
+      ],
+    ],
+  },
   commit_hint_before_the_entries: {
     fails: "rebuilds-what-is-committed",
     why: "A follower stores the commit hint before the entries, so a restart applies stale ones.",

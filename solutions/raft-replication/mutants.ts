@@ -35,6 +35,14 @@ export default {
       ],
     ],
   },
+  answer_terms_as_text: {
+    fails: "commit-by-majority",
+    why: "A leader compares terms as text, so in term 11 it counts an answer of term 9.",
+    edits: [[
+      `if (this.role !== "leader" || message.term !== this.term) return;`,
+      `if (this.role !== "leader" || \`\${message.term}\` < \`\${this.term}\`) return;`,
+    ]],
+  },
   answers_all_who_wait: {
     fails: "answer-after-apply",
     why: "When the first entry is committed, it answers all waiting clients.",
@@ -872,6 +880,47 @@ export default {
       "this.log.length = index - 1;",
       "this.log.length = Math.min(this.log.length, index);",
     ]],
+  },
+  late_answer_goes_to_new_leader: {
+    fails: "commit-by-majority",
+    why: "A follower confirms entries 5 ms later, to whichever leader it has by then.",
+    edits: [
+      [
+        "  private votedFor: NodeId | null = null;",
+        `  private leader = { id: "", term: 0 };
+  private stored: number[] = [];
+  private votedFor: NodeId | null = null;`,
+      ],
+      [
+        `    if (name === "election") this.startElection();`,
+        `    if (name === "election") this.startElection();
+    else if (name === "stored") this.confirmStored();`,
+      ],
+      [
+        `    }
+    this.context.send(from, { type: "AppendEntriesReply", term: this.term, success, matchIndex });`,
+        `    }
+    if (message.term === this.term) this.leader = { id: from, term: this.term };
+    if (success && entries.length > 0) {
+      if (this.stored.push(matchIndex) === 1) this.context.setTimer("stored", 5);
+      return;
+    }
+    this.context.send(from, { type: "AppendEntriesReply", term: this.term, success, matchIndex });`,
+      ],
+      [
+        `
+  /** Deletes only entries that differ, since an old message may contain fewer than the log. */`,
+        `
+  private confirmStored(): void {
+    const { id, term } = this.leader;
+    for (const matchIndex of this.stored.splice(0)) {
+      this.context.send(id, { type: "AppendEntriesReply", term, success: true, matchIndex });
+    }
+  }
+
+  /** Deletes only entries that differ, since an old message may contain fewer than the log. */`,
+      ],
+    ],
   },
   leader_applies_at_once: {
     fails: "commit-by-majority",

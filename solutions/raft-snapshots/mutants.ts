@@ -21,6 +21,29 @@ export default {
     of: "variants/log_overlaps_the_snapshot",
     edits: [["data: this.snapshot.state,", "data: this.context.snapshot(),"]],
   },
+  half_installed_over_long_log: {
+    fails: "snapshot-fits",
+    why:
+      "Over a long conflicting log, it saves the new state first, so a crash leaves it at the old index.",
+    edits: [[
+      "        // Entries after the snapshot may be confirmed already, so keep them.",
+      `        if (index < this.lastIndex() && this.termAt(index) !== term) {
+          this.snapshot = { ...this.snapshot, state };
+          this.persist();
+        }
+        // Entries after the snapshot may be confirmed already, so keep them.`,
+    ]],
+  },
+  late_snapshot_answer_stops_timer: {
+    fails: "stands-in-silence",
+    why:
+      "A late answer to a snapshot stops the timer of a candidate, which then never stands again.",
+    edits: [[
+      "  private onInstalled(from: NodeId, message: InstallSnapshotReply): void {",
+      `  private onInstalled(from: NodeId, message: InstallSnapshotReply): void {
+    if (this.role === "candidate") this.context.clearTimer("election");`,
+    ]],
+  },
   log_is_cut_before_the_snapshot: {
     fails: "keeps-its-log",
     why: "The shorter log is saved before the snapshot, so a crash between them loses entries.",
@@ -153,6 +176,46 @@ export default {
     why: "The snapshot is sent with the term before the spare entries, which may be an older one.",
     of: "variants/timer_and_spare_entries",
     edits: [["lastIncludedTerm: this.snapshot.term,", "lastIncludedTerm: this.base.term,"]],
+  },
+  slow_snapshot_replaces_installed_one: {
+    fails: "keeps-its-log",
+    why:
+      "It stores its own snapshot 20 ms late, even over a newer one that it has installed since.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private pending: Snapshot | undefined;`,
+      ],
+      [
+        `    if (name === "election") this.startElection();`,
+        `    if (name === "election") this.startElection();
+    else if (name === "snapshot") this.storeSnapshot(this.pending!);`,
+      ],
+      [
+        "  private compact(): void {",
+        `  private compact(): void {
+    if (this.pending !== undefined) return;`,
+      ],
+      [
+        `    const snapshot = { index, term: this.termAt(index), state: this.context.snapshot() };
+    this.log = this.entriesAfter(index);`,
+        `    this.pending = { index, term: this.termAt(index), state: this.context.snapshot() };
+    this.context.setTimer("snapshot", 20);
+  }
+
+  private storeSnapshot(snapshot: Snapshot): void {
+    this.pending = undefined;
+    this.log = this.entriesAfter(Math.max(snapshot.index, this.snapshot.index));`,
+      ],
+      [
+        `    this.persist();
+  }`,
+        `    this.persist();
+    this.commit(0);
+  }`,
+      ],
+    ],
   },
   snapshot_answer_confirms_whole_log: {
     fails: "commit-by-majority",

@@ -181,6 +181,50 @@ export default {
 `,
     ]],
   },
+  tickets_repeat_with_a_new_leader: {
+    fails: "answers",
+    why: "A receipt names its handover by a ticket, and each new leader counts those from 0 again.",
+    edits: [
+      [
+        "  readonly data: Shard;",
+        `  readonly data: Shard;
+  readonly ticket?: number;`,
+      ],
+      [
+        "  private outbox: Handover[] = [];",
+        `  private outbox: Handover[] = [];
+  private readonly sent: Handover[] = [];`,
+      ],
+      [
+        "    for (const handover of this.outbox) this.context.send(handover.to, handover);",
+        `    for (const handover of this.outbox) {
+      if (!this.sent.includes(handover)) this.sent.push(handover);
+      this.context.send(handover.to, { ...handover, ticket: this.sent.indexOf(handover) });
+    }`,
+      ],
+      [
+        `  onMessage(_from: GroupId, message: Handover | Receipt): void {
+    this.context.append(message);`,
+        `  onMessage(from: GroupId, message: Handover | number): void {
+    if (typeof message !== "number") return this.context.append(message);
+    const { number, shard, to } = this.sent[message] ?? {};
+    if (to === from) this.context.append({ op: "forget", number, shard });`,
+      ],
+      [
+        `      this.context.send(to, handover);
+`,
+        "",
+      ],
+      [
+        "private install({ number, shard, from, data }: Handover): void {",
+        "private install({ number, shard, from, data, ticket }: Handover): void {",
+      ],
+      [
+        `this.context.send(from, { op: "forget", number, shard });`,
+        "this.context.send(from, ticket);",
+      ],
+    ],
+  },
   values_in_an_object: {
     fails: "no-exception",
     why: 'It looks up values in a plain object, which already has a key "constructor".',

@@ -77,8 +77,9 @@ Deno.test("every main safety rule names a check", () => {
 
 Deno.test("basic work has faults only where it is a main safety rule", () => {
   for (const suite of suites) {
-    const { safetyRules } = suite.scoring!;
-    for (const { check, plan } of listBasicRuns(suite)) {
+    const { safetyRules, otherBasicWork } = suite.scoring!;
+    const runs = [...listBasicRuns(suite), ...listBasicRuns(suite, otherBasicWork)];
+    for (const { check, plan } of runs) {
       if (safetyRules === "all" || safetyRules.includes(check.name)) continue;
 
       assert.doesNotMatch(

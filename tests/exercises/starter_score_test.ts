@@ -5,6 +5,8 @@ import { doesBasicWork } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { runHiddenSuite } from "./run_hidden_suite.ts";
 
 for await (const { name: slug, isDirectory } of Deno.readDir("graders")) {
   if (!isDirectory) continue;
@@ -34,6 +36,26 @@ for await (const { name: slug, isDirectory } of Deno.readDir("graders")) {
     assert.ok(doesBasicWork(suite, createGuest(solution, suite.exports), HIDDEN_SUITE_SEED));
   });
 }
+
+const ONE_WRONG_LINE = {
+  "causal-broadcast": "author_is_not_looked_at",
+  "gcounter": "merge_adds",
+  "lamport-clock": "receive_without_tick",
+  "lww-register": "not_after_but_at",
+  "orset-cart": "shows_what_is_gone",
+  "pncounter": "decrements_not_merged",
+  "raft-election": "granted_vote_not_recorded",
+  "raft-replication": "own_copy_does_not_count",
+  "vector-clock": "own_keys_only",
+};
+
+Deno.test("a program with one wrong line gets points if it does the basic work", async () => {
+  for (const [slug, name] of Object.entries(ONE_WRONG_LINE)) {
+    const { score } = await runHiddenSuite(slug, await readMutant(slug, name));
+
+    assert.ok(score > 0 && score < 100, `${slug}: ${score}`);
+  }
+});
 
 /** Writes a program with the exports and methods of the starter, which all have the same body. */
 function writeProgram({ exports }: Suite, starter: string, body: string): string {

@@ -69,6 +69,11 @@ Deno.test("a conversion that fails only for a listener ends no run", () => {
   }
 });
 
+Deno.test("an error shows Python's name for a module or function, not that of our stand-in", () => {
+  assert.equal(run("import time", "time()").result, "TypeError: 'module' object is not callable");
+  assert.match(String(run("", "globals(1)").result), /^TypeError: globals\(\) takes/);
+});
+
 Deno.test("without a listener, printing a long log takes no more work than a short one", () => {
   const cases = [
     ["", 'print(f"{log}", "%s" % (log,), "{}".format(log), "log: " + str(log), file=sys.stderr)'],

@@ -91,4 +91,13 @@ export default {
     why: "A node votes for every candidate of a term, since it does not check voted_for.",
     edits: [["self.voted_for in (None, sender)", "True"]],
   },
+  own_vote_not_saved: {
+    fails: "election-safety",
+    why:
+      "A candidate does not save its vote for itself, so after a crash it can vote for another node.",
+    edits: [[
+      "{self.context.id}\n        self.save()",
+      '{self.context.id}\n        self.context.save("state", (self.term, None))',
+    ]],
+  },
 } satisfies Mutants;
