@@ -316,6 +316,10 @@ function nodeIndexes(world, ids) {
 var TRACE_VERSION = 1;
 
 // engine/world/guest.ts
+function countRequiredArguments(Class) {
+  if (typeof Class !== "function") return 0;
+  return Class.length === 0 ? countRequiredArguments(Object.getPrototypeOf(Class)) : Class.length;
+}
 var GuestError = class extends Error {
   name = "GuestError";
 };
@@ -8035,8 +8039,11 @@ function interceptCalls(guest, exports, intercept) {
     };
   }
   function wrapClass(type) {
-    return new Proxy(class {
-    }, {
+    const target = Object.defineProperty(class {
+    }, "length", {
+      value: countRequiredArguments(type)
+    });
+    return new Proxy(target, {
       construct(_, values) {
         const instance = Reflect.construct(type, values);
         const object = objectCount++;

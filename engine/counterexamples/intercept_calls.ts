@@ -1,5 +1,5 @@
 import type { Suite } from "../suite.ts";
-import type { Guest } from "../world/guest.ts";
+import { countRequiredArguments, type Guest } from "../world/guest.ts";
 
 /** A call of a function that the program exports, or of a method of an exported class. */
 export interface InterceptedCall {
@@ -32,7 +32,10 @@ export function interceptCalls(
   }
 
   function wrapClass(type: ProgramClass): ProgramClass {
-    return new Proxy(class {} as ProgramClass, {
+    const target = Object.defineProperty(class {}, "length", {
+      value: countRequiredArguments(type),
+    });
+    return new Proxy(target as ProgramClass, {
       construct(_, values) {
         const instance = Reflect.construct(type, values);
         const object = objectCount++;

@@ -1,5 +1,5 @@
 import type { Context, Node } from "../types.ts";
-import type { Exports } from "../world/guest.ts";
+import { countRequiredArguments, type Exports } from "../world/guest.ts";
 
 type RaftNodeClass = new (context: Context, log?: unknown[]) => Node;
 
@@ -10,11 +10,6 @@ type RaftNodeClass = new (context: Context, log?: unknown[]) => Node;
  */
 export function createRaftNode(context: Context, program: Exports): Node {
   const RaftNode = program.RaftNode as RaftNodeClass;
-  return needsOnlyContext(RaftNode) ? new RaftNode(context) : new RaftNode(context, []);
-}
-
-function needsOnlyContext(Class: unknown): boolean {
-  if (typeof Class !== "function") return false;
-  // A class without parameters of its own passes its arguments to its base class.
-  return Class.length === 0 ? needsOnlyContext(Object.getPrototypeOf(Class)) : Class.length === 1;
+  const needsOnlyContext = countRequiredArguments(RaftNode) === 1;
+  return needsOnlyContext ? new RaftNode(context) : new RaftNode(context, []);
 }

@@ -104,6 +104,16 @@ export function readWarningsField(
 /** Exports of the learner's file, by name. The values belong to the program: never trust them. */
 export type Exports = Readonly<Record<string, unknown>>;
 
+/**
+ * Returns the number of arguments that an exported class requires, or 0 if it takes any. A wrapper of
+ * the class must have this as its `length`, since it decides what some exercises pass.
+ */
+export function countRequiredArguments(Class: unknown): number {
+  if (typeof Class !== "function") return 0;
+  // A class without parameters of its own passes its arguments to its base class.
+  return Class.length === 0 ? countRequiredArguments(Object.getPrototypeOf(Class)) : Class.length;
+}
+
 /** The program cannot run: it has a syntax error, throws while loading, or lacks an export. */
 export class GuestError extends Error {
   override name = "GuestError";

@@ -1,4 +1,4 @@
-import type { Exports, ProgramWarning } from "@/engine/world/guest.ts";
+import { countRequiredArguments, type Exports, type ProgramWarning } from "@/engine/world/guest.ts";
 import { createOwnRandom, LibraryRandom } from "@/languages/library_random.ts";
 import { NO_CLOCK_WARNING } from "@/languages/no_clock_warning.ts";
 import type { NodeSources } from "./node_globals.ts";
@@ -21,7 +21,7 @@ export class NodeInstances {
   readonly random: LibraryRandom = new LibraryRandom();
   readonly #options: NodeInstancesOptions;
   readonly #evaluated = new WeakMap<object, Exports>();
-  #exportedFunctions: readonly string[] | undefined;
+  #argumentCounts: ReadonlyMap<string, number> | undefined;
   #warnings: readonly ProgramWarning[] | undefined;
 
   constructor(options: NodeInstancesOptions) {
@@ -42,12 +42,13 @@ export class NodeInstances {
       }
       return this.#evaluated.get(exports)![name] as () => unknown;
     };
-    for (const name of this.#exportedFunctions ??= this.#check()) {
+    for (const [name, value] of this.#argumentCounts ??= this.#check()) {
       exports[name] = function (...values: unknown[]) {
         if (new.target === undefined) return Reflect.apply(find(name), undefined, values);
         context = readSources(values[0]);
         return Reflect.construct(find(name), values);
       };
+      Object.defineProperty(exports[name], "length", { value });
     }
     return exports;
   }
@@ -61,10 +62,11 @@ export class NodeInstances {
     return this.#warnings ?? [];
   }
 
-  /** Evaluates the file once outside of any node. Returns the names of its functions and classes. */
-  #check(): string[] {
+  /** Evaluates the file once outside of any node. Returns how many arguments each export requires. */
+  #check(): Map<string, number> {
     const exports = this.#options.check({ random: createOwnRandom(), now: () => 0 });
-    return Object.keys(exports).filter((name) => typeof exports[name] === "function");
+    const functions = Object.entries(exports).filter(([, value]) => typeof value === "function");
+    return new Map(functions.map(([name, value]) => [name, countRequiredArguments(value)]));
   }
 
   #readMissingClock(): number {

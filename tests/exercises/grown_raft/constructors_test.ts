@@ -1,5 +1,6 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { interceptCalls } from "@/engine/counterexamples/intercept_calls.ts";
 import { createRaftNode } from "@/engine/raft/create_raft_node.ts";
 import { callGuest } from "@/engine/world/guest.ts";
 import { toJson } from "@/engine/world/to_json.ts";
@@ -15,6 +16,7 @@ const PROGRAMS = {
     ["class Base { constructor(_, public x) {} } export class RaftNode extends Base {}", []],
     ["class Base { constructor(_, public x = 5) {} } export class RaftNode extends Base {}", 5],
     ["export class RaftNode { constructor(_: unknown, private x?: number) { this.x ??= 5; } }", 5],
+    ["export class RaftNode { constructor(_, public x = 5) { Math.random(); } }", 5],
   ],
   python: [
     [`${BASE}class RaftNode(Base): pass`, []],
@@ -35,6 +37,8 @@ for (const [language, programs] of Object.entries(PROGRAMS)) {
       const fields = callGuest(guest, () => toJson(createRaftNode(null, program)));
 
       assert.deepEqual(fields.x, expected, source);
+      const watched = interceptCalls(guest, { RaftNode: "class" }, () => {}).instantiate();
+      assert.equal(watched.RaftNode.length === 1, expected === 5, source);
     }
   });
 }

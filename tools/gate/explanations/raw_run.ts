@@ -5,7 +5,12 @@ import { createWorld } from "@/engine/schedulers/run_scenario.ts";
 import { type Scenario, scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import type { Counterexample, Effect, Monitor, TraceEvent, Violation } from "@/engine/types.ts";
 import { instantiateForNode } from "@/engine/world/fresh_instance.ts";
-import { callGuest, type Exports, type Guest } from "@/engine/world/guest.ts";
+import {
+  callGuest,
+  countRequiredArguments,
+  type Exports,
+  type Guest,
+} from "@/engine/world/guest.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
 import { toJson } from "@/engine/world/to_json.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
@@ -148,15 +153,18 @@ function watchClasses(
   program: Exports,
   onCreated: (object: object) => void,
 ): Exports {
+  const watch = (Class: unknown) => {
+    function Watched(...values: unknown[]): object {
+      const object = Reflect.construct(Class as new () => object, values);
+      onCreated(object);
+      return object;
+    }
+    return Object.defineProperty(Watched, "length", { value: countRequiredArguments(Class) });
+  };
   return Object.fromEntries(
-    Object.entries(program).map(([name, value]) => [
-      name,
-      suite.exports[name] !== "class" ? value : function (...values: unknown[]) {
-        const object = Reflect.construct(value as new () => object, values);
-        onCreated(object);
-        return object;
-      },
-    ]),
+    Object.entries(program).map((
+      [name, value],
+    ) => [name, suite.exports[name] === "class" ? watch(value) : value]),
   );
 }
 
