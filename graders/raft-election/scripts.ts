@@ -53,6 +53,12 @@ export const VOTER_PLANS: readonly Plan[] = [
     WAIT_FOR_ELECTION,
   ),
   createPlan(
+    "a refused candidate of term ten, and a better one of term nine",
+    nodeWithLogScenario,
+    scriptVoteRequest("n2", 10),
+    scriptVoteRequest("n3", 9, [3, 2]),
+  ),
+  createPlan(
     "a leader's heartbeats leave the vote alone",
     oneNodeScenario,
     scriptVoteRequest("n2", 5),

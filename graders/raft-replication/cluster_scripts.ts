@@ -510,6 +510,20 @@ export const REPAIR_PLANS: readonly Plan[] = [
     `,
     inOrderScenario,
   ),
+  // As text, the index of the conflict is below that of the last applied entry.
+  createRepairPlan(
+    "a follower has applied two entries, and a conflict up to the eleventh",
+    `
+    ${elect("n1", "n2", "n3")}
+    ${replicate("n1", "n2 n3", "a")}
+    ${replicate("n1", "n2 n3", "b")}
+    ${scriptCommands(9)}
+    ${dropInFlight("n1", "n2 n3")}
+    ${elect("n2", "n3")}
+    ${[..."stuvwx"].map((body) => replicate("n2", "n3", body)).join("")}
+    ${N1_FALLS_BEHIND_SCRIPT}
+    `,
+  ),
   EQUAL_LOGS_PLAN,
 ];
 

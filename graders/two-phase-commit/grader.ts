@@ -305,6 +305,18 @@ function createCrashPointPlan(name: string, refuse: readonly NodeId[]): Plan {
   });
 }
 
+/** A crash between two saves must not join the second transaction with the first one's vote. */
+const SECOND_TRANSACTION_PLAN = planCrashPoints("a crash at any point of a commit and an abort", {
+  ...createScenario(["n1", "n2"], NO_FAULTS, { transactionCount: 2, commandsUntilMs: 200 }),
+  spawn: spawnWithAnswers((id) => id === "t1"),
+  commands: () =>
+    ["t1", "t2"].map((id, index) => ({
+      atMs: 200 * index,
+      node: "n1",
+      command: { id, client: "client", body: null as never },
+    })),
+});
+
 const { backlogMax } = WORLD.commands;
 
 /** The swarm's recoveries are too short for the largest backlog. */
@@ -426,6 +438,7 @@ const PLANS: readonly Plan[] = [
   ...LONG_OUTAGE_PLANS,
   createCrashPointPlan("a crash at any point of a commit", []),
   createCrashPointPlan("a crash at any point of an abort", ["n3"]),
+  SECOND_TRANSACTION_PLAN,
   planWalks(
     "one participant's id begins with another's",
     createScenario(["n1", "n2", "n21"], LOST_MESSAGE_FAULTS, {
