@@ -5,7 +5,7 @@ import { type Extent, gradeEach } from "../benchmark_exercise.ts";
 
 const SLUG = "raft-replication";
 const PATH = `solutions/${SLUG}/python/solution.py`;
-const ROUNDS = { all: 5, sample: 1 };
+const ROUNDS = { all: 5, sample: 3 };
 const TEXT = 'f"{self.context.id} got {message}, log={self.log}"';
 
 const PRINTS = [
