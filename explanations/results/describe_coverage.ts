@@ -27,11 +27,15 @@ export function describeCoverage(coverage: string): string {
   return new Intl.ListFormat("en-US").format(triedParts);
 }
 
-/** Says that the program's style has weakened a search, or returns "". */
+/** Says that the searches of a passing program have not covered everything, or returns "". */
 export function describeWeakenedSearch(checks: readonly { readonly coverage: string }[]): string {
-  if (!checks.some(({ coverage }) => coverage.includes(GUESSING_SEARCH_TEXT))) return "";
-  return "The search may have skipped some orders of events, since it could not read all of " +
-    "the nodes' state. A function in a field or a generator can cause this.";
+  const parts = checks.flatMap(({ coverage }) => coverage.split("; "));
+  if (parts.some((part) => part.includes(GUESSING_SEARCH_TEXT))) {
+    return "The search may have skipped some orders of events, since it could not read all of " +
+      "the nodes' state. A function in a field or a generator can cause this.";
+  }
+  const isPartial = parts.some((part) => PARTIAL_SEARCH_PATTERN.test(part));
+  return isPartial ? "The search covered only some orders of events." : "";
 }
 
 /** Takes the numbers of states in the searches that finished, and in those that did not. */

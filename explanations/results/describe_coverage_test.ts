@@ -6,7 +6,7 @@ import { planWalks } from "@/engine/schedulers/plan_walks.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Plan, Scenario } from "@/engine/suite.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
-import { describeCoverage } from "./describe_coverage.ts";
+import { describeCoverage, describeWeakenedSearch } from "./describe_coverage.ts";
 
 /** Two nodes that send each other one message. */
 const SCENARIO: Scenario = {
@@ -49,4 +49,9 @@ Deno.test("describeCoverage() does not say every order if a search has stopped e
   );
 
   assert.match(describeCoverage(coverageOf(searches)), /^some orders of events in small clusters/);
+  assert.match(
+    describeWeakenedSearch([{ coverage: coverageOf(searches) }]),
+    /some orders of events/,
+  );
+  assert.equal(describeWeakenedSearch([{ coverage: coverageOf([searches[0]]) }]), "");
 });

@@ -50,8 +50,10 @@ export function huntExercise(options: HuntOptions): number {
     if (result !== undefined && "script" in result) {
       wrongCount++;
       report(`the grader misses ${mutant}. Add this script to it.\n${formatFinding(result)}`);
-    } else if (listed.has(name)) continue;
-    else if (subtle.some((each) => each.name === name)) doubtful.push(`    ${mutant}`);
+      continue;
+    }
+    if (listed.has(name)) continue;
+    if (subtle.some((each) => each.name === name)) doubtful.push(`    ${mutant}`);
     else {
       report(
         `new survivor ${mutant}. Strengthen the grader, or say in ${listPath} why it is right.`,

@@ -500,8 +500,8 @@ export class LocalStore {
 
   /** A sample of steps can afford to look for parts that copies lose, such as a field of an array. */
   #encodeForTest(object: Node | undefined): string {
-    const data = this.#options.testsAllSteps ? object : this.#revealer.reveal(object).data;
-    return encodeGraph(data, this.#exactOptions);
+    const revealed = this.#options.testsAllSteps ? undefined : this.#revealer.reveal(object).data;
+    return encodeGraph([object, revealed], this.#exactOptions);
   }
 
   #intern(made: LocalContent): LocalState {
@@ -560,9 +560,8 @@ export class LocalStore {
     const timers: string[] = [];
     local.timers.forEach((dueMs, name) => timers.push(`${name}+${dueMs - clockMs}`));
     const clock = this.#options.hasClock ? clockMs : "";
-    return `${clock} ${timers.sort().join()} ${disk} ${
-      encodeGraph(local.revealed ?? local.object, how)
-    }`;
+    const fields = encodeGraph(local.revealed ?? local.object, how);
+    return `${clock} ${timers.sort().join()} ${disk} ${fields}`;
   }
 }
 

@@ -4,6 +4,10 @@ import { COPIED_BYTES_MAX, type Keep, NotCopyableError } from "./graph.ts";
 
 /** Maximum depth of the parts that are revealed. */
 const DEPTH_MAX = 200;
+/** Maximum size of a collection that is revealed. A search keeps the result for each state. */
+const SIZE_MAX = 200;
+/** The code of a built-in such as `Error`. A bound function looks the same, but has no name there. */
+const BUILT_IN_CODE = /^function \w+\(\) \{ \[native code\] \}$/;
 
 type Reveal = (part: unknown) => unknown;
 
@@ -43,12 +47,14 @@ export class StateRevealer {
     const known = this.#revealed.get(value);
     if (known !== undefined) return known;
     const parts: unknown[] = [];
-    this.#revealed.set(value, parts);
+    // Symmetry reduction ignores aliases. The number keeps `role = LEADER` apart from an equal object.
+    this.#revealed.set(value, [this.#revealed.size, parts]);
     const reveal = (part: unknown) => this.#revealPart(part, depth + 1);
     if (typeof value === "symbol") parts.push("symbol", value.description);
-    else if (depth > DEPTH_MAX) this.#isComplete = false;
+    else if (depth > DEPTH_MAX || countParts(value) > SIZE_MAX) this.#isComplete = false;
     else if (value instanceof ForeignObject) this.#addForeignParts(parts, value, reveal);
     else if (this.#keep(value) && !this.#isOutermost(value)) parts.push("kept");
+    else if (isBuiltIn(value)) parts.push("built-in", value.name);
     else this.#addParts(parts, value, reveal);
     return parts;
   }
@@ -124,6 +130,16 @@ export class StateRevealer {
 function hasIdentity(value: unknown): value is object | symbol {
   if (typeof value === "object") return value !== null;
   return typeof value === "function" || typeof value === "symbol";
+}
+
+function isBuiltIn(value: object): value is () => unknown {
+  return typeof value === "function" && BUILT_IN_CODE.test(Function.prototype.toString.call(value));
+}
+
+function countParts(value: object): number {
+  if (Array.isArray(value)) return value.length;
+  if (value instanceof Map || value instanceof Set) return value.size;
+  return ArrayBuffer.isView(value) ? 0 : Object.keys(value).length;
 }
 
 function readClassName(prototype: object | null): string | undefined {

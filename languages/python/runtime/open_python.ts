@@ -93,11 +93,8 @@ class RestartingProgram {
 }
 
 function createGuest(program: RestartingProgram, listeners: ProgramListeners): Guest {
-  // A copy of an object gets its own variables, which the program's functions would not see.
-  const isCopyable = !program.running.loaded.hasState ||
-    !Object.values(program.program.exports).includes("function");
   return {
-    stateAccess: isCopyable ? "copy" : "read",
+    stateAccess: findStateAccess(program),
     source: program.program.source,
     literals: program.running.loaded.literals,
     notation: new PythonNotation(listClasses(program.running.shapes, program.program.source)),
@@ -144,6 +141,13 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
         ? owner.readVariables()
         : instances.get(owner)?.readVariables() ?? [],
   };
+}
+
+function findStateAccess({ running, program }: RestartingProgram): Guest["stateAccess"] {
+  if (running.hasLargeVariables) return "none";
+  // A copy of an object gets its own variables, which the program's functions would not see.
+  const hasFunctions = Object.values(program.exports).includes("function");
+  return running.loaded.hasState && hasFunctions ? "read" : "copy";
 }
 
 /** The handle of a result of `createExports`. */

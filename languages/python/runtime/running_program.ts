@@ -32,6 +32,9 @@ const SWEEP_FUEL = 50 * FUEL_PER_CALL;
 /** Fuel for a call that also reports to a probe. */
 const PROBED_CALL_FUEL = 10 * FUEL_PER_CALL;
 
+/** Maximum size of the pickled variables that a search reads. It keeps them for each state. */
+const READ_VARIABLES_BYTES_MAX = 4_000;
+
 /** The variables outside of objects, which belong to one call of `instantiate`. */
 export class Globals extends Handle {
   constructor(instance: Instance, readonly random: () => number) {
@@ -114,6 +117,11 @@ export class RunningProgram {
       this.#store.add(globals, python.run("read_globals"));
       return this.#store.pickle(globals);
     });
+  }
+
+  /** True if the file's top level leaves too much data for `readVariables`, such as a large table. */
+  get hasLargeVariables(): boolean {
+    return this.#initialGlobals.bytes.length > READ_VARIABLES_BYTES_MAX;
   }
 
   /** Returns new variables for the outside of objects, with their first values. */
@@ -234,14 +242,14 @@ export class RunningProgram {
 
   /** Returns all that an object's behavior depends on, which includes the variables outside of it. */
   readState({ handle, globals }: Receiver): unknown {
-    if (this.loaded.hasState) return this.readVariables(globals, handle);
+    if (this.loaded.hasState && !this.hasLargeVariables) return this.readVariables(globals, handle);
     return this.meter.guard(() => this.#stateReader.read(this.#store.load(handle), []));
   }
 
   /** Returns the variables outside of objects, and any objects that may share parts with them. */
   readVariables(globals: Globals, ...objects: Handle[]): unknown[] {
     const python = this.#python;
-    if (!this.loaded.hasState) return [];
+    if (!this.loaded.hasState || this.hasLargeVariables) return [];
     return this.meter.guard(() => {
       const pointers = [globals, ...objects].map((each) => python.hold(this.#store.load(each)));
       const list = python.run("list_variables", ...pointers);

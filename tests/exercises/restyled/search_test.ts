@@ -52,6 +52,7 @@ const HIDEOUTS = new Map<typeof loadPython, readonly Hideout[]>([
     ["", "#seen = ''", "this.#seen"],
     ["let seen = ''", "", "seen"],
     ["let seen = ''; Math.random()", "", "seen"],
+    ["const top = Array(5000).fill('')", "", "top[4999]"],
     ["{ var seen = ''; }", "", "seen"],
     ["const top = new Map([[1, { seen: '' }]])", "", "top.get(1).seen"],
     ["function f() {} f.seen = ''", "", "f.seen"],
@@ -72,6 +73,7 @@ const HIDEOUTS = new Map<typeof loadPython, readonly Hideout[]>([
   ]],
   [loadPython, [
     ["seen = ''", "", "seen"],
+    ["TOP = [''] * 5000", "", "TOP[-1]"],
     ["TOP = {1: ''}", "", "TOP[1]"],
     ["", "text = ''", "Node.text"],
     ["def get(kept=['']): return kept", "", "get()[0]"],

@@ -239,7 +239,11 @@ def install_globals(values: list[object]) -> None:
 
 def list_variables(values: list[object], *objects: object) -> list[object]:
     state.store()
-    return [*values[: len(state.variables)], *objects]
+    variables = values[: len(state.variables)]
+    # Whether a node has logged yet must not set its states apart, or a search would cover less.
+    if (logging := sys.modules.get("own_logging")) is not None:
+        variables = [each for each in variables if not logging._affects_only_output(each)]
+    return [*variables, *objects]
 
 
 def pickle_all(*values: object) -> bytes | None:

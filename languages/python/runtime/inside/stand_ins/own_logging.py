@@ -59,6 +59,10 @@ def _to_level(level: int | str) -> int:
     return number
 
 
+def _affects_only_output(variable: object) -> bool:
+    return type(variable) is _Configuration and not variable.is_observed
+
+
 def _observe_if_own(part: object, *standard: type) -> None:
     if part is not None and type(part) not in standard:
         _node.is_observed = True
