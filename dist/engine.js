@@ -5694,6 +5694,8 @@ var ReorderedStates = class {
 
 // engine/schedulers/search/reveal_state.ts
 var DEPTH_MAX2 = 200;
+var SIZE_MAX = 200;
+var BUILT_IN_CODE = /^function \w+\(\) \{ \[native code\] \}$/;
 var StateRevealer = class {
   #guest;
   #keep;
@@ -5716,12 +5718,13 @@ var StateRevealer = class {
     const known = this.#revealed.get(value);
     if (known !== void 0) return known;
     const parts = [];
-    this.#revealed.set(value, parts);
+    this.#revealed.set(value, [this.#revealed.size, parts]);
     const reveal = (part) => this.#revealPart(part, depth + 1);
     if (typeof value === "symbol") parts.push("symbol", value.description);
-    else if (depth > DEPTH_MAX2) this.#isComplete = false;
+    else if (depth > DEPTH_MAX2 || countParts(value) > SIZE_MAX) this.#isComplete = false;
     else if (value instanceof ForeignObject) this.#addForeignParts(parts, value, reveal);
     else if (this.#keep(value) && !this.#isOutermost(value)) parts.push("kept");
+    else if (isBuiltIn(value)) parts.push("built-in", value.name);
     else this.#addParts(parts, value, reveal);
     return parts;
   }
@@ -5789,6 +5792,14 @@ var StateRevealer = class {
 function hasIdentity(value) {
   if (typeof value === "object") return value !== null;
   return typeof value === "function" || typeof value === "symbol";
+}
+function isBuiltIn(value) {
+  return typeof value === "function" && BUILT_IN_CODE.test(Function.prototype.toString.call(value));
+}
+function countParts(value) {
+  if (Array.isArray(value)) return value.length;
+  if (value instanceof Map || value instanceof Set) return value.size;
+  return ArrayBuffer.isView(value) ? 0 : Object.keys(value).length;
 }
 function readClassName(prototype) {
   if (prototype === null || !Object.hasOwn(prototype, "constructor")) return void 0;
@@ -6096,8 +6107,8 @@ var LocalStore = class {
   }
   /** A sample of steps can afford to look for parts that copies lose, such as a field of an array. */
   #encodeForTest(object) {
-    const data = this.#options.testsAllSteps ? object : this.#revealer.reveal(object).data;
-    return encodeGraph(data, this.#exactOptions);
+    const revealed = this.#options.testsAllSteps ? void 0 : this.#revealer.reveal(object).data;
+    return encodeGraph([object, revealed], this.#exactOptions);
   }
   #intern(made) {
     const { node, durable, unsynced, timers, clockMs, object, history } = made;
@@ -6149,7 +6160,8 @@ var LocalStore = class {
     const timers = [];
     local.timers.forEach((dueMs, name) => timers.push(`${name}+${dueMs - clockMs}`));
     const clock = this.#options.hasClock ? clockMs : "";
-    return `${clock} ${timers.sort().join()} ${disk} ${encodeGraph(local.revealed ?? local.object, how)}`;
+    const fields = encodeGraph(local.revealed ?? local.object, how);
+    return `${clock} ${timers.sort().join()} ${disk} ${fields}`;
   }
 };
 function clockAt({ clockMs, timers }, input) {

@@ -205,9 +205,9 @@ export default {
       [
         `  onMessage(_from: GroupId, message: Handover | Receipt): void {
     this.context.append(message);`,
-        `  onMessage(from: GroupId, message: Handover | number): void {
-    if (typeof message !== "number") return this.context.append(message);
-    const { number, shard, to } = this.sent[message] ?? {};
+        `  onMessage(from: GroupId, message: Handover | { op: "receipt"; ticket: number }): void {
+    if (message.op === "install") return this.context.append(message);
+    const { number, shard, to } = this.sent[message.ticket] ?? {};
     if (to === from) this.context.append({ op: "forget", number, shard });`,
       ],
       [
@@ -221,7 +221,7 @@ export default {
       ],
       [
         `this.context.send(from, { op: "forget", number, shard });`,
-        "this.context.send(from, ticket);",
+        `this.context.send(from, { op: "receipt", ticket });`,
       ],
     ],
   },
