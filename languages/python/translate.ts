@@ -11,7 +11,10 @@ const WORDS: Words = [
   [/\bNumber\.MAX_SAFE_INTEGER\b/g, "2**53 - 1"],
   [/\bRangeError\b/g, "ValueError"],
   [/\b(?:undefined|null)\b/g, "None"],
-  [/(?<=[:=] ?|returned |`)(?:true|false)\b|\btrue(?= or false)|(?<=true or )false/g, capitalize],
+  [
+    /(?<=[:=] ?|returned |with success |`)(?:true|false)\b|\btrue(?= or false)|(?<=true or )false/g,
+    capitalize,
+  ],
   [/\b([Aa])n array\b/g, "$1 list"],
   [/\b([Aa]) Map\b/g, "$1 dict"],
   [/\b(?:Map|Set) \{/g, "{"],

@@ -52,6 +52,7 @@ export const INHERITANCES: readonly Inheritance[] = [
         "own_vote_not_saved",
         "recovery_saves_the_term_first",
         "repeated_vote_is_not_synced",
+        "request_ids_repeat",
         "restart_drops_own_vote",
         "restart_withdraws_own_vote",
         "saves_later",
