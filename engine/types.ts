@@ -381,7 +381,17 @@ export interface TraceEvent {
   /** Effects that the handler requested, in order. Each send includes the message's name. */
   readonly effects: readonly TraceEffect[];
   /** The node's fields that changed: path, value before and value after, as JSON data. */
-  readonly changes: readonly { path: string; before: unknown; after: unknown; isRemoved?: true }[];
+  readonly changes: readonly {
+    path: string;
+    /**
+     * The parts of the path, if a key contains a dot. Also if an item becomes null, which in the
+     * oldest traces means that it is removed.
+     */
+    keys?: readonly string[];
+    before: unknown;
+    after: unknown;
+    isRemoved?: true;
+  }[];
   /** The exception that the handler threw, if any. */
   readonly threw?: string;
   /** True if the node crashed inside the handler, after the effects shown here. */
@@ -522,6 +532,8 @@ export interface Counterexample {
   /** The violation's operations, if it has any. */
   readonly operations?: readonly ClientOperation[];
   readonly firstNaN?: FirstNaN;
+  /** The state to which the first changes apply. Absent in older runs, and if it is very large. */
+  readonly start?: readonly InitialNodeState[];
   /** Output of the program in the steps of the trace. Absent if it printed nothing. */
   readonly output?: Output;
 }
@@ -548,6 +560,17 @@ export interface PrintedLine {
   readonly step?: number;
   readonly node?: NodeId;
   readonly text: string;
+}
+
+/** State of a node that has just started. */
+export interface InitialNodeState {
+  readonly node: NodeId;
+  readonly fields: unknown;
+  readonly fieldTypes?: DataTypes;
+  /** When each of its timers is due, in virtual milliseconds. */
+  readonly timers: readonly { readonly name: string; readonly atMs: number }[];
+  /** The saves and writes that make up its disk, unless that is empty. */
+  readonly disk?: readonly TraceEffect[];
 }
 
 /** Summary of a run from its culprit to its end, during which an expected event did not happen. */

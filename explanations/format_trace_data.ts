@@ -6,6 +6,7 @@ import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { escapeConfusingCharacters } from "@/engine/monitors/canonical_text.ts";
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { countParts, listParts } from "@/engine/world/to_json.ts";
 import {
   spellConstant,
   spellContainer,
@@ -80,15 +81,6 @@ export function summarizeData(
   return text;
 }
 
-/** Returns the size of a list or object, with the parts that its trace has left out. */
-export function countParts(value: object): number {
-  const parts = Object.entries(value);
-  const [key, last] = parts.at(-1) ?? [];
-  const mark = typeof last !== "string" ? "" : key === "…" ? `… ${last}` : last;
-  const [, missing] = /^… (\d+) more$/.exec(mark) ?? [];
-  return missing === undefined ? parts.length : parts.length - 1 + Number(missing);
-}
-
 /** Returns the name of a message or command as its program writes it: `Put` for the op "put". */
 export function nameMessageType(message: unknown, types?: DataTypes): string | undefined {
   return types?.kind === "instance" ? types.name : splitMessage(message).type;
@@ -101,7 +93,7 @@ export function unwrapFields(text: string, types?: DataTypes): string {
 
 /** Returns an object's fields, except the one with which a grader tells its nodes to misbehave. */
 export function listShownFields(value: object): [string, unknown][] {
-  return Object.entries(value).filter(([name]) => name !== "isUnlucky");
+  return listParts(value).filter(([name]) => name !== "isUnlucky");
 }
 
 function formatValue(

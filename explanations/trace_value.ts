@@ -1,7 +1,7 @@
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
+import { listParts, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { toEngineName } from "./engine_names.ts";
 import { listShownFields, summarizeData, unwrapFields } from "./format_trace_data.ts";
 import type { Code } from "./sentence.ts";
@@ -50,8 +50,8 @@ export class TraceValue {
   }
 
   items(): TraceValue[] {
-    return (Array.isArray(this.data) ? this.data : []).map((item, index) =>
-      new TraceValue(item, selectTypes(this.types, String(index)), this.isEvidence)
+    return listParts(Array.isArray(this.data) ? this.data : []).map(([index, item]) =>
+      new TraceValue(item, selectTypes(this.types, index), this.isEvidence)
     );
   }
 

@@ -133,6 +133,7 @@ const readEvent = objectReader({
   changes: listReader(
     objectReader({
       path: textReader(TEXT_LENGTH_MAX),
+      keys: optionalField(readIds),
       before: readData,
       after: readData,
       isRemoved: trueField,
@@ -265,6 +266,20 @@ const readStall = objectReader({
   losses: optionalField(listReader(readLoss, 1_000)),
 });
 
+const readStart = listReader(
+  objectReader({
+    node: readName,
+    fields: readData,
+    fieldTypes: typesField,
+    timers: listReader(
+      objectReader({ name: readName, atMs: numberReader(-Number.MAX_VALUE, Number.MAX_VALUE) }),
+      LIST_LENGTH_MAX,
+    ),
+    disk: optionalField(listReader(readEffect, LIST_LENGTH_MAX)),
+  }),
+  1_000,
+);
+
 const readCounterexample = objectReader({
   check: readName,
   plan: readName,
@@ -292,6 +307,7 @@ const readCounterexample = objectReader({
   stall: optionalField(readStall),
   operations: optionalField(listReader(readOperation, 1_000)),
   firstNaN: optionalField(readFirstNaN),
+  start: optionalField(readStart),
   output: optionalField(readOutput),
 }) as Reader<Counterexample>;
 
@@ -320,15 +336,7 @@ const readReplay = objectReader({
   logs: optionalField(
     listReader(listReader(listReader(readData, LIST_LENGTH_MAX), LIST_LENGTH_MAX), LIST_LENGTH_MAX),
   ),
-  start: listReader(
-    objectReader({
-      node: readName,
-      fields: readData,
-      fieldTypes: typesField,
-      timers: listReader(objectReader({ name: readName, atMs: readAtMs }), LIST_LENGTH_MAX),
-    }),
-    1_000,
-  ),
+  start: readStart,
   isCut: readFlag,
 });
 

@@ -1,5 +1,5 @@
 import type { DataTypes, TraceEffect, TraceEvent } from "../types.ts";
-import { UNDEFINED_TEXT } from "../world/to_json.ts";
+import { countParts, CUT, listKeys, PARTS_MAX, UNDEFINED_TEXT } from "../world/to_json.ts";
 import { type FoldableRun, foldEvents, type TraceRow } from "./fold_events.ts";
 import { splitMessage } from "./message_type.ts";
 
@@ -9,9 +9,6 @@ const COMPLETE_LENGTH_MAX = 200_000;
 const DETAILED_LENGTH_MAX = 500_000;
 /** Maximum length of a small value, as JSON. */
 const VALUE_LENGTH_MAX = 200;
-
-/** Stands for a value that an abridged event has lost. */
-const OMITTED = "…";
 
 /**
  * Returns the events of a counterexample. If the trace is long, its folded events lose their large
@@ -43,7 +40,7 @@ export function abridgeEvents(
 
 /** Returns whether a value in a trace stands for one that was left out. */
 export function isOmitted(value: unknown): boolean {
-  return Array.isArray(value) ? value.length === 1 && value[0] === OMITTED : value === OMITTED;
+  return Array.isArray(value) ? value.length === 1 && value[0] === CUT : value === CUT;
 }
 
 /**
@@ -61,7 +58,7 @@ export function isSameEvent(one: TraceEvent, other: TraceEvent | undefined): boo
 
 /**
  * Older traces do not describe a crash inside a handler, have null for undefined, list other changes
- * of fields, and have neither types nor calls.
+ * of fields, keep other parts of long values, and have neither types nor calls.
  */
 function formatEssentials(event: TraceEvent): string {
   const essentials = {
@@ -75,7 +72,11 @@ function formatEssentials(event: TraceEvent): string {
     checkCalls: undefined,
     effects: event.effects.map((effect) => ({ ...effect, types: undefined })),
   };
-  return JSON.stringify(essentials, (_key, value) => value === UNDEFINED_TEXT ? null : value);
+  return JSON.stringify(essentials, (key, value) => {
+    const isCut = key !== "effects" && isContainer(value) && countParts(value) > PARTS_MAX;
+    if (isCut) return countParts(value);
+    return value === UNDEFINED_TEXT ? null : value;
+  });
 }
 
 function mapFolds(
@@ -115,10 +116,12 @@ function omitOverwrittenChanges(events: readonly TraceEvent[]): TraceEvent[] {
     ...event,
     changes: event.changes.flatMap((change) => {
       const field = `${event.node} ${change.path}`;
-      if (lastSteps.get(field) === event.step) return [change];
+      const resizesList = listKeys(change).at(-1) === CUT;
+      if (resizesList || lastSteps.get(field) === event.step) return [change];
       if (omittedFields.has(field)) return [];
       omittedFields.add(field);
-      return [{ path: change.path, before: change.before, after: OMITTED }];
+      const { path, keys, before } = change;
+      return [{ path, ...keys && { keys }, before, after: CUT }];
     }),
   }));
 }
@@ -153,10 +156,10 @@ function omitMessages(event: TraceEvent): TraceEvent {
 function abridgePayload<Owner extends TraceEvent | TraceEffect>(owner: Owner): Owner {
   const { payload } = owner;
   if (!isContainer(payload) || JSON.stringify(payload).length <= VALUE_LENGTH_MAX) return owner;
-  if (Array.isArray(payload)) return { ...owner, payload: [OMITTED] };
+  if (Array.isArray(payload)) return { ...owner, payload: [CUT] };
   const fields = Object.entries(payload).map((
     [key, part],
-  ) => [key, isContainer(part) ? OMITTED : part]);
+  ) => [key, isContainer(part) ? CUT : part]);
   return { ...owner, payload: Object.fromEntries(fields) };
 }
 
@@ -169,9 +172,7 @@ function omitContent<Owner extends TraceEvent | TraceEffect>(owner: Owner): Owne
   const typeFields = Object.entries(payload).filter(([key]) => !Object.hasOwn(content, key));
   return {
     ...owner,
-    payload: Array.isArray(payload)
-      ? [OMITTED]
-      : { ...Object.fromEntries(typeFields), [OMITTED]: OMITTED },
+    payload: Array.isArray(payload) ? [CUT] : { ...Object.fromEntries(typeFields), [CUT]: CUT },
     ...types && { types: {} },
   };
 }

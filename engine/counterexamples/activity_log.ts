@@ -1,5 +1,5 @@
 import type { Data, Moment, Monitor, NodeId, Observation, RepeatedEvent } from "../types.ts";
-import { type Json, toJson } from "../world/to_json.ts";
+import { countParts, CUT, type Json, toJson } from "../world/to_json.ts";
 import { findType } from "./message_type.ts";
 
 /** Minimum number of similar events that count as a loop. */
@@ -114,14 +114,16 @@ export function shortenValue(value: Json): Json {
   return Object.fromEntries(fields.map(([key, part]) => [key, cutValue(part)]));
 }
 
-/** Keeps the first parts of a long list or object, followed by "…". */
+/** Keeps the last items of a long list, or the first fields of a large object, and marks the cut. */
 function cutValue(value: Json): Json {
   if (typeof value !== "object" || value === null) return value;
-  const parts = Object.entries(value);
+  const parts = Array.isArray(value) ? Object.entries(value).reverse() : Object.entries(value);
   let length = 0;
   const kept = parts.filter((part) => (length += JSON.stringify(part).length) <= VALUE_LENGTH_MAX);
   if (kept.length === parts.length) return value;
-  return Array.isArray(value)
-    ? [...kept.map(([, item]) => item), "…"]
-    : Object.fromEntries([...kept, ["…", "…"]]);
+  if (!Array.isArray(value)) return Object.fromEntries([...kept, [CUT, CUT]]);
+  return [
+    `${CUT} ${countParts(value) - kept.length} more`,
+    ...kept.map(([, item]) => item).reverse(),
+  ];
 }

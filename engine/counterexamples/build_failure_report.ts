@@ -2,7 +2,7 @@ import { createWorld, type ScenarioReplay } from "../schedulers/run_scenario.ts"
 import { type Check, type Plan, type RunContext, scenarioOfRun, type Suite } from "../suite.ts";
 import { type CheckResult, type Counterexample, TRACE_VERSION } from "../types.ts";
 import type { NodeId, Roles, TraceEvent, Violation } from "../types.ts";
-import { describeNode, listProvidedNodes } from "../world/recorder.ts";
+import { describeStart, listProvidedNodes } from "../world/recorder.ts";
 import { abridgeEvents } from "./abridge_events.ts";
 import { addCalls } from "./add_calls.ts";
 import { causalSlice } from "./causal_slice.ts";
@@ -35,6 +35,8 @@ export interface FailureReportOptions {
 
 /** Maximum number of events after the culprit that a trace gets in order to show a stall. */
 const STALL_EVENTS_MAX = 300;
+/** Maximum length of the nodes' first state in a counterexample, as JSON. */
+const START_LENGTH_MAX = 20_000;
 
 /** Turns a failing run into a message for the learner and a counterexample that can be replayed. */
 export function buildFailureReport(options: FailureReportOptions): CheckResult {
@@ -52,7 +54,8 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const idleNodes = findIdleNodes({ ...run, events });
   const stall = idleNodes &&
     findStall({ ...repeatable, world, culprit, events, suspects: [...idleNodes, ...namedNodes] });
-  const firstNaN = findFirstNaN(events, () => readStartFields(repeatable));
+  const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
+  const firstNaN = findFirstNaN(events, () => start);
   const counterexample = extendToStall({
     check: check.name,
     plan: plan.name,
@@ -75,6 +78,7 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     ...details,
     ...stall && { stall },
     ...firstNaN && { firstNaN },
+    ...JSON.stringify(start).length <= START_LENGTH_MAX && { start },
   }, repeatable);
   const trace = addCalls({
     ...counterexample.trace,
@@ -113,12 +117,6 @@ export function readViolationDetails(
     ...position && { position },
     ...exception && { exception },
   };
-}
-
-function readStartFields(run: RepeatableRun): { node: NodeId; fields: unknown }[] {
-  const world = createWorld({ ...run, monitors: [] });
-  const { guest } = run.runContext;
-  return world.nodes.map((node, index) => ({ node, fields: describeNode(guest, world, index) }));
 }
 
 /**

@@ -1,5 +1,5 @@
-import type { FirstNaN, TraceEffect, TraceEvent } from "../types.ts";
-import type { InitialNodeState } from "./replay_request.ts";
+import type { FirstNaN, InitialNodeState, TraceEffect, TraceEvent } from "../types.ts";
+import { listParts } from "../world/to_json.ts";
 
 /** Stands for NaN in a trace: see `toJson`. */
 const NAN_TEXT = "NaN";
@@ -46,7 +46,7 @@ export function findFirstNaN(
 function findPath(value: unknown, path: readonly string[] = []): readonly string[] | undefined {
   if (value === NAN_TEXT) return path;
   if (typeof value !== "object" || value === null) return undefined;
-  for (const [name, part] of Object.entries(value)) {
+  for (const [name, part] of listParts(value)) {
     const found = findPath(part, [...path, name]);
     if (found !== undefined) return found;
   }

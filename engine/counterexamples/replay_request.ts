@@ -7,7 +7,7 @@ import { EVENTS_MAX } from "./events_shown.ts";
 import { type CounterexampleRef, findPlan } from "./find_plan.ts";
 import type { Guest } from "../world/guest.ts";
 import { enabledActions } from "../world/enabled_actions.ts";
-import { describeNode, findFieldTypes, listProvidedNodes, Recorder } from "../world/recorder.ts";
+import { describeStart, listProvidedNodes, Recorder } from "../world/recorder.ts";
 import { replay } from "./replay.ts";
 import { type ExecutedCode, traceFailedCall } from "./trace_failed_call.ts";
 import { NO_EXCEPTION } from "../run_suite.ts";
@@ -17,9 +17,8 @@ import { type RunContext, scenarioOfRun, type Suite } from "../suite.ts";
 import type {
   Action,
   Counterexample,
-  DataTypes,
+  InitialNodeState,
   Monitor,
-  NodeId,
   Schedule,
   Trace,
   TraceEvent,
@@ -69,14 +68,7 @@ export interface ReplayedRun {
   readonly isCut: boolean;
 }
 
-/** State of a node that has just started. */
-export interface InitialNodeState {
-  readonly node: NodeId;
-  readonly fields: unknown;
-  readonly fieldTypes?: DataTypes;
-  /** When each of its timers is due, in virtual milliseconds. */
-  readonly timers: readonly { readonly name: string; readonly atMs: number }[];
-}
+export type { InitialNodeState };
 
 /** The values of one call of `console.log`, as JSON data. */
 export type LoggedValues = readonly unknown[];
@@ -242,9 +234,7 @@ function setUpReplay({ suite, guest, seed, claim }: ReplayOptions): ReplaySetup 
         return check === found.check ? reportStep(monitor, (step) => reportedStep = step) : monitor;
       });
       const world = createReplayWorld(recorder, guest, monitors);
-      const start = world.nodes.map((node, index) =>
-        recordInitialState(guest, world, { node, index })
-      );
+      const start = describeStart(guest, world);
       replay(world, schedule);
       const { schedule: performed, steps, events } = recorder;
       return { schedule: performed, steps, events, world, start, reportedStep };
@@ -329,17 +319,6 @@ function buildReplayedRun(
     start: run.start,
     isCut: !endsAtFailure && run.events.length > events.length,
   };
-}
-
-function recordInitialState(
-  guest: Guest,
-  world: World,
-  { node, index }: { readonly node: NodeId; readonly index: number },
-): InitialNodeState {
-  const timers = [...world.states[index].timers.values()].map(({ name, atMs }) => ({ name, atMs }));
-  const fields = describeNode(guest, world, index);
-  const fieldTypes = findFieldTypes(guest, world.states[index].process.node, fields);
-  return { node, fields, ...fieldTypes && { fieldTypes }, timers };
 }
 
 /** Returns the result of each check that watches the run, the failed one first. */

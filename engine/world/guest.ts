@@ -69,6 +69,8 @@ export interface Guest {
   withLogListener?(onLog: (...values: unknown[]) => void): Guest | undefined;
   /** Returns the values of an object's `#` fields, for checks of what a program keeps in memory. */
   readPrivateFields?(instance: object): readonly unknown[];
+  /** Returns an object's `#` fields with their names, for a trace. */
+  readonly listPrivateFields?: (instance: object) => readonly (readonly [string, unknown])[];
   /** Returns the top-level variables of a result of `instantiate`, or of an exported class's object. */
   readVariables?(owner: object): readonly unknown[];
   /** Reads a function or class. An outermost one is the program's, and sees only top-level variables. */

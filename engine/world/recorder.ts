@@ -3,6 +3,7 @@ import {
   type Command,
   type DataTypes,
   type Effect,
+  type InitialNodeState,
   type ProvidedCode,
   type Trace,
   TRACE_VERSION,
@@ -241,6 +242,25 @@ export function listProvidedNodes({ nodes, states }: World): Pick<Trace, "provid
   return entries.length === 0 ? {} : { provided: Object.fromEntries(entries) };
 }
 
+/** Returns the state of a world's nodes before its first step. */
+export function describeStart(guest: Guest, world: World): InitialNodeState[] {
+  return world.states.map(({ process, provided: code, timers }, index) => {
+    const fields = describeNode(guest, world, index);
+    const fieldTypes = findFieldTypes(guest, process.node, fields);
+    const disk = [
+      ...[...process.durable].map(([key, value]): Effect => ({ kind: "save", key, value })),
+      ...[...process.unsynced].map(([key, value]): Effect => ({ kind: "write", key, value })),
+    ].map((effect) => describeEffect(world, effect, { code }));
+    return {
+      node: world.nodes[index],
+      fields,
+      ...fieldTypes && { fieldTypes },
+      timers: [...timers.values()].map(({ name, atMs }) => ({ name, atMs })),
+      ...disk.length > 0 && { disk },
+    };
+  });
+}
+
 /** Returns a node's fields as JSON data. */
 export function describeNode(guest: Guest, world: World, index: number): Json {
   const { node, context } = world.states[index].process;
@@ -248,7 +268,7 @@ export function describeNode(guest: Guest, world: World, index: number): Json {
   const isContext = (value: object) =>
     Object.getOwnPropertyDescriptor(value, "random")?.value === context.random && "peers" in value;
   try {
-    return callGuest(guest, () => toJson(node ?? {}, isContext));
+    return callGuest(guest, () => toJson(node ?? {}, isContext, guest.listPrivateFields));
   } catch (error) {
     // A getter of the program threw. Leave out this node's state.
     if (error instanceof GuestExceptionError) return {};

@@ -7,30 +7,64 @@ export type Json = null | boolean | number | string | readonly Json[] | {
 
 /** Maximum number of nested objects in a value; deeper ones become "…". */
 const DEPTH_MAX = 8;
-/** Maximum number of items of a list or fields of an object. */
-const PARTS_MAX = 64;
+/** Maximum number of items of a list or fields of an object. The last ones stay, as the newest. */
+export const PARTS_MAX = 64;
 /** Maximum number of characters of a text. */
 const TEXT_LENGTH_MAX = 400;
 
 /** Stands for undefined, which JSON does not have. A learner who never wrote null must not see it. */
 export const UNDEFINED_TEXT = "undefined";
 
-/** Returns whether to leave out an object. */
-type IsHidden = (value: object) => boolean;
+/** Stands for a value that is left out. As a key, it has the number of such parts: "6 more". */
+export const CUT = "…";
+
+type Field = readonly [key: string, value: unknown];
+
+interface Reading {
+  /** Returns whether to leave out an object. */
+  readonly isHidden: (value: object) => boolean;
+  readonly listPrivateFields?: (value: object) => readonly Field[];
+}
 
 /**
  * Converts a value to readable JSON for a trace: Map becomes an object or a list of pairs, Set a
  * list, bigint a number with an n. Values that are too deep or too long are cut and marked. Reads
  * the value's fields, so it must run under the guest's meter.
  */
-export function toJson(value: unknown, isHidden: IsHidden = () => false): Json {
-  return convert(value, isHidden, 0);
+export function toJson(
+  value: unknown,
+  isHidden: Reading["isHidden"] = () => false,
+  listPrivateFields?: Reading["listPrivateFields"],
+): Json {
+  return convert(value, { isHidden, listPrivateFields }, 0);
 }
 
 /** @deprecated Use `toJson`. */
 export const fieldsToJson = toJson;
 
-function convert(value: unknown, isHidden: IsHidden, depth: number): Json {
+/** Like `Object.entries`, but the items of a cut list have their true indexes, after the key `CUT`. */
+export function listParts<Part = Json>(container: object): [string, Part][] {
+  const cutCount = Array.isArray(container) ? readCutCount(container[0]) : 0;
+  if (cutCount === 0) return Object.entries(container);
+  return Object.values(container)
+    .map((item, place) => [place === 0 ? CUT : String(cutCount + place - 1), item]);
+}
+
+/** Returns 6 for the item "… 6 more", and 0 for anything else. */
+export function readCutCount(item: unknown): number {
+  return typeof item === "string" ? Number(/^… (\d+) more$/.exec(item)?.[1] ?? 0) : 0;
+}
+
+/** Returns the size of a list or object, with the parts that are cut. Older traces cut a list's end. */
+export function countParts(container: object): number {
+  const { [CUT]: rest } = container as Record<string, unknown>;
+  const cutCount = Array.isArray(container)
+    ? readCutCount(container[0]) || readCutCount(container.at(-1))
+    : readCutCount(typeof rest === "string" && `${CUT} ${rest}`);
+  return Object.keys(container).length + Math.max(0, cutCount - 1);
+}
+
+function convert(value: unknown, reading: Reading, depth: number): Json {
   switch (typeof value) {
     case "string":
       return shortenText(value);
@@ -44,15 +78,15 @@ function convert(value: unknown, isHidden: IsHidden, depth: number): Json {
       return UNDEFINED_TEXT;
     case "object":
       if (value === null) return null;
-      if (value instanceof ForeignObject) return convert(value.readFields(), isHidden, depth);
-      return depth >= DEPTH_MAX ? "…" : convertObject(value, isHidden, depth + 1);
+      if (value instanceof ForeignObject) return convert(value.readFields(), reading, depth);
+      return depth >= DEPTH_MAX ? CUT : convertObject(value, reading, depth + 1);
     default:
       return `(${typeof value})`;
   }
 }
 
-function convertObject(value: object, isHidden: IsHidden, depth: number): Json {
-  const convertPart = (part: unknown) => convert(part, isHidden, depth);
+function convertObject(value: object, reading: Reading, depth: number): Json {
+  const convertPart = (part: unknown) => convert(part, reading, depth);
   if (Array.isArray(value) || value instanceof Uint8Array) return convertList(value, convertPart);
   if (value instanceof Set) return convertList([...value], convertPart);
   if (value instanceof Map) {
@@ -61,8 +95,9 @@ function convertObject(value: object, isHidden: IsHidden, depth: number): Json {
       ? convertFields(entries, convertPart)
       : convertList(entries, convertPart);
   }
-  const fields = Object.entries(value).filter(([, part]) =>
-    !(typeof part === "object" && part !== null && isHidden(part)) &&
+  const privateFields = reading.listPrivateFields?.(value) ?? [];
+  const fields = [...Object.entries(value), ...privateFields].filter(([, part]) =>
+    !(typeof part === "object" && part !== null && reading.isHidden(part)) &&
     typeof part !== "function"
   );
   const labeled = readTypeLabel(fields);
@@ -70,18 +105,18 @@ function convertObject(value: object, isHidden: IsHidden, depth: number): Json {
 }
 
 function convertList(list: ArrayLike<unknown>, convertPart: (part: unknown) => Json): Json {
-  const shown = Array.prototype.slice.call(list, 0, PARTS_MAX).map(convertPart);
-  return list.length > PARTS_MAX ? [...shown, `… ${list.length - PARTS_MAX} more`] : shown;
+  const shown = Array.from(Array.prototype.slice.call(list, -PARTS_MAX), convertPart);
+  return list.length > PARTS_MAX ? [`${CUT} ${list.length - PARTS_MAX} more`, ...shown] : shown;
 }
 
 function convertFields(
-  fields: readonly (readonly [string, unknown])[],
+  fields: readonly Field[],
   convertPart: (part: unknown) => Json,
 ): Json {
-  const entries = fields.slice(0, PARTS_MAX).map(([key, part]) =>
+  const entries = fields.slice(-PARTS_MAX).map(([key, part]) =>
     [shortenText(key), convertPart(part)] as const
   );
-  if (fields.length > PARTS_MAX) entries.push(["…", `${fields.length - PARTS_MAX} more`]);
+  if (fields.length > PARTS_MAX) entries.unshift([CUT, `${fields.length - PARTS_MAX} more`]);
   // Unlike an assignment, `fromEntries` treats "__proto__" as an ordinary key.
   return Object.fromEntries(entries);
 }
@@ -101,6 +136,8 @@ function describeNumber(value: number): string {
 /** A field that differs between two states, with its path: `log.0.term`. */
 export interface Change {
   readonly path: string;
+  /** The parts of the path, if it could be misread: see `TraceEvent.changes`. */
+  readonly keys?: readonly string[];
   readonly before: Json;
   readonly after: Json;
   /** True if the field no longer exists. `after` is null then. */
@@ -109,36 +146,46 @@ export interface Change {
 
 /** Returns all fields that differ. An added or removed object counts as one change. */
 export function changesBetween(before: Json, after: Json): Change[] {
-  const changes: Change[] = [];
-  collectChanges(before, after, "", changes);
-  return changes;
+  return listChanges(before, after, []);
 }
 
-function collectChanges(before: Json, after: Json, path: string, changes: Change[]): void {
-  if (before === after || changes.length >= PARTS_MAX) return;
-  if (
-    !isContainer(before) || !isContainer(after) || Array.isArray(before) !== Array.isArray(after)
-  ) {
-    changes.push({ path, before: before ?? null, after: after ?? null });
-    return;
+/** Returns the keys and indexes that lead to a changed field. */
+export function listKeys({ path, keys }: Pick<Change, "path" | "keys">): readonly string[] {
+  return keys ?? path.split(".");
+}
+
+/** Undefined stands for a field that does not exist. */
+function listChanges(before: Json | undefined, after: Json | undefined, keys: string[]): Change[] {
+  if (before === after) return [];
+  const isList = Array.isArray(after);
+  if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== isList) {
+    return [createChange(before, after, keys)];
   }
-  const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
-  for (const key of keys) {
-    const innerPath = path === "" ? key : `${path}.${key}`;
-    const [old, current] = [fieldOf(before, key), fieldOf(after, key)];
-    if (Object.hasOwn(before, key) && Object.hasOwn(after, key)) {
-      collectChanges(old, current, innerPath, changes);
-    } else if (changes.length < PARTS_MAX) {
-      const isRemoved = !Object.hasOwn(after, key);
-      changes.push({ path: innerPath, before: old, after: current, ...isRemoved && { isRemoved } });
-    }
+  const [oldParts, newParts] = [new Map(listParts(before)), new Map(listParts(after))];
+  const firstIndex = isList ? readCutCount(newParts.get(CUT)) : 0;
+  // A list that has shrunk shows items that were cut before.
+  if (isList && firstIndex < readCutCount(oldParts.get(CUT))) {
+    return [createChange(before, after, keys)];
   }
+  const changes = [...new Set([CUT, ...oldParts.keys(), ...newParts.keys()])]
+    .filter((key) => !isList || key === CUT || Number(key) >= firstIndex)
+    .flatMap((key) => listChanges(oldParts.get(key), newParts.get(key), [...keys, key]));
+  // A field of a node may be the learner's object, whose own fields must keep their paths.
+  const isShorterAsOne = changes.length > PARTS_MAX && keys.length > (isList ? 0 : 1);
+  return isShorterAsOne ? [createChange(before, after, keys)] : changes;
+}
+
+function createChange(before: Json | undefined, after: Json | undefined, keys: string[]): Change {
+  const isNullItem = after === null && /^\d+$/.test(keys.at(-1) ?? "");
+  return {
+    path: keys.join("."),
+    ...(isNullItem || keys.some((key) => key.includes("."))) && { keys },
+    before: before ?? null,
+    after: after ?? null,
+    ...after === undefined && { isRemoved: true },
+  };
 }
 
 function isContainer(value: Json | undefined): value is Json & object {
   return typeof value === "object" && value !== null;
-}
-
-function fieldOf(container: Json & object, key: string): Json {
-  return Object.hasOwn(container, key) ? (container as Record<string, Json>)[key] : null;
 }

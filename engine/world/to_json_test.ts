@@ -26,7 +26,7 @@ Deno.test("toJson() shortens long and deep values, and marks the cut", () => {
   for (let depth = 0; depth < 20; depth++) deep = [deep];
 
   ok(JSON.stringify(toJson(deep)).includes("…"));
-  equal((toJson(Array.from({ length: 70 }, () => 0)) as Json[]).at(-1), "… 6 more");
+  equal((toJson(Array.from({ length: 70 }, () => 0)) as Json[])[0], "… 6 more");
   equal((toJson("x".repeat(500)) as string).length, 401);
   deepEqual(
     (toJson(Object.fromEntries(Array.from({ length: 70 }, (_, i) => [`k${i}`, i]))) as {

@@ -7,6 +7,7 @@ import type {
 } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
+import { CUT } from "@/engine/world/to_json.ts";
 import type { Actor } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { findVocabulary } from "../vocabularies/find_vocabulary.ts";
@@ -30,7 +31,9 @@ export class IndexedRun {
     this.events = events;
     this.vocabulary = fitVocabulary(findVocabulary(slug), events);
     this.hidesChanges = isRedacted ||
-      events.some(({ changes }) => changes.some(({ after }) => after === "…"));
+      events.some(({ changes }) =>
+        changes.some(({ path, after }) => after === CUT || path.endsWith(CUT))
+      );
     this.#eventsByNode = Map.groupBy(events, ({ node }) => node);
     const mayHavePeers = provided === undefined && this.vocabulary.hasScriptedPeers;
     for (const event of events) {

@@ -1,6 +1,7 @@
 /** Tells how the fields of the learner's object change, where messages do not show it. */
 import type { TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { listKeys, listParts } from "@/engine/world/to_json.ts";
 import { joinItems, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { isDiskEffect, type ToldStep } from "./tell_effects.ts";
@@ -21,7 +22,7 @@ export function tellChanges(step: ToldStep): Sentence {
   if (changes.length <= FIELDS_MAX && changes.every(isPlain)) {
     return words`now has ${joinItems(changes.map((change) => quoteField(change, step)))}`;
   }
-  const names = [...new Set(changes.map(({ path }) => path.slice(prefix.length).split(".")[0]))];
+  const names = [...new Set(changes.map((change) => listKeys(change)[prefix === "" ? 0 : 1]))];
   if (names.length > FIELDS_MAX) return words`changes ${names.length} fields`;
   const fields = joinItems(names.map((code) => [{ code }]));
   return words`changes the ${names.length === 1 ? "field" : "fields"} ${fields}`;
@@ -73,15 +74,16 @@ function listFields(step: ToldStep): readonly Change[] {
 function differsFromBefore(field: Change, history: readonly Change[]): boolean {
   const last = history.findLast(({ path }) => `${path}.`.startsWith(`${field.path}.`));
   if (last === undefined) return false;
-  const keys = last.path.slice(field.path.length).split(".").slice(1);
-  const part = keys.reduce((value, key) => Object(value)[key], field.after);
+  const keys = listKeys(last).slice(listKeys(field).length);
+  const part = keys.reduce((value, key) => new Map(listParts(Object(value))).get(key), field.after);
   return JSON.stringify(part ?? null) !== JSON.stringify(last.after);
 }
 
-function quoteField({ path, after }: Change, step: ToldStep): Sentence {
+function quoteField(change: Change, step: ToldStep): Sentence {
+  const { path, after } = change;
   const { run, event } = step;
   const { fieldTypes = event.types && {} } =
     [...run.listEarlier(event), event].findLast((each) => each.fieldTypes) ?? {};
-  const value = new TraceValue(after, selectTypes(fieldTypes, ...path.split(".")));
+  const value = new TraceValue(after, selectTypes(fieldTypes, ...listKeys(change)));
   return [{ code: `${path.slice(findPrefix(step).length)}: ${value.quote(VALUE_CHARS_MAX).code}` }];
 }

@@ -1,4 +1,4 @@
-import { countParts } from "../format_trace_data.ts";
+import { countParts } from "@/engine/world/to_json.ts";
 import { joinClauses, joinNames, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";

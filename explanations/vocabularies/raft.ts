@@ -1,5 +1,5 @@
 import type { TraceEvent } from "@/engine/types.ts";
-import { countParts } from "../format_trace_data.ts";
+import { countParts } from "@/engine/world/to_json.ts";
 import { joinItems, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import {

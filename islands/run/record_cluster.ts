@@ -1,8 +1,8 @@
 import { createRaftNode } from "@/engine/raft/create_raft_node.ts";
 import type { Effect, Monitor, Observation } from "@/engine/types.ts";
-import { callGuest, type Guest, GuestExceptionError } from "@/engine/world/guest.ts";
+import type { Guest } from "@/engine/world/guest.ts";
 import { describeNode } from "@/engine/world/recorder.ts";
-import { type Json, toJson } from "@/engine/world/to_json.ts";
+import type { Json } from "@/engine/world/to_json.ts";
 import type { World } from "@/engine/world/world.ts";
 import type { RaftState } from "../figures/kit/raft_state.ts";
 import { createRaftClusterSetup, nameWrite } from "../figures/kit/scene/raft_cluster.ts";
@@ -126,13 +126,10 @@ class CallRecorder implements Monitor {
     for (const call of this.#calls.slice(this.#stateCount)) {
       const index = this.world.indexOf(call.node);
       const fields = describeNode(this.guest, this.world, index);
-      const privateFields = describePrivateFields(
-        this.guest,
-        this.world.states[index].process.node,
-      );
+
       call.state = {
         ...findElectionState(fields, this.#roles.read(call.node)),
-        ...this.#logs.read(call.node, [fields, ...privateFields]),
+        ...this.#logs.read(call.node, [fields]),
       };
     }
     this.#stateCount = this.#calls.length;
@@ -159,7 +156,7 @@ function findElectionState(fields: Json, observed: ElectionState): ElectionState
       | undefined;
   const isNumber = (value: Json) => typeof value === "number";
   const votes = find<number | string[]>(
-    /^_*vote(s|rs)/i,
+    /^[_#]*vote(s|rs)/i,
     (value) => isNumber(value) || Array.isArray(value),
   );
   const role = find<string>(/./, (value) => typeof value === "string" && ROLE_PATTERN.test(value));
@@ -170,17 +167,4 @@ function findElectionState(fields: Json, observed: ElectionState): ElectionState
       ? Array.from({ length: votes }, () => "")
       : votes ?? observed.votes,
   };
-}
-
-function describePrivateFields(guest: Guest, node: object | undefined): Json[] {
-  try {
-    return callGuest(
-      guest,
-      () => guest.readPrivateFields?.(node ?? {}).map((value) => toJson(value)) ?? [],
-    );
-  } catch (error) {
-    // A getter of the program threw.
-    if (error instanceof GuestExceptionError) return [];
-    throw error;
-  }
 }

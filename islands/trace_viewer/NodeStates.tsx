@@ -3,6 +3,7 @@ import { formatData } from "@/explanations/format_trace_data.ts";
 import type { DataTypes, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import type { MessagePath } from "@/components/story/collect_messages.ts";
+import { listKeys } from "@/engine/world/to_json.ts";
 import { type ClusterState, hasLateTimer, isTimerLate, type NodeView } from "./cluster_state.ts";
 import { selectProgramChanges, selectProgramState } from "./select_program_state.ts";
 
@@ -81,7 +82,7 @@ function NodeState({ view, event, nowMs }: {
 }) {
   const { name: nodeName, isRunning, isPaused, disk, timers } = view;
   const changesByField = new Map(
-    selectProgramChanges(view, event?.changes ?? []).map((each) => [each.path.split(".")[0], each]),
+    selectProgramChanges(view, event?.changes ?? []).map((each) => [listKeys(each)[0], each]),
   );
   const writtenKeys = new Set(
     event?.effects.flatMap(({ kind, name }) => kind === "save" || kind === "write" ? [name] : []),

@@ -1,14 +1,15 @@
-import type { InitialNodeState } from "@/engine/counterexamples/replay_request.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type {
   Counterexample,
   DataTypes,
+  InitialNodeState,
   NodeId,
   ProvidedCode,
   TraceEffect,
   TraceEvent,
 } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
+import { applyChange } from "./apply_change.ts";
 import { findScriptedPeers } from "./scripted_peers.ts";
 
 /** A value that a node has written to its disk. */
@@ -17,6 +18,8 @@ export interface StoredValue {
   readonly types?: DataTypes;
   /** False if a power failure would still lose it. */
   readonly isDurable: boolean;
+  /** The value that a power failure would bring back. */
+  readonly overwritten?: StoredValue;
 }
 
 /** State of a node after an event, as far as the trace contains it. */
@@ -29,10 +32,7 @@ export interface NodeView {
   readonly provided?: ProvidedCode;
   isRunning: boolean;
   isPaused: boolean;
-  /**
-   * The program's fields. A field is missing until it first changes, since the trace only has
-   * changes.
-   */
+  /** The program's fields. If its first state is unknown, a field is missing until it changes. */
   fields: Map<string, unknown>;
   fieldTypes?: DataTypes;
   /** Types of the fields before the node's latest event. */
@@ -55,9 +55,9 @@ export interface ClusterState {
  * be wrong.
  */
 export function computeClusterState(
-  { trace, schedule }: Counterexample,
+  { trace, schedule, start: recordedStart = [] }: Counterexample,
   eventCount: number,
-  start: readonly InitialNodeState[] = [],
+  start: readonly InitialNodeState[] = recordedStart,
 ): ClusterState {
   const { provided } = trace;
   const scriptedPeers = provided === undefined
@@ -128,15 +128,12 @@ export function isTimerLate(atMs: number, nowMs: number): boolean {
   return Math.round(atMs) < Math.round(nowMs);
 }
 
-/**
- * Returns a node's state before the first event. The trace does not contain it: without `start`,
- * the node's fields and timers are unknown, and left empty.
- */
+/** Returns a node's state before the first event. Without `start`, it is unknown, and left empty. */
 function createInitialView(
   identity: Pick<NodeView, "id" | "name" | "isScripted" | "provided">,
   start: InitialNodeState | undefined,
 ): NodeView {
-  return {
+  const view: NodeView = {
     ...identity,
     isRunning: true,
     isPaused: false,
@@ -145,6 +142,8 @@ function createInitialView(
     disk: new Map(),
     timers: new Map(start?.timers.map(({ name, atMs }) => [name, atMs])),
   };
+  for (const effect of start?.disk ?? []) applyEffect(view, effect, 0);
+  return view;
 }
 
 function setLinks(cutLinks: Set<string>, { kind, payload }: TraceEvent): void {
@@ -167,9 +166,8 @@ function applyEvent(view: NodeView, event: TraceEvent, isPowerFailure: boolean):
   for (const effect of event.effects) applyEffect(view, effect, event.timeMs);
   if (view.fieldTypes) view.earlierFieldTypes = view.fieldTypes;
   if (event.fieldTypes) view.fieldTypes = event.fieldTypes;
-  for (const { path, after, isRemoved } of event.changes) {
-    setField(view.fields, path, isRemoved ? undefined : after);
-  }
+  const fields = event.changes.reduce(applyChange, Object.fromEntries(view.fields));
+  view.fields = new Map(Object.entries(Object(fields)));
 }
 
 function crash(view: NodeView, isPowerFailure: boolean): void {
@@ -177,8 +175,10 @@ function crash(view: NodeView, isPowerFailure: boolean): void {
   view.isPaused = false;
   view.fields = new Map();
   view.timers.clear();
-  for (const [key, { isDurable }] of view.disk) {
-    if (isPowerFailure && !isDurable) view.disk.delete(key);
+  for (const [key, { isDurable, overwritten }] of view.disk) {
+    if (!isPowerFailure || isDurable) continue;
+    if (overwritten === undefined) view.disk.delete(key);
+    else view.disk.set(key, overwritten);
   }
 }
 
@@ -187,38 +187,13 @@ function applyEffect(view: NodeView, effect: TraceEffect, timeMs: number): void 
   const stored = { value: payload, ...types && { types } };
   if (kind === "setTimer") view.timers.set(name, timeMs + Number(payload));
   else if (kind === "clearTimer") view.timers.delete(name);
-  else if (kind === "write") view.disk.set(name, { ...stored, isDurable: false });
-  else if (kind === "save" || kind === "sync") {
+  else if (kind === "write") {
+    const old = view.disk.get(name);
+    const overwritten = old?.isDurable ? old : old?.overwritten;
+    view.disk.set(name, { ...stored, isDurable: false, ...overwritten && { overwritten } });
+  } else if (kind === "save" || kind === "sync") {
     // Syncing one value also makes all earlier writes durable.
     for (const [key, each] of view.disk) view.disk.set(key, { ...each, isDurable: true });
     if (kind === "save") view.disk.set(name, { ...stored, isDurable: true });
   }
-}
-
-/** Sets a field by its path in the trace, such as `log.0.term`, and keeps its siblings. Undefined removes it. */
-function setField(fields: Map<string, unknown>, path: string, after: unknown): void {
-  const [name, ...inner] = path.split(".");
-  const value = setAtPath(fields.get(name), inner, after);
-  if (value === undefined) fields.delete(name);
-  else fields.set(name, value);
-}
-
-function setAtPath(container: unknown, path: readonly string[], newValue: unknown): unknown {
-  if (path.length === 0) return newValue;
-  const [name, ...inner] = path;
-  const isIndex = /^\d+$/.test(name);
-  // If a list was empty at first, the trace contains its new elements, but not the list itself.
-  if (isIndex && (Array.isArray(container) || container === undefined)) {
-    const list = [...container ?? []];
-    const newItem = setAtPath(list[Number(name)], inner, newValue);
-    if (newItem === undefined) return list.slice(0, Number(name));
-    list[Number(name)] = newItem;
-    // Older traces record a truncated list as a null for each element.
-    if (newItem === null) { while (list.length > 0 && (list.at(-1) ?? null) === null) list.pop(); }
-    return list;
-  }
-  const object = typeof container === "object" && container !== null ? container : {};
-  const { [name]: old, ...others } = object as Record<string, unknown>;
-  const value = setAtPath(old, inner, newValue);
-  return value === undefined ? others : { ...object, [name]: value };
 }

@@ -47,5 +47,9 @@ export function selectProgramChanges(
   if (provided?.field === undefined || provided.isData) return changes;
   const prefix = `${provided.field}.`;
   return changes.filter(({ path }) => path.startsWith(prefix))
-    .map((change) => ({ ...change, path: change.path.slice(prefix.length) }));
+    .map((change) => ({
+      ...change,
+      path: change.path.slice(prefix.length),
+      ...change.keys && { keys: change.keys.slice(1) },
+    }));
 }

@@ -104,7 +104,8 @@ function isCounterexample(value: unknown): boolean {
   return isObject(value) && isText(value.check) && isText(value.plan) && isNumber(value.seed) &&
     isNumber(value.culprit) && isList(value.slice, isNumber) &&
     isList(value.schedule, (action) => isObject(action) && isText(action.kind)) &&
-    isList(value.operations ?? [], isOperation) && hasValidDetails(value) && isTrace(value.trace);
+    isList(value.operations ?? [], isOperation) && isList(value.start ?? [], isInitialState) &&
+    hasValidDetails(value) && isTrace(value.trace);
 }
 
 /** Checks the fields that older links do not have. */
@@ -118,6 +119,11 @@ function hasValidDetails(
     (firstNaN === undefined || isObject(firstNaN) && isNumber(firstNaN.step) &&
         [firstNaN.node, firstNaN.place, firstNaN.path].every(isText)) &&
     (stall === undefined || isStall(stall));
+}
+
+function isInitialState(value: unknown): boolean {
+  return isObject(value) && hasValidTypes(value) && isList(value.disk ?? [], isEffect) &&
+    isList(value.timers, (timer) => isObject(timer) && isText(timer.name) && isNumber(timer.atMs));
 }
 
 function isStall(value: unknown): boolean {
@@ -200,7 +206,10 @@ function isEvent(value: unknown): boolean {
     (value.node === null || isText(value.node)) && isList(value.causes, isNumber) &&
     isList(value.effects, isEffect) && isList(value.prevented ?? [], isEffect) &&
     isList(value.calls ?? [], isCall) && isList(value.checkCalls ?? [], isCall) &&
-    isList(value.changes, (change) => isObject(change) && isText(change.path)) &&
+    isList(
+      value.changes,
+      (change) => isObject(change) && isText(change.path) && isList(change.keys ?? [], isText),
+    ) &&
     hasValidTypes(value) &&
     (!["cut", "heal"].includes(value.kind as string) || isLinks(value.payload));
 }

@@ -2,7 +2,7 @@
 import type { Data, DataTypes } from "@/engine/types.ts";
 import { ForeignObject, readTypeLabel } from "@/engine/world/foreign.ts";
 import type { Notation } from "@/engine/world/notation.ts";
-import type { Json } from "@/engine/world/to_json.ts";
+import { CUT, type Json, listParts } from "@/engine/world/to_json.ts";
 import { spellContainer, spellPrimitive } from "./spell_data.ts";
 
 /** The class that an object of the engine has in Python. */
@@ -72,7 +72,11 @@ export class PythonNotation implements Notation {
     if (typeof content !== "object" || content === null) return {};
     if (Array.isArray(json)) {
       const items = Symbol.iterator in content ? [...content as Iterable<unknown>] : [];
-      return { ...type, ...this.#findPartTypes(Object.entries(items.slice(0, json.length)), json) };
+      const shown = listParts(json).filter(([key]) => key !== CUT);
+      return {
+        ...type,
+        ...this.#findPartTypes(shown.map(([key]) => [key, items[Number(key)]]), json),
+      };
     }
     const entries = listEntries(content);
     const keys = entries.length > 0 ? this.#readType(entries[0][0]).type : {};
@@ -84,8 +88,9 @@ export class PythonNotation implements Notation {
 
   /** Says only once what all parts have in common, since a log has many equal entries. */
   #findPartTypes(entries: readonly (readonly [string, unknown])[], json: object): DataTypes {
-    const parts = entries.filter(([key]) => Object.hasOwn(json, key))
-      .map(([key, part]) => [key, this.findTypes(part, Object(json)[key])] as const);
+    const shown = new Map(listParts(json));
+    const parts = entries.filter(([key]) => shown.has(key))
+      .map(([key, part]) => [key, this.findTypes(part, shown.get(key)!)] as const);
     const typedParts = parts.filter(([, types]) => hasTypes(types));
     if (typedParts.length === 0) return {};
     const areEqual = new Set(parts.map(([, types]) => JSON.stringify(types))).size === 1;

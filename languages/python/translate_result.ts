@@ -1,6 +1,7 @@
 /** Gives verdicts, replays and their traces Python's names. */
 import type { DataTypes, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { listKeys, listParts } from "@/engine/world/to_json.ts";
 import { REFUSAL } from "./runtime/refusal.ts";
 import { EXCEPTION, TextTranslator, type Words } from "./translate.ts";
 
@@ -71,15 +72,18 @@ class ResultTranslator {
     const oldTypes = this.#fieldTypes.get(node);
     const newTypes = fieldTypes ?? oldTypes;
     this.#fieldTypes.set(node, newTypes);
-    return changes.map(({ path, before, after, ...rest }) => {
-      const keys = path.split(".");
-      const types = rest.isRemoved ? oldTypes : newTypes;
+    return changes.map((change) => {
+      const keys = listKeys(change);
+      const types = change.isRemoved ? oldTypes : newTypes;
+      const names = keys.map((key, index) =>
+        this.#key(key, selectTypes(types, ...keys.slice(0, index)))
+      );
       return {
-        path: keys.map((key, index) => this.#key(key, selectTypes(types, ...keys.slice(0, index))))
-          .join("."),
-        before: this.#data(before, selectTypes(oldTypes ?? newTypes, ...keys)),
-        after: this.#data(after, selectTypes(newTypes, ...keys)),
-        ...rest,
+        ...change,
+        path: names.join("."),
+        ...change.keys && { keys: names },
+        before: this.#data(change.before, selectTypes(oldTypes ?? newTypes, ...keys)),
+        after: this.#data(change.after, selectTypes(newTypes, ...keys)),
       };
     });
   }
@@ -97,7 +101,7 @@ class ResultTranslator {
   #data(value: unknown, types: DataTypes | undefined): unknown {
     if (value === "RangeError") return "ValueError";
     if (typeof value !== "object" || value === null) return value;
-    const entries = Object.entries(value)
+    const entries = listParts(value)
       .map(([key, part]) => [this.#key(key, types), this.#data(part, selectTypes(types, key))]);
     return Array.isArray(value) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
   }

@@ -128,13 +128,13 @@ function instrumentLoop(body: AstNode, edits: Edits): void {
 
 // ---- Private fields ---------------------------------------------------------------------------
 
-/** Makes a class tell the meter how to read its `#` fields: see `Guest.readPrivateFields`. */
+/** Makes a class tell the meter how to read its `#` fields: see `Guest.listPrivateFields`. */
 function registerPrivateFields(body: AstNode, edits: Edits): void {
   const reads = (body.body as AstNode[])
     .filter((member) => member.type === "PropertyDefinition" && member.static !== true)
     .map((member) => member.key as AstNode)
     .filter((key) => key.type === "PrivateIdentifier")
-    .map(({ name }) => `#${name} in o?o.#${name}:0`);
+    .map(({ name }) => `...#${name} in o?[["#${name}",o.#${name}]]:[]`);
   if (reads.length === 0) return;
   const code = `static{${METER}.addPrivateFields(this.prototype,o=>[${reads.join()}])}`;
   edits.wrap(body.start + 1, body.end - 1, code, "");

@@ -93,7 +93,8 @@ export function loadProgram(
     withLineListener: (onLine) => loadProgram(realm, { source, exports }, { onLine }),
     withLogListener: (onLog) =>
       source.includes("console") ? loadProgram(realm, { source, exports }, { onLog }) : undefined,
-    readPrivateFields: (instance) => meter.readPrivateFields(instance),
+    readPrivateFields: (instance) => meter.listPrivateFields(instance).map(([, value]) => value),
+    listPrivateFields: (instance) => meter.listPrivateFields(instance),
     readVariables: (owner) => readVariables(nodeInstances.findEvaluated(owner) ?? owner),
     readFunction(value) {
       const code = realm.readCode(value);

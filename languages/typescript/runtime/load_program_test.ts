@@ -384,8 +384,8 @@ Deno.test("checks can read the private fields of an object and of its superclass
 
   const instance = run(source, guest) as object;
 
-  assert.deepEqual(guest.readPrivateFields!(instance), [[2], 1]);
-  assert.deepEqual(guest.readPrivateFields!(Object.create(instance)), [0, 0]);
+  assert.deepEqual(guest.readPrivateFields!(instance), [1, [2]]);
+  assert.deepEqual(guest.readPrivateFields!(Object.create(instance)), []);
 });
 
 Deno.test("a program's work counts its calls, its loops, and what slow built-ins go through", () => {

@@ -39,7 +39,7 @@ export class Meter {
   /** Line of the statement that is running. Stays 0 without the option `tracksLines`. */
   line = 0;
   readonly #lineByError = new WeakMap<Error, number>();
-  readonly #privateFieldReaders = new WeakMap<object, (instance: object) => unknown[]>();
+  readonly #privateFieldReaders = new WeakMap<object, (instance: object) => [string, unknown][]>();
   /** Fuel that is left for the whole submission. */
   #remainingFuel: number;
   #exceededLimit: Limit | undefined;
@@ -87,20 +87,20 @@ export class Meter {
   }
 
   /** Called by each class of the program that has `#` fields. */
-  addPrivateFields(prototype: object, read: (instance: object) => unknown[]): void {
+  addPrivateFields(prototype: object, read: (instance: object) => [string, unknown][]): void {
     this.#privateFieldReaders.set(prototype, read);
   }
 
-  /** Returns the values of an object's `#` fields, including those of its superclasses. */
-  readPrivateFields(instance: object): unknown[] {
-    const values: unknown[] = [];
+  /** Returns an object's `#` fields, including those of its superclasses. */
+  listPrivateFields(instance: object): [string, unknown][] {
+    const fields: [string, unknown][] = [];
     let prototype = Object.getPrototypeOf(instance);
     // A proxy can have an endless chain of prototypes.
     for (let depth = 0; prototype !== null && depth < DEPTH_MAX; depth++) {
-      values.push(...this.#privateFieldReaders.get(prototype)?.(instance) ?? []);
+      fields.unshift(...this.#privateFieldReaders.get(prototype)?.(instance) ?? []);
       prototype = Object.getPrototypeOf(prototype);
     }
-    return values;
+    return fields;
   }
 
   /** Called by the program when its fuel is used up. All later steps throw, too. */

@@ -112,7 +112,8 @@ export function recordRawRun(
   const readFields = () =>
     new Map([...objects].map(([node, object]) => [
       node,
-      callGuest(guest, () => toJson(object, (part) => "peers" in part && "random" in part)),
+      callGuest(guest, () =>
+        toJson(object, (part) => "peers" in part && "random" in part, guest.listPrivateFields)),
     ]));
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed: claim.seed, slug: suite.slug, stats };

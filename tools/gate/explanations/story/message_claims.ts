@@ -146,11 +146,11 @@ function hasItem(pattern: Pattern): (list: unknown) => boolean {
   return (list) => Array.isArray(list) && list.some((item) => matches(item, pattern));
 }
 
-/** A trace ends a long list with an item such as "… 66 more". */
+/** A trace starts a long list with an item such as "… 66 more". */
 function hasLength(length: number): (list: unknown) => boolean {
   return (list) => {
     if (!Array.isArray(list)) return false;
-    const [, restCount = 1] = /^… (\d+) more$/.exec(String(list.at(-1))) ?? [];
+    const [, restCount = 1] = /^… (\d+) more$/.exec(String(list[0])) ?? [];
     return list.length - 1 + Number(restCount) === length;
   };
 }
