@@ -29,6 +29,20 @@ export interface Language {
   translateText?(text: string, api: string): string;
 }
 
+/** Advice on a language's usual mistakes. Text between backticks is code. */
+export interface LanguageHints {
+  /** For a run with NaN, if the language computes that by accident. */
+  readonly nan?: string;
+  /** The first that matches an exception's text applies. Those of the context explain themselves. */
+  readonly exceptions: readonly {
+    readonly pattern: RegExp;
+    /** @param name the pattern's first group that has matched. */
+    readonly hint: (name: string) => string;
+    /** True if a value is missing. The exercise may know which values can be. */
+    readonly isMissingValue?: true;
+  }[];
+}
+
 /** A learner's program, and what the exercise expects of it. */
 export interface Program {
   readonly source: string;

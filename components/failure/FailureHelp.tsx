@@ -1,18 +1,20 @@
 import type { ComponentChildren } from "preact";
 import { chooseHint, type Failure } from "@/explanations/hints/choose_hint.ts";
 import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.ts";
+import type { LanguageName } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 
 /** An exercise's help with its failed checks, in the language of the program. */
 export interface ExerciseHelp {
   readonly taskRules: readonly TaskRule[];
   readonly checkHints: CheckHints;
+  readonly language: LanguageName;
 }
 
 /** The task's rule and the hint for a failure. Each is left out unless one fits the run. */
 export function FailureHelp({ help, failure }: { help: ExerciseHelp; failure: Failure }) {
   const rule = chooseTaskRule(help.taskRules, failure);
-  const hint = chooseHint(help.checkHints, failure);
+  const hint = chooseHint(help.checkHints, failure, help.language);
   return (
     <>
       {rule !== undefined && <p class="failure-rule">From the task: {renderMarkup(rule)}</p>}

@@ -51,7 +51,7 @@ export default {
         when: ["crash"],
         text: "A new leader knows only its log. Does any of your state change outside `onApply`?",
       },
-      "Follow this key's value from the write to the read. At which step does a group use an empty or older copy of the shard, or apply an older write again?",
+      "Follow this key's value from the write to the read. At which step does it first differ from what the writes so far should give?",
     ],
     "once": [
       {

@@ -1,17 +1,16 @@
 /** Chooses the one hint that fits a failure. */
 import type { CheckHints, Hint, RunFact } from "@/engine/check_hints.ts";
 import type { CheckResult } from "@/engine/types.ts";
+import { LANGUAGE_HINTS } from "@/languages/hints.ts";
+import type { LanguageHints } from "@/languages/language.ts";
+import type { LanguageName } from "@/languages/languages.ts";
 import { EXCEPTION_CHECK, listCheckHints } from "@/lib/check_hints/check_hints.ts";
-import { findExceptionHint } from "./exception_hints.ts";
 import { listRunFacts } from "./list_run_facts.ts";
 
 export interface Failure extends Pick<CheckResult, "name" | "message" | "counterexample"> {
   /** The stage in which Run has stopped. Default: the whole task. */
   readonly stage?: number;
 }
-
-const NAN_HINT = "A calculation gives NaN if one of its numbers is missing, such as the value of " +
-  "a key that an object does not have yet. Give it a default: `(counts[name] ?? 0) + 1`.";
 
 const INTERRUPTED_RECOVERY: Hint = {
   when: ["crash during recovery"],
@@ -26,18 +25,23 @@ const MISSING_AFTER_CRASH: Hint = {
 };
 
 /** Returns the hint for a failed check, or undefined if none fits. Text in backticks is code. */
-export function chooseHint(hints: CheckHints | undefined, failure: Failure): string | undefined {
+export function chooseHint(
+  hints: CheckHints | undefined,
+  failure: Failure,
+  language: LanguageName = "typescript",
+): string | undefined {
+  const { nan, exceptions } = LANGUAGE_HINTS[language];
   const { name, message, counterexample, stage = Infinity } = failure;
   // A field that is NaN from the start often just means "not yet".
   const nanStep = counterexample?.firstNaN?.step;
-  if (nanStep !== undefined && (nanStep > 0 || message.includes("NaN"))) return NAN_HINT;
+  if (nan && nanStep !== undefined && (nanStep > 0 || message.includes("NaN"))) return nan;
 
   // A saved test has a name of its own, but its run names the check.
   const checkName = counterexample?.check ?? name;
   const hasThrown = checkName === EXCEPTION_CHECK || counterexample?.position !== undefined ||
     counterexample?.exception !== undefined;
   const candidates = hasThrown
-    ? listExceptionHints(hints ?? {}, counterexample?.exception?.text ?? message)
+    ? listExceptionHints(hints ?? {}, counterexample?.exception?.text ?? message, exceptions)
     : listCheckHints(hints, checkName);
   const facts = counterexample ? listRunFacts(counterexample) : undefined;
   return [INTERRUPTED_RECOVERY, ...candidates]
@@ -52,17 +56,24 @@ function fits({ when = [], unless = [] }: Hint, facts: ReadonlySet<RunFact> | un
 }
 
 /** Returns the hints for an exception, the most specific first. */
-function listExceptionHints(hints: CheckHints, exceptionText: string): Hint[] {
+function listExceptionHints(
+  hints: CheckHints,
+  exceptionText: string,
+  kinds: LanguageHints["exceptions"],
+): Hint[] {
   const prefix = `${EXCEPTION_CHECK}: `;
   const candidates = Object.keys(hints).filter((key) =>
     key.startsWith(prefix) &&
     key.slice(prefix.length).split("|").some((words) => exceptionText.includes(words))
   ).flatMap((key) => listCheckHints(hints, key));
-  const builtIn = findExceptionHint(exceptionText);
+  const builtIn = kinds.find(({ pattern }) => pattern.test(exceptionText));
   if (builtIn?.isMissingValue) {
     candidates.push(...listCheckHints(hints, EXCEPTION_CHECK), MISSING_AFTER_CRASH);
   }
-  if (builtIn !== undefined) candidates.push(builtIn);
+  if (builtIn !== undefined) {
+    const name = builtIn.pattern.exec(exceptionText)!.slice(1).find(Boolean);
+    candidates.push({ text: builtIn.hint(name ?? "") });
+  }
   const line = /\(line (\d+)\)/.exec(exceptionText)?.[1];
   if (line === undefined) return candidates;
   return candidates.map((hint) => ({ ...hint, text: `Look at line ${line}. ${hint.text}` }));

@@ -59,7 +59,7 @@ Deno.test("chooseHint() uses an exercise's hint for an exception only if its kin
 Deno.test("chooseHint() gives Python's word for one of another language, not an attribute", () => {
   const message = "NameError: name 'true' is not defined";
   assert.equal(
-    chooseHint({}, { name: "no-exception", message, counterexample: null }),
+    chooseHint({}, { name: "no-exception", message, counterexample: null }, "python"),
     "In Python, write `True` for `true`.",
   );
 });
@@ -70,4 +70,10 @@ Deno.test("chooseHint() leaves out a hint about a later stage", () => {
     chooseHint(hints, { name: "a", message: "", counterexample: null, stage });
 
   assert.deepEqual([choose(2), choose(3), choose()], ["Now.", "Later.", "Later."]);
+});
+
+Deno.test("chooseHint() gives no advice of another language", () => {
+  const message = "TypeError: 'Entry' object is not iterable";
+  const failure = { name: "no-exception", message, counterexample: null };
+  assert.equal(chooseHint({}, failure, "python"), undefined);
 });

@@ -12,9 +12,11 @@ export interface TaskRule {
   readonly text: string;
   /** True if it is quoted only for runs in which a node restarts. */
   readonly needsRestart: boolean;
+  /** True if its checks also test other rules, so that it is quoted only in its stage. */
+  readonly needsStage?: true;
 }
 
-const QUOTE_COMMENT = /<!--\s*(quote|quote after a restart|tested by):(.*?)-->/g;
+const QUOTE_COMMENT = /<!--\s*(quote|quote after a restart|quote in its stage|tested by):(.*?)-->/g;
 /** Matches an empty line, a heading, or the marker of a list item. */
 const BLOCK_START = /\n\s*\n|^#+ .*|^ *(?:[-*+]|\d+\.) /m;
 
@@ -39,12 +41,13 @@ function parseSection(section: string): TaskRule[] {
         ...key === "tested by" ? { checks: [], plans: splitAt(";") } : { checks: splitAt(",") },
         text: simplifyMarkup(block.slice(0, comment.index)),
         needsRestart: key === "quote after a restart",
+        ...key === "quote in its stage" && { needsStage: true as const },
       };
     })
   );
 }
 
-/** Returns the text of the rule that a failed check tests in its run, but none of a later stage. */
+/** Returns the text of the rule that a failed check tests in its stage, or else of its only rule. */
 export function chooseTaskRule(
   rules: readonly TaskRule[],
   { counterexample, stage = Infinity }: Pick<Failure, "counterexample" | "stage">,
@@ -53,14 +56,12 @@ export function chooseTaskRule(
   if (counterexample === null || counterexample.exception !== undefined) return undefined;
   const { check, plan, trace } = counterexample;
   const hasRestart = trace.events.some(({ kind }) => kind === "restart");
-  const findByCheck = (candidates: readonly TaskRule[]): TaskRule | undefined => {
-    const own = candidates.filter(({ checks }) => checks.includes(check));
-    return own.find((rule) => hasRestart && rule.needsRestart) ??
-      own.find((rule) => !rule.needsRestart);
-  };
-  const stageRules = rules.filter((rule) => rule.stage === stage);
-  const rule = stageRules.find(({ plans }) => plans?.includes(plan)) ?? findByCheck(stageRules) ??
-    findByCheck(rules.filter((rule) => (rule.stage ?? 0) < stage));
+  const own = rules.filter((rule) => rule.checks.includes(check) && (rule.stage ?? 0) <= stage);
+  const ownInStage = own.filter((rule) => rule.stage === stage);
+  const isOnlyRule = own.length === 1 && !own[0].needsRestart && !own[0].needsStage;
+  const rule = rules.find((rule) => rule.stage === stage && rule.plans?.includes(plan)) ??
+    ownInStage.find(({ needsRestart }) => hasRestart && needsRestart) ??
+    ownInStage.find(({ needsRestart }) => !needsRestart) ?? (isOnlyRule ? own[0] : undefined);
   return rule?.text;
 }
 

@@ -2,7 +2,7 @@ import { deepEqual, equal } from "node:assert/strict";
 import type { Counterexample } from "@/engine/types.ts";
 import { chooseTaskRule, parseTaskRules, selectTaskRules } from "./task_rules.ts";
 
-const README = `## Votes
+const README = `## Stage 1: Votes
 Read [the _paper_](/raft) first. <!-- checks: shape -->
 
 - **Vote once** in a _term_, as
@@ -18,6 +18,7 @@ const rules = parseTaskRules(README);
 function choose(check: string, kinds: string[], more = {}): string | undefined {
   const trace = { events: kinds.map((kind) => ({ kind })) };
   return chooseTaskRule(rules, {
+    stage: 1,
     counterexample: { check, trace, ...more } as unknown as Counterexample,
   });
 }
@@ -43,11 +44,13 @@ Deno.test("selected rules do not name other checks", () => {
   deepEqual(selectTaskRules(rules, ["one-leader"]).map(({ checks }) => checks), [["one-leader"]]);
 });
 
-Deno.test("a failure in a stage quotes its run's rule, else its check's, and none of a later stage", () => {
+Deno.test("a stage quotes its run's or its check's rule, and the whole task only a check's sole rule", () => {
   const staged = parseTaskRules(`## Stage 1: One
 - Early. <!-- quote: a -->
 ## Stage 2: Two
 - By check. <!-- quote: a, b -->
+- One of several. <!-- quote in its stage: c -->
+- Save. <!-- quote after a restart: d -->
 - By run. <!-- tested by: this, and that; other -->`);
   const quote = (stage: number | undefined, check: string, plan = "") =>
     chooseTaskRule(staged, {
@@ -58,5 +61,7 @@ Deno.test("a failure in a stage quotes its run's rule, else its check's, and non
   equal(quote(2, "a", "this, and that"), "By run.");
   equal(quote(2, "a"), "By check.");
   equal(quote(1, "b"), undefined);
-  equal(quote(undefined, "a", "other"), "Early.");
+  equal(quote(2, "c"), "One of several.");
+  equal(quote(undefined, "b"), "By check.");
+  for (const check of ["a", "c", "d"]) equal(quote(undefined, check, "other"), undefined);
 });

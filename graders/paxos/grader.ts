@@ -370,10 +370,10 @@ export const suite: Suite = {
   checks: [
     createCheck("message-shape", SAFETY_PLANS),
     createCheck("unique-ballots", SAFETY_PLANS),
+    createCheck("keeps-promises", SAFETY_PLANS),
     createCheck("reports-accepted", SAFETY_PLANS),
     createCheck("majority-promised", SAFETY_PLANS),
     createCheck("adopts-value", SAFETY_PLANS),
-    createCheck("keeps-promises", SAFETY_PLANS),
     createCheck("majority-accepted", SAFETY_PLANS),
     createCheck("validity", SAFETY_PLANS),
     createCheck("agreement", [...SAFETY_PLANS, SEARCH]),

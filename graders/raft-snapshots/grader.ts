@@ -120,8 +120,8 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
   ]),
   raftCheck(P.electionSafety, CLUSTER_PLANS),
   raftCheck(P.logMatching, CLUSTER_PLANS),
-  raftCheck(P.leaderCompleteness, CLUSTER_PLANS),
   trustScriptedLeader(raftCheck(P.commitByMajority, [...CLUSTER_PLANS, ...STALE_TAIL_PLANS])),
+  raftCheck(P.leaderCompleteness, CLUSTER_PLANS),
   raftCheck(P.stateMachineSafety, ALL_PLANS),
   createCheck(
     "catches-up",

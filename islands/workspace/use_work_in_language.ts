@@ -48,6 +48,7 @@ export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
   };
   useEffect(load, [language]);
   const help = {
+    language,
     taskRules: exercise.taskRules[language] ?? [],
     checkHints: { ...exercise.checkHints, ...exercise.checkHintsByLanguage[language] },
   };

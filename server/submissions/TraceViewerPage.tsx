@@ -40,6 +40,7 @@ export async function findFailedCheck(
   const { taskRules, checkHints } = await readExerciseHelp(exercise, submission.language);
   // The page sends this to the browser, and the rest would reveal the names of hidden checks.
   const help = {
+    language: submission.language,
     taskRules: selectTaskRules(taskRules, [name]),
     checkHints: selectCheckHints(checkHints, [name]),
   };

@@ -9,7 +9,7 @@ export async function readExerciseHelp(
   exercise: ExercisePage | undefined,
   language: LanguageName,
 ): Promise<ExerciseHelp> {
-  if (exercise === undefined) return { taskRules: [], checkHints: {} };
+  if (exercise === undefined) return { taskRules: [], checkHints: {}, language };
   const { checkHints = {} } = await readExerciseIn(exercise, language);
-  return { taskRules: await readTaskRules(exercise.slug, language), checkHints };
+  return { taskRules: await readTaskRules(exercise.slug, language), checkHints, language };
 }

@@ -60,7 +60,10 @@ const SLIPS: readonly (readonly [string, LanguageName, RegExp])[] = [
 
 Deno.test("each kind of exception gets its own hint, with a line or a name", async () => {
   for (const [source, language, hint] of SLIPS) {
-    assert.match(chooseHint({}, await findFailure("paxos", source, language)) ?? "", hint);
+    assert.match(
+      chooseHint({}, await findFailure("paxos", source, language), language) ?? "",
+      hint,
+    );
   }
 });
 

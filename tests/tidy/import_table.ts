@@ -184,7 +184,13 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   fresh: { may: ["lib"], because: "it stands in for a library" },
   explanations: {
-    may: ["engine", "lib", "languages/python/spell_data.ts"],
+    may: [
+      "engine",
+      "lib",
+      "languages/hints.ts",
+      "languages/python/spell_data.ts",
+      "type languages",
+    ],
     packages: [],
     because: "pages, the terminal and Gradescope share its words, so it knows no DOM",
   },

@@ -3,6 +3,7 @@ import { describeResults } from "@/explanations/results/describe_results.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import type { Stats } from "@/engine/types.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
+import { findLanguageOfFile } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { parseStages } from "@/lib/stages/parse_stages.ts";
 import { formatWarnings } from "../grade/format_verdict.ts";
@@ -120,7 +121,7 @@ function showProgress({ schedules, events }: Stats): void {
 
 function printResults(
   outcome: RunOutcome,
-  { nextCommand, readme, checkHints, isUnfolded, reporter, inspection, isUntouched, tookMs }:
+  { path, nextCommand, readme, checkHints, isUnfolded, reporter, inspection, isUntouched, tookMs }:
     & WatchOptions
     & {
       readonly reporter: StageReporter;
@@ -129,7 +130,14 @@ function printResults(
       readonly tookMs: number;
     },
 ): void {
-  const format = { ...detectScreen(), checkHints, taskRules: parseTaskRules(readme), isUnfolded };
+  const language = findLanguageOfFile(path).name;
+  const format = {
+    ...detectScreen(),
+    language,
+    checkHints,
+    taskRules: parseTaskRules(readme),
+    isUnfolded,
+  };
   const output = outcome.output ? formatOutput(outcome.output, format) : "";
   if (outcome.kind !== "done") {
     const title = isUntouched && outcome.kind === "not gradable" ? "not yet" : outcome.kind;

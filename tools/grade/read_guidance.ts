@@ -12,5 +12,5 @@ export async function readGuidance(
   const files = await readLanguageFiles(ROOT, slug, name);
   if (files === undefined) return {};
   const task = await readTask(ROOT, slug, name);
-  return { checkHints: files.checkHints, taskRules: parseTaskRules(task) };
+  return { checkHints: files.checkHints, taskRules: parseTaskRules(task), language: name };
 }

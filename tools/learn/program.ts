@@ -183,6 +183,7 @@ async function submit(slug: string, file: string, isUnfolded: boolean): Promise<
   const verdict = await awaitAndPrintVerdict(site, stored, {
     ...detectScreen(),
     title,
+    language,
     checkHints,
     taskRules: parseTaskRules(files["README.md"]),
     isUnfolded,

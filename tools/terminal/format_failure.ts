@@ -4,6 +4,7 @@ import { describeFailure } from "@/explanations/results/describe_failure.ts";
 import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
 import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
+import type { LanguageName } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { fitReport, type ReportFormat, type ReportPart } from "./fit_report.ts";
 import { listInspectionParts } from "./format_inspection.ts";
@@ -17,6 +18,7 @@ import { joinLines, wrapText } from "./wrap_text.ts";
 /** An exercise's help for failed checks. */
 export interface Guidance {
   readonly checkHints?: CheckHints;
+  readonly language?: LanguageName;
   readonly taskRules?: readonly TaskRule[];
 }
 
@@ -56,7 +58,7 @@ function formatHeadline(check: CheckResult, format: FailureFormat): string {
 
 function formatGuidance(check: CheckResult, format: FailureFormat): string {
   const rule = chooseTaskRule(format.taskRules ?? [], check);
-  const hint = chooseHint(format.checkHints, check);
+  const hint = chooseHint(format.checkHints, check, format.language);
   const label = (text: string) => ({ head: `  ${createPaint(format.hasColor)(text, "bold")} ` });
   return joinLines([
     rule && wrapText(removeBoldMarkup(rule), format, label("Task:")),
