@@ -2,13 +2,13 @@
 import { formatSentence } from "@/explanations/sentence.ts";
 import type { Fact, Findings } from "./answers/fact.ts";
 import { createNote, describeStep } from "./notes/list_notes.ts";
+import { measureDistances } from "./notes/measure_distances.ts";
 import type { Answer, Link, Statement, StepValues } from "./protocol.ts";
 import { type Code, findFunction, isStatement } from "./recording/code_tree.ts";
 import type { Recording, Report } from "./recording/recording.ts";
 
 /** Maximum length of the values of all steps in a reply, as JSON. */
 const STEPS_LENGTH_MAX = 400_000;
-const LINKS_MAX = 24;
 const FOLLOW_UPS_MAX = 4;
 
 export function listStatements(tree: readonly Code[]): Statement[] {
@@ -19,7 +19,11 @@ export function listStatements(tree: readonly Code[]): Statement[] {
 }
 
 /** Describes as many of the steps as fit, in the given order. */
-export function listStepValues(recording: Recording, steps: readonly number[]): StepValues[] {
+export function listStepValues(
+  recording: Recording,
+  steps: readonly number[],
+  focus?: Report,
+): StepValues[] {
   const described: StepValues[] = [];
   let length = 0;
   for (const step of new Set(steps.filter((step) => step >= 0 && step <= recording.lastStep))) {
@@ -27,7 +31,10 @@ export function listStepValues(recording: Recording, steps: readonly number[]): 
       turn.step === step && (recording.nodes.includes(turn.node) || turn.input.kind === "check")
     );
     const values = [...new Set(turns.map(({ node }) => node))]
-      .map((node) => describeStep(turns.filter((turn) => turn.node === node)));
+      .map((node) => turns.filter((turn) => turn.node === node))
+      .map((own) =>
+        describeStep(own, step === steps[0] ? measureDistances(own, focus) : undefined)
+      );
     length += JSON.stringify(values).length;
     if (length > STEPS_LENGTH_MAX) break;
     described.push(...values.length > 0 ? values : [{ step, node: "", ran: [], notes: [] }]);
@@ -40,28 +47,22 @@ export function buildAnswer(
   { title, facts, focus, followUps }: Findings,
   findShown: (fact: Fact) => Report | undefined,
 ): Answer {
-  const isSame = (one: Fact, other: Fact) =>
-    one.shown === other.shown && one.code === other.code &&
-    (one.shown !== undefined || formatSentence(one.sentence) === formatSentence(other.sentence));
-  const kept = facts.filter((fact, index) =>
-    !facts.slice(0, index).some((each) => isSame(each, fact))
-  )
-    .slice(0, LINKS_MAX);
-  const links = kept.map((fact): Link => {
-    const { code, turn, sentence } = fact;
+  const links = facts.map((fact): Link => {
+    const { code, turn, sentence, isDetail } = fact;
     const shown = findShown(fact);
     return {
       ...code && { line: code.line },
       ...turn && { node: turn.node, step: turn.step },
       sentence,
       ...shown && { note: createNote(shown, true) },
+      ...isDetail && { isDetail },
     };
   });
   const byText = new Map(followUps.map((each) => [formatSentence(each.text), each]));
   return {
     title,
     links,
-    focus: Math.max(0, kept.findIndex((fact) => focus ? fact === focus : fact.turn)),
+    focus: Math.max(0, facts.findIndex((fact) => focus ? fact === focus : fact.turn)),
     followUps: [...byText.values()].slice(0, FOLLOW_UPS_MAX),
   };
 }

@@ -49,10 +49,16 @@ export function debugRun(
       exports: suite.exports,
     };
     const survey = surveyRun(checkedRun);
-    const run = { ...checkedRun, log, survey, lastStep: Math.max(survey.lastStep, stepCount) };
+    const run = {
+      ...checkedRun,
+      log,
+      survey,
+      stepCount,
+      lastStep: Math.max(survey.lastStep, stepCount),
+    };
     const reply = question.kind === "values"
       ? showValues(run, question.step)
-      : answer(run, question, stepCount);
+      : answer(run, question);
     return { statements: listStatements(log.tree), ...reply };
   } catch (error) {
     if (!(error instanceof LimitExceededError)) throw error;
@@ -76,26 +82,32 @@ function showValues(run: ProbedRun, step: number, reach = NEIGHBORS): Reply {
 function answer(
   run: ProbedRun,
   question: Exclude<DebugQuestion, { kind: "values" }>,
-  stepCount: number,
 ): Reply {
   const { survey, lastStep } = run;
-  if (question.kind === "stall" && survey.violation?.awaited === undefined) return { steps: [] };
+  const { awaited, harmStep } = survey.violation ?? {};
+  if (question.kind === "stall" && (awaited === undefined || harmStep !== undefined)) {
+    return { steps: [] };
+  }
 
   const isShort = lastStep <= SHORT_RUN_STEPS;
-  const recording = recordRun(run, { lastStep, wants: () => isShort ? "contents" : "identities" });
+  const recording = recordRun(run, {
+    lastStep,
+    wants: () => isShort ? "contents" : "identities",
+    askedStep: question.kind === "value" ? question.step : undefined,
+  });
   const notice = recording.isCut && {
     notice: "This run is too large to record in full. " +
       `Questions cover only the steps before step ${recording.lastStep + 1}.`,
   };
-  const findings = answerQuestion(new History(recording, stepCount), question, survey);
-  if (findings === undefined) return { steps: [], ...notice };
+  const findings = answerQuestion(new History(recording), question, survey);
+  if (!findings?.facts.length) return { steps: [], ...notice };
   const steps = [findings.focus, ...findings.facts].flatMap((fact) => fact?.turn?.step ?? []);
   const detailed = isShort ? recording : recordSteps(run, steps);
   const findShown = ({ shown, turn }: Fact) =>
     detailed.turns.filter(({ step }) => step === turn?.step).flatMap(({ reports }) => reports)
       .find(({ id, code }) => id === shown?.id && code === shown.code);
   return {
-    steps: listStepValues(detailed, steps),
+    steps: listStepValues(detailed, steps, findings.focus && findShown(findings.focus)),
     answer: buildAnswer(findings, findShown),
     ...notice,
   };

@@ -6,7 +6,7 @@ import type { Sentence } from "@/explanations/sentence.ts";
 /** Each request replays its run, so none depends on an earlier one. */
 export interface DebugRequest {
   readonly claim: CounterexampleRef;
-  /** Number of steps that the reader's trace has. Answers prefer these steps, but may name later ones. */
+  /** Number of steps that the reader's trace has. Answers name no later step. */
   readonly stepCount: number;
   readonly question: DebugQuestion;
 }
@@ -23,6 +23,8 @@ export type DebugQuestion =
     readonly nodes: readonly NodeId[];
     readonly step: number;
     readonly lastStep?: number;
+    /** The command, node or index that the question is about. */
+    readonly subject?: string;
   }
   /** Why this value? */
   | { readonly kind: "value"; readonly step: number; readonly id: number };
@@ -73,6 +75,11 @@ export interface Note {
   readonly parts: readonly (string | ShownValue)[];
   /** Such as "a crash prevented this", or "called by the check". */
   readonly remark?: string;
+  /**
+   * In the first step of a reply: 0 for the call that broke the rule or the focus of the answer, and
+   * higher for the notes that led to it. Absent for the others.
+   */
+  readonly distance?: number;
 }
 
 export interface ShownValue {
@@ -102,4 +109,6 @@ export interface Link {
   readonly step?: number;
   readonly sentence: Sentence;
   readonly note?: Note;
+  /** True if a reader who did not ask the question sees it only on request. */
+  readonly isDetail?: true;
 }

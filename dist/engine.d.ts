@@ -246,6 +246,8 @@ export interface Violation {
 	readonly idleNodes?: readonly NodeId[];
 	/** For a failure of progress: what the check waited for. The debugger asks why it did not happen. */
 	readonly awaited?: AwaitedCall;
+	/** For a failure of progress: the step that made it impossible. The run opens there, without a question. */
+	readonly harmStep?: number;
 	/** The place in the program that threw an exception, if that is the violation. */
 	readonly position?: SourcePosition;
 	/** The exception, if a node's handler threw it. */
@@ -271,6 +273,8 @@ export interface AwaitedCall {
 	readonly name: string;
 	/** The call's first argument, if the check knows it: a receiver, a command's id or an index. */
 	readonly target?: string | number;
+	/** The node, or the id of the command, that the call is about. Default: `target`. */
+	readonly subject?: string;
 	/** For "send": the message's type, if the API fixes it. */
 	readonly messageType?: string;
 	/** Fields that the second argument needed, such as `{ ok: true }` or `{ id: "m2" }`. */
@@ -371,6 +375,11 @@ interface TraceEvent {
 	/** The node's fields that changed: path, value before and value after, as JSON data. */
 	readonly changes: readonly {
 		path: string;
+		/**
+		 * The parts of the path, if a key contains a dot. Also if an item becomes null, which in the
+		 * oldest traces means that it is removed.
+		 */
+		keys?: readonly string[];
 		before: unknown;
 		after: unknown;
 		isRemoved?: true;
@@ -499,6 +508,8 @@ export interface Counterexample {
 	/** The violation's operations, if it has any. */
 	readonly operations?: readonly ClientOperation[];
 	readonly firstNaN?: FirstNaN;
+	/** The state to which the first changes apply. Absent in older runs, and if it is very large. */
+	readonly start?: readonly InitialNodeState[];
 	/** Output of the program in the steps of the trace. Absent if it printed nothing. */
 	readonly output?: Output;
 }
@@ -521,6 +532,18 @@ interface PrintedLine {
 	readonly node?: NodeId;
 	readonly text: string;
 }
+interface InitialNodeState {
+	readonly node: NodeId;
+	readonly fields: unknown;
+	readonly fieldTypes?: DataTypes;
+	/** When each of its timers is due, in virtual milliseconds. */
+	readonly timers: readonly {
+		readonly name: string;
+		readonly atMs: number;
+	}[];
+	/** The saves and writes that make up its disk, unless that is empty. */
+	readonly disk?: readonly TraceEffect[];
+}
 interface Stall {
 	/** The last step of the run. The trace may end earlier. */
 	readonly lastStep: number;
@@ -532,6 +555,10 @@ interface Stall {
 	readonly nodes: readonly StalledNode[];
 	/** The step from which `exchanges` and idle timers count. Absent in older stalls. */
 	readonly fromStep?: number;
+	/** The step of the command that was not served, if there is one. */
+	readonly requestStep?: number;
+	/** See `Violation.harmStep`. */
+	readonly harmStep?: number;
 	/** The nodes' attempts with their answers, the most telling first. */
 	readonly exchanges?: readonly Exchange[];
 	/** Lost messages whose content never arrived. */
@@ -575,7 +602,7 @@ interface LostMessage {
 	readonly lostStep: number;
 	/** Number of equal messages before it on its link. None of them arrived. */
 	readonly earlierCount: number;
-	/** Number of later messages of its type on its link. All have another content. */
+	/** Number of messages of its type on its link in later steps. All have another content. */
 	readonly laterCount: number;
 }
 interface RepeatedEvent {
@@ -1144,6 +1171,11 @@ export interface Guest {
 	withLogListener?(onLog: (...values: unknown[]) => void): Guest | undefined;
 	/** Returns the values of an object's `#` fields, for checks of what a program keeps in memory. */
 	readPrivateFields?(instance: object): readonly unknown[];
+	/** Returns an object's `#` fields with their names, for a trace. */
+	readonly listPrivateFields?: (instance: object) => readonly (readonly [
+		string,
+		unknown
+	])[];
 	/** Returns the top-level variables of a result of `instantiate`, or of an exported class's object. */
 	readVariables?(owner: object): readonly unknown[];
 	/** Reads a function or class. An outermost one is the program's, and sees only top-level variables. */
@@ -2297,6 +2329,8 @@ export interface OpenTask {
 	readonly node?: NodeId;
 	/** The call that would have done it. Default: at `node`, from `step` on. */
 	readonly awaited?: AwaitedCallOptions;
+	/** The step that made it impossible, if `words` names one: see `Violation.harmStep`. */
+	readonly harmStep?: number;
 }
 /** Records what the nodes have to do, and what they have done. */
 export interface TaskLog {

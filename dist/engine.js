@@ -406,10 +406,24 @@ var DEPTH_MAX = 8;
 var PARTS_MAX = 64;
 var TEXT_LENGTH_MAX = 400;
 var UNDEFINED_TEXT = "undefined";
-function toJson(value, isHidden = () => false) {
-  return convert(value, isHidden, 0);
+var CUT = "\u2026";
+function toJson(value, isHidden = () => false, listPrivateFields) {
+  return convert(value, { isHidden, listPrivateFields }, 0);
 }
-function convert(value, isHidden, depth) {
+function listParts(container) {
+  const cutCount = Array.isArray(container) ? readCutCount(container[0]) : 0;
+  if (cutCount === 0) return Object.entries(container);
+  return Object.values(container).map((item, place) => [place === 0 ? CUT : String(cutCount + place - 1), item]);
+}
+function readCutCount(item) {
+  return typeof item === "string" ? Number(/^… (\d+) more$/.exec(item)?.[1] ?? 0) : 0;
+}
+function countParts(container) {
+  const { [CUT]: rest } = container;
+  const cutCount = Array.isArray(container) ? readCutCount(container[0]) || readCutCount(container.at(-1)) : readCutCount(typeof rest === "string" && `${CUT} ${rest}`);
+  return Object.keys(container).length + Math.max(0, cutCount - 1);
+}
+function convert(value, reading, depth) {
   switch (typeof value) {
     case "string":
       return shortenText(value);
@@ -423,35 +437,36 @@ function convert(value, isHidden, depth) {
       return UNDEFINED_TEXT;
     case "object":
       if (value === null) return null;
-      if (value instanceof ForeignObject) return convert(value.readFields(), isHidden, depth);
-      return depth >= DEPTH_MAX ? "\u2026" : convertObject(value, isHidden, depth + 1);
+      if (value instanceof ForeignObject) return convert(value.readFields(), reading, depth);
+      return depth >= DEPTH_MAX ? CUT : convertObject(value, reading, depth + 1);
     default:
       return `(${typeof value})`;
   }
 }
-function convertObject(value, isHidden, depth) {
-  const convertPart = (part) => convert(part, isHidden, depth);
+function convertObject(value, reading, depth) {
+  const convertPart = (part) => convert(part, reading, depth);
   if (Array.isArray(value) || value instanceof Uint8Array) return convertList(value, convertPart);
   if (value instanceof Set) return convertList([...value], convertPart);
   if (value instanceof Map) {
     const entries = [...value];
     return entries.every(([key]) => typeof key === "string") ? convertFields(entries, convertPart) : convertList(entries, convertPart);
   }
-  const fields = Object.entries(value).filter(
-    ([, part]) => !(typeof part === "object" && part !== null && isHidden(part)) && typeof part !== "function"
+  const privateFields = reading.listPrivateFields?.(value) ?? [];
+  const fields = [...Object.entries(value), ...privateFields].filter(
+    ([, part]) => !(typeof part === "object" && part !== null && reading.isHidden(part)) && typeof part !== "function"
   );
   const labeled = readTypeLabel(fields);
   return labeled === void 0 ? convertFields(fields, convertPart) : convertPart(labeled.content);
 }
 function convertList(list, convertPart) {
-  const shown = Array.prototype.slice.call(list, 0, PARTS_MAX).map(convertPart);
-  return list.length > PARTS_MAX ? [...shown, `\u2026 ${list.length - PARTS_MAX} more`] : shown;
+  const shown = Array.from(Array.prototype.slice.call(list, -PARTS_MAX), convertPart);
+  return list.length > PARTS_MAX ? [`${CUT} ${list.length - PARTS_MAX} more`, ...shown] : shown;
 }
 function convertFields(fields, convertPart) {
-  const entries = fields.slice(0, PARTS_MAX).map(
+  const entries = fields.slice(-PARTS_MAX).map(
     ([key, part]) => [shortenText(key), convertPart(part)]
   );
-  if (fields.length > PARTS_MAX) entries.push(["\u2026", `${fields.length - PARTS_MAX} more`]);
+  if (fields.length > PARTS_MAX) entries.unshift([CUT, `${fields.length - PARTS_MAX} more`]);
   return Object.fromEntries(entries);
 }
 function shortenText(text) {
@@ -462,33 +477,38 @@ function describeNumber(value) {
   return Object.is(value, -0) ? "-0" : String(value);
 }
 function changesBetween(before, after) {
-  const changes = [];
-  collectChanges(before, after, "", changes);
-  return changes;
+  return listChanges(before, after, []);
 }
-function collectChanges(before, after, path, changes) {
-  if (before === after || changes.length >= PARTS_MAX) return;
-  if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== Array.isArray(after)) {
-    changes.push({ path, before: before ?? null, after: after ?? null });
-    return;
+function listKeys({ path, keys }) {
+  return keys ?? path.split(".");
+}
+function listChanges(before, after, keys) {
+  if (before === after) return [];
+  const isList = Array.isArray(after);
+  if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== isList) {
+    return [createChange(before, after, keys)];
   }
-  const keys = /* @__PURE__ */ new Set([...Object.keys(before), ...Object.keys(after)]);
-  for (const key of keys) {
-    const innerPath = path === "" ? key : `${path}.${key}`;
-    const [old, current] = [fieldOf(before, key), fieldOf(after, key)];
-    if (Object.hasOwn(before, key) && Object.hasOwn(after, key)) {
-      collectChanges(old, current, innerPath, changes);
-    } else if (changes.length < PARTS_MAX) {
-      const isRemoved = !Object.hasOwn(after, key);
-      changes.push({ path: innerPath, before: old, after: current, ...isRemoved && { isRemoved } });
-    }
+  const [oldParts, newParts] = [new Map(listParts(before)), new Map(listParts(after))];
+  const firstIndex = isList ? readCutCount(newParts.get(CUT)) : 0;
+  if (isList && firstIndex < readCutCount(oldParts.get(CUT))) {
+    return [createChange(before, after, keys)];
   }
+  const changes = [.../* @__PURE__ */ new Set([CUT, ...oldParts.keys(), ...newParts.keys()])].filter((key) => !isList || key === CUT || Number(key) >= firstIndex).flatMap((key) => listChanges(oldParts.get(key), newParts.get(key), [...keys, key]));
+  const isShorterAsOne = changes.length > PARTS_MAX && keys.length > (isList ? 0 : 1);
+  return isShorterAsOne ? [createChange(before, after, keys)] : changes;
+}
+function createChange(before, after, keys) {
+  const isNullItem = after === null && /^\d+$/.test(keys.at(-1) ?? "");
+  return {
+    path: keys.join("."),
+    ...(isNullItem || keys.some((key) => key.includes("."))) && { keys },
+    before: before ?? null,
+    after: after ?? null,
+    ...after === void 0 && { isRemoved: true }
+  };
 }
 function isContainer(value) {
   return typeof value === "object" && value !== null;
-}
-function fieldOf(container, key) {
-  return Object.hasOwn(container, key) ? container[key] : null;
 }
 
 // engine/world/notation.ts
@@ -716,11 +736,28 @@ function listProvidedNodes({ nodes, states }) {
   );
   return entries.length === 0 ? {} : { provided: Object.fromEntries(entries) };
 }
+function describeStart(guest, world) {
+  return world.states.map(({ process, provided: code, timers }, index) => {
+    const fields = describeNode(guest, world, index);
+    const fieldTypes = findFieldTypes(guest, process.node, fields);
+    const disk = [
+      ...[...process.durable].map(([key, value]) => ({ kind: "save", key, value })),
+      ...[...process.unsynced].map(([key, value]) => ({ kind: "write", key, value }))
+    ].map((effect) => describeEffect(world, effect, { code }));
+    return {
+      node: world.nodes[index],
+      fields,
+      ...fieldTypes && { fieldTypes },
+      timers: [...timers.values()].map(({ name, atMs }) => ({ name, atMs })),
+      ...disk.length > 0 && { disk }
+    };
+  });
+}
 function describeNode(guest, world, index) {
   const { node, context } = world.states[index].process;
   const isContext = (value) => Object.getOwnPropertyDescriptor(value, "random")?.value === context.random && "peers" in value;
   try {
-    return callGuest(guest, () => toJson(node ?? {}, isContext));
+    return callGuest(guest, () => toJson(node ?? {}, isContext, guest.listPrivateFields));
   } catch (error) {
     if (error instanceof GuestExceptionError) return {};
     throw error;
@@ -2705,7 +2742,8 @@ function listExplainedSteps(run, message = "") {
   const { culprit, stall, firstNaN } = run;
   const { namedSteps = listNamedSteps(splitPlainSentence(message)) } = run;
   const lossSteps = stall?.losses?.flatMap(({ sentStep, lostStep }) => [sentStep, lostStep]) ?? [];
-  return [.../* @__PURE__ */ new Set([culprit, ...namedSteps, ...lossSteps, firstNaN?.step ?? culprit])];
+  const otherSteps = [firstNaN?.step, stall?.requestStep].filter((step) => step !== void 0);
+  return [.../* @__PURE__ */ new Set([culprit, ...namedSteps, ...lossSteps, ...otherSteps])];
 }
 function listKeptSteps(run, message = "") {
   const { culprit, doomedFrom = culprit } = run;
@@ -2906,7 +2944,6 @@ function countEvents(events, namesByKind) {
 var COMPLETE_LENGTH_MAX = 2e5;
 var DETAILED_LENGTH_MAX = 5e5;
 var VALUE_LENGTH_MAX = 200;
-var OMITTED = "\u2026";
 function abridgeEvents(counterexample, message) {
   const { events } = counterexample.trace;
   if (JSON.stringify(events).length <= COMPLETE_LENGTH_MAX) return events;
@@ -2939,7 +2976,11 @@ function formatEssentials(event) {
     checkCalls: void 0,
     effects: event.effects.map((effect) => ({ ...effect, types: void 0 }))
   };
-  return JSON.stringify(essentials, (_key, value) => value === UNDEFINED_TEXT ? null : value);
+  return JSON.stringify(essentials, (key, value) => {
+    const isCut = key !== "effects" && isContainer2(value) && countParts(value) > PARTS_MAX;
+    if (isCut) return countParts(value);
+    return value === UNDEFINED_TEXT ? null : value;
+  });
 }
 function mapFolds(rows, change) {
   return rows.flatMap((row) => row.kind === "fold" ? change(row.events) : [row]);
@@ -2964,10 +3005,12 @@ function omitOverwrittenChanges(events) {
     ...event,
     changes: event.changes.flatMap((change) => {
       const field = `${event.node} ${change.path}`;
-      if (lastSteps.get(field) === event.step) return [change];
+      const resizesList = listKeys(change).at(-1) === CUT;
+      if (resizesList || lastSteps.get(field) === event.step) return [change];
       if (omittedFields.has(field)) return [];
       omittedFields.add(field);
-      return [{ path: change.path, before: change.before, after: OMITTED }];
+      const { path, keys, before } = change;
+      return [{ path, ...keys && { keys }, before, after: CUT }];
     })
   }));
 }
@@ -2995,8 +3038,8 @@ function omitMessages(event) {
 function abridgePayload(owner) {
   const { payload } = owner;
   if (!isContainer2(payload) || JSON.stringify(payload).length <= VALUE_LENGTH_MAX) return owner;
-  if (Array.isArray(payload)) return { ...owner, payload: [OMITTED] };
-  const fields = Object.entries(payload).map(([key, part]) => [key, isContainer2(part) ? OMITTED : part]);
+  if (Array.isArray(payload)) return { ...owner, payload: [CUT] };
+  const fields = Object.entries(payload).map(([key, part]) => [key, isContainer2(part) ? CUT : part]);
   return { ...owner, payload: Object.fromEntries(fields) };
 }
 function omitContent(owner) {
@@ -3007,7 +3050,7 @@ function omitContent(owner) {
   const typeFields = Object.entries(payload).filter(([key]) => !Object.hasOwn(content, key));
   return {
     ...owner,
-    payload: Array.isArray(payload) ? [OMITTED] : { ...Object.fromEntries(typeFields), [OMITTED]: OMITTED },
+    payload: Array.isArray(payload) ? [CUT] : { ...Object.fromEntries(typeFields), [CUT]: CUT },
     ...types && { types: {} }
   };
 }
@@ -3451,8 +3494,11 @@ function createActionKey(action) {
 }
 
 // engine/counterexamples/replay_failure.ts
-function countEventsToShow({ steps }, { step }) {
-  return Math.max(steps.at(-1) ?? step, EVENTS_SHOWN);
+function countEventsToShow({ steps, otherSteps = [], awaited }, { step }) {
+  const named = [...steps, ...otherSteps, awaited?.sinceStep ?? 0].filter(
+    (each) => each <= EVENTS_MAX
+  );
+  return Math.max(steps.at(-1) ?? step, ...named, EVENTS_SHOWN);
 }
 function replayFailure(options) {
   const run = replayWithEvents(options, EVENTS_SHOWN);
@@ -5721,7 +5767,7 @@ var StateRevealer = class {
     this.#revealed.set(value, [this.#revealed.size, parts]);
     const reveal = (part) => this.#revealPart(part, depth + 1);
     if (typeof value === "symbol") parts.push("symbol", value.description);
-    else if (depth > DEPTH_MAX2 || countParts(value) > SIZE_MAX) this.#isComplete = false;
+    else if (depth > DEPTH_MAX2 || countParts2(value) > SIZE_MAX) this.#isComplete = false;
     else if (value instanceof ForeignObject) this.#addForeignParts(parts, value, reveal);
     else if (this.#keep(value) && !this.#isOutermost(value)) parts.push("kept");
     else if (isBuiltIn(value)) parts.push("built-in", value.name);
@@ -5796,7 +5842,7 @@ function hasIdentity(value) {
 function isBuiltIn(value) {
   return typeof value === "function" && BUILT_IN_CODE.test(Function.prototype.toString.call(value));
 }
-function countParts(value) {
+function countParts2(value) {
   if (Array.isArray(value)) return value.length;
   if (value instanceof Map || value instanceof Set) return value.size;
   return ArrayBuffer.isView(value) ? 0 : Object.keys(value).length;
@@ -7670,7 +7716,7 @@ var FieldInspector = class {
     for (const [value, path] of paths) {
       const problem = inspect(value, path);
       if (problem !== void 0) return problem;
-      for (const [place, part] of typeof value === "object" ? listParts(value) : []) {
+      for (const [place, part] of typeof value === "object" ? listParts2(value) : []) {
         const isOpaque = typeof part === "symbol" || Object(part) === part && !this.#isShared(part);
         if (isOpaque && !paths.has(part)) paths.set(part, path + place);
       }
@@ -7723,7 +7769,7 @@ function findBuiltInName(prototype) {
     if (Class === void 0 && Object.hasOwn(at, Symbol.iterator)) return "Iterator";
   }
 }
-function listParts(value) {
+function listParts2(value) {
   if (value instanceof Uint8Array) return [];
   if (Array.isArray(value)) return Array.from(value, (part, index) => [`[${index}]`, part]);
   if (value instanceof Set) return Array.from(value, (part) => [" (one of its items)", part]);
@@ -8239,7 +8285,7 @@ function findFirstNaN(events, readStart) {
 function findPath(value, path = []) {
   if (value === NAN_TEXT) return path;
   if (typeof value !== "object" || value === null) return void 0;
-  for (const [name, part] of Object.entries(value)) {
+  for (const [name, part] of listParts(value)) {
     const found = findPath(part, [...path, name]);
     if (found !== void 0) return found;
   }
@@ -8367,11 +8413,15 @@ function shortenValue(value) {
 }
 function cutValue(value) {
   if (typeof value !== "object" || value === null) return value;
-  const parts = Object.entries(value);
+  const parts = Array.isArray(value) ? Object.entries(value).reverse() : Object.entries(value);
   let length = 0;
   const kept = parts.filter((part) => (length += JSON.stringify(part).length) <= VALUE_LENGTH_MAX2);
   if (kept.length === parts.length) return value;
-  return Array.isArray(value) ? [...kept.map(([, item]) => item), "\u2026"] : Object.fromEntries([...kept, ["\u2026", "\u2026"]]);
+  if (!Array.isArray(value)) return Object.fromEntries([...kept, [CUT, CUT]]);
+  return [
+    `${CUT} ${countParts(value) - kept.length} more`,
+    ...kept.map(([, item]) => item).reverse()
+  ];
 }
 
 // engine/counterexamples/message_log.ts
@@ -8485,7 +8535,7 @@ function listLosses(messages) {
       sentStep,
       lostStep: dropStep,
       earlierCount: series.filter((each) => each !== lost && each.digest === lost.digest).length,
-      laterCount: series.length - 1 - series.indexOf(lost)
+      laterCount: series.filter((each) => each.sentStep > sentStep).length
     }];
   }).sort((one, other) => one.laterCount - other.laterCount).slice(0, LOSSES_MAX);
 }
@@ -8864,6 +8914,7 @@ function listen(original, run) {
 
 // engine/counterexamples/build_failure_report.ts
 var STALL_EVENTS_MAX = 300;
+var START_LENGTH_MAX = 2e4;
 function buildFailureReport(options) {
   const { runContext, plan, check: check2, seed, roles, exports = {}, run } = options;
   const { schedule, violation, world } = run;
@@ -8876,8 +8927,21 @@ function buildFailureReport(options) {
   const details = readViolationDetails(violation, events.length, world.nodes);
   const namedNodes = listNamedNodes(details.sentence);
   const idleNodes = findIdleNodes({ ...run, events });
-  const stall = idleNodes && findStall({ ...repeatable, world, culprit, events, suspects: [...idleNodes, ...namedNodes] });
-  const firstNaN = findFirstNaN(events, () => readStartFields(repeatable));
+  const stallSteps = findStallSteps(violation, events);
+  const { requestStep = 0 } = stallSteps;
+  const stall = idleNodes && {
+    ...findStall({
+      ...repeatable,
+      world,
+      // What the nodes did long before the request says little about it.
+      culprit: requestStep > culprit + STALL_EVENTS_MAX ? requestStep : culprit,
+      events,
+      suspects: [...idleNodes, ...namedNodes]
+    }),
+    ...stallSteps
+  };
+  const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
+  const firstNaN = findFirstNaN(events, () => start);
   const counterexample = extendToStall({
     check: check2.name,
     plan: plan.name,
@@ -8899,7 +8963,8 @@ function buildFailureReport(options) {
     ...violation.operations && { operations: violation.operations },
     ...details,
     ...stall && { stall },
-    ...firstNaN && { firstNaN }
+    ...firstNaN && { firstNaN },
+    ...JSON.stringify(start).length <= START_LENGTH_MAX && { start }
   }, repeatable);
   const trace = addCalls({
     ...counterexample.trace,
@@ -8929,27 +8994,40 @@ function readViolationDetails(violation, eventCount, cluster = []) {
     ...exception && { exception }
   };
 }
-function readStartFields(run) {
-  const world = createWorld({ ...run, monitors: [] });
-  const { guest } = run.runContext;
-  return world.nodes.map((node, index) => ({ node, fields: describeNode(guest, world, index) }));
+function findStallSteps({ awaited, harmStep }, events) {
+  if (harmStep !== void 0) return { harmStep };
+  const first = awaited && events[awaited.sinceStep - 1];
+  return first?.kind === "command" ? { requestStep: first.step } : {};
 }
 function extendToStall(counterexample, run) {
   const { trace, culprit, stall, namedSteps = [] } = counterexample;
   if (stall === void 0 || culprit > trace.events.length) return counterexample;
-  const { exchanges = [], nodes } = stall;
+  const { exchanges = [], nodes, requestStep = 0 } = stall;
+  const stepMax = Math.min(Math.max(culprit, requestStep) + STALL_EVENTS_MAX, EVENTS_MAX);
   const steps = [
     ...exchanges.slice(0, 2).map(({ sentStep, arrivalStep = sentStep }) => arrivalStep),
     ...nodes.flatMap(({ handlers }) => handlers.map(({ step }) => step))
-  ].filter((step) => step <= Math.min(culprit + STALL_EVENTS_MAX, EVENTS_MAX));
-  const lastStep = Math.max(0, ...steps);
+  ].filter((step) => step <= stepMax);
+  const lastStep = Math.min(stepMax, stall.lastStep);
   const events = lastStep > trace.events.length ? recordEventsUntil(lastStep, run) : trace.events;
-  const extensions = [steps, steps.slice(0, 1)].map((shownSteps) => ({
+  const extend = (shownSteps, length = 0) => ({
     ...counterexample,
-    trace: { ...trace, events: events.slice(0, Math.max(trace.events.length, ...shownSteps)) },
+    trace: {
+      ...trace,
+      events: events.slice(0, Math.max(trace.events.length, length, ...shownSteps))
+    },
     namedSteps: [.../* @__PURE__ */ new Set([...namedSteps, ...shownSteps])]
-  }));
+  });
+  const lastNews = findLastNews(events.slice(Math.max(culprit, requestStep), lastStep));
+  const extensions = [extend(steps, lastNews), extend(steps), extend(steps.slice(0, 1))];
   return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
+}
+function findLastNews(events) {
+  const bySort = groupBy_(
+    events,
+    ({ node, from, kind, payload, effects }) => [node, from, kind === "fire" ? payload : findType(payload), effects.map(({ kind: kind2 }) => kind2)].join()
+  );
+  return Math.max(0, ...[...bySort.values()].map(([first]) => first.step));
 }
 function listLanes(counterexample, namedNodes) {
   const { trace, stall } = counterexample;
@@ -12297,12 +12375,13 @@ var AllDoneWithin = class {
     return fromMs + this.withinMs + extraMs;
   }
 };
-function readDetails({ nodes, label, node, step, awaited }) {
+function readDetails({ nodes, label, node, step, awaited, harmStep }) {
   const idleNodes = node === void 0 ? [] : [node];
   return {
     ...nodes && { nodes },
     ...label !== void 0 && { label },
     idleNodes,
+    ...harmStep !== void 0 && { harmStep, otherSteps: [harmStep] },
     ...awaited && { awaited: { nodes: idleNodes, sinceStep: step, ...awaited } }
   };
 }

@@ -231,6 +231,8 @@ export interface Violation {
   readonly idleNodes?: readonly NodeId[];
   /** For a failure of progress: what the check waited for. The debugger asks why it did not happen. */
   readonly awaited?: AwaitedCall;
+  /** For a failure of progress: the step that made it impossible. The run opens there, without a question. */
+  readonly harmStep?: number;
   /** The place in the program that threw an exception, if that is the violation. */
   readonly position?: SourcePosition;
   /** The exception, if a node's handler threw it. */
@@ -257,6 +259,8 @@ export interface AwaitedCall {
   readonly name: string;
   /** The call's first argument, if the check knows it: a receiver, a command's id or an index. */
   readonly target?: string | number;
+  /** The node, or the id of the command, that the call is about. Default: `target`. */
+  readonly subject?: string;
   /** For "send": the message's type, if the API fixes it. */
   readonly messageType?: string;
   /** Fields that the second argument needed, such as `{ ok: true }` or `{ id: "m2" }`. */
@@ -585,6 +589,10 @@ export interface Stall {
   readonly nodes: readonly StalledNode[];
   /** The step from which `exchanges` and idle timers count. Absent in older stalls. */
   readonly fromStep?: number;
+  /** The step of the command that was not served, if there is one. */
+  readonly requestStep?: number;
+  /** See `Violation.harmStep`. */
+  readonly harmStep?: number;
   /** The nodes' attempts with their answers, the most telling first. */
   readonly exchanges?: readonly Exchange[];
   /** Lost messages whose content never arrived. */
@@ -630,7 +638,7 @@ export interface LostMessage {
   readonly lostStep: number;
   /** Number of equal messages before it on its link. None of them arrived. */
   readonly earlierCount: number;
-  /** Number of later messages of its type on its link. All have another content. */
+  /** Number of messages of its type on its link in later steps. All have another content. */
   readonly laterCount: number;
 }
 

@@ -83,7 +83,11 @@ export function summarizeData(
 
 /** Returns the name of a message or command as its program writes it: `Put` for the op "put". */
 export function nameMessageType(message: unknown, types?: DataTypes): string | undefined {
-  return types?.kind === "instance" ? types.name : splitMessage(message).type;
+  const { type, content } = splitMessage(message);
+  if (types?.kind !== "instance") return type;
+  // One class may serve for all of a program's messages, with a field that tells them apart.
+  const ownType = types.constants?.length ? splitMessage(content).type : type;
+  return types.hasOwnNames && ownType || types.name;
 }
 
 /** Leaves out the brackets around a formatted object, and the name of its class. */

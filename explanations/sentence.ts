@@ -80,3 +80,7 @@ export function countTimes(count: number): string {
 export function mentionStep(step: number, after?: string): StepMention {
   return { step, text: `step ${step}`, ...after && { after } };
 }
+
+export function listMentionedSteps(sentence: Sentence): number[] {
+  return sentence.flatMap((part) => typeof part !== "string" && "step" in part ? part.step : []);
+}

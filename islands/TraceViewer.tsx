@@ -163,7 +163,7 @@ function Branch(props: BranchProps) {
         </FailureCause>
       )}
       <p class="sr-only" role="status">
-        {steps.hasMoved && (
+        {steps.hasMoved && debug.step > 0 && (
           <>
             Step {event.step}: <SentenceText sentence={story.tellStep(event.step).sentence} />
           </>
@@ -177,6 +177,7 @@ function Branch(props: BranchProps) {
           causes={shown.causes}
           steps={steps}
           logs={run.logs}
+          isAtStart={debug.step === 0}
           onPress={openRow}
         >
           {counterexample.operations && <OperationBars operations={counterexample.operations} />}

@@ -12,6 +12,48 @@ export interface Outline {
    * index is the site's number. Classes, blocks, imports and types are no sites.
    */
   readonly sites: readonly Site[];
+  readonly dialect: Dialect;
+  /**
+   * By site: what a name such as `ASK` or `Kind.Ask` stands for once the top level has run. It may be
+   * empty until then.
+   */
+  readonly constants: ReadonlyMap<number, Constant>;
+}
+
+export interface Constant {
+  /** The values that a trace may have for it, such as the name or the value of an enum's member. */
+  readonly forms: readonly (string | number)[];
+  /** The forms of a class are its name, and then those of its subclasses. */
+  readonly isClass?: boolean;
+}
+
+/** The meaning of a language's own words. Values are given as in `ProbedValue.brief`. */
+export interface Dialect {
+  /** The name of a method's own object. */
+  readonly selfName: string;
+  readonly constructorName: string;
+  readonly trueText: string;
+  readonly falseText: string;
+  /** The result of a function that returns nothing. */
+  readonly absentText: string;
+  /** The values that fail a test. */
+  readonly falsyTexts: readonly string[];
+  /** The operators of assignments that may skip their value. */
+  readonly conditionalAssignments: readonly string[];
+  /** Built-in methods that may change their collection. */
+  readonly changingMethods: readonly string[];
+  /** Those of them that always store their second argument under the first. */
+  readonly storingMethods: readonly string[];
+  /** Built-in methods that return the part under their first argument. */
+  readonly lookupMethods: readonly string[];
+  /** Built-in methods that test whether their collection has their first argument. */
+  readonly memberMethods: readonly string[];
+  /** Built-in functions and methods that call the program to put items in order. */
+  readonly sortingFunctions: readonly string[];
+  /** Built-in classes of collections, which take their first parts as an argument. */
+  readonly collectionClasses: readonly string[];
+  /** The function that copies the fields of its last argument into its first, and returns that. */
+  readonly fieldCopier?: string;
 }
 
 /** A function, a statement or an expression. */
@@ -72,7 +114,7 @@ export type ExpressionKind =
   | "field"
   /** `callee`, `argument`; also with `new`. It has the name of its callee. */
   | "call"
-  /** `operand`. Its name is "equal", "unequal" or "instance" if it tests just that. */
+  /** `operand`. Its name is "equal", "unequal", "instance" or "member" if it tests just that. */
   | "comparison"
   /** `operand`. Its name is "and", "or", "not" or "default" (for `??`). */
   | "logic"
@@ -124,6 +166,18 @@ export interface ProbedValue {
   readonly full?: string;
   /** For a value with parts: a number that only this object has, during the whole replay. */
   readonly object?: number;
+  /** Equal for equal keys, where the other fields do not tell: a long string, or Python's tuple. */
+  readonly key?: string;
+  /** Set for a collection of up to `PROBED_PARTS_MAX` parts, if the probe wants them. */
+  readonly parts?: readonly ProbedPart[];
+}
+
+export const PROBED_PARTS_MAX = 100;
+
+/** A part of a collection, without contents. A list's item has no key, and a set's is its own key. */
+export interface ProbedPart {
+  readonly key?: ProbedValue;
+  readonly value: ProbedValue;
 }
 
 /**
@@ -133,6 +187,8 @@ export interface ProbedValue {
 export interface Probe {
   /** What the probe needs. During a call into the program, it can only change to "nothing". */
   readonly wants: "nothing" | "identities" | "contents";
+  /** Returns whether the next value of a site needs its `parts`. Default: no. */
+  wantsParts?(site: number): boolean;
   /** Called before any report. */
   onOutline(outline: Outline): void;
   /** A function starts, or resumes after a `yield`. At a start, its parameters are written next. */

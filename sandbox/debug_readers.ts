@@ -32,6 +32,7 @@ const QUESTION_READERS: Readonly<Record<DebugQuestion["kind"], Reader<DebugQuest
     nodes: listReader(readText, ITEMS_MAX),
     step: readNumber,
     lastStep: numberField,
+    subject: textField,
   }),
   value: objectReader({ kind: choiceReader("value"), step: readNumber, id: readNumber }),
 };
@@ -73,6 +74,7 @@ const readNote = objectReader({
     SITES_MAX,
   ),
   remark: textField,
+  distance: numberField,
 });
 
 const readStatement = objectReader({
@@ -97,6 +99,7 @@ const readLink = objectReader({
   step: numberField,
   sentence: readSentence,
   note: optionalField(readNote),
+  isDetail: optionalField(choiceReader(true)),
 });
 
 const readFollowUp = objectReader({ text: readSentence, question: readDebugQuestion });

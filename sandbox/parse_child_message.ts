@@ -262,6 +262,8 @@ const readStall = objectReader({
     1_000,
   ),
   fromStep: optionalField(readStep),
+  requestStep: optionalField(readStep),
+  harmStep: optionalField(readStep),
   exchanges: optionalField(listReader(readExchange, 1_000)),
   losses: optionalField(listReader(readLoss, 1_000)),
 });

@@ -6,6 +6,7 @@ import type { Survey } from "../recording/survey_run.ts";
 import { describeSteps, type Findings, nameAnyOf } from "./fact.ts";
 import { chooseBlocker, listBlockers } from "./find_blocker.ts";
 import type { History } from "./history.ts";
+import { Subject } from "./subject.ts";
 import { listRuns, type Target } from "./targets.ts";
 import { findChain } from "./why_not_run.ts";
 import { explainStall } from "./why_stall.ts";
@@ -33,7 +34,7 @@ export function answerQuestion(
 
 function explainLine(
   history: History,
-  { site, nodes: askedNodes, step, lastStep }: Extract<DebugQuestion, { kind: "not run" }>,
+  { site, nodes: askedNodes, step, lastStep, subject }: Extract<DebugQuestion, { kind: "not run" }>,
 ): Findings | undefined {
   const { recording } = history;
   const code = recording.tree[site];
@@ -41,7 +42,11 @@ function explainLine(
   if (code === undefined || !findFunction(code) || nodes.length === 0) return undefined;
   if (step > recording.lastStep && lastStep === undefined) return undefined;
   const scope = { nodes, from: step, to: Math.min(lastStep ?? step, recording.lastStep) };
-  const target = { code, scope };
+  const target = {
+    code,
+    scope,
+    subject: subject === undefined ? undefined : new Subject(subject, recording),
+  };
   if (lastStep === undefined) return explainInStep(history, target);
   return { title: askAbout(history, target), ...findChain(history, [target]) };
 }

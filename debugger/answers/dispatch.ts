@@ -1,118 +1,169 @@
 /**
- * Reads from a handler's tests which messages or timers lead to a line. A label is the type of a
- * message, or the name of a timer. This only chooses where to look: answers state what was recorded.
+ * Reads from a function's tests which messages or timers lead to a line. A label is the value by which
+ * it tells them apart: the name of a timer, or the class of a message or one of its fields.
  */
+import { splitMessage } from "@/engine/counterexamples/message_type.ts";
+import type { Data } from "@/engine/types.ts";
+import { describePayload } from "@/engine/world/notation.ts";
+import { toEngineName } from "@/explanations/engine_names.ts";
+import { nameMessageType } from "@/explanations/format_trace_data.ts";
+import type { Constant } from "@/languages/probe.ts";
 import {
   type Code,
   findChild,
+  findCreatedClass,
   findFunction,
-  isSameName,
-  isSelf,
   listAroundInFunction,
   listChildren,
 } from "../recording/code_tree.ts";
+import type { Turn } from "../recording/recording.ts";
+import { descend, findInputKind, findInputPart, type InputPart } from "./input_parts.ts";
 
-const TYPE_FIELD = /^(\w+_)?(type|kind|op)$/;
+export type Label = string | number;
+
+/** Stands for a message's class in a path. */
+const CLASS = "(class)";
 
 /** The outcome of a test. Undefined if it depends on more than the label. */
 type Outcome = boolean | undefined;
 
-/** Returns the kind of input that a function handles. */
-export function findInputKind(handler: Code | undefined): "deliver" | "fire" | undefined {
-  if (isSameName(handler?.name, "onMessage")) return "deliver";
-  return isSameName(handler?.name, "onTimer") ? "fire" : undefined;
+/** A comparison or case that tests a part of the input for a constant. */
+interface LabelTest extends InputPart {
+  readonly code: Code;
+  readonly constant: Constant;
 }
 
-/** Returns whether the tests on the way to some code let an input with this label pass. */
-export function admits(target: Code, label: string, tree: readonly Code[]): boolean {
-  const decide = (code: Code) => decideTest(findChild(code, "test")!, label, tree);
-  return listAroundInFunction(target).every((code) => {
-    const { parent, role, id } = code;
-    if (code.kind === "case") return admitsCase(code, label, tree);
-    const isBranch = parent?.kind === "if" && role !== "test";
-    if (isBranch && decide(parent) === (role === "else")) return false;
-    return !listChildren(parent!, role).some((each) =>
-      each.id < id && each.kind === "if" && listChildren(each, "then").at(-1)?.kind === "exit" &&
-      decide(each)
+export class Dispatch {
+  /** Undefined for a function that neither handles an input nor tests one. */
+  readonly kind: InputPart["kind"] | undefined;
+  /** Leads to the label of a message. Undefined if the function treats all alike. */
+  readonly path: readonly string[] | undefined;
+  readonly tests: readonly LabelTest[];
+
+  constructor(readonly owner: Code, tree: readonly Code[]) {
+    const all = tree.filter((code) => findFunction(code) === owner).flatMap((code) =>
+      listTests(code, tree)
     );
-  });
-}
-
-/** Returns whether a test, or the subject of a switch, depends on the label alone. */
-export function isDispatch(test: Code, tree: readonly Code[]): boolean {
-  return test.parent?.kind === "switch" ? isInput(test) : listTestedLabels(test, tree).length > 0;
-}
-
-/** Returns the code that names the labels for which a comparison or case tests. */
-export function listTestedLabels(code: Code, tree: readonly Code[]): Code[] {
-  const { kind, name, children, parent } = code;
-  const tested = kind === "case" && isInput(findChild(parent, "subject")!)
-    ? listChildren(code, "test")
-    : kind === "comparison" && name !== undefined && children.some(isInput)
-    ? children.filter((child) => !isInput(child))
-    : [];
-  return tested.flatMap((each) => findConstant(each, tree) ?? []);
-}
-
-/** Returns the code that names the type of the message that some code makes. */
-export function findMadeLabel(code: Code, tree: readonly Code[]): Code | undefined {
-  const type = code.children.find(({ key = "" }) => TYPE_FIELD.test(key));
-  if (code.kind !== "record" && code.kind !== "call") return undefined;
-  if (type !== undefined) return findConstant(type, tree);
-  // In Python, a message's class is its type.
-  return /^[A-Z]\w*\(/.test(code.text) ? code : undefined;
-}
-
-/** Returns the string that some code stands for, or else the class or enum member that it names. */
-export function findConstant(code: Code | undefined, tree: readonly Code[]): Code | undefined {
-  if (code?.kind === "pattern" && code.name === undefined) {
-    return code.children.find(({ key = "" }) => TYPE_FIELD.test(key));
+    const classes = new Set(
+      all.filter(({ constant }) => constant.isClass).map(({ constant }) => constant.forms[0]),
+    );
+    // A single class tells no messages apart.
+    const first = all.find(({ constant }) => !constant.isClass || classes.size > 1) ?? all.at(0);
+    this.kind = findInputKind(owner) ?? first?.kind;
+    this.path = first?.path;
+    this.tests = all.filter(({ path }) => String(path) === String(this.path));
   }
-  if (code?.name === undefined) return undefined;
-  const declaration: Code | undefined = tree[code.variable ?? -1];
-  const value = declaration && !findFunction(declaration) && findChild(declaration.parent, "value");
-  if (value && value.kind === "literal") return findConstant(value, tree);
-  return code.kind === "literal" || /^[A-Z]/.test(code.name) ? code : undefined;
-}
 
-/** Only a string must match exactly: the class `PutAck` may have the type "put-ack". */
-export function namesLabel({ kind, name }: Code, label: string): boolean {
-  return kind === "literal" ? name === label : isSameName(name, label);
-}
-
-function decideTest(test: Code, label: string, tree: readonly Code[]): Outcome {
-  if (test.kind !== "logic") {
-    const [constant] = listTestedLabels(test, tree);
-    return constant && namesLabel(constant, label) !== (test.name === "unequal");
+  /** Returns undefined if the input lacks the part that the function tests. */
+  readLabel({ input }: Turn): Label | undefined {
+    if (input.kind === "fire") return this.path?.length ? undefined : input.timer;
+    return input.kind === "deliver" ? this.readMessageLabel(input.message) : undefined;
   }
-  const outcomes = test.children.map((operand) => decideTest(operand, label, tree));
-  if (test.name === "and" && outcomes.includes(false)) return false;
-  if (test.name === "or" && outcomes.includes(true)) return true;
-  if (outcomes.includes(undefined)) return undefined;
-  return test.name === "not" ? !outcomes[0] : outcomes[0];
+
+  readMessageLabel(message: Data): Label | undefined {
+    const { payload, types } = describePayload(message);
+    if (this.path === undefined) return nameMessageType(payload, types);
+    if (this.path[0] === CLASS) return types?.name;
+    const label = this.path.reduce(
+      (part, key) => Object(part)[key] ?? Object(part)[toEngineName(key)],
+      payload,
+    );
+    return typeof label === "string" || typeof label === "number" ? label : undefined;
+  }
+
+  /** Returns whether a test, or the subject of a switch, depends on the label alone. */
+  isTest(test: Code): boolean {
+    return this.tests.some(({ code }) =>
+      code === test || (code.kind === "case" && code.parent === test.parent)
+    );
+  }
+
+  /**
+   * Returns whether the tests on the way to some code let an input with this label pass.
+   *
+   * @param reached code that the input is known to have reached. The tests before it do not count.
+   */
+  admits(target: Code, label: Label, reached?: Code): boolean {
+    const isAhead = (code: Code) => reached === undefined || code.end > reached.start;
+    const decide = (code: Code) => {
+      const test = findChild(code, "test")!;
+      return isAhead(test) ? this.#decide(test, label) : undefined;
+    };
+    return listAroundInFunction(target).every((code) => {
+      const { parent, role, id } = code;
+      if (code.kind === "case") {
+        return !isAhead(findChild(parent, "subject")!) || this.#admitsCase(code, label);
+      }
+      const isBranch = parent?.kind === "if" && role !== "test";
+      if (isBranch && decide(parent) === (role === "else")) return false;
+      return !listChildren(parent!, role).some((each) =>
+        each.id < id && each.kind === "if" && listChildren(each, "then").at(-1)?.kind === "exit" &&
+        decide(each)
+      );
+    });
+  }
+
+  #matches(test: Code, label: Label): Outcome {
+    const own = this.tests.filter(({ code }) => code === test);
+    return own.length === 0
+      ? undefined
+      : own.some(({ constant }) => constant.forms.includes(label));
+  }
+
+  #decide(test: Code, label: Label): Outcome {
+    if (test.kind !== "logic") {
+      const isEqual = this.#matches(test, label);
+      return isEqual === undefined ? undefined : isEqual !== (test.name === "unequal");
+    }
+    const outcomes = test.children.map((operand) => this.#decide(operand, label));
+    if (test.name === "and" && outcomes.includes(false)) return false;
+    if (test.name === "or" && outcomes.includes(true)) return true;
+    if (outcomes.includes(undefined)) return undefined;
+    return test.name === "not" ? !outcomes[0] : outcomes[0];
+  }
+
+  #admitsCase(own: Code, label: Label): boolean {
+    const cases = listChildren(own.parent!, "body");
+    const matches = this.#matches(own, label) ?? !cases.some((each) => this.#matches(each, label));
+    const previous = cases[cases.indexOf(own) - 1];
+    const fallsThrough = previous !== undefined && findChild(previous, "body") === undefined;
+    return matches || (fallsThrough && this.#admitsCase(previous, label));
+  }
 }
 
-function admitsCase(own: Code, label: string, tree: readonly Code[]): boolean {
-  const cases = listChildren(own.parent!, "body");
-  const matches = (each: Code) =>
-    listTestedLabels(each, tree).some((code) => namesLabel(code, label));
-  if (listTestedLabels(own, tree).length === 0) return !cases.some(matches);
-  const previous = cases[cases.indexOf(own) - 1];
-  const fallsThrough = previous !== undefined && findChild(previous, "body") === undefined;
-  return matches(own) || (fallsThrough && admitsCase(previous, label, tree));
-}
-
-/** Returns whether code is a handler's message or timer, or the type of its message. */
-function isInput(code: Code): boolean {
-  const handler = findFunction(code);
-  const kind = findInputKind(handler);
-  const parameter = handler?.children.find(({ position }) =>
-    position === Number(kind === "deliver")
+/**
+ * Returns the label of the message that some code makes.
+ *
+ * @param path leads to the label. Default: the message's class, or the field that the engine reads.
+ */
+export function findMadeLabel(code: Code, path?: readonly string[]): Constant | undefined {
+  const created = findCreatedClass(code);
+  const key = path?.at(-1);
+  if (created && (path === undefined || key === CLASS)) return created;
+  if (code.kind === "list") return code.children[Number(key)]?.constant;
+  if (code.kind !== "record" && !created) return undefined;
+  const parts = code.children.filter(({ role }) => role === "value" || role === "argument");
+  const named = parts.find((each) =>
+    each.key !== undefined && (path ? each.key === key : splitMessage({ [each.key]: "any" }).type)
   );
-  if (kind === undefined || parameter === undefined) return false;
-  if (code.kind === "name" && code.variable === parameter.variable) return true;
-  const object = findChild(code, "object");
-  if (kind === "fire" || isSelf(object) || (object && object.kind !== "name")) return false;
-  const key = findChild(code, "key") ?? (code.name === "get" ? findChild(code, "argument") : code);
-  return code.kind !== "literal" && TYPE_FIELD.test(key?.name ?? "");
+  return (named ?? (created && parts.find((each) => !each.key && each.constant)))?.constant;
+}
+
+function listTests(code: Code, tree: readonly Code[]): LabelTest[] {
+  const test = (part: InputPart | undefined, { constant }: Code): LabelTest[] => {
+    if (part === undefined || constant === undefined) return [];
+    return [{ ...descend(part, constant.isClass ? [CLASS] : [])!, code, constant }];
+  };
+  if (code.kind === "comparison" && code.name !== undefined && code.name !== "member") {
+    const [left, right] = code.children;
+    return [...test(findInputPart(left, tree), right), ...test(findInputPart(right, tree), left)];
+  }
+  if (code.kind !== "case") return [];
+  const subject = findInputPart(findChild(code.parent, "subject"), tree);
+  return listChildren(code, "test").flatMap((each) => [
+    ...test(subject, each),
+    ...each.children.flatMap((inner) =>
+      inner.key ? test(descend(subject, [inner.key]), inner) : []
+    ),
+  ]);
 }

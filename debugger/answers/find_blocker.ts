@@ -13,6 +13,7 @@ import { listDeciding, listOperands } from "../recording/operands.ts";
 import { findReport, type Frame, type Report, stepOf } from "../recording/recording.ts";
 import { type Fact, factAt } from "./fact.ts";
 import type { History } from "./history.ts";
+import { findLoopVariable } from "./subject.ts";
 import type { Target } from "./targets.ts";
 
 export interface Blocker {
@@ -23,11 +24,26 @@ export interface Blocker {
   readonly exit?: Code;
 }
 
-/** Returns, for each call of a target's function, the last decision on the way to the target. */
-export function listBlockers(history: History, { code, scope }: Target): Blocker[] {
-  return history.listRuns(findFunction(code)!, scope).map(({ frame }) => ({
-    skipped: code,
-    ...findDecision(code, frame),
+/**
+ * Returns the last decision on the way to a target, for each call of its function. With a subject, it
+ * does so for each round of the target's loop, unless that was about another one.
+ */
+export function listBlockers(history: History, { code, scope, subject }: Target): Blocker[] {
+  return history.listRuns(findFunction(code)!, scope)
+    .flatMap(({ frame }) => subject ? splitRounds(frame, code) : [frame])
+    .filter(({ reports }) => !reports.some((each) => each.code === code))
+    .map((frame) => ({ skipped: code, ...findDecision(code, frame) }))
+    .filter(({ report }) => !subject?.isOther(report));
+}
+
+/** Returns a copy of a frame for each round of the loop around some code. */
+function splitRounds(frame: Frame, code: Code): Frame[] {
+  const variable = findLoopVariable(code);
+  const starts = frame.reports.filter((each) => each.code === variable).map(({ place }) => place);
+  if (starts.length === 0) return [frame];
+  return starts.map((start, index) => ({
+    ...frame,
+    reports: frame.reports.slice(start, starts[index + 1]),
   }));
 }
 
@@ -40,9 +56,12 @@ function findDecision(target: Code, frame: Frame): Decision {
       each.id < code.id && each.role === code.role && findReport(each, end) !== undefined
     );
     if (earlier !== undefined && isStatement(earlier)) return findExit(earlier, frame);
+    const hasLeftLoop = code.role === "else" && code.parent!.kind === "loop" &&
+      findReport(code.parent, end);
+    if (hasLeftLoop) return findExit(code.parent!, frame);
     const decider = code.parent!.kind === "logic" ? earlier : findDecider(code.parent!);
     const report = findReport(decider, end);
-    if (report !== undefined) return { report };
+    if (report !== undefined && report !== frame.turn.beforeException) return { report };
     const around = isStatement(code.parent!) ? findReport(code.parent, end) : undefined;
     if (around !== undefined) return { report: around };
   }
@@ -64,7 +83,9 @@ export function chooseBlocker(
     candidates[0];
   const values = listValues(latest);
   const blocker = candidates.find((each) => listValues(each) === values)!;
-  const others = atFurthest.filter(({ exit }) => exit === blocker.exit).length - 1;
+  const others = new Set(
+    atFurthest.filter(({ exit }) => exit === blocker.exit).map(({ report }) => report.frame),
+  ).size - 1;
   const total = others > 0 ? [`, as in ${formatCount(others, "other call")}`] : [];
   return { blocker, fact: factAt(blocker.report, describeDecision(blocker), total) };
 }
@@ -115,7 +136,7 @@ function listValues({ report }: Blocker): string {
 }
 
 function describeDecision({ report: { kind, code }, exit, skipped }: Blocker): Sentence {
-  const keyword = { code: /^raise\b/.test(exit?.text ?? "") ? "raise" : exit?.name ?? "" };
+  const keyword = { code: /^\w*/.exec(exit?.text ?? "")![0] };
   if (kind !== "value") {
     return exit ? words`ran an early ${keyword}` : ["was the closest line that ran"];
   }

@@ -1,7 +1,13 @@
 import type { NodeId } from "@/engine/types.ts";
-import { type Code, findClassName, findReceiver } from "../recording/code_tree.ts";
+import { type Code, findChild, findClassName, isConstructor } from "../recording/code_tree.ts";
 import { readField } from "../recording/operands.ts";
-import type { Recording, Report, Request, Turn } from "../recording/recording.ts";
+import {
+  isSetterCall,
+  type Recording,
+  type Report,
+  type Request,
+  type Turn,
+} from "../recording/recording.ts";
 
 /** Some nodes during some steps. Both ends belong to it. */
 export interface Scope {
@@ -17,10 +23,12 @@ export class History {
   readonly #byVariable = new Map<number | undefined, Report[]>();
   readonly #byObject = new Map<number | undefined, Report[]>();
   readonly #firstSights = new Map<number | undefined, Report>();
+  readonly #withParts = new Map<number | undefined, Report[]>();
+  readonly #contexts = new Set<number>();
+  readonly #contextNames = new Set<string>();
   readonly #nodesByClass = new Map<string, Set<NodeId>>();
 
-  /** @param shownStepCount number of steps in the reader's trace. */
-  constructor(readonly recording: Recording, readonly shownStepCount: number) {
+  constructor(readonly recording: Recording) {
     this.requests = recording.turns.flatMap(({ requests }) => requests);
     for (const { reports } of recording.turns) for (const report of reports) this.#add(report);
   }
@@ -45,6 +53,16 @@ export class History {
     return this.#byObject.get(object.value.object)?.filter((change) => change.order < order) ?? [];
   }
 
+  /** Returns the reports that have an object's parts. */
+  listWithParts({ value }: Report): readonly Report[] {
+    return this.#withParts.get(value.object) ?? [];
+  }
+
+  /** Returns whether code reads as one that had a node's context as its value. */
+  isContext(code: Code | undefined): boolean {
+    return code !== undefined && this.#contextNames.has(code.text);
+  }
+
   /** Returns where the program made an object, or first got it. */
   findFirstSight(object: Report): Report {
     return this.#firstSights.get(object.value.object) ?? object;
@@ -62,10 +80,17 @@ export class History {
     if (value.object !== undefined && !this.#firstSights.has(value.object)) {
       this.#firstSights.set(value.object, report);
     }
-    if (kind === "change" || isAssignCall(report)) append(this.#byObject, value.object, report);
-    else if (kind === "write" && code.kind === "name") {
+    if (value.parts !== undefined) append(this.#withParts, value.object, report);
+    const isFirstInput = code.position === 0 && !code.path && frame.turn.input.kind === "start" &&
+      isConstructor(frame.code) && !frame.caller?.code;
+    if (isFirstInput && value.object !== undefined) this.#contexts.add(value.object);
+    if (this.#contexts.has(value.object ?? 0)) this.#contextNames.add(code.text);
+    if (kind === "change" || isFieldCopy(report) || isUpdate(report)) {
+      append(this.#byObject, value.object, report);
+    }
+    if (kind === "write" && code.kind === "name") {
       append(this.#byVariable, code.variable, report);
-    } else if (kind === "write") {
+    } else if (kind === "write" && !isSetterCall(report)) {
       append(this.#byObject, readField(report).object?.value.object, report);
     } else if (kind === "enter" && code.className !== undefined && !frame.caller?.code) {
       const nodes = this.#nodesByClass.get(code.className) ?? new Set();
@@ -78,9 +103,16 @@ function isInScope({ node, step }: Turn, { nodes, from, to }: Scope): boolean {
   return from <= step && step <= to && nodes.includes(node);
 }
 
-/** `Object.assign` changes the object that it returns. Programs restore their saved fields with it. */
-export function isAssignCall({ code }: Report): boolean {
-  return code.name === "assign" && code.kind === "call" && findReceiver(code)?.name === "Object";
+/** Returns whether a call has copied fields into its result, as when a program restores its state. */
+export function isFieldCopy({ code }: Report): boolean {
+  return code.kind === "call" &&
+    (findChild(code, "callee")?.text ?? "") === code.dialect.fieldCopier;
+}
+
+/** Returns whether a write also reads its target, as `+=` does. It may change an object in place. */
+export function isUpdate({ kind, code: { parent, dialect } }: Report): boolean {
+  return kind === "write" && parent?.kind === "assignment" && parent.name !== undefined &&
+    !dialect.conditionalAssignments.includes(parent.name);
 }
 
 function append<Key>(lists: Map<Key, Report[]>, key: Key, report: Report): void {

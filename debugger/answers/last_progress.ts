@@ -1,13 +1,18 @@
 /** Finds where a stalled run got furthest. Missing code leaves no test to show, but often belongs there. */
 import { words } from "@/explanations/sentence.ts";
-import { hasNote } from "../notes/list_notes.ts";
+import { hasValue } from "../notes/list_notes.ts";
 import { type Code, findChild, isInside } from "../recording/code_tree.ts";
-import { findReport, type Report, type Turn } from "../recording/recording.ts";
+import { findReport, isAbsent, type Report, type Turn } from "../recording/recording.ts";
 import { describeSteps, type Fact, factAt, mentionFunction } from "./fact.ts";
 import type { History, Scope } from "./history.ts";
+import type { Subject } from "./subject.ts";
 
 /** Returns the end of the last turn, on any node, that ran a line for the first time in a scope. */
-export function findLastProgress(history: History, scope: Scope): Fact | undefined {
+export function findLastProgress(
+  history: History,
+  scope: Scope,
+  subject?: Subject,
+): Fact | undefined {
   const seen = new Set<Code>();
   let turn: Turn | undefined;
   for (const each of history.listTurns({ ...scope, nodes: history.recording.nodes })) {
@@ -17,7 +22,10 @@ export function findLastProgress(history: History, scope: Scope): Fact | undefin
   }
   const last = turn?.reports.findLast((report) => isLine(report) && !isInHelper(report));
   if (last === undefined) {
-    return scope.from > 0 ? findLastProgress(history, { ...scope, from: 0 }) : undefined;
+    return scope.from > 0 ? findLastProgress(history, { ...scope, from: 0 }, subject) : undefined;
+  }
+  if (last.frame.turn.isAfterStory || (subject?.isCommand && subject.isOther(last))) {
+    return undefined;
   }
   const rest = { ...scope, from: last.frame.turn.step + 1 };
   const addition = rest.from >= rest.to
@@ -38,7 +46,7 @@ function isInHelper({ frame }: Report): boolean {
   if (caller?.code === undefined) return false;
   const result = reports.findLast((each) => each.code.parent?.kind === "exit");
   const requests = turn.requests.filter(({ call }) => call?.frame === frame);
-  return (result !== undefined && !/^(undefined|None)$/.test(result.value.brief)) ||
+  return (result !== undefined && !isAbsent(result)) ||
     (requests.length > 0 && requests.every(({ kind }) => kind === "save"));
 }
 
@@ -47,7 +55,7 @@ function findValue(statement: Report): Report | undefined {
   const { code, frame, place } = statement;
   const test = findChild(code.parent, "test");
   return frame.reports.slice(place).findLast((each) =>
-    hasNote(each) && isInside(each.code, code)
+    hasValue(each) && isInside(each.code, code)
   ) ??
     (test?.line === code.line ? findReport(test, statement) : undefined);
 }

@@ -1,22 +1,20 @@
 /** Explains why the message or timer that leads to a line did not come. */
-import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { NodeId } from "@/engine/types.ts";
-import { describePayload } from "@/engine/world/notation.ts";
-import { nameMessageType } from "@/explanations/format_trace_data.ts";
 import { countTimes, mentionStep, type Sentence, words } from "@/explanations/sentence.ts";
-import { type Code, findChild, findFunction } from "../recording/code_tree.ts";
+import { type Code, findChild } from "../recording/code_tree.ts";
 import type { Request, Turn } from "../recording/recording.ts";
-import {
-  admits,
-  findConstant,
-  findInputKind,
-  findMadeLabel,
-  listTestedLabels,
-  namesLabel,
-} from "./dispatch.ts";
-import { describeSteps, type Fact, factAt, mentionString, nameAnyOf, shorten } from "./fact.ts";
+import { type Dispatch, findMadeLabel, type Label } from "./dispatch.ts";
+import { describeSteps, type Fact, factAt, mentionString, nameAnyOf } from "./fact.ts";
 import type { History, Scope } from "./history.ts";
-import { describeCall, listContextCalls, listSenders, type Target, toTargets } from "./targets.ts";
+import { listStrings } from "./subject.ts";
+import {
+  describeCall,
+  listContextCalls,
+  listSenders,
+  mentionLabel,
+  type Target,
+  toTargets,
+} from "./targets.ts";
 
 /** Maximum number of labels that a sentence names. */
 const LABELS_MAX = 4;
@@ -36,65 +34,87 @@ export interface Reason {
   readonly ending?: Ending;
 }
 
-/** Returns the name of a turn's timer, or the type of its message as the program writes it. */
-export function findLabel({ input }: Turn): string {
-  if (input.kind === "fire") return input.timer;
-  return input.kind === "deliver" ? findMessageLabel(input.message) : "";
+/** Returns undefined unless the record proves that no input came which can lead to the target. */
+export function explainMissingInput(
+  history: History,
+  target: Target,
+  dispatch: Dispatch,
+): Reason | undefined {
+  const { kind, owner } = dispatch;
+  if (kind === undefined) return undefined;
+  const isWanted = (label?: Label) => label === undefined || dispatch.admits(target.code, label);
+  const labels = listLabels(history, target, dispatch).filter(isWanted);
+  const handled = new Set(history.listRuns(owner).map(({ frame }) => frame.turn));
+  const mayHaveCome = history.listTurns(target.scope).some((turn) => {
+    if (turn.input.kind !== kind) return false;
+    const label = dispatch.readLabel(turn);
+    // A label may have come in another place than the one that is tested.
+    const found = [
+      label,
+      ...listStrings(turn.input.kind === "fire" ? turn.input.timer : turn.input.message),
+    ];
+    return labels.length === 0 || labels.some((each) => found.includes(each)) ||
+      (handled.has(turn) && isWanted(label));
+  });
+  if (mayHaveCome) return undefined;
+  return kind === "fire"
+    ? explainTimer(history, target, labels.map(String))
+    : explainMessage(history, target, { labels, dispatch });
 }
 
-/** Returns undefined if an input that can lead to the target did come. */
-export function explainMissingInput(history: History, target: Target): Reason | undefined {
-  const kind = findInputKind(findFunction(target.code));
-  const { tree } = history.recording;
-  const isWanted = (label: string) => admits(target.code, label, tree);
-  const inputs = history.listTurns(target.scope).filter(({ input }) => input.kind === kind);
-  const labels = listLabels(history, target).filter(isWanted);
-  const hasCome = inputs.some((turn) =>
-    labels.includes(findLabel(turn)) || (turn.reports.length > 0 && isWanted(findLabel(turn)))
+/** Returns the reason why a node got no message at all, if the last one for it was lost. */
+export function explainLoss(history: History, target: Target): Reason | undefined {
+  const { nodes, to } = target.scope;
+  const last = history.recording.messages.findLast((each) =>
+    nodes.includes(each.to) && each.sentStep <= to
   );
-  if (kind === undefined || hasCome || (labels.length === 0 && inputs.length > 0)) return undefined;
-  return (kind === "fire" ? explainTimer : explainMessage)(history, target, labels);
+  const hasCome = history.listTurns(target.scope).some(({ input }) => input.kind === "deliver");
+  const isLost = last?.dropStep !== undefined && last.arrivalStep === undefined;
+  return isLost && !hasCome ? explainMessage(history, target, { labels: [] }) : undefined;
 }
 
-/** Returns the labels that a handler tests for, and those that the program can send or set. */
-function listLabels(history: History, { code, scope }: Target): string[] {
+/** Returns the labels that a function tests for, and those that the program can send or set. */
+function listLabels(history: History, { scope }: Target, dispatch: Dispatch): Label[] {
   const { tree, messages } = history.recording;
-  const handler = findFunction(code);
-  const isTimer = findInputKind(handler) === "fire";
+  const isTimer = dispatch.kind === "fire";
   const seen = isTimer
     ? history.requests.filter(({ kind, call, turn }) =>
       kind === "setTimer" && call && scope.nodes.includes(turn.node)
-    )
-      .map(({ name }) => String(name))
-    : messages.filter(({ to }) => scope.nodes.includes(to)).map(({ payload }) =>
-      findMessageLabel(payload)
+    ).map(({ name }) => String(name))
+    : messages.filter(({ to }) => scope.nodes.includes(to)).flatMap(({ payload }) =>
+      dispatch.readMessageLabel(payload) ?? []
     );
-  const labels = [...new Set(seen)];
-  const tested = tree.filter((each) => findFunction(each) === handler)
-    .flatMap((each) => listTestedLabels(each, tree));
+  const labels = new Set(seen);
   const isOwn = (each: Code) => history.selectNodes(each, scope.nodes).length > 0;
   const isOthers = (each: Code) => history.selectNodes(each, listPeers(history, scope)).length > 0;
   const made = isTimer
-    ? listContextCalls(history, "setTimer").filter(isOwn)
-      .map((call) => findConstant(findChild(call, "argument"), tree))
-    : tree.filter((each) => each.kind === "record" && isOthers(each)).map((each) =>
-      findMadeLabel(each, tree)
+    ? listContextCalls(history, "setTimer").filter(isOwn).flatMap((call) =>
+      findChild(call, "argument")?.constant ?? []
+    )
+    : tree.filter((each) => each.kind === "record" && isOthers(each)).flatMap((each) =>
+      findMadeLabel(each, dispatch.path) ?? []
     );
-  for (const constant of [...tested, ...made.filter((each) => each !== undefined)]) {
-    if (!labels.some((label) => namesLabel(constant, label))) labels.push(constant.name ?? "");
+  for (const { forms } of [...dispatch.tests.map(({ constant }) => constant), ...made]) {
+    if (!forms.some((form) => labels.has(form))) labels.add(forms[0]);
   }
-  return labels.filter((label) => label !== "");
+  return [...labels];
 }
 
-function explainMessage(history: History, { scope }: Target, types: string[]): Reason {
+function explainMessage(
+  history: History,
+  { scope, subject }: Target,
+  { labels, dispatch }: { readonly labels: readonly Label[]; readonly dispatch?: Dispatch },
+): Reason {
   const { recording } = history;
-  const names = listAlternatives(types.map((type) => [{ code: shorten(type) }]));
+  const kinds = { labels, path: dispatch?.path };
+  const names = listAlternatives(labels.map((label) => mentionLabel(label, kinds.path)));
   const steps = describeSteps(scope, recording);
   const absence = words`No message${names} reached ${nameAnyOf(scope.nodes)} ${steps}.`;
   const senders = listPeers(history, scope);
   const last = recording.messages.findLast(({ to, payload, sentStep }) =>
     scope.nodes.includes(to) && sentStep <= scope.to &&
-    (types.length === 0 || types.includes(findMessageLabel(payload)))
+    !subject?.isOtherMessage(payload) &&
+    (labels.length === 0 || labels.some((label) => label === dispatch?.readMessageLabel(payload)))
   );
   const call = (last?.arrivalStep ?? Infinity) > scope.to &&
     history.requests.find(({ effect, turn }) =>
@@ -102,7 +122,7 @@ function explainMessage(history: History, { scope }: Target, types: string[]): R
       effect.message === last.payload
     )?.call;
   if (!last || !call) {
-    const next = listSenders(history, types, { ...scope, nodes: senders });
+    const next = listSenders(history, kinds, { ...scope, nodes: senders });
     const isUnsent = senders.length > 0 && next.length === 0;
     return { facts: [{ sentence: absence }], next, ...isUnsent && { ending: "turn" } };
   }
@@ -110,10 +130,12 @@ function explainMessage(history: History, { scope }: Target, types: string[]): R
     ? [", but it had not arrived by then"]
     : words`, but it was lost at ${mentionStep(last.dropStep)}`;
   const when = describeSteps({ ...scope, from: last.sentStep, to: last.sentStep }, recording);
-  const sentence = words`sent one from ${last.from} to ${last.to} ${when}${fate}.`;
+  const [sentence, alone] = ["one", "a message"].map((noun) =>
+    words`sent ${noun} from ${last.from} to ${last.to} ${when}${fate}.`
+  );
   return {
-    facts: [{ sentence: absence }, { ...factAt(call, []), sentence }],
-    next: listSenders(history, types, { ...scope, nodes: [last.from], from: last.sentStep + 1 }),
+    facts: [{ sentence: absence }, { ...factAt(call, []), sentence, alone }],
+    next: listSenders(history, kinds, { ...scope, nodes: [last.from], from: last.sentStep + 1 }),
   };
 }
 
@@ -123,8 +145,8 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
   const absence = words`No timer${timers} fired on ${nameAnyOf(scope.nodes)}`;
   const facts: Fact[] = [{ sentence: words`${absence} ${describeSteps(scope, recording)}.` }];
   const setters = listContextCalls(history, "setTimer").filter((call) => {
-    const name = findConstant(findChild(call, "argument"), recording.tree);
-    return name === undefined || names.some((each) => namesLabel(name, each));
+    const name = findChild(call, "argument")?.constant;
+    return name === undefined || names.some((each) => name.forms.includes(each));
   });
   const requests = history.listTurns({ ...scope, from: 0 }).flatMap(({ requests }) => requests)
     .filter(({ name, effect }) => effect && names.includes(String(name)));
@@ -151,7 +173,7 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
     return { facts, next: [], ending: "ran" };
   }
   const next = toTargets(history, setters, { ...later, from: set.turn.step + 1 }, describeCall);
-  return { facts: [...facts, end], next };
+  return { facts: [...facts, { ...end, endsTimer: true }], next };
 }
 
 /** Returns how a timer ended, or undefined if it is still running after the turns of its node. */
@@ -163,22 +185,22 @@ function findEndOfTimer(set: Request, turns: readonly Turn[]): Fact | undefined 
       return { turn, sentence: words`${node} crashed at ${step}, which ended its timers.` };
     }
     if (turn !== set.turn && input.kind === "fire" && input.timer === set.name) {
-      return { turn, sentence: words`That timer fired at ${step}.` };
+      return {
+        turn,
+        sentence: words`The timer ${mentionString(set.name)} fired on ${node} at ${step}.`,
+      };
     }
     const clearing = requests.slice(requests.indexOf(set) + 1)
       .find(({ kind, name, effect }) => kind === "clearTimer" && name === set.name && effect);
-    if (clearing?.call) return factAt(clearing.call, ["cleared that timer"]);
+    if (clearing?.call) {
+      return factAt(clearing.call, words`cleared the timer ${mentionString(set.name)}`);
+    }
   }
 }
 
 /** Returns the nodes that run the program, and can send to another node of a scope. */
 function listPeers({ recording }: History, { nodes }: Scope): NodeId[] {
   return recording.nodes.filter((node) => nodes.some((other) => other !== node));
-}
-
-function findMessageLabel(message: unknown): string {
-  const { type } = splitMessage(message);
-  return type ?? nameMessageType(message, describePayload(message).types) ?? "";
 }
 
 /** Returns " a or b", with a space before it. */

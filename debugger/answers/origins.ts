@@ -3,9 +3,9 @@ import { encode } from "@/engine/world/encode.ts";
 import { mentionStep, type Sentence, words } from "@/explanations/sentence.ts";
 import { listArguments } from "../recording/operands.ts";
 import type { Report, Request, Turn } from "../recording/recording.ts";
-import { findInputKind } from "./dispatch.ts";
 import { describeTurn, type Fact, factAt, mentionFunction, mentionString } from "./fact.ts";
 import type { History } from "./history.ts";
+import { findInputKind } from "./input_parts.ts";
 
 /** Where a value has come from. */
 export interface Origin {

@@ -11,9 +11,10 @@ import {
   isSelf,
 } from "../recording/code_tree.ts";
 import type { Report } from "../recording/recording.ts";
-import { findMadeLabel, namesLabel } from "./dispatch.ts";
+import { findMadeLabel, type Label } from "./dispatch.ts";
 import { mentionFunction, shorten } from "./fact.ts";
 import type { History, Scope } from "./history.ts";
+import type { Subject } from "./subject.ts";
 
 /** Code that was expected to run. */
 export interface Target {
@@ -22,6 +23,13 @@ export interface Target {
   readonly scope: Scope;
   /** What its line does: "calls `lead()`". Absent if the reader has chosen the line. */
   readonly purpose?: Sentence;
+  readonly subject?: Subject;
+}
+
+/** Some kinds of messages, and where a message has its label. Without labels: all messages. */
+export interface MessageKinds {
+  readonly labels: readonly Label[];
+  readonly path?: readonly string[];
 }
 
 /** Makes a target of each piece of code that a node of the scope can run. */
@@ -55,35 +63,55 @@ export function listCalls(history: History, callee: Code): Code[] {
   const name = isConstructor(callee) ? callee.className : callee.name;
   const callsOther = (call: Code) =>
     history.listRuns(call).some((run) => run.callee?.code !== callee) ||
-    /(context|ctx)$/.test(findReceiver(call)?.text ?? "") ||
+    history.isContext(findReceiver(call)) ||
     (isSelf(findReceiver(call)) && findClassName(call) !== callee.className &&
       tree.some((code) => code.name === name && code.className === findClassName(call)));
   return tree.filter((code) => code.kind === "call" && code.name === name && !callsOther(code));
 }
 
-/** Returns the code that makes messages of some types. If none does, all calls of `send`. */
-export function listSenders(history: History, types: readonly string[], scope: Scope): Target[] {
-  const { tree } = history.recording;
-  const makers = tree.filter((code) => {
-    const label = findMadeLabel(code, tree);
-    return label !== undefined && types.some((type) => namesLabel(label, type));
-  });
+/** Returns the code that makes some kinds of messages. If none does, the calls of `send` that may. */
+export function listSenders(
+  history: History,
+  { labels, path }: MessageKinds,
+  scope: Scope,
+): Target[] {
+  const findLabel = (code: Code) => {
+    const { forms = [], isClass } = findMadeLabel(code, path) ?? {};
+    // The class of an API's message is named after its type.
+    const isApiType = (form: Label) =>
+      isClass && !path && labels.some((type) => isSameName(`${form}`, `${type}`));
+    return forms.find((form) => labels.includes(form) || isApiType(form));
+  };
+  const makers = history.recording.tree.filter((code) => findLabel(code) !== undefined);
   if (makers.length > 0) {
-    const nameOf = (code: Code) => ({ code: shorten(findMadeLabel(code, tree)!.name ?? "") });
-    return toTargets(history, makers, scope, (code) => words`makes the message ${nameOf(code)}`);
+    return toTargets(
+      history,
+      makers,
+      scope,
+      (code) => words`makes the message ${mentionLabel(findLabel(code)!, path)}`,
+    );
   }
   const sends = listContextCalls(history, "send").filter(({ children }) =>
-    types.length === 0 || !children.some((child) => findMadeLabel(child, tree))
+    labels.length === 0 || !children.some((child) => findMadeLabel(child, path))
   );
   return toTargets(history, sends, scope, describeCall);
+}
+
+/** Quotes the label of a message. A number needs its key: `type: 1`. */
+export function mentionLabel(label: Label, path: readonly string[] = []): Sentence {
+  return [{
+    code: shorten([...typeof label === "number" ? path.slice(-1) : [], label].join(": ")),
+  }];
 }
 
 export function describeCall(call: Code): Sentence {
   return words`calls ${mentionFunction(call)}`;
 }
 
-/** Returns each time that a target ran, with its value if it has one. */
-export function listRuns(history: History, { code, scope }: Target): readonly Report[] {
+/** Returns each time that a target ran for its subject, with its value if it has one. */
+export function listRuns(history: History, { code, scope, subject }: Target): readonly Report[] {
   const runs = history.listRuns(code, scope);
-  return runs.length > 0 ? runs : history.listRuns(findSkippable(code), scope);
+  return (runs.length > 0 ? runs : history.listRuns(findSkippable(code), scope)).filter((run) =>
+    !subject?.isOther(run)
+  );
 }

@@ -2,7 +2,9 @@
 import { words } from "@/explanations/sentence.ts";
 import {
   findChild,
+  findCreatedClass,
   findFunction,
+  isCallOf,
   isSelf,
   listAround,
   listChildren,
@@ -13,29 +15,35 @@ import {
   listDeciding,
   listOperands,
   readField,
+  toKey,
 } from "../recording/operands.ts";
 import {
   findReport,
   type Frame,
+  isAbsent,
   isRestart,
   isSameValue,
+  listCallers,
   type Report,
 } from "../recording/recording.ts";
 import { type Fact, factAt, mentionCode, mentionFunction, shorten } from "./fact.ts";
-import { type History, isAssignCall } from "./history.ts";
+import { type History, isFieldCopy, isUpdate } from "./history.ts";
 import { findOriginOfInput, findOriginOnDisk, type Origin } from "./origins.ts";
+import { Edits } from "./part_origins.ts";
 import type { StoredValue } from "./writers.ts";
 
 /** Maximum number of values that one question follows. */
 const VISITS_MAX = 200;
 
-/** Methods whose result says more about their collection than about their argument. */
-const LOOKUPS = ["get", "has", "includes"];
+/** Maximum number of lines that are named for the parts of one collection. */
+const PART_WRITES_MAX = 12;
 
 /** A part of an object whose origin is sought: the keys that lead to it, and where it was read. */
 interface Part {
   readonly path: readonly string[];
   readonly read: Report;
+  /** True beyond a message or the disk, where objects have other identities. */
+  readonly isCopy?: boolean;
 }
 
 /** Collects the facts about one value. Each write that it names had the value that was read. */
@@ -43,6 +51,8 @@ export class ValueTracer {
   readonly facts: Fact[] = [];
   /** The variables, fields and keys that were read on the way. */
   readonly stored: StoredValue[] = [];
+  /** True if the facts explain several parts of a collection. */
+  hasListedParts = false;
   readonly #history: History;
   #visitCount = 0;
 
@@ -64,11 +74,22 @@ export class ValueTracer {
     if (this.#follow(findOriginOnDisk(this.#history, report))) {
       return void this.stored.push({ read: report, write: report });
     }
-    if (code.kind === "name") return this.#traceVariable(report);
-    if (code.kind === "field") return this.#traceField(report);
-    const operands = code.kind === "logic" ? listDeciding(report) : listOperands(report);
-    const isLookup = code.kind === "call" && LOOKUPS.includes(code.name ?? "");
-    for (const operand of isLookup ? operands.slice(0, 1) : operands) this.trace(operand);
+    if (this.#traceMember(report)) return;
+    if (code.kind === "name" || code.kind === "field" || isLookup(report)) {
+      return this.#traceHolder(this.#traceParts(report));
+    }
+    for (const operand of code.kind === "logic" ? listDeciding(report) : listOperands(report)) {
+      this.trace(operand);
+    }
+  }
+
+  /** Finds out why a variable, field or key had a value, whatever has happened inside that value. */
+  #traceHolder(read: Report | undefined): void {
+    if (read === undefined || isSelf(read.code)) return;
+    if (read.code.kind === "name") this.#traceVariable(read);
+    else if ((read.code.kind === "field" && !read.callee) || isLookup(read)) this.#traceField(read);
+    else if (read.code.kind === "field") this.#traceResult(read);
+    else this.trace(read);
   }
 
   /** Names the `return` of the program's function that gave a call its value. */
@@ -87,7 +108,7 @@ export class ValueTracer {
 
   #traceVariable(read: Report, { goesOn } = { goesOn: true }): void {
     const declaration = this.#history.recording.tree[read.code.variable ?? -1];
-    if (declaration === undefined || this.#traceChange(read)) return;
+    if (declaration === undefined) return;
     const owner = findFunction(declaration);
     const call = listCallers(read.frame).find(({ code }) => code !== undefined && code === owner);
     const write = this.#history.listWrites(read).findLast(({ frame }) =>
@@ -107,62 +128,116 @@ export class ValueTracer {
   }
 
   #traceField(read: Report): void {
-    if (/\b(context|ctx)\.(id|peers)\b/.test(read.code.text) || this.#traceChange(read)) return;
-    const [object] = listOperands(read);
+    const [object, key] = listOperands(read);
+    if (object === undefined || this.#history.isContext(object.code)) return;
     // The inner links of `a?.b.c` have no reports.
-    const links = listAround(object?.code.parent).filter(({ id }) => id > read.code.id);
+    const links = listAround(object.code.parent).filter(({ id, role }) =>
+      id > read.code.id && role !== "callee"
+    );
     const path = [
       ...links.map(({ kind, name }) => kind === "field" ? name : undefined),
-      readField(read).key,
+      isLookup(read) ? toKey(key.value) : readField(read).key,
     ];
+    const isObject = object.value.object !== undefined;
+    const isWhole = !isObject || path.includes(undefined) ||
+      (key === undefined && this.#isSize(read, object));
     const count = this.facts.length;
-    if (object?.value.object !== undefined && path.every((key) => key !== undefined)) {
-      this.#tracePart(object, { path, read });
-    }
-    if (this.facts.length === count) this.#traceWhole(read);
-  }
-
-  /** Follows an object in place of a part that no line has written, such as a list's length. */
-  #traceWhole(read: Report): void {
-    const [object, key] = listOperands(read);
-    if (object === undefined) return;
-    this.trace(object);
+    const isKnown = isWhole || this.#tracePart(object, { path: path as string[], read });
+    if (this.facts.length > count) return;
+    if (isWhole) this.trace(object);
+    else if (isKnown) this.#traceHolder(object);
     if (key?.code.kind !== "name") this.trace(key);
-    if (object.value.object === undefined) return;
-    this.stored.push({ read, write: this.#history.findFirstSight(object) });
+    if (isObject) this.stored.push({ read, write: this.#history.findFirstSight(object) });
   }
 
-  /** Names the last change of a collection or other object, if it had one. */
-  #traceChange(read: Report): boolean {
-    const change = this.#history.listChanges(read).at(-1);
-    if (change === undefined || !["name", "field"].includes(change.code.kind)) return false;
-    // For `a[b]`, a write under another key explains nothing.
-    const isIndexed = read.code.role === "object" &&
-      findChild(read.code.parent, "key") !== undefined;
-    if (isIndexed && change.kind === "write") return false;
-    this.#addFieldWrite(change, read);
+  /** Returns whether a field is a number that a collection keeps about itself. */
+  #isSize({ code, value }: Report, object: Report): boolean {
+    const { parts, all } = new Edits(this.#history, object);
+    if (parts === undefined) {
+      return all.some(({ report }) => report.kind === "change") && !isSelf(object.code);
+    }
+    return value.brief === String(parts.length) &&
+      !parts.some(({ key }) => key && toKey(key) === code.name);
+  }
+
+  /** Names the line that added or removed the item for which a collection is tested. */
+  #traceMember(test: Report): boolean {
+    const isMethod = isCallOf(test.code, "memberMethods") && test.callee === undefined;
+    if (!isMethod && (test.code.kind !== "comparison" || test.code.name !== "member")) return false;
+    const [collection, item] = isMethod ? listOperands(test) : listOperands(test).reverse();
+    if (item === undefined || collection.value.object === undefined) return false;
+    const edits = new Edits(this.#history, collection);
+    const isList = edits.parts?.some(({ key }) => !key);
+    if (isList && !edits.parts?.some(({ value }) => isSameValue(value, item.value))) return false;
+    const { write, first } = edits.findOrigin(
+      isList ? { value: item.value } : { key: toKey(item.value) },
+    );
+    if (write !== undefined) this.#addFieldWrite(write, collection);
+    else if (first !== undefined) this.#traceHolder(edits.original);
     return true;
   }
 
-  /** Finds the line that put a part into an object, as the object was at a moment. */
-  #tracePart(object: Report, { path: [key, ...rest], read }: Part, moment = object): void {
-    if (this.#visitCount++ > VISITS_MAX) return;
-    const changes = this.#history.listChanges(object, moment);
-    const write = changes.findLast((each) => each.kind === "write" && readField(each).key === key);
-    const part = { path: [key, ...rest], read };
-    const assign = changes.findLast(isAssignCall);
-    if (assign !== undefined && assign.order > (write?.order ?? -1)) {
-      this.facts.push(factAt(assign, ["copied fields into the object"]));
-      const source = listArguments(assign).at(-1)!;
+  /**
+   * Names the line behind each part of a collection, the latest first, or else its last change. Returns
+   * the read to go on with, if some parts are as old as the collection.
+   */
+  #traceParts(read: Report): Report | undefined {
+    const edits = new Edits(this.#history, read);
+    const { parts = [], all: [last] } = edits;
+    if (last === undefined || isFieldCopy(last.report)) return read;
+    const origins = parts.map(({ key, value }, index) =>
+      edits.findOrigin({ key: key ? toKey(key) : String(index), value })
+    );
+    const hasShrunk = (last.before?.length ?? 0) > parts.length ||
+      !origins.some(({ write, first }) => write ?? first);
+    const writes = [
+      ...new Set([
+        ...hasShrunk ? [last.report] : [],
+        ...origins.flatMap(({ write }) => write ?? []),
+      ]),
+    ]
+      .sort((one, other) => other.order - one.order);
+    for (const write of writes.slice(0, PART_WRITES_MAX)) this.#addFieldWrite(write, read);
+    if (writes.length > PART_WRITES_MAX || (edits.parts === undefined && edits.all.length > 1)) {
+      this.facts.push({
+        sentence: words`Earlier changes of ${mentionCode(read.code)} are left out.`,
+      });
+    }
+    this.hasListedParts ||= writes.length > 1;
+    return origins.some(({ first }) => first) ? edits.original : undefined;
+  }
+
+  /**
+   * Finds the line that put a part into an object, as the object was at a moment. Returns false if the
+   * record does not tell.
+   */
+  #tracePart(object: Report, part: Part, moment = object): boolean {
+    if (this.#visitCount++ > VISITS_MAX) return false;
+    const { path: [key, ...rest], read, isCopy } = part;
+    const edits = new Edits(this.#history, object, moment);
+    const isMissing = isAbsent(read) ||
+      (isLookup(read) && edits.parts?.every((each) => each.key && toKey(each.key) !== key));
+    const isComparable = rest.length === 0 && !isMissing &&
+      !(isCopy && read.value.object !== undefined);
+    const { write, first } = edits.findOrigin({
+      key,
+      value: isComparable ? read.value : undefined,
+    });
+    const copy = edits.all.find(({ report }) => isFieldCopy(report))?.report;
+    if (copy !== undefined && copy.order > (write?.order ?? -1)) {
+      this.facts.push(factAt(copy, ["copied fields into the object"]));
+      const source = listArguments(copy).at(-1)!;
       if (source.value.object === undefined) this.trace(source);
       else this.#tracePart(source, part);
     }
-    if (write && rest.length > 0) return this.#tracePart(write, { path: rest, read }, moment);
-    if (write && mayBeCopy(write, read)) return this.#addFieldWrite(write, read);
-    const change = changes.findLast(({ kind }) => kind === "change");
-    if (change && object.code !== findChild(read.code, "object")) this.#addFieldWrite(change, read);
-    // A method such as `sort` may have moved the part.
-    if (write === undefined && change === undefined) this.#traceFirstPart(object, part, moment);
+    const isOfKey = edits.all.some(({ report, isWhole }) => report === write && !isWhole);
+    if (isOfKey && rest.length > 0) return this.#tracePart(write!, { ...part, path: rest }, moment);
+    if (isOfKey && !mayBeCopy(write!, part)) return false;
+    if (write !== undefined) this.#addFieldWrite(write, isLookup(read) ? object : read);
+    else if (first?.key !== undefined) {
+      this.#traceFirstPart(edits.original, { ...part, path: [first.key, ...rest] }, moment);
+    }
+    return (write ?? first) !== undefined;
   }
 
   /** Follows a part that an object has had since the program made it or got it. */
@@ -173,15 +248,15 @@ export class ValueTracer {
     if (this.#follow(findOriginOnDisk(this.#history, first), part)) return;
     const outer = first.code.kind === "field" ? readField(first) : {};
     if (outer.object !== undefined && outer.key !== undefined) {
-      return this.#tracePart(outer.object, { path: [outer.key, ...part.path], read });
+      return void this.#tracePart(outer.object, { ...part, path: [outer.key, ...part.path] });
     }
     const operands = listOperands(first);
     const field = findPartIn(first, key);
     const spread = operands.findLast(({ code }) => code.isSpread && first.code.kind === "record");
-    if (field === undefined) return spread && this.#tracePart(spread, part);
+    if (field === undefined) return spread && void this.#tracePart(spread, part);
     const count = this.facts.length;
-    if (rest.length > 0) this.#tracePart(field, { path: rest, read }, moment);
-    if (this.facts.length > count || (rest.length === 0 && !mayBeCopy(field, read))) return;
+    if (rest.length > 0) this.#tracePart(field, { ...part, path: rest }, moment);
+    if (this.facts.length > count || (rest.length === 0 && !mayBeCopy(field, part))) return;
     this.facts.push(
       factAt(
         field,
@@ -196,7 +271,7 @@ export class ValueTracer {
   /** Goes on from a write to what was written, or to a part of that. */
   #traceWrite(write: Report, inner?: Part): void {
     const { code, frame } = write;
-    const part = { path: [...code.path ?? [], ...inner?.path ?? []], read: inner?.read ?? write };
+    const part = { read: write, ...inner, path: [...code.path ?? [], ...inner?.path ?? []] };
     if (code.role === "parameter" && frame.caller?.code === undefined) {
       return void this.#follow(findOriginOfInput(this.#history, write), part);
     }
@@ -210,10 +285,7 @@ export class ValueTracer {
       this.facts.push(factAt(argument, words`passed it to ${mentionFunction(frame.code!)}`));
     }
     this.trace(source ?? findCollection(frame));
-    // `+=` reads its target, too.
-    if (code.parent?.kind === "assignment" && code.parent.name !== undefined) {
-      this.#addPreviousWrite(write);
-    }
+    if (isUpdate(write)) this.#addPreviousWrite(write);
   }
 
   #addPreviousWrite(write: Report): void {
@@ -236,7 +308,9 @@ export class ValueTracer {
 
   #follow(origin: Origin | undefined, part?: Part): boolean {
     this.facts.push(...origin?.facts ?? []);
-    if (origin?.original && part?.path.length) this.#tracePart(origin.original, part);
+    if (origin?.original && part?.path.length) {
+      this.#tracePart(origin.original, { ...part, isCopy: true });
+    }
     return origin !== undefined;
   }
 }
@@ -250,28 +324,27 @@ function describeWrite(write: Report): Fact {
 
 /** Returns the operand that became a part of a new object. */
 function findPartIn(object: Report, key: string): Report | undefined {
-  const { kind, name = "" } = object.code;
+  const { kind } = object.code;
   const operands = listOperands(object);
   const named = operands.findLast(({ code }) => code.key === key);
   if (named !== undefined || operands.some(({ code }) => code.isSpread)) return named;
   if (kind === "list") return operands[Number(key)];
-  // The outline does not have the fields of a dataclass, so an argument must show its field by name.
-  return kind === "call" && /^[A-Z]/.test(name)
+  // The outline does not have the fields of a class, so an argument must show its field by name.
+  return findCreatedClass(object.code)
     ? operands.find(({ code }) => code.name === key && !code.key)
     : undefined;
 }
 
 /** Messages and the disk copy objects, so only simple values can be compared. */
-function mayBeCopy({ value }: Report, read: Report): boolean {
-  return (value.object !== undefined && read.value.object !== undefined) ||
+function mayBeCopy({ value }: Report, { read, isCopy = false }: Part): boolean {
+  return (isCopy && value.object !== undefined && read.value.object !== undefined) ||
     isSameValue(value, read.value);
 }
 
-/** Returns a frame and the frames that wait for it, the innermost first. */
-function listCallers(frame: Frame): Frame[] {
-  const frames = [frame];
-  while (frames.at(-1)!.caller) frames.push(frames.at(-1)!.caller!);
-  return frames;
+/** Returns whether a built-in method has read a part of a collection. */
+function isLookup(call: Report): boolean {
+  return isCallOf(call.code, "lookupMethods") && !call.callee &&
+    listOperands(call)[1]?.code.role === "argument";
 }
 
 /** Returns the argument that the program has passed for a parameter. */

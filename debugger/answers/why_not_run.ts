@@ -6,26 +6,32 @@
 import { countTimes, type Sentence, words } from "@/explanations/sentence.ts";
 import {
   type Code,
+  findChild,
   findFunction,
   findReceiver,
   findSkippable,
   isConstructor,
   isInside,
+  isSameName,
 } from "../recording/code_tree.ts";
 import { listDeciding } from "../recording/operands.ts";
 import { type Report, stepOf } from "../recording/recording.ts";
-import { admits, findInputKind, isDispatch } from "./dispatch.ts";
+import { Dispatch } from "./dispatch.ts";
 import {
   describeSteps,
   type Fact,
   factAt,
   type Findings,
+  isInStory,
   mentionFunction,
+  mentionString,
   nameAnyOf,
+  tidyFacts,
 } from "./fact.ts";
 import { type Blocker, chooseBlocker, isStop, listBlockers } from "./find_blocker.ts";
 import type { History, Scope } from "./history.ts";
-import { type Ending, explainMissingInput, findLabel, type Reason } from "./missing_input.ts";
+import { findInputKind } from "./input_parts.ts";
+import { type Ending, explainLoss, explainMissingInput, type Reason } from "./missing_input.ts";
 import { findTimerSetter } from "./origins.ts";
 import {
   describeCall,
@@ -38,6 +44,7 @@ import {
 
 /** Maximum number of targets that one question looks at. */
 const TARGETS_MAX = 100;
+const HANDLERS = ["onStart", "onCommand", "onMessage", "onTimer"];
 
 export interface Chain extends Omit<Findings, "title"> {
   readonly ending?: Ending;
@@ -61,22 +68,35 @@ export function findChain(history: History, targets: readonly Target[], known?: 
     const key = JSON.stringify([target.code.id, target.scope]);
     if (asked.has(key) || asked.size === TARGETS_MAX) return;
     asked.add(key);
-    branches.push({ ...explainTarget(history, target, previous?.target.scope), target, previous });
+    const reason = explainTarget(history, target, previous);
+    const unseen = reason.facts.findIndex((fact) => !isInStory(fact, history.recording));
+    // A chain ends where it would leave the story.
+    branches.push({
+      ...unseen < 0 ? reason : { facts: reason.facts.slice(0, unseen), next: [] },
+      target,
+      previous,
+    });
   };
   for (const target of targets) ask(target);
   // The list grows during the loop, so the search is breadth first.
-  for (const branch of branches) for (const target of branch.next) ask(target, branch);
+  for (const branch of branches) {
+    const { subject } = branch.target;
+    for (const target of branch.next) {
+      ask(subject?.isCommand ? { ...target, subject } : target, branch);
+    }
+  }
   const isKnown = ({ shown }: Fact) => known && shown && isInside(known, shown.code);
   const end = chooseEnd(branches.filter(({ facts }) => !facts.some(isKnown)));
   const way = listWayTo(end);
-  const facts = way.flatMap(({ facts }) => facts);
+  const facts = tidyFacts(way.flatMap(({ facts }) => facts), history.recording);
   const others = branches.filter((branch) =>
     !way.some(({ target }) => target.code === branch.target.code) &&
     (branch.previous === undefined || way.includes(branch.previous))
   );
   return {
     facts,
-    focus: way.at(-1)?.facts.find(({ shown }) => shown) ?? facts.findLast(({ turn }) => turn),
+    focus: way.at(-1)?.facts.find((fact) => fact.shown && facts.includes(fact)) ??
+      facts.findLast(({ turn }) => turn),
     followUps: offerTargets(history, others.map(({ target }) => target)),
     ending: end?.ending,
   };
@@ -84,11 +104,20 @@ export function findChain(history: History, targets: readonly Target[], known?: 
 
 /** Offers the question for each of the targets that did not run. */
 export function offerTargets(history: History, targets: readonly Target[]): Chain["followUps"] {
-  return targets.filter((target) => listRuns(history, target).length === 0).map((target) => {
-    const { code, scope: { nodes, from, to }, purpose = [] } = target;
+  return targets.filter(({ code, scope }) =>
+    scope.from <= history.recording.stepCount && listRuns(history, { code, scope }).length === 0
+  ).map((target) => {
+    const { code, scope: { nodes, from, to }, purpose = [], subject } = target;
     return {
       text: words`Line ${code.line} ${purpose}. Why did it not run?`,
-      question: { kind: "not run", site: code.id, nodes, step: from, lastStep: to },
+      question: {
+        kind: "not run",
+        site: code.id,
+        nodes,
+        step: from,
+        lastStep: to,
+        ...subject && { subject: subject.name },
+      },
     };
   });
 }
@@ -101,10 +130,11 @@ export function describeRuns(
   preferred: readonly Report[] = [],
 ): Fact {
   const candidates = preferred.length > 0 ? preferred : runs;
-  const run = candidates.findLast((each) => stepOf(each) <= history.shownStepCount) ??
+  const run = candidates.findLast((each) => stepOf(each) <= history.recording.stepCount) ??
     candidates[0];
   const steps = describeSteps(target.scope, history.recording);
-  const count = runs.filter(({ frame }) => frame.turn.node === run.frame.turn.node).length;
+  const scope = { ...target.scope, nodes: [run.frame.turn.node] };
+  const count = listRuns(history, { code: target.code, scope }).length;
   const total = count > 1 ? words`. It ran there ${countTimes(count)} ${steps}` : [];
   return factAt(run, target.purpose ? words`${target.purpose}, and ran` : ["ran"], total);
 }
@@ -132,47 +162,86 @@ function listWayTo(branch: Branch | undefined): Branch[] {
   return branch === undefined ? [] : [...listWayTo(branch.previous), branch];
 }
 
-function explainTarget(history: History, target: Target, previousScope?: Scope): Reason {
+function explainTarget(history: History, target: Target, previous?: Branch): Reason {
   const runs = listRuns(history, target);
-  const { code, scope, purpose } = target;
+  const { code, scope } = target;
   if (runs.length > 0) {
     // A line on the way has run without the needed effect, so the question is why it did not run again.
     const from = stepOf(runs.at(-1)!) + 1;
-    const next = previousScope && from < scope.to ? [{ ...target, scope: { ...scope, from } }] : [];
+    const next = previous && from < scope.to ? [{ ...target, scope: { ...scope, from } }] : [];
     return { facts: [describeRuns(history, target, runs)], next, ending: "ran" };
   }
   const skipped = findSkippable(code);
-  const isPartOfLine = skipped.parent?.line === code.line;
-  const subject: Sentence = purpose === undefined
+  const facts = describeAbsence(history, target, previous);
+  const owner = findFunction(skipped);
+  if (owner === undefined) return { facts, next: [] };
+  const reason = explainInFunction(history, { ...target, code: skipped }, owner);
+  return { ...reason, facts: [...facts, ...reason.facts] };
+}
+
+/** Says that a target did not run. If it ran for other subjects, only a call's argument proves that. */
+function describeAbsence(
+  history: History,
+  { code, scope, purpose, subject }: Target,
+  previous?: Branch,
+): Fact[] {
+  const where = words`on ${nameAnyOf(scope.nodes)} ${describeSteps(scope, history.recording)}`;
+  const runs = listRuns(history, { code, scope });
+  if (subject !== undefined && runs.length > 0) {
+    if (!runs.every((run) => subject.isOtherTarget(run))) return [];
+    const name = code.name === "apply" ? [{ code: subject.name }] : mentionString(subject.name);
+    return [{
+      code,
+      sentence: words`${describeCall(code)}, but did not do so for ${name} ${where}.`,
+    }];
+  }
+  const isPartOfLine = findSkippable(code).parent?.line === code.line;
+  const start: Sentence = purpose === undefined
     ? [isPartOfLine ? "has a part that " : ""]
     : words`${purpose}, but ${isPartOfLine ? "that part " : ""}`;
-  const where = JSON.stringify(scope) === JSON.stringify(previousScope)
-    ? ["either"]
-    : words`on ${nameAnyOf(scope.nodes)} ${describeSteps(scope, history.recording)}`;
-  const fact = { code, sentence: words`${subject}did not run ${where}.` };
-  const owner = findFunction(skipped);
-  if (owner === undefined) return { facts: [fact], next: [] };
-  const reason = explainInFunction(history, { ...target, code: skipped }, owner);
-  return { ...reason, facts: [fact, ...reason.facts] };
+  const alone = words`${start}did not run ${where}.`;
+  const continues = previous?.facts[0]?.alone &&
+    JSON.stringify(scope) === JSON.stringify(previous.target.scope);
+  return [{ code, sentence: continues ? words`${start}did not run either.` : alone, alone }];
 }
 
 function explainInFunction(history: History, target: Target, owner: Code): Reason {
-  const { shownStepCount } = history;
+  const { stepCount, tree } = history.recording;
+  const dispatch = new Dispatch(owner, tree);
   const blockers = listBlockers(history, target);
-  const relevant = blockers.filter((blocker) => !isForOtherInput(history, blocker, target));
-  if (relevant.length > 0) return endAt(relevant, shownStepCount);
-  const missing = findInputKind(owner) && explainMissingInput(history, target);
+  const relevant = blockers.filter((blocker) => !isForOtherInput(blocker, dispatch));
+  if (relevant.length > 0) {
+    return explainLossAfter(history, target, relevant) ?? endAt(relevant, stepCount);
+  }
+  const missing = blockers.length > 0 || findInputKind(owner)
+    ? explainMissingInput(history, target, dispatch)
+    : undefined;
   if (blockers.length === 0) return missing ?? explainMissingCall(history, target, owner);
   const ignored = blockers.filter(isStop);
-  const hasIgnoredTimer = ignored.length > 0 && findInputKind(owner) === "fire";
+  const hasIgnoredTimer = ignored.length > 0 && dispatch.kind === "fire";
   if (missing && (missing.facts.length > 1 || (missing.next.length > 0 && !hasIgnoredTimer))) {
     return missing;
   }
   // The input was never under way, so show what came instead.
-  const instead = endAt(ignored.length > 0 ? ignored : blockers, shownStepCount);
-  const set = findTimerSetter(history, instead.facts[0].turn!);
+  const instead = endAt(ignored.length > 0 ? ignored : blockers, stepCount);
+  const [{ turn }] = instead.facts;
+  const set = turn && findTimerSetter(history, turn);
   const facts = [...missing?.facts ?? [], ...instead.facts, ...set ? [set] : []];
   return { facts, next: missing?.next ?? [], ending: missing?.ending ?? instead.ending };
+}
+
+/** A switch that took another case and acted on it says less than a message that was lost afterwards. */
+function explainLossAfter(
+  history: History,
+  target: Target,
+  blockers: readonly Blocker[],
+): Reason | undefined {
+  const hasActed = (each: Blocker) =>
+    each.report.code.parent?.kind === "switch" && each.report.frame.turn.input.kind === "deliver" &&
+    !isStop(each);
+  if (!blockers.every(hasActed)) return undefined;
+  const scope = { ...target.scope, from: stepOf(blockers.at(-1)!.report) + 1 };
+  return scope.from < scope.to ? explainLoss(history, { ...target, scope }) : undefined;
 }
 
 function endAt(blockers: readonly Blocker[], shownStepCount: number): Reason {
@@ -181,20 +250,26 @@ function endAt(blockers: readonly Blocker[], shownStepCount: number): Reason {
 }
 
 /** Returns whether a handler was busy with a message or timer that cannot lead to the target. */
-function isForOtherInput(history: History, { report }: Blocker, target: Target): boolean {
-  const { tree } = history.recording;
-  const { code, caller, turn } = report.frame;
-  if (findInputKind(code) === undefined) return false;
-  if (listDeciding(report).every((test) => isDispatch(test.code, tree))) return true;
-  return caller?.code === undefined && !admits(target.code, findLabel(turn), tree);
+function isForOtherInput({ report, skipped }: Blocker, dispatch: Dispatch): boolean {
+  if (dispatch.kind === undefined) return false;
+  if (listDeciding(report).every((test) => dispatch.isTest(test.code))) return true;
+  const { caller, turn } = report.frame;
+  // A handler that the program calls itself has another input than its turn.
+  if (caller?.code !== undefined && findInputKind(dispatch.owner)) return false;
+  const label = dispatch.readLabel(turn);
+  return label !== undefined && !dispatch.admits(skipped, label, report.code);
 }
 
-function explainMissingCall(history: History, { scope }: Target, owner: Code): Reason {
-  if (owner.name === undefined) return explainCallback(history, scope, owner);
-  const next = toTargets(history, listCalls(history, owner), scope, describeCall);
-  if (next.length > 0) return { facts: [], next };
+function explainMissingCall(history: History, { scope, subject }: Target, owner: Code): Reason {
+  const hasRunForOthers = history.listRuns(owner, scope).length > 0;
+  if (owner.name === undefined) {
+    return hasRunForOthers ? { facts: [], next: [] } : explainCallback(history, scope, owner);
+  }
+  const next = toTargets(history, listCalls(history, owner), scope, describeCall)
+    .map((call) => findChild(call.code, "argument") ? { ...call, subject } : call);
+  if (next.length > 0 || hasRunForOthers) return { facts: [], next };
   const isLibrary = listContextCalls(history, "send").length === 0;
-  const isEntry = isConstructor(owner) || /^on_?(start|command|message|timer)$/i.test(owner.name) ||
+  const isEntry = isConstructor(owner) || HANDLERS.some((name) => isSameName(owner.name, name)) ||
     isLibrary ||
     history.listRuns(owner).length > 0;
   const isMentioned = history.recording.tree.some((code) =>

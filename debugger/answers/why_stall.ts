@@ -3,10 +3,11 @@ import type { AwaitedCall } from "@/engine/types.ts";
 import { words } from "@/explanations/sentence.ts";
 import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
 import { type Report, stepOf } from "../recording/recording.ts";
-import { type Fact, factAt, type Findings, mentionFunction } from "./fact.ts";
+import { type Fact, factAt, type Findings, mentionFunction, tidyFacts } from "./fact.ts";
 import { findLastTest } from "./find_blocker.ts";
 import type { History, Scope } from "./history.ts";
 import { findLastProgress } from "./last_progress.ts";
+import { Subject } from "./subject.ts";
 import {
   describeCall,
   listContextCalls,
@@ -19,6 +20,8 @@ import { type Chain, describeRuns, findChain } from "./why_not_run.ts";
 
 /** A call that was made more often counts as stopped only if it misses the second half of the wait. */
 const FEW_RUNS = 3;
+/** Maximum number of facts that a reader sees without asking. */
+const KEY_FACTS_MAX = 3;
 
 /** @param lastStep the last step in which the call would have counted. */
 export function explainStall(history: History, awaited: AwaitedCall, lastStep: number): Findings {
@@ -32,13 +35,36 @@ export function explainStall(history: History, awaited: AwaitedCall, lastStep: n
     from: sinceStep === 1 ? 0 : sinceStep,
     to: Math.min(lastStep, history.recording.lastStep),
   };
-  const chain = explainAwaited(history, awaited, scope);
-  const last = findLastProgress(history, scope);
+  const name = awaited.subject ?? awaited.target ??
+    Object.values(awaited.flags ?? {}).find((flag) => typeof flag === "string");
+  const subject = name === undefined ? undefined : new Subject(String(name), history.recording);
+  const chain = explainAwaited(history, awaited, { scope, subject });
+  const last = findLastProgress(history, scope, subject);
   const isNews = last !== undefined && !chain.facts.some((fact) => isSamePlace(fact, last.code!));
-  const facts = isNews ? [...chain.facts, last] : chain.facts;
+  const facts = tidyFacts(isNews ? [...chain.facts, last] : chain.facts, history.recording);
   const isTelling = chain.ending && chain.focus?.shown && chain.focus.turn!.step >= sinceStep;
-  const focus = isTelling ? chain.focus : facts.findLast(({ turn }) => turn);
-  return { title, facts, focus, followUps: chain.followUps };
+  const isRelated = (fact: Fact) =>
+    fact.turn && (fact !== last || scope.nodes.includes(fact.turn.node));
+  const best = isTelling
+    ? chain.focus
+    : facts.find(({ endsTimer, shown }) => endsTimer && shown) ?? facts.findLast(isRelated);
+  const focus = facts.findIndex((fact) => fact === best);
+  const told = markDetails(facts, focus, last);
+  return { title, facts: told, focus: told[focus], followUps: chain.followUps };
+}
+
+/** Keeps the end of a chain in view, with its focus. The last progress only fills spare room. */
+function markDetails(facts: readonly Fact[], focus: number, progress: Fact | undefined): Fact[] {
+  const isSpare = facts.length > KEY_FACTS_MAX || progress?.turn === facts[focus]?.turn;
+  const count =
+    facts.filter((fact, index) => fact !== progress || index === focus || !isSpare).length;
+  const reach = facts[focus]?.endsTimer ? 1 : KEY_FACTS_MAX;
+  const end = focus < 0 ? count : Math.min(count, focus + reach);
+  const start = end - KEY_FACTS_MAX;
+  return facts.map((fact, index) => {
+    if (index < start || index >= end) return { ...fact, isDetail: true };
+    return index === start ? { ...fact, sentence: fact.alone ?? fact.sentence } : fact;
+  });
 }
 
 /** Returns whether a fact is about the same line as some code, or about the test before that `return`. */
@@ -47,9 +73,13 @@ function isSamePlace({ code, turn }: Fact, other: Code): boolean {
   return code.line === other.line || (other.kind === "exit" && isInside(code, other.parent!));
 }
 
-function explainAwaited(history: History, awaited: AwaitedCall, scope: Scope): Chain {
+function explainAwaited(
+  history: History,
+  awaited: AwaitedCall,
+  { scope, subject }: Omit<Target, "code">,
+): Chain {
   const { name, messageType } = awaited;
-  const all = listTargets(history, awaited, scope);
+  const all = listTargets(history, awaited, scope).map((target) => ({ ...target, subject }));
   if (all.length === 0) {
     const deed = messageType
       ? words`sends ${{ code: messageType }}`
@@ -61,7 +91,13 @@ function explainAwaited(history: History, awaited: AwaitedCall, scope: Scope): C
   const [latest] = targets.map((target) => ({ target, runs: listRuns(history, target) }))
     .filter(({ runs }) => runs.length > 0)
     .sort((one, other) => other.runs.at(-1)!.order - one.runs.at(-1)!.order);
-  if (latest === undefined) return findChain(history, targets);
+  if (latest === undefined) {
+    const chain = findChain(history, targets);
+    // If no round of a loop was for the receiver, the answer is what the loop ran over.
+    return chain.focus || name !== "send" || !subject
+      ? chain
+      : explainAwaited(history, awaited, { scope });
+  }
   // The call was made, but not as the check needed it. If it then stopped, ask about the time after.
   const from = stepOf(latest.runs.at(-1)!) + 1;
   const concerned = latest.runs.filter((run) => concerns(run, awaited));
@@ -105,13 +141,15 @@ function findWrongFlag({ frame }: Report, { flags = {} }: AwaitedCall): Report |
   return frame.turn.reports.findLast(({ code, value }) =>
     Object.entries(flags).some(([flag, needed]) =>
       isSameName(code.key, flag) && typeof needed === "boolean" &&
-      isSameName(value.brief, String(!needed))
+      value.brief === spellFlag(!needed, code)
     )
   );
 }
 
 function listTargets(history: History, { name, messageType }: AwaitedCall, scope: Scope): Target[] {
-  if (name === "send") return listSenders(history, messageType ? [messageType] : [], scope);
+  if (name === "send") {
+    return listSenders(history, { labels: messageType ? [messageType] : [] }, scope);
+  }
   const { tree } = history.recording;
   const method = tree.find((code) =>
     code.kind === "function" && isSameName(code.name, name) &&
@@ -131,7 +169,11 @@ function contradicts(history: History, code: Code, { flags = {} }: AwaitedCall):
   return Object.entries(flags).some(([flag, value]) =>
     history.recording.tree.some((each) =>
       typeof value === "boolean" && isInside(each, code) && isSameName(each.key, flag) &&
-      isSameName(each.text, String(!value))
+      each.text === spellFlag(!value, each)
     )
   );
+}
+
+function spellFlag(flag: boolean, { dialect }: Code): string {
+  return flag ? dialect.trueText : dialect.falseText;
 }

@@ -3,7 +3,15 @@ import { words } from "@/explanations/sentence.ts";
 import { findChild } from "../recording/code_tree.ts";
 import { listDeciding, listOperands } from "../recording/operands.ts";
 import type { Report } from "../recording/recording.ts";
-import { describeTurn, type Fact, factAt, type Findings, mentionCode, shorten } from "./fact.ts";
+import {
+  describeTurn,
+  type Fact,
+  factAt,
+  type Findings,
+  mentionCode,
+  shorten,
+  tidyFacts,
+} from "./fact.ts";
 import { findLastTest } from "./find_blocker.ts";
 import type { History } from "./history.ts";
 import type { Target } from "./targets.ts";
@@ -27,7 +35,7 @@ export function explainValue(history: History, report: Report): Findings {
     ...listCalculations(report),
     ...hasOrigin ? tracer.facts : explainConstant(report),
     ...stored.flatMap(({ write }) => findWriteBeforeCrash(history, write) ?? []),
-    ...explainLikeliestWriter(history, writers, report),
+    ...tracer.hasListedParts ? [] : explainLikeliestWriter(history, writers, report),
   ];
   const others = writers.filter((writer) => !facts.some(({ code }) => code === writer.code));
   const name = code.key === undefined ? mentionCode(code) : [{ code: shorten(code.key) }];
@@ -35,7 +43,11 @@ export function explainValue(history: History, report: Report): Findings {
     ? words`did ${name} have the value ${{ code: value.brief }}`
     : words`did ${name} have this value`;
   const title = words`Why ${subject} ${describeTurn(turn)}?`;
-  return { title, facts, followUps: offerTargets(history, others) };
+  return {
+    title,
+    facts: tidyFacts(facts, history.recording),
+    followUps: offerTargets(history, others),
+  };
 }
 
 /** Spells out arithmetic when a note shows only its result. */

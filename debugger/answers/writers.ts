@@ -5,16 +5,13 @@ import {
   findChild,
   findFunction,
   findReceiver,
+  isCallOf,
   isConstructor,
 } from "../recording/code_tree.ts";
 import { isRestart, type Report, stepOf } from "../recording/recording.ts";
 import { type Fact, factAt, mentionCode } from "./fact.ts";
 import type { History } from "./history.ts";
 import { describeCall, listContextCalls, listRuns, type Target, toTargets } from "./targets.ts";
-
-/** Methods that change a collection, in both languages. */
-const CHANGING_METHOD =
-  /^(push|pop|shift|unshift|splice|add|set|delete|clear|append|extend|remove|discard|update|popleft)$/;
 
 /** A value that was read from memory or from the disk, and the last line that had a part in it. */
 export interface StoredValue {
@@ -63,7 +60,7 @@ export function findWriteBeforeCrash(history: History, write: Report): Fact | un
 
 function listWritingCode(history: History, read: Code): Code[] {
   if (read.kind === "call" && read.name === "load") {
-    const keyOf = (call: Code) => findChild(call, "argument")?.name;
+    const keyOf = (call: Code) => findChild(call, "argument")?.constant?.forms[0];
     return listContextCalls(history, "save").filter((save) => keyOf(save) === keyOf(read));
   }
   const { tree } = history.recording;
@@ -72,7 +69,7 @@ function listWritingCode(history: History, read: Code): Code[] {
   const isField = own?.kind !== "name" || tree[own.variable ?? -1]?.path !== undefined;
   return tree.flatMap((code) => {
     // A variable that holds a field's collection usually has the field's name.
-    if (code.kind === "call" && CHANGING_METHOD.test(code.name ?? "")) {
+    if (isCallOf(code, "changingMethods")) {
       const collection = findReceiver(code);
       return collection && name && findNamed(collection)?.name === name ? [collection] : [];
     }
@@ -83,7 +80,7 @@ function listWritingCode(history: History, read: Code): Code[] {
   });
 }
 
-/** Returns `this.next` for both `this.next` and `this.next[peer]`. */
+/** Returns `a.next` for both `a.next` and `a.next[peer]`. */
 function findNamed(code: Code | undefined): Code | undefined {
   if (code?.kind !== "field" && code?.kind !== "name") return undefined;
   return code.name === undefined ? findNamed(findChild(code, "object")) : code;

@@ -1,15 +1,15 @@
 /** Chooses the reports that get a note beside their line. */
 import type { Note, StepValues } from "../protocol.ts";
+import { type Code, findChild, isSelf, listAroundInFunction } from "../recording/code_tree.ts";
 import {
-  type Code,
-  findChild,
-  findFunction,
-  isConstructor,
-  isSelf,
-  listAroundInFunction,
-  listChildren,
-} from "../recording/code_tree.ts";
-import { findReport, type Frame, type Report, type Turn } from "../recording/recording.ts";
+  findReport,
+  type Frame,
+  isAbsent,
+  isSetterCall,
+  type Report,
+  type Turn,
+} from "../recording/recording.ts";
+import { isClutter } from "./clutter.ts";
 import {
   isCondition,
   isRecord,
@@ -24,14 +24,23 @@ import {
 export const NOTES_MAX = 400;
 
 /** Returns what the program did in the turns of one step and node. */
-export function describeStep(turns: readonly Turn[]): StepValues {
+export function describeStep(
+  turns: readonly Turn[],
+  distances?: ReadonlyMap<Report, number>,
+): StepValues {
   const reports = turns.flatMap(({ reports }) => reports);
   const noted = reports.filter(hasNote);
   const kept = new Set(thinOut(noted));
   const rounds = new Rounds();
   const notes = reports.flatMap((report) => {
     rounds.follow(report);
-    return kept.has(report) ? [{ ...createNote(report), within: rounds.listAround(report) }] : [];
+    if (!kept.has(report)) return [];
+    const distance = distances?.get(report);
+    return {
+      ...createNote(report),
+      within: rounds.listAround(report),
+      ...distance !== undefined && { distance },
+    };
   });
   const ran = reports.filter(({ kind }) => kind === "statement").map(({ code }) => code.id);
   const omittedCount = noted.length - notes.length;
@@ -49,8 +58,14 @@ export function createNote(report: Report, isAlone = false): Note {
   return { kind, id, site: code.id, line: code.line, within: [], parts, ...remark && { remark } };
 }
 
-export function hasNote(report: Report): boolean {
+/** Returns whether a report is the value of a test, an assignment, a call or a result. */
+export function hasValue(report: Report): boolean {
   return chooseKind(report) !== undefined;
+}
+
+function hasNote(report: Report): boolean {
+  return hasValue(report) &&
+    (isLastBeforeException(report) || isPrevented(report) || !isClutter(report));
 }
 
 function spell(report: Report, kind: Note["kind"], isAlone: boolean): Note["parts"] {
@@ -62,7 +77,9 @@ function spell(report: Report, kind: Note["kind"], isAlone: boolean): Note["part
 
 function chooseKind(report: Report): Note["kind"] | undefined {
   const { kind, code } = report;
-  if (kind === "enter" || kind === "statement" || isSelf(code) || isEcho(code)) return undefined;
+  if (kind === "enter" || kind === "statement" || isSelf(code) || isSetterCall(report)) {
+    return undefined;
+  }
   if (kind !== "value") return code.role === "parameter" ? "parameters" : "assignment";
   if (isLastBeforeException(report)) return "result";
   const { parent, role } = code;
@@ -83,27 +100,17 @@ function chooseKind(report: Report): Note["kind"] | undefined {
   return isCondition(code) && !isShownAround ? "test" : undefined;
 }
 
-/** Returns whether code is the field of a parameter property, whose parameter has a note already. */
-function isEcho(code: Code): boolean {
-  const owner = code.role === "target" && code.kind === "field" ? findFunction(code) : undefined;
-  return isConstructor(owner) &&
-    listChildren(owner!, "parameter").some(({ name, line }) =>
-      name === code.name && line === code.line
-    );
-}
-
 function isCalledForEffect(report: Report): boolean {
-  const { code: { parent }, value, frame } = report;
+  const { code: { parent }, frame } = report;
   return parent?.kind === "statement" ||
     (parent?.kind === "exit" && report.callee !== undefined &&
-      /^(undefined|None)$/.test(value.brief)) ||
+      isAbsent(report)) ||
     frame.turn.requests.some(({ call, kind }) => call === report && kind !== "load");
 }
 
 function isLastBeforeException(report: Report): boolean {
-  const { hasThrown = false, reports } = report.frame.turn;
-  if (!hasThrown) return false;
-  const last = reports.at(-1)!;
+  const last = report.frame.turn.beforeException;
+  if (last === undefined) return false;
   // For an index that is out of range, the list matters too.
   return (last === report ||
     (last.code.role === "key" &&
@@ -111,16 +118,19 @@ function isLastBeforeException(report: Report): boolean {
 }
 
 function findRemark(report: Report): string | undefined {
-  const { input, requests } = report.frame.turn;
-  if (input.kind === "check") {
+  if (report.frame.turn.input.kind === "check") {
     return report.frame.caller?.code === undefined && report === report.frame.reports.find(hasNote)
       ? "called by the check"
       : undefined;
   }
   if (isLastBeforeException(report)) return "just before the exception";
+  return isPrevented(report) ? "the crash prevented this" : undefined;
+}
+
+function isPrevented(report: Report): boolean {
+  const { requests, hasThrown } = report.frame.turn;
   const own = requests.filter(({ call, kind }) => call === report && kind !== "load");
-  const isPrevented = own.length > 0 && own.every(({ effect }) => effect === undefined);
-  return isPrevented && !report.frame.turn.hasThrown ? "the crash prevented this" : undefined;
+  return !hasThrown && own.length > 0 && own.every(({ effect }) => effect === undefined);
 }
 
 /** Keeps the first and the last reports of each site, as many as fit. */

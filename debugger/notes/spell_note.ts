@@ -1,6 +1,13 @@
 /** Writes a report as its code, with values in place of the operands: `3 === 2.5 → false`. */
 import type { Note, ShownValue } from "../protocol.ts";
-import { type Code, findReceiver, isInside, isSelf, quote } from "../recording/code_tree.ts";
+import {
+  type Code,
+  findCreatedClass,
+  findReceiver,
+  isInside,
+  isSelf,
+  quote,
+} from "../recording/code_tree.ts";
 import { findSource, listArguments, listOperands } from "../recording/operands.ts";
 import { findReport, type Report } from "../recording/recording.ts";
 
@@ -33,7 +40,11 @@ export function spellAssignment(write: Report): Parts {
   const source = isPlain ? findSource(write) : undefined;
   const formula = source ? spellValue(source).slice(0, -1) : [];
   const target = write.kind === "write" ? fillInKey(write) : quote(write.code);
-  return [`${target.replace(/^(this|self)\./, "")} = `, ...formula, show(write)];
+  return [
+    `${target.replace(new RegExp(`^${write.code.dialect.selfName}\\.`), "")} = `,
+    ...formula,
+    show(write),
+  ];
 }
 
 /** @param opensAll true to spell out the fields of an argument that has several lines, too. */
@@ -61,10 +72,10 @@ export function isCondition({ kind, name }: Code): boolean {
   return kind === "comparison" || (kind === "logic" && name !== "default");
 }
 
-/** Returns whether code makes an object from its fields: `{term}`, or `Vote(term=term)` in Python. */
-export function isRecord({ kind, name = "", children }: Code): boolean {
-  return kind === "record" ||
-    (kind === "call" && /^[A-Z]/.test(name) && children.some(({ key }) => key !== undefined));
+/** Returns whether code makes an object from its fields: `{term}`, or `Vote(term=term)`. */
+export function isRecord(code: Code): boolean {
+  return code.kind === "record" ||
+    (findCreatedClass(code) !== undefined && code.children.some(({ key }) => key !== undefined));
 }
 
 function spellArgument(argument: Report, opensAll: boolean): Parts {
@@ -75,11 +86,11 @@ function spellArgument(argument: Report, opensAll: boolean): Parts {
 }
 
 function isFormula(report: Report): boolean {
-  const { kind, name } = report.code;
+  const { kind, name, dialect } = report.code;
   // `!false → true` says less than the code.
   if (kind === "logic" && name === "not") {
     return listOperands(report).some((each) =>
-      isFormula(each) || !/^(true|false)$/i.test(each.value.brief)
+      isFormula(each) || ![dialect.trueText, dialect.falseText].includes(each.value.brief)
     );
   }
   if (kind === "logic" && name === "default") return listOperands(report).length > 1;
@@ -146,7 +157,7 @@ function spellOperand(operand: Report, outer: Code): Parts {
   return isNegative ? ["(", show(operand), ")"] : [show(operand)];
 }
 
-/** Returns whether a name says more than its value, like `this`, `Math` or a class. */
+/** Returns whether a name says more than its value, like a method's object, a module or a class. */
 function isFixed(code: Code): boolean {
   const { kind, role, parent, variable } = code;
   const isClass = parent?.name === "instance" && parent.children[0] !== code;

@@ -1,9 +1,11 @@
 /** A program's outline as a tree. */
-import type { Outline, Role, Site } from "@/languages/probe.ts";
+import type { Constant, Dialect, Outline, Role, Site } from "@/languages/probe.ts";
 
 const STATEMENT_KINDS = new Set(["if", "loop", "switch", "try", "exit", "statement"]);
 /** Maximum length of code in a sentence or note. */
 const QUOTE_LENGTH_MAX = 40;
+
+type BuiltIns = Extract<keyof Dialect, `${string}${"Methods" | "Functions" | "Classes"}`>;
 
 /** A site, with the sites around it and inside it. */
 export interface Code extends Omit<Site, "parent"> {
@@ -12,15 +14,34 @@ export interface Code extends Omit<Site, "parent"> {
   readonly parent?: Code;
   readonly children: Code[];
   readonly text: string;
+  readonly dialect: Dialect;
+  /** Set for a string, and for a name whose value no function assigns. */
+  constant?: Constant;
 }
 
 /** Returns all sites of a program, by their numbers. */
-export function buildTree({ code, sites }: Outline): Code[] {
+export function buildTree({ code, sites, dialect, constants }: Outline): Code[] {
   const tree: Code[] = [];
   for (const [id, site] of sites.entries()) {
     const parent: Code | undefined = tree[site.parent ?? -1];
-    tree.push({ ...site, id, parent, children: [], text: code.slice(site.start, site.end) });
+    tree.push({
+      ...site,
+      id,
+      parent,
+      dialect,
+      children: [],
+      text: code.slice(site.start, site.end),
+    });
     parent?.children.push(tree[id]);
+  }
+  const assigned = new Set(
+    tree.filter((each) => each.role === "target" && findFunction(each)).map(({ name, variable }) =>
+      variable ?? name
+    ),
+  );
+  for (const each of tree) {
+    if (each.kind === "literal" && each.name !== undefined) each.constant = { forms: [each.name] };
+    else if (!assigned.has(each.variable ?? each.name)) each.constant = constants.get(each.id);
   }
   return tree;
 }
@@ -78,7 +99,9 @@ export function findSkippable(code: Code): Code {
 function isConditional(code: Code): boolean {
   const { role, parent } = code;
   if (parent?.kind === "logic") return parent.children[0] !== code;
-  if (parent?.kind === "assignment") return /^(\?\?|\|\||&&)/.test(parent.name ?? "");
+  if (parent?.kind === "assignment") {
+    return code.dialect.conditionalAssignments.includes(parent.name ?? "");
+  }
   const isInComprehension = parent?.kind === "expression" && (role === "value" || role === "test");
   return isInComprehension || role === "then" || role === "else";
 }
@@ -90,11 +113,22 @@ export function isSameName(one: string | undefined, other: string): boolean {
 }
 
 export function isSelf(code: Code | undefined): boolean {
-  return code?.kind === "name" && (code.name === "this" || code.name === "self");
+  return code?.kind === "name" && code.name === code.dialect.selfName;
 }
 
 export function isConstructor(code: Code | undefined): boolean {
-  return code?.name === "constructor" || code?.name === "__init__";
+  return code !== undefined && code.name === code.dialect.constructorName;
+}
+
+/** Returns whether code calls a name that its language lists among some built-ins. */
+export function isCallOf(code: Code | undefined, list: BuiltIns): boolean {
+  return code?.kind === "call" && code.dialect[list].includes(code.name ?? "");
+}
+
+/** Returns the class of data that a call creates, in a language whose messages have classes. */
+export function findCreatedClass(call: Code): Constant | undefined {
+  const constant = findChild(call, "callee")?.constant;
+  return constant?.isClass ? { ...constant, forms: constant.forms.slice(0, 1) } : undefined;
 }
 
 /** Returns a site's code on one line, shortened if it is long. */

@@ -1,9 +1,7 @@
 /** Finds the values from which a value was computed. */
+import type { ProbedValue } from "@/languages/probe.ts";
 import { findChild, isInside } from "./code_tree.ts";
 import { findReport, type Report } from "./recording.ts";
-
-/** The false values of both languages, but for Python's empty collections. */
-const FALSE_TEXT = /^(false|False|null|None|undefined|0|NaN|"")$/;
 
 /** Returns the values directly inside an expression, in the order of the code. Skipped ones are absent. */
 export function listOperands({ code, frame, place }: Report): Report[] {
@@ -27,7 +25,7 @@ export function listDeciding(test: Report): Report[] {
   if (kind !== "logic") return [test];
   const operands = listOperands(test);
   const hasOneReason = operands.length < test.code.children.length ||
-    name === (FALSE_TEXT.test(test.value.brief) ? "and" : "or");
+    name === (test.code.dialect.falsyTexts.includes(test.value.brief) ? "and" : "or");
   return (hasOneReason ? operands.slice(-1) : operands).flatMap(listDeciding);
 }
 
@@ -49,9 +47,11 @@ export function findSource(write: Report): Report | undefined {
 export function readField(field: Report): { object?: Report; key?: string } {
   const object = findReport(findChild(field.code, "object"), field);
   const key = findReport(findChild(field.code, "key"), field);
-  return { object, key: field.code.name ?? (key && toKey(key)) };
+  return { object, key: field.code.name ?? (key && toKey(key.value)) };
 }
 
-export function toKey({ value }: Report): string {
+/** Returns a text that equal keys share. That of a string is its content. */
+export function toKey(value: ProbedValue): string {
+  if (value.key !== undefined) return value.key;
   return value.object === undefined ? value.brief.replace(/^"(.*)"$/s, "$1") : `#${value.object}`;
 }

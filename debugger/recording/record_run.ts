@@ -5,7 +5,8 @@ import type { Context, Moment, Monitor, Observation, Violation } from "@/engine/
 import { LimitExceededError } from "@/engine/world/guest.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { Probe } from "@/languages/probe.ts";
-import type { Recording, Request, Turn } from "./recording.ts";
+import { isStatement, listAroundInFunction } from "./code_tree.ts";
+import type { Recording, Report, Request, Turn } from "./recording.ts";
 import type { ReportLog } from "./report_log.ts";
 import { type CheckedRun, createMonitor, type Survey } from "./survey_run.ts";
 
@@ -30,17 +31,20 @@ export interface ProbedRun extends CheckedRun {
   readonly survey: Survey;
   /** The last step that the check or the reader has seen. */
   readonly lastStep: number;
+  readonly stepCount: number;
 }
 
 export interface RecordOptions {
   readonly lastStep: number;
   /** Returns how much to record of a step. */
   readonly wants: (step: number) => Probe["wants"];
+  /** The step of a question about a value. */
+  readonly askedStep?: number;
 }
 
 /** Replays a run and records it, up to a step or a limit. */
 export function recordRun(run: ProbedRun, options: RecordOptions): Recording {
-  run.log.reset();
+  run.log.reset(options.askedStep);
   const turnLog = new TurnLog(run, options);
   const spawn: typeof run.scenario.spawn = (context, program) =>
     run.scenario.spawn(turnLog.watchContext(context), program);
@@ -56,6 +60,10 @@ export function recordRun(run: ProbedRun, options: RecordOptions): Recording {
   }
   isCut ||= run.log.isFull;
   const { turns, messages } = turnLog;
+  const thrower = turns.find(({ hasThrown }) => hasThrown);
+  if (thrower) {
+    thrower.beforeException = findLastBeforeException(thrower, world?.exception?.position?.line);
+  }
   // The last turn of a recording that is cut may be incomplete.
   const lastStep = isCut ? (turns.at(-1)?.step ?? 0) - 1 : Math.min(world!.step, turnLog.lastStep);
   return {
@@ -64,8 +72,20 @@ export function recordRun(run: ProbedRun, options: RecordOptions): Recording {
     turns: turns.filter(({ step }) => step <= lastStep),
     messages,
     lastStep,
+    stepCount: run.stepCount,
     isCut,
   };
+}
+
+/** Code that cleans up runs after an exception, so the line that threw it decides. */
+function findLastBeforeException({ reports }: Turn, line: number | undefined): Report | undefined {
+  if (line === undefined) {
+    return reports.some(({ code }) => code.role === "finally") ? undefined : reports.at(-1);
+  }
+  return reports.findLast(({ code }) => {
+    const statement = listAroundInFunction(code).find(isStatement) ?? code;
+    return statement.line <= line && line <= statement.endLine;
+  });
 }
 
 /** Divides a run into turns, and lets the probe listen only while a node runs the program. */
@@ -132,7 +152,8 @@ class TurnLog extends MessageLog implements Monitor {
       this.#turn = createTurn({ ...moment, input: { kind: "check" } });
       return STOP;
     }
-    if (this.#monitor?.observe(moment, seen) !== undefined) this.#monitor = undefined;
+    const breaksRule = this.#monitor?.observe(moment, seen) !== undefined;
+    if (breaksRule) this.#monitor = undefined;
     switch (seen.kind) {
       case "start":
       case "deliver":
@@ -151,7 +172,7 @@ class TurnLog extends MessageLog implements Monitor {
         const request = this.#turn?.requests.find((each) =>
           each.kind === seen.kind && !each.effect
         );
-        if (request !== undefined) request.effect = seen;
+        if (request !== undefined) Object.assign(request, { effect: seen, breaksRule });
       }
     }
   }
@@ -161,9 +182,9 @@ class TurnLog extends MessageLog implements Monitor {
   }
 
   #beginTurn({ step, node }: Moment, input: Turn["input"]): void {
-    const { log, survey } = this.#run;
+    const { log, survey, stepCount } = this.#run;
     const sentStep = input.kind === "deliver" ? this.#sentStep : undefined;
-    this.#turn = createTurn({ step, node, input, sentStep });
+    this.#turn = createTurn({ step, node, input, sentStep, isAfterStory: step > stepCount });
     if (!log.isFull) this.turns.push(this.#turn);
     // A node of the test may use the program too, but what it does with it belongs to the grader.
     if (survey.nodes.includes(node) && input.kind !== "crash") {

@@ -11,6 +11,8 @@ export interface Recording {
   readonly turns: readonly Turn[];
   readonly messages: readonly LoggedMessage[];
   readonly lastStep: number;
+  /** Number of steps in the reader's trace. No answer names a later one. */
+  readonly stepCount: number;
   /** True if the recording reached a limit, so that the run goes on after `lastStep`. */
   readonly isCut: boolean;
 }
@@ -27,6 +29,10 @@ export interface Turn {
   reports: Report[];
   readonly requests: Request[];
   hasThrown?: boolean;
+  /** The last report before its exception, if that is known. */
+  beforeException?: Report;
+  /** True if the reader's trace ends before it. */
+  readonly isAfterStory?: boolean;
 }
 
 /** One call of a function. The first values of a class's fields may get a frame without a function. */
@@ -66,6 +72,8 @@ export interface Request {
   call?: Report;
   /** Absent for "load", and if a crash has prevented it. */
   effect?: Effect;
+  /** True if the check failed when it saw the effect. */
+  breaksRule?: boolean;
 }
 
 /** Returns the last report of some code in a frame, before a place. */
@@ -80,7 +88,24 @@ export function findReport(
 }
 
 export function isSameValue(one: ProbedValue, other: ProbedValue): boolean {
+  if (one.key !== undefined && other.key !== undefined) return one.key === other.key;
   return one.object === other.object && (one.object !== undefined || one.brief === other.brief);
+}
+
+export function isAbsent({ code, value }: Report): boolean {
+  return value.brief === code.dialect.absentText;
+}
+
+/** Returns whether an assignment has called a setter, which may have stored anything. */
+export function isSetterCall({ kind, code, callee }: Report): boolean {
+  return kind === "write" && code.kind === "field" && callee !== undefined && !code.path?.length;
+}
+
+/** Returns a frame and the frames that wait for it, the innermost first. */
+export function listCallers(frame: Frame): Frame[] {
+  const frames = [frame];
+  while (frames.at(-1)!.caller) frames.push(frames.at(-1)!.caller!);
+  return frames;
 }
 
 export function stepOf(report: Report): number {

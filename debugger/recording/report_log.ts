@@ -1,5 +1,12 @@
 import type { Outline, Probe, ProbedValue } from "@/languages/probe.ts";
-import { buildTree, type Code, isSameName } from "./code_tree.ts";
+import {
+  buildTree,
+  type Code,
+  findChild,
+  isCallOf,
+  isSameName,
+  listAroundInFunction,
+} from "./code_tree.ts";
 import type { Frame, Report, Request, Turn } from "./recording.ts";
 
 /** Maximum number of reports in a recording. They take about 80 MB. */
@@ -7,12 +14,19 @@ export const REPORTS_MAX = 400_000;
 /** Maximum length of all values in a recording. */
 const TEXT_LENGTH_MAX = 20_000_000;
 
+/** Maximum number of parts of collections in the step of a question, and in all steps before it. */
+const PARTS_MAX = 300_000;
+
 const NO_VALUE: ProbedValue = { brief: "" };
 
 /** The probe of a program. It sorts the reports into turns and frames. */
 export class ReportLog implements Probe {
   wants: Probe["wants"] = "nothing";
-  tree: readonly Code[] = [];
+  #outline: Outline | undefined;
+  #tree: readonly Code[] | undefined;
+  #askedStep = -1;
+  #editingSites = new Set<number>();
+  #partCount = 0;
   #frame: Frame | undefined;
   #callee: Frame | undefined;
   /** Requests of the call that is running. */
@@ -21,16 +35,23 @@ export class ReportLog implements Probe {
   #count = 0;
   #textLength = 0;
 
+  /** Read it only after a first replay, when the outline has its constants. */
+  get tree(): readonly Code[] {
+    return this.#outline ? this.#tree ??= buildTree(this.#outline) : [];
+  }
+
   /** True if reports are being dropped. */
   get isFull(): boolean {
     return this.#count >= REPORTS_MAX || this.#textLength >= TEXT_LENGTH_MAX;
   }
 
-  /** Prepares for another replay. */
-  reset(): void {
+  /** Prepares for another replay. Up to `askedStep`, it follows the parts of collections. */
+  reset(askedStep = -1): void {
+    this.#askedStep = askedStep;
+    this.#editingSites = new Set(this.tree.filter(mayBeEdited).map(({ id }) => id));
     this.wants = "nothing";
     this.#countsByStep = [];
-    this.#count = this.#textLength = 0;
+    this.#count = this.#textLength = this.#partCount = 0;
   }
 
   /** Adds the next reports to a turn. */
@@ -47,7 +68,13 @@ export class ReportLog implements Probe {
   }
 
   onOutline(outline: Outline): void {
-    if (this.tree.length === 0) this.tree = buildTree(outline);
+    this.#outline ??= outline;
+  }
+
+  wantsParts(site: number): boolean {
+    const step = this.#frame?.turn.step ?? Infinity;
+    if (step === this.#askedStep) return this.#partCount < 2 * PARTS_MAX;
+    return step < this.#askedStep && this.#partCount < PARTS_MAX && this.#editingSites.has(site);
   }
 
   onEnter(site: number): void {
@@ -96,6 +123,7 @@ export class ReportLog implements Probe {
     turn.reports.push(report);
     this.#countsByStep[turn.step] = id + 1;
     this.#textLength += value.brief.length + (value.full?.length ?? 0);
+    this.#partCount += value.parts?.length ?? 0;
     this.#callee = undefined;
     if (this.isFull) this.wants = "nothing";
     if (this.#requests.length === 0) return;
@@ -105,4 +133,13 @@ export class ReportLog implements Probe {
       if (code.kind === "call" && !isForeign) request.call = report;
     }
   }
+}
+
+/** Returns whether code may name a collection just before or after a change, also as in `a = a + b`. */
+function mayBeEdited(code: Code): boolean {
+  const { role, parent, text } = code;
+  const isChanged = parent?.role === "target" ||
+    (parent?.role === "callee" && isCallOf(parent.parent, "changingMethods"));
+  const assignment = listAroundInFunction(code).find(({ kind }) => kind === "assignment");
+  return (role === "object" && isChanged) || findChild(assignment, "target")?.text === text;
 }

@@ -1,7 +1,7 @@
 import { createWorld, type ScenarioReplay } from "../schedulers/run_scenario.ts";
 import { type Check, type Plan, type RunContext, scenarioOfRun, type Suite } from "../suite.ts";
 import { type CheckResult, type Counterexample, TRACE_VERSION } from "../types.ts";
-import type { NodeId, Roles, TraceEvent, Violation } from "../types.ts";
+import type { NodeId, Roles, Stall, TraceEvent, Violation } from "../types.ts";
 import { describeStart, listProvidedNodes } from "../world/recorder.ts";
 import { abridgeEvents } from "./abridge_events.ts";
 import { addCalls } from "./add_calls.ts";
@@ -12,6 +12,7 @@ import { findPointOfNoReturn } from "./find_point_of_no_return.ts";
 import { findStall, recordEventsUntil, type RepeatableRun } from "./find_stall.ts";
 import { countRows } from "./fold_events.ts";
 import { listExplainedSteps } from "./kept_steps.ts";
+import { findType } from "./message_type.ts";
 import { recordFailureOutput } from "./record_output.ts";
 import { countEventsToShow, findIdleNodes } from "./replay_failure.ts";
 import { listNamedNodes, listNamedSteps, splitViolation } from "./split_sentence.ts";
@@ -52,8 +53,19 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const details = readViolationDetails(violation, events.length, world.nodes);
   const namedNodes = listNamedNodes(details.sentence);
   const idleNodes = findIdleNodes({ ...run, events });
-  const stall = idleNodes &&
-    findStall({ ...repeatable, world, culprit, events, suspects: [...idleNodes, ...namedNodes] });
+  const stallSteps = findStallSteps(violation, events);
+  const { requestStep = 0 } = stallSteps;
+  const stall = idleNodes && {
+    ...findStall({
+      ...repeatable,
+      world,
+      // What the nodes did long before the request says little about it.
+      culprit: requestStep > culprit + STALL_EVENTS_MAX ? requestStep : culprit,
+      events,
+      suspects: [...idleNodes, ...namedNodes],
+    }),
+    ...stallSteps,
+  };
   const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
   const firstNaN = findFirstNaN(events, () => start);
   const counterexample = extendToStall({
@@ -119,6 +131,15 @@ export function readViolationDetails(
   };
 }
 
+function findStallSteps(
+  { awaited, harmStep }: Violation,
+  events: readonly TraceEvent[],
+): Pick<Stall, "requestStep" | "harmStep"> {
+  if (harmStep !== undefined) return { harmStep };
+  const first = awaited && events[awaited.sinceStep - 1];
+  return first?.kind === "command" ? { requestStep: first.step } : {};
+}
+
 /**
  * Makes the trace show the first round of a stall's loop. If there are too few rows for that, it shows
  * only the steps that matter most, or none.
@@ -126,19 +147,36 @@ export function readViolationDetails(
 function extendToStall(counterexample: Counterexample, run: RepeatableRun): Counterexample {
   const { trace, culprit, stall, namedSteps = [] } = counterexample;
   if (stall === undefined || culprit > trace.events.length) return counterexample;
-  const { exchanges = [], nodes } = stall;
+  const { exchanges = [], nodes, requestStep = 0 } = stall;
+  const stepMax = Math.min(Math.max(culprit, requestStep) + STALL_EVENTS_MAX, EVENTS_MAX);
   const steps = [
     ...exchanges.slice(0, 2).map(({ sentStep, arrivalStep = sentStep }) => arrivalStep),
     ...nodes.flatMap(({ handlers }) => handlers.map(({ step }) => step)),
-  ].filter((step) => step <= Math.min(culprit + STALL_EVENTS_MAX, EVENTS_MAX));
-  const lastStep = Math.max(0, ...steps);
+  ].filter((step) => step <= stepMax);
+  const lastStep = Math.min(stepMax, stall.lastStep);
   const events = lastStep > trace.events.length ? recordEventsUntil(lastStep, run) : trace.events;
-  const extensions = [steps, steps.slice(0, 1)].map((shownSteps) => ({
+  const extend = (shownSteps: readonly number[], length = 0): Counterexample => ({
     ...counterexample,
-    trace: { ...trace, events: events.slice(0, Math.max(trace.events.length, ...shownSteps)) },
+    trace: {
+      ...trace,
+      events: events.slice(0, Math.max(trace.events.length, length, ...shownSteps)),
+    },
     namedSteps: [...new Set([...namedSteps, ...shownSteps])],
-  }));
+  });
+  const lastNews = findLastNews(events.slice(Math.max(culprit, requestStep), lastStep));
+  const extensions = [extend(steps, lastNews), extend(steps), extend(steps.slice(0, 1))];
   return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
+}
+
+/** Returns the last step in which a node gets a new kind of input, or reacts to one in a new way. */
+function findLastNews(events: readonly TraceEvent[]): number {
+  const bySort = Map.groupBy(
+    events,
+    ({ node, from, kind, payload, effects }) =>
+      [node, from, kind === "fire" ? payload : findType(payload), effects.map(({ kind }) => kind)]
+        .join(),
+  );
+  return Math.max(0, ...[...bySort.values()].map(([first]) => first.step));
 }
 
 /** Returns the nodes that take part in a run, and those that its explanation names or draws. */

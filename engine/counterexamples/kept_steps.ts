@@ -24,7 +24,8 @@ export function listExplainedSteps(run: ExplainedRun, message = ""): number[] {
   const { culprit, stall, firstNaN } = run;
   const { namedSteps = listNamedSteps(splitPlainSentence(message)) } = run;
   const lossSteps = stall?.losses?.flatMap(({ sentStep, lostStep }) => [sentStep, lostStep]) ?? [];
-  return [...new Set([culprit, ...namedSteps, ...lossSteps, firstNaN?.step ?? culprit])];
+  const otherSteps = [firstNaN?.step, stall?.requestStep].filter((step) => step !== undefined);
+  return [...new Set([culprit, ...namedSteps, ...lossSteps, ...otherSteps])];
 }
 
 /** Returns the named steps, the point of no return, and those of `listUnusualSteps`. */

@@ -3,12 +3,15 @@ import type { MonitorFactory, RunContext, Scenario } from "../suite.ts";
 import type { Schedule, Violation } from "../types.ts";
 import { EVENTS_MAX, EVENTS_SHOWN } from "./events_shown.ts";
 
-/** Returns how many events of a failing run to show: at least those up to the violation. */
+/** Returns how many events of a failing run to show: up to the violation, and each step that it names. */
 export function countEventsToShow(
-  { steps }: Violation,
+  { steps, otherSteps = [], awaited }: Violation,
   { step }: { readonly step: number },
 ): number {
-  return Math.max(steps.at(-1) ?? step, EVENTS_SHOWN);
+  const named = [...steps, ...otherSteps, awaited?.sinceStep ?? 0].filter((each) =>
+    each <= EVENTS_MAX
+  );
+  return Math.max(steps.at(-1) ?? step, ...named, EVENTS_SHOWN);
 }
 
 /**

@@ -78,7 +78,7 @@ export function listLosses(messages: Series): LostMessage[] {
       sentStep,
       lostStep: dropStep!,
       earlierCount: series.filter((each) => each !== lost && each.digest === lost.digest).length,
-      laterCount: series.length - 1 - series.indexOf(lost),
+      laterCount: series.filter((each) => each.sentStep > sentStep).length,
     }];
   }).sort((one, other) => one.laterCount - other.laterCount).slice(0, LOSSES_MAX);
 }

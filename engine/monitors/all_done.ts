@@ -24,6 +24,8 @@ export interface OpenTask {
   readonly node?: NodeId;
   /** The call that would have done it. Default: at `node`, from `step` on. */
   readonly awaited?: AwaitedCallOptions;
+  /** The step that made it impossible, if `words` names one: see `Violation.harmStep`. */
+  readonly harmStep?: number;
 }
 
 /** Records what the nodes have to do, and what they have done. */
@@ -184,13 +186,14 @@ class AllDoneWithin implements SettleMonitor {
 }
 
 function readDetails(
-  { nodes, label, node, step, awaited }: OpenTask,
-): Pick<Violation, "nodes" | "label" | "idleNodes" | "awaited"> {
+  { nodes, label, node, step, awaited, harmStep }: OpenTask,
+): Omit<Violation, "message" | "steps"> {
   const idleNodes = node === undefined ? [] : [node];
   return {
     ...nodes && { nodes },
     ...label !== undefined && { label },
     idleNodes,
+    ...harmStep !== undefined && { harmStep, otherSteps: [harmStep] },
     ...awaited && { awaited: { nodes: idleNodes, sinceStep: step, ...awaited } },
   };
 }

@@ -269,7 +269,7 @@ class RaftProgress implements Monitor {
 
   /** `object` follows "no node had applied", and `partialObject` follows "n2 had not applied". */
   private describeUnapplied(
-    { holders, step }: LateCommand,
+    { id, holders, step }: LateCommand,
     object: string,
     partialObject: string,
   ): Problem | undefined {
@@ -277,7 +277,13 @@ class RaftProgress implements Monitor {
     const nodesBehind = nodes.filter((node) => !holders.has(node));
     if (nodesBehind.length === 0) return undefined;
     const idleNode = nodesBehind.includes(this.leader) ? this.leader : nodesBehind[0];
-    const apply = { what: "apply the command", name: "apply", nodes: [idleNode], sinceStep: step };
+    const apply = {
+      what: "apply the command",
+      name: "apply",
+      subject: id,
+      nodes: [idleNode],
+      sinceStep: step,
+    };
     if (holders.size === 0) {
       const words = `no node had applied ${object}`;
       const awaited = this.findMissingLeader() ?? apply;

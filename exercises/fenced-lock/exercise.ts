@@ -104,6 +104,7 @@ export default {
           "Look at the last answer that the worker got. Does it carry the worker's token, and is that a positive number?",
       },
       {
+        when: ["unanswered: acquire"],
         unless: ["fault"],
         text:
           "Look at the lock service's state after a release. If it still has a holder, compare its token with the one in the release.",

@@ -45,7 +45,7 @@ export class NewerWins implements Rule {
     const news = this.findNewer(message.news);
     if (news === undefined) return;
     const what = `heard from ${from} that ${this.describeGap(news)}`;
-    const call = { what: `report this news of ${news.node}`, name: "report" };
+    const call = { what: `report this news of ${news.node}`, name: "report", subject: news.node };
     return reportTurn(this.view, turn, { what, peers: [from, news.node], call });
   }
 

@@ -72,7 +72,7 @@ export function awaitSend(to: NodeId, messageType: "ping" | "ack", what: string)
 }
 
 export function awaitReport(peer: NodeId, status: News["status"]): Call {
-  return { what: `report ${peer} as ${status}`, name: "report" };
+  return { what: `report ${peer} as ${status}`, name: "report", subject: peer };
 }
 
 interface BrokenRule {

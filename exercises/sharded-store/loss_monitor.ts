@@ -76,13 +76,13 @@ class LossMonitor implements Monitor {
     this.nowMs = moment.timeMs;
     // The deadline has passed before this step, so no handler is halfway through its effects.
     const stall = this.progress.observe(moment, observation);
-    if (stall !== undefined) return this.findLoss(stall);
+    if (stall !== undefined) return this.findLoss();
     if (moment.node !== CONTROLLER) this.record(moment, observation);
   }
 
   finish(): Violation | undefined {
     const stall = this.isDone ? undefined : this.progress.finish!();
-    return stall && this.findLoss(stall);
+    return stall && this.findLoss();
   }
 
   private record({ node: group, step, timeMs }: Moment, observation: Observation): void {
@@ -107,7 +107,7 @@ class LossMonitor implements Monitor {
     }
   }
 
-  private findLoss({ awaited }: Violation): Violation | undefined {
+  private findLoss(): Violation | undefined {
     this.isDone = true;
     const { guest, cluster } = this.readSetting();
     const openIds = new Set(this.openCommands.keys());
@@ -122,7 +122,7 @@ class LossMonitor implements Monitor {
         const search = { guest, key: write.value.key, openIds };
         if (callGuest(guest, () => mayHoldKey(holders, search))) continue;
         const removal = findLastRemoval(cluster, this.saves, search);
-        if (removal !== undefined) return { ...reportLoss(write, removal), awaited };
+        if (removal !== undefined) return reportLoss(write, removal);
       }
     } catch (error) {
       // The search proves nothing then.
@@ -174,5 +174,6 @@ function reportLoss({ group, step, value: command }: Event<Command>, removal: Sa
     nodes: [group, removal.group],
     label: "data deleted",
     idleNodes: [],
+    harmStep: removal.step,
   };
 }

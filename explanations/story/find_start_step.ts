@@ -3,7 +3,8 @@ import { isWrapperTimer, runsProgram } from "@/engine/world/provided_code.ts";
 
 /**
  * Returns the step at which a run opens, if possible one of the learner's program: the first NaN,
- * a timer that a stalled node ignores, the first step of a stall's tallies, or else the failure. Returns 1 if nothing failed.
+ * the step that did the harm, a timer that a stalled node ignores, the first step of a stall's
+ * tallies, or else the failure. Returns 1 if nothing failed.
  */
 export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexample): number {
   const { events, provided = {} } = trace;
@@ -17,6 +18,7 @@ export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexampl
   const steps = events.map(({ step }) => step);
   const candidates = [
     ...firstNaN ? [firstNaN.step] : [],
+    ...stall?.harmStep ? [stall.harmStep] : [],
     ...stall ? listIgnoredTimers(events, culprit) : [],
     ...stall ? listStallSteps(stall) : [],
     ...steps.slice(0, culprit).reverse(),

@@ -8,7 +8,7 @@ import type {
 import { runsProgram } from "@/engine/world/provided_code.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import { CUT } from "@/engine/world/to_json.ts";
-import type { Actor } from "../sentence.ts";
+import { type Actor, formatSentence, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { findVocabulary } from "../vocabularies/find_vocabulary.ts";
 import type { Vocabulary } from "../vocabularies/vocabulary.ts";
@@ -19,6 +19,7 @@ export class IndexedRun {
   readonly vocabulary: Vocabulary;
   /** True if a step may change fields that its event does not list. */
   readonly hidesChanges: boolean;
+  readonly #twins: ReadonlySet<unknown>;
   /** By the name of a message: the event that sent it. */
   readonly #sends = new Map<string, TraceEvent>();
   readonly #arrivals = new Map<string, TraceEvent>();
@@ -29,7 +30,12 @@ export class IndexedRun {
   constructor(readonly counterexample: Counterexample, isRedacted = false) {
     const { events, slug, provided } = counterexample.trace;
     this.events = events;
-    this.vocabulary = fitVocabulary(findVocabulary(slug), events);
+    this.#twins = findTwins(events);
+    const vocabulary = fitVocabulary(findVocabulary(slug), events);
+    this.vocabulary = {
+      ...vocabulary,
+      ...this.#twins.size > 0 && vocabulary.withTwins?.(this.#twins),
+    };
     this.hidesChanges = isRedacted ||
       events.some(({ changes }) =>
         changes.some(({ path, after }) => after === CUT || path.endsWith(CUT))
@@ -51,6 +57,12 @@ export class IndexedRun {
 
   nameActor(node: NodeId): Actor {
     return { actor: node, text: nameNode(this.counterexample.trace, node) };
+  }
+
+  /** Adds a command's id to a clause about it, if that would fit another command too. */
+  identify(clause: Sentence | undefined, id: string): Sentence | undefined {
+    if (!clause?.length || !this.#twins.has(id)) return clause;
+    return formatSentence(clause).split(/\W/).includes(id) ? clause : words`${clause} (${id})`;
   }
 
   /** Returns the exercise's code at a node, if it has any. */
@@ -100,6 +112,16 @@ export class IndexedRun {
     return this.findProvided(event.node)?.staysDown === true &&
       [...this.listEarlier(event), event].some(({ kind }) => kind === "restart");
   }
+}
+
+/** Returns the ids of commands that have the same body as another one, and no id inside it. */
+function findTwins(events: readonly TraceEvent[]): Set<unknown> {
+  const commands = events.filter(({ kind }) => kind === "command").map(({ payload }) =>
+    Object(payload)
+  )
+    .filter(({ id, body }) => typeof id === "string" && body?.id === undefined);
+  const groups = [...Map.groupBy(commands, ({ body }) => JSON.stringify(body)).values()];
+  return new Set(groups.filter(({ length }) => length > 1).flat().map(({ id }) => id));
 }
 
 function fitVocabulary(vocabulary: Vocabulary, events: readonly TraceEvent[]): Vocabulary {

@@ -8,6 +8,8 @@ export interface Story {
   readonly rows: readonly StoryRow[];
   /** The step to look at first. It has a row of its own, unless the trace is empty. */
   readonly startStep: number;
+  /** The steps that never fold. */
+  readonly namedSteps: ReadonlySet<number>;
   /** Tells any step of the trace, such as one that the reader has unfolded. */
   tellStep(step: number): StepRow;
   /** Tells consecutive steps in one row. */
@@ -46,6 +48,8 @@ export interface StoryOptions {
   readonly message?: string;
   /** Folds more steps to get down to this many rows, but never one that the failure names. */
   readonly rowsMax?: number;
+  /** Steps that an answer of the debugger names. They never fold. */
+  readonly answerSteps?: readonly number[];
   /** True if the reader did not write the program: "the program" replaces "your code". */
   readonly isOthers?: boolean;
   /** True if the trace hides the program's fields, timers and disk, as that of a solution does. */

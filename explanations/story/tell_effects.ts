@@ -142,7 +142,7 @@ function tellReply(effect: TraceEffect, { run, event, isEvidence }: ToldStep): S
     each.step <= event.step && each.kind === "command" && readCommandId(each) === id
   );
   const body = TraceValue.of(command ?? {}, isEvidence).field("body");
-  return run.vocabulary.reply?.(result, id, body) ??
+  return run.identify(run.vocabulary.reply?.(result, id, body), id) ??
     words`answers command ${id}${result.isUndefined ? "" : words` with ${result.quote()}`}`;
 }
 

@@ -93,7 +93,7 @@ function tellCommand({ run, event, isEvidence }: ToldStep, hasDeeds: boolean): S
   if (run.isScripted(event)) return hasDeeds ? [] : words`sends nothing`;
   const body = TraceValue.of(event, isEvidence).field("body");
   const id = readCommandId(event);
-  return run.vocabulary.command?.(body, id) ??
+  return run.identify(run.vocabulary.command?.(body, id), id) ??
     words`gets command ${id}${body.isAbsent ? "" : words` (${body.quote()})`}`;
 }
 

@@ -22,9 +22,11 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
   // A stall also lists the steps in which its nodes could have acted. Those may fold.
   const namedSteps = sentence ? listNamedSteps(sentence) : counterexample.namedSteps;
   const required = new Set(
-    [startStep, ...listExplainedSteps({ ...counterexample, namedSteps }, message)].filter((step) =>
-      events[step - 1]
-    ),
+    [
+      startStep,
+      ...options.answerSteps ?? [],
+      ...listExplainedSteps({ ...counterexample, namedSteps }, message),
+    ].filter((step) => events[step - 1]),
   );
   const shown = chooseSteps(run, { required, message, rowsMax: rowsMax - endRows.length });
   const emphasis = { ...findEmphasis(run, required, startStep), shown };
@@ -55,6 +57,7 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     cast: tellCast(run, isOthers),
     rows: [...rows, ...endRows],
     startStep,
+    namedSteps: required,
     tellStep,
     tellFold,
   };

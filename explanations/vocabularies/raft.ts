@@ -43,19 +43,23 @@ const APPEND_SHAPE = {
   leaderCommit: "number",
 } as const;
 
-const AppendEntries = defineMessage({
-  shape: APPEND_SHAPE,
-  noun: "append request",
-  kind: ({ entries }) => entries.length === 0 ? "heartbeat" : undefined,
-  details: (request) =>
-    request.entries.length === 0
-      ? tellPlace(request)
-      : words`with ${tellEntries(request)} ${tellPlace(request)}`,
-  sends(request, to) {
-    const content = request.entries.length === 0 ? "a heartbeat" : tellEntries(request);
-    return words`sends ${content} to ${to} ${tellPlace(request)}`;
-  },
-});
+/** Ids of commands that have the same body as another one. */
+type Twins = ReadonlySet<unknown>;
+
+const defineAppendEntries = (twins?: Twins) =>
+  defineMessage({
+    shape: APPEND_SHAPE,
+    noun: "append request",
+    kind: ({ entries }) => entries.length === 0 ? "heartbeat" : undefined,
+    details: (request) =>
+      request.entries.length === 0
+        ? tellPlace(request)
+        : words`with ${tellEntries(request, twins)} ${tellPlace(request)}`,
+    sends(request, to) {
+      const content = request.entries.length === 0 ? "a heartbeat" : tellEntries(request, twins);
+      return words`sends ${content} to ${to} ${tellPlace(request)}`;
+    },
+  });
 
 const AppendEntriesReply = defineMessage({
   shape: { term: "number", success: "boolean" },
@@ -95,7 +99,7 @@ export const RAFT: Vocabulary = {
   messages: {
     RequestVote,
     RequestVoteReply,
-    AppendEntries,
+    AppendEntries: defineAppendEntries(),
     AppendEntriesReply,
     InstallSnapshot,
     InstallSnapshotReply,
@@ -109,6 +113,10 @@ export const RAFT: Vocabulary = {
     return isOk ? words`reports ${body.quote()} as committed` : words`turns down ${body.quote()}`;
   },
   apply: tellApplied,
+  withTwins(twins) {
+    const messages = { ...this.messages, AppendEntries: defineAppendEntries(twins) };
+    return { messages, apply: (applied) => tellApplied(applied, twins) };
+  },
   note(label, state) {
     return /^restores the state after entry /.test(label)
       ? words`${label} (${state.quote()})`
@@ -145,6 +153,7 @@ function tellPlace(request: Fields<typeof APPEND_SHAPE>): Sentence {
 /** Lists the commands, each with its term unless all have that of the message. */
 function tellEntries(
   { whole, term, prevLogIndex, entries }: Fields<typeof APPEND_SHAPE>,
+  twins?: Twins,
 ): Sentence {
   const count = countParts(entries.map(({ data }) => data));
   const range = nameEntries(prevLogIndex + 1, prevLogIndex + count);
@@ -157,20 +166,24 @@ function tellEntries(
   const commands = entries.flatMap((entry, index) => {
     const isLastOfTerm = !isCurrent && terms[index] !== terms[index + 1];
     const ofTerm = isLastOfTerm ? ` of term ${terms[index]}` : "";
-    return words`${index === 0 ? "" : ", "}${quoteCommand(entry.field("command"))}${ofTerm}`;
+    return words`${index === 0 ? "" : ", "}${quoteCommand(entry.field("command"), twins)}${ofTerm}`;
   });
   return words`${range} (${commands})`;
 }
 
-function tellApplied(applied: readonly Applied[]): Sentence {
+function tellApplied(applied: readonly Applied[], twins?: Twins): Sentence {
   const [{ index: first, value }] = applied;
   if (applied.some(({ index }, place) => index !== first + place)) {
-    const entries = applied.map((each) => words`entry ${each.index} (${quoteCommand(each.value)})`);
+    const entries = applied.map((each) =>
+      words`entry ${each.index} (${quoteCommand(each.value, twins)})`
+    );
     return words`applies ${joinItems(entries)}`;
   }
   const range = nameEntries(first, first + applied.length - 1);
   if (applied.length > LISTED_ENTRIES_MAX && !value.isEvidence) return words`applies ${range}`;
-  return words`applies ${range} (${joinItems(applied.map(({ value }) => quoteCommand(value)))})`;
+  return words`applies ${range} (${
+    joinItems(applied.map(({ value }) => quoteCommand(value, twins)))
+  })`;
 }
 
 function nameEntries(first: number, last: number): string {
@@ -179,11 +192,12 @@ function nameEntries(first: number, last: number): string {
 }
 
 /** An entry has the client's whole command, only its body, or the command of a store. */
-function quoteCommand(command: TraceValue): Sentence {
+function quoteCommand(command: TraceValue, twins?: Twins): Sentence {
   const stored = readFields(command, { id: "string", op: "string" });
   if (stored !== undefined) return words`command ${stored.id}`;
   const body = command.field("body");
-  return [(body.isUndefined ? command : body).quote()];
+  const { data: id } = command.field("id");
+  return words`${twins?.has(id) ? `${id} ` : ""}${(body.isUndefined ? command : body).quote()}`;
 }
 
 /** Finds the role in any field, also as a member of an enum. A crash undoes the change. */

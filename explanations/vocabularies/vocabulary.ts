@@ -14,6 +14,8 @@ export interface Vocabulary {
   readonly messages?: Readonly<Record<string, MessageWords>>;
   /** Returns true if a node gives a starter's message another meaning. Its run then quotes all messages. */
   isRedefined?(message: TraceValue, sender: NodeId): boolean;
+  /** Returns the words for a run in which the commands with these ids look like others. */
+  withTwins?(ids: ReadonlySet<unknown>): Partial<Vocabulary>;
   /** Tells the arrival of a client's command. */
   command?(body: TraceValue, id: string): Sentence | undefined;
   /** @param body that of the command which is answered. Its data is undefined if there is none. */

@@ -111,7 +111,7 @@ class VanishedWrite implements Monitor {
       nodes: [...new Set([confirmation.node, crash.node, primary])],
       label: "confirmed write lost",
       idleNodes: [primary],
-      awaited: stall.awaited,
+      harmStep: confirmation.step,
     };
   }
 }

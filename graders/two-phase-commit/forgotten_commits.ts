@@ -22,17 +22,22 @@ import {
 export const noCommitForgotten: MonitorFactory = (_runContext, { nodes }) =>
   allDoneWithin(new ForgottenCommitLog(nodes), DECIDED_WITHIN_MS);
 
+interface Save extends Moment {
+  readonly key: string;
+  readonly value: Data;
+}
+
 class ForgottenCommitLog extends OutcomeLog {
   /** By transaction: the first node that committed it. */
   readonly committers = new Map<string, NodeId>();
   readonly lastCrashSteps = new Map<NodeId, number>();
-  readonly disks = new Map(this.nodes.map((node) => [node, new Map<string, Data>()]));
+  readonly saves: Save[] = [];
 
   override observe(moment: Moment, observation: Observation): void {
     super.observe(moment, observation);
     const { node, step } = moment;
     const { kind } = observation;
-    if (kind === "save") this.disks.get(node)!.set(observation.key, observation.value);
+    if (kind === "save") this.saves.push({ ...moment, ...observation });
     else if (kind === "crash") this.lastCrashSteps.set(node, step);
     else if (kind === "reply" && observation.result === "commit") {
       if (!this.committers.has(observation.id)) this.committers.set(observation.id, node);
@@ -46,20 +51,34 @@ class ForgottenCommitLog extends OutcomeLog {
       const forgetter = [COORDINATOR_ID, ...missing].find((node) => this.hasLost(node, id, step));
       if (forgetter === undefined) continue;
       const node = missing.has(forgetter) ? forgetter : [...missing][0];
+      const harmStep = this.followRecord(forgetter, id).removalStep;
+      const removal = harmStep === undefined ? "" : `Its save at step ${harmStep} had removed it. `;
       const words = `${forgetter} crashed, and nothing on its disk names the transaction ${id} ` +
-        `from step ${step}. ${committer} committed it, but ${node} never did`;
+        `from step ${step}. ${removal}${committer} committed it, but ${node} never did`;
       const nodes = [...new Set([forgetter, committer, node])];
       const awaited = { what: `commit ${id}`, name: "reply", target: id };
-      return { words, step, nodes, label: "commit is forgotten", node, awaited };
+      return { words, step, nodes, label: "commit is forgotten", node, awaited, harmStep };
     }
   }
 
   private hasLost(node: NodeId, id: string, sinceStep: number): boolean {
-    if ((this.lastCrashSteps.get(node) ?? -1) < sinceStep) return false;
+    return (this.lastCrashSteps.get(node) ?? -1) >= sinceStep &&
+      !this.followRecord(node, id).isOnDisk;
+  }
+
+  private followRecord(node: NodeId, id: string): { isOnDisk: boolean; removalStep?: number } {
     // The id c1 is not part of c12.
     const mention = new RegExp(`${id}(?!\\d)`);
-    return [...this.disks.get(node)!].every(([key, value]) =>
-      value === undefined || value === null || !mention.test(`${key} ${canonicalText(value)}`)
-    );
+    const isRecord = ({ key, value }: Save) =>
+      value !== undefined && value !== null && mention.test(`${key} ${canonicalText(value)}`);
+    const savesByKey = [
+      ...Map.groupBy(this.saves.filter((each) => each.node === node), ({ key }) => key).values(),
+    ];
+    if (savesByKey.some((saves) => isRecord(saves.at(-1)!))) return { isOnDisk: true };
+    const steps = savesByKey.flatMap((saves) => {
+      const index = saves.findLastIndex(isRecord);
+      return index < 0 ? [] : saves[index + 1].step;
+    });
+    return { isOnDisk: false, removalStep: steps.length > 0 ? Math.max(...steps) : undefined };
   }
 }

@@ -49,11 +49,7 @@ export function AnswerPanel({ debug, source }: AnswerPanelProps) {
       </header>
       {answer && (
         <>
-          <ol class="why-chain">
-            {answer.links.map((link, index) => (
-              <Fact key={index} link={link} debug={debug} source={source} />
-            ))}
-          </ol>
+          <Chain debug={debug} source={source} count={answer.links.length} />
           {answer.followUps.map(({ text, question }, index) => (
             <button
               key={index}
@@ -70,6 +66,27 @@ export function AnswerPanel({ debug, source }: AnswerPanelProps) {
         </>
       )}
     </div>
+  );
+}
+
+function Chain({ debug, source, count }: AnswerPanelProps & { count: number }) {
+  const list = useRef<HTMLOListElement>(null);
+  const showAll = () => {
+    debug.showAllLinks();
+    // The button that has the focus disappears.
+    list.current!.focus({ preventScroll: true });
+  };
+  return (
+    <>
+      <ol ref={list} tabindex={-1} class="why-chain">
+        {debug.links.map((link, index) => (
+          <Fact key={index} link={link} debug={debug} source={source} />
+        ))}
+      </ol>
+      {debug.links.length < count && (
+        <button type="button" class="why-link" onClick={showAll}>Show all {count} facts</button>
+      )}
+    </>
   );
 }
 

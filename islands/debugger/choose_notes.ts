@@ -12,36 +12,46 @@ export function chooseNotes(
   // A link's note does not know its calls and rounds, but its counterpart in the step does.
   const chosen = values?.notes.find(({ id }) => id === round?.id) ?? round;
   const roundsBySite = Map.groupBy(values?.notes ?? [], ({ site }) => site);
-  const siblings = (chosen && roundsBySite.get(chosen.site)) ?? [];
-  const notes = [...roundsBySite.values()].map((rounds): LineNote => {
-    const note = findClosest(rounds, chosen);
-    const sharedCount = countShared(note, chosen);
-    const isElsewhere = siblings.length > 1 &&
-      siblings.some((sibling) => countShared(note, sibling) > sharedCount);
+  const notes: LineNote[] = [];
+  for (const rounds of roundsBySite.values()) {
+    // The first note of a loop or helper has the arrows, and the others follow it.
+    const outer = notes.findLast(({ note: { site } }) => {
+      const around = roundsBySite.get(site)!;
+      return around.length > 1 &&
+        rounds.every((note) => around.some((each) => isWithin(note, each)));
+    });
+    const inRound = rounds.filter((note) =>
+      !outer || (!outer.origin && isWithin(note, outer.note))
+    );
+    const note = findClosest(inRound.length > 0 ? inRound : rounds, chosen, values!.notes);
     const isInAnswer = links.some((link) => link.step === step && link.note?.id === note.id);
-    return { note, step, rounds, isInAnswer, origin: isElsewhere ? "other round" : undefined };
-  });
+    const origin = inRound.length === 0 ? "other round" : undefined;
+    notes.push({ note, step, rounds: origin ? [note] : inRound, isInAnswer, origin });
+  }
   for (const { note, step: linkStep = step } of links) {
     if (note === undefined || notes.some((shown) => shown.note.site === note.site)) continue;
     const origin = linkStep === step ? undefined : `step ${linkStep}`;
     notes.push({ note, step: linkStep, rounds: [note], isInAnswer: true, origin });
   }
-  return Map.groupBy(notes.map(shareRounds), ({ note }) => note.line);
+  return Map.groupBy(notes, ({ note }) => note.line);
 }
 
-/** Leaves a line with one pair of arrows for all of its notes that ran equally often. */
-function shareRounds(shown: LineNote, index: number, all: readonly LineNote[]): LineNote {
-  const first = all.findIndex(({ note, rounds }) =>
-    note.line === shown.note.line && rounds.length === shown.rounds.length
-  );
-  return first === index ? shown : { ...shown, rounds: [shown.note] };
-}
-
-function findClosest(rounds: readonly Note[], chosen: Note | undefined): Note {
+function findClosest(
+  rounds: readonly Note[],
+  chosen: Note | undefined,
+  all: readonly Note[],
+): Note {
   if (chosen?.site === rounds[0].site) return chosen;
-  return rounds.reduce((best, note) =>
-    countShared(note, chosen) >= countShared(best, chosen) ? note : best
-  );
+  const sharedMax = Math.max(...rounds.map((note) => countShared(note, chosen)));
+  const closest = rounds.filter((note) => countShared(note, chosen) === sharedMax);
+  // The last test of a loop starts no round.
+  return closest.findLast((note) => all.some((each) => each !== note && isWithin(each, note))) ??
+    closest.at(-1)!;
+}
+
+/** Returns whether a note is in the same call and round as another, or deeper inside them. */
+function isWithin(note: Note, other: Note): boolean {
+  return countShared(other, note) === other.within.length;
 }
 
 /** Counts the calls and rounds that are around both notes. */

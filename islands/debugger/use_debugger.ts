@@ -4,7 +4,13 @@ import { ANSWER_PANEL, type Panels } from "../trace_viewer/use_panels.ts";
 import type { Replayer } from "../trace_viewer/use_replayer.ts";
 import type { StepSelection } from "../trace_viewer/use_steps.ts";
 import type { CodeDisplay, Target } from "./shown_step.ts";
-import { canDebug, type DebuggedRun, type Reply, useRecording } from "./use_recording.ts";
+import {
+  canDebug,
+  type DebuggedRun,
+  type Recording,
+  type Reply,
+  useRecording,
+} from "./use_recording.ts";
 
 /** A question, and its reply once that has arrived. */
 export interface Inquiry {
@@ -18,9 +24,14 @@ export type Place = Omit<Link, "sentence">;
 export interface Debugger {
   /** The questions that led to the open one, which is the last. */
   readonly inquiries: readonly Inquiry[];
+  /** The facts of the open answer that are in view. */
+  readonly links: readonly Link[];
+  /** The step that the code shows. */
+  readonly step: number;
   /** The link that the code shows. */
   readonly chosen: Place | undefined;
   ask(question: DebugQuestion): void;
+  showAllLinks(): void;
   back(): void;
   /** Shows a place in the story and in the code. */
   choose(place: Place): void;
@@ -39,7 +50,6 @@ interface DebuggerOptions {
 export function useDebugger({ run, replayer, display, steps, panels }: DebuggerOptions): Debugger {
   const { step, node, target, chosen, choose } = usePlace(run, steps);
   const [inquiries, setInquiries] = useState<readonly Inquiry[]>([]);
-  const [stall, setStall] = useState<Reply>();
   const recording = useRecording(run, replayer, step);
   const ask = async (question: DebugQuestion): Promise<void> => {
     const asked: Inquiry = { question };
@@ -50,10 +60,7 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
     const reply = await recording.request(question);
     setInquiries((all) => all.map((each) => each === asked ? { question, reply } : each));
   };
-  useEffect(() => {
-    if (run.counterexample.culprit === 0 || !canDebug(run)) return;
-    recording.request({ kind: "stall" }).then(setStall);
-  }, [canDebug(run)]);
+  const stall = useStallReply(run, recording);
   useEffect(() => {
     // Most failures are no stalls, and have no answer. A stall says why it has none.
     if (!stall?.answer && !(stall?.notice && run.counterexample.stall)) return;
@@ -72,17 +79,24 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
     if (link && !staysAtBranch && steps?.selectionCount === countAtQuestion) choose(link);
   }, [answer]);
 
+  const [showsAll, setShowsAll] = useState(false);
+  const links = useMemo(() => answer?.links.filter(({ isDetail }) => showsAll || !isDetail) ?? [], [
+    answer,
+    showsAll,
+  ]);
   const { statements, notice, retry } = recording;
   const values = recording.values.find((each) => each.node === node) ?? recording.values.at(0);
   const isAnswerOpen = panels.current === ANSWER_PANEL;
   useEffect(() => {
-    const { source } = run;
-    const links = isAnswerOpen ? answer?.links ?? [] : [];
-    display.show({ source, step, statements, values, notice, retry, links, target, ask });
-  }, [values, notice, answer, isAnswerOpen, target]);
+    const shown = { source: run.source, step, statements, values, notice, retry, target, ask };
+    display.show({ ...shown, links: isAnswerOpen ? links : [] });
+  }, [values, notice, links, isAnswerOpen, target]);
   useEffect(() => () => display.show(undefined), []);
   return {
     inquiries,
+    links,
+    step,
+    showAllLinks: () => setShowsAll(true),
     chosen,
     ask,
     back() {
@@ -96,12 +110,22 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
   };
 }
 
+/** Asks the first question about a failed run. */
+function useStallReply(run: DebuggedRun, recording: Recording): Reply | undefined {
+  const [reply, setReply] = useState<Reply>();
+  useEffect(() => {
+    if (run.counterexample.culprit === 0 || !canDebug(run)) return;
+    recording.request({ kind: "stall" }).then(setReply);
+  }, [canDebug(run)]);
+  return reply;
+}
+
 /**
  * Returns the place that the code shows: a chosen link, until the reader selects a step in the story.
- * A link can also lead to step 0, or past the story's end.
+ * A link can also lead to step 0, which has no event.
  */
 function usePlace({ counterexample }: DebuggedRun, steps: StepSelection | undefined) {
-  const { trace, culprit, exception, position } = counterexample;
+  const { culprit, exception, position } = counterexample;
   const [choice, setChoice] = useState<{ place: Place; step: number; selectionCount?: number }>();
   const current = choice?.selectionCount === steps?.selectionCount ? choice : undefined;
   const step = current?.step ?? (steps === undefined ? 0 : steps.row + 1);
@@ -115,7 +139,7 @@ function usePlace({ counterexample }: DebuggedRun, steps: StepSelection | undefi
   ]);
   const choose = (place: Place): void => {
     const to = place.step ?? step;
-    steps?.go(to >= 1 && to <= trace.events.length ? to - 1 : steps.row);
+    steps?.go(to - 1);
     setChoice({ place, step: to, selectionCount: steps && steps.selectionCount + 1 });
   };
   return { step, node, target, chosen: current?.place, choose };

@@ -18,6 +18,8 @@ interface SelectableStoryProps {
   readonly cast: Sentence;
   readonly rows: readonly StoryRow[];
   readonly steps: StepSelection;
+  /** True while the code shows the start of the nodes, before the first step. */
+  readonly isAtStart?: boolean;
   /** If set, all other steps are dimmed. */
   readonly causes?: ReadonlySet<number>;
   /** What the program printed, by step. Step 0 is the start of the nodes. */
@@ -32,7 +34,7 @@ interface SelectableStoryProps {
 export function SelectableStory(props: SelectableStoryProps) {
   const { trace, cast, rows, steps, causes, logs = [], onPress, children } = props;
   const selected = steps.endRow ??
-    rows.find((row) => row.kind === "step" && row.step === steps.row + 1);
+    rows.find((row) => row.kind === "step" && row.step === steps.row + 1 && !props.isAtStart);
   const scroller = useSelectionInView([selected, steps.selectionCount, rows, logs.length]);
   // Selecting a row of a long run must not render all the sentences again.
   const lines = useMemo(() => rows.map((row) => <RowLine key="line" row={row} trace={trace} />), [
@@ -56,6 +58,7 @@ export function SelectableStory(props: SelectableStoryProps) {
       class="trace-scroller"
       onKeyDown={onKeyDown}
     >
+      {props.isAtStart && <p class="trace-start" aria-current="step">The nodes start.</p>}
       {logs[0]?.length > 0 && (
         <div class="px-4 pt-2">
           <p class="text-[0.8125rem] text-muted">Printed while the nodes start:</p>

@@ -127,7 +127,10 @@ function isInitialState(value: unknown): boolean {
 }
 
 function isStall(value: unknown): boolean {
-  return isObject(value) && [value.lastStep, value.fromStep ?? 0].every(isNumber) &&
+  return isObject(value) &&
+    [value.lastStep, value.fromStep ?? 0, value.requestStep ?? 0, value.harmStep ?? 0].every(
+      isNumber,
+    ) &&
     isList(value.repeats, isRepeatedEvent) && isList(value.nodes, isStalledNode) &&
     isList(value.exchanges ?? [], isExchange) && isList(value.losses ?? [], isLoss);
 }

@@ -48,7 +48,7 @@ export class StageReporter {
     );
     const next = this.stages.at(passedCount);
     const demoParts = isNew && demo
-      ? [wrapText(demo.about, format), createStoryPart(demo.run, demo.about, format)]
+      ? [wrapText(demo.about, format), createStoryPart(demo.run, { message: demo.about }, format)]
       : [];
     const headStart = isUntouched ? wrapText(describeHeadStart(progress), format) : "";
     const task = isNew && next ? createTaskPart(next, format) : "";

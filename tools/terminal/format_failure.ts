@@ -3,11 +3,11 @@ import { chooseHint } from "@/explanations/hints/choose_hint.ts";
 import { describeFailure } from "@/explanations/results/describe_failure.ts";
 import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
 import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.ts";
-import { formatSentence } from "@/explanations/sentence.ts";
+import { formatSentence, listMentionedSteps } from "@/explanations/sentence.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { fitReport, type ReportFormat, type ReportPart } from "./fit_report.ts";
-import { listInspectionParts } from "./format_inspection.ts";
+import { listInspectionParts, listShownLinks } from "./format_inspection.ts";
 import { formatOperations } from "./format_operations.ts";
 import { formatStalledNodes } from "./format_raw_data.ts";
 import { createStoryPart } from "./format_story.ts";
@@ -36,12 +36,15 @@ export function listFailureParts(check: CheckResult, format: FailureFormat): Rep
   const { counterexample: run, message } = check;
   const explanation = [formatHeadline(check, format), formatGuidance(check, format)];
   if (run === null) return explanation;
-  const { inspection } = format;
+  const inspection = format.inspection?.check === run.check ? format.inspection : undefined;
+  const answerSteps = listShownLinks(inspection?.answer, format).flatMap(({ sentence }) =>
+    listMentionedSteps(sentence)
+  );
   return [
     ...explanation,
     run.operations ? formatOperations(run.operations, format) : "",
-    createStoryPart(run, message, format),
-    ...inspection?.check === run.check ? listInspectionParts(inspection, run.program, format) : [],
+    createStoryPart(run, { message, answerSteps }, format),
+    ...inspection ? listInspectionParts(inspection, run.program, format) : [],
     format.isUnfolded ? formatStalledNodes(run, format) : "",
   ];
 }

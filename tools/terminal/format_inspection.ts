@@ -1,4 +1,4 @@
-import type { Answer, Note, StepValues } from "@/debugger/protocol.ts";
+import type { Answer, Link, Note, StepValues } from "@/debugger/protocol.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import type { ReportFormat, ReportPart } from "./fit_report.ts";
@@ -25,39 +25,55 @@ export function listInspectionParts(
   // All nodes start in step 0, and a failure stops the last one.
   const values = steps.findLast(({ notes }) => notes.length > 0);
   return [
-    values ? createValuesPart(values, answer?.links[answer.focus]?.note, format) : "",
+    values ? createValuesPart(values, format) : "",
     answer ? createChainPart(answer, format) : "",
     wrapText(notice, format, { color: "dim" }),
   ];
 }
 
-/** Lists notes in the order of execution. Keeps those before `focus`, or else the last ones. */
+/** Lists notes in the order of execution. Keeps as many as fit of those that led to the decisive one. */
 function createValuesPart(
   { step, node, notes, omittedCount }: StepValues,
-  focus: Note | undefined,
   format: CodeFormat,
 ): ReportPart {
   const title = wrapText(`Values on ${node} at step ${step}:`, format, { color: "bold" });
-  const write = (start: number, end: number) =>
+  const write = (kept: readonly Note[]) =>
     joinLines([
       title,
-      formatGap(start, "more value", format),
-      ...notes.slice(start, end).map(mergeRemarks).map((note, index, shown) =>
+      ...notes.filter((note) => kept.includes(note)).map(mergeRemarks).map((note, index, shown) =>
         formatLine(note.line === shown[index - 1]?.line ? undefined : note.line, note, format)
       ),
-      formatGap(notes.length - end, "more value", format),
+      formatGap(notes.length - kept.length, "more value", format),
       omittedCount ? "  (without the middle rounds of long loops)" : "",
     ]);
-  if (format.isUnfolded) return write(0, notes.length);
+  if (format.isUnfolded) return write(notes);
+  const ranked = rankNotes(notes);
   return (linesMax) => {
     const fits = (text: string) =>
       countLines(text, format) <= Math.min(linesMax * VALUES_SHARE, VALUES_LINES_MAX);
-    let end = notes.findIndex(({ id }) => id === focus?.id) + 1 || notes.length;
-    let start = end - 1;
-    while (start > 0 && fits(write(start - 1, end))) start--;
-    while (end < notes.length && fits(write(start, end + 1))) end++;
-    return write(start, end);
+    let count = 1;
+    while (count < ranked.length && fits(write(ranked.slice(0, count + 1)))) count++;
+    return write(ranked.slice(0, count));
   };
+}
+
+/**
+ * Returns the notes that are worth their room, the best first: the nearest causes, and then the other
+ * notes of their calls and rounds.
+ */
+function rankNotes(notes: readonly Note[]): Note[] {
+  const end = notes.findLastIndex(({ distance }) => distance !== undefined) + 1 || notes.length;
+  const causes = notes.filter(({ distance }) => distance !== undefined);
+  const rounds = new Set<number | undefined>(causes.flatMap(({ within }) => within));
+  const isTelling = ({ kind, within, remark }: Note) =>
+    remark !== undefined ||
+    ((kind !== "parameters" || within.length === 1) &&
+      (causes.length === 0 || rounds.has(within.at(-1))));
+  const sorted = notes.slice(0, end).filter(isTelling).reverse()
+    .sort((one, other) => (one.distance ?? notes.length) - (other.distance ?? notes.length));
+  // One round of each line comes before a second one of any.
+  const firsts = [...Map.groupBy(sorted, ({ site }) => site).values()].map(([first]) => first);
+  return sorted.length > 0 ? [...new Set([...firsts, ...sorted])] : notes.slice(-1);
 }
 
 /** Says a remark once for consecutive notes that have it. */
@@ -69,24 +85,32 @@ function mergeRemarks(note: Note, index: number, notes: readonly Note[]): Note {
   return count === 0 ? note : { ...note, remark: `${remark}; also the next ${count}` };
 }
 
-/** If the chain does not fit, quotes only the lines with notes, and then leaves out its start. */
-function createChainPart({ title, links, focus }: Answer, format: CodeFormat): ReportPart {
-  const write = (start: number, quotesAll: boolean) =>
+/** Returns the facts of an answer that a report shows. */
+export function listShownLinks(answer: Answer | undefined, { isUnfolded }: ReportFormat): Link[] {
+  return answer?.links.filter(({ isDetail }) => isUnfolded || !isDetail) ?? [];
+}
+
+/** If the chain does not fit, quotes only the lines with notes, or else only that of its focus. */
+function createChainPart(answer: Answer, format: CodeFormat): ReportPart {
+  const links = listShownLinks(answer, format);
+  const write = (isQuoted: (link: Link, index: number) => boolean) =>
     joinLines([
-      wrapText(formatSentence(title), format, { color: "bold" }),
-      formatGap(start, "more fact", format),
-      ...links.slice(start).flatMap(({ line, sentence, note }, index, shown) => {
+      wrapText(formatSentence(answer.title), format, { color: "bold" }),
+      ...links.flatMap((link, index) => {
+        const { line, sentence, note } = link;
         const text = (line === undefined ? "" : `Line ${line} `) + formatSentence(sentence);
-        const isQuoted = note !== undefined || (quotesAll && line !== shown[index + 1]?.line);
+
         return [
           wrapText(text, format, { head: "  - " }),
-          isQuoted ? formatLine(line, note, format) : "",
+          isQuoted(link, index) ? formatLine(line, note, format) : "",
         ];
       }),
+      formatGap(answer.links.length - links.length, "more fact", format),
     ]);
   const texts = [
-    write(0, true),
-    ...links.slice(0, focus + 1).map((_, start) => write(start, false)),
+    write(({ note, line }, index) => note !== undefined || line !== links[index + 1]?.line),
+    write(({ note }) => note !== undefined),
+    write((link) => link === answer.links[answer.focus]),
   ];
   return (linesMax) => texts.find((text) => countLines(text, format) <= linesMax) ?? texts.at(-1)!;
 }

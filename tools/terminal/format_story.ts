@@ -2,7 +2,7 @@
 import type { Counterexample } from "@/engine/types.ts";
 import { listOutputRows, type OutputRow } from "@/explanations/results/list_output_rows.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
-import type { Story, StoryRow } from "@/explanations/story/story.ts";
+import type { Story, StoryOptions, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import { REPORT_LINES_MAX, type ReportFormat, type ReportPart } from "./fit_report.ts";
@@ -15,10 +15,10 @@ const OUTPUT_SHARE = 1 / 4;
 /** Returns the part of a report that tells a run, with the program's output below each row. */
 export function createStoryPart(
   run: Counterexample,
-  message: string,
+  options: StoryOptions,
   format: ReportFormat,
 ): ReportPart {
-  const printer = new StoryPrinter(run, message, format);
+  const printer = new StoryPrinter(run, options, format);
   return format.isUnfolded ? printer.unfold() : (linesMax) => printer.fit(linesMax);
 }
 
@@ -30,10 +30,10 @@ class StoryPrinter {
 
   constructor(
     readonly run: Counterexample,
-    readonly message: string,
+    readonly options: StoryOptions,
     readonly format: ReportFormat,
   ) {
-    this.#story = tellStory(run, { message });
+    this.#story = tellStory(run, options);
     this.#printed = run.output ? listOutputRows(run.output) : [];
   }
 
@@ -54,8 +54,7 @@ class StoryPrinter {
     const printed = this.#choosePrinted(Math.max(spareLines, linesMax * OUTPUT_SHARE));
     for (let rowsMax = Math.min(rows.length, linesMax); rowsMax > 0; rowsMax--) {
       if (this.#countLines(rows, printed) <= linesMax) return this.#print(rows, printed);
-      rows = this.#foldedRows[rowsMax] ??=
-        tellStory(this.run, { message: this.message, rowsMax }).rows;
+      rows = this.#foldedRows[rowsMax] ??= tellStory(this.run, { ...this.options, rowsMax }).rows;
       // The steps that the failure names never fold.
       if (rows.length > rowsMax) break;
     }
@@ -78,8 +77,12 @@ class StoryPrinter {
     printed: readonly OutputRow[],
     linesMax: number,
   ): StoryRow[] {
-    const rank = ({ kind, failureLabel }: StoryRow) =>
-      failureLabel ? -1 : ["end", "step", "fold"].indexOf(kind);
+    const rank = (row: StoryRow) => {
+      if (row.failureLabel) return -2;
+      return row.kind === "step" && this.#story.namedSteps.has(row.step)
+        ? -1
+        : ["end", "step", "fold"].indexOf(row.kind);
+    };
     const fits = (kept: readonly StoryRow[]) =>
       this.#countLines(markGaps(rows, kept), printed) <= linesMax;
     return markGaps(rows, chooseFitting(rows, rank, fits));

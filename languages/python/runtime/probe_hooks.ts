@@ -1,5 +1,6 @@
 import type { Outline, Probe, ProbedValue, Site } from "../../probe.ts";
 import type { Pointer } from "./c_api.ts";
+import { DIALECT } from "./dialect.ts";
 import { findException } from "./errors.ts";
 import type { HostFunction, Interpreter } from "./interpreter.ts";
 import { ProbedValues } from "./probed_values.ts";
@@ -45,7 +46,10 @@ export class ProbeHooks {
       chosen: this.#wrap((_, site) => this.#reportChosen(site)),
       write: this.#wrap((probe, site, pointer) => probe.onWrite(site, this.#read(site, pointer))),
       change: this.#wrap((probe, site, pointer) =>
-        probe.onChange(site, this.#values.read(pointer, probe.wants === "contents"))
+        probe.onChange(
+          site,
+          this.#addParts(site, pointer, this.#values.read(pointer, probe.wants === "contents")),
+        )
       ),
       target: this.#wrap(() => {}, "create_target"),
       receiver: this.#wrap(() => {}, "create_receiver"),
@@ -57,7 +61,7 @@ export class ProbeHooks {
   /** Call it once the program has loaded. Its top level may have tampered with the outline. */
   readOutline(source: string): Outline {
     const json = this.#python.strings.read(this.#run("read_outline"));
-    const { code, sites }: Outline = JSON.parse(json);
+    const { code, sites, constants, changingMethods } = JSON.parse(json);
     this.#sites = sites.map(dropNulls);
     const isInside = ({ parent = -1, start, end, line, endLine }: Site, index: number) =>
       isAscending(-1, parent, index - 1) && isAscending(0, start, end, source.length) &&
@@ -65,7 +69,12 @@ export class ProbeHooks {
     if (code.length !== source.length || !this.#sites.every(isInside)) {
       throw new Error("its outline does not match its code");
     }
-    return { code, sites: this.#sites };
+    return {
+      code,
+      sites: this.#sites,
+      dialect: { ...DIALECT, changingMethods },
+      constants: new Map(constants),
+    };
   }
 
   /** Runs a call of the engine. The program reports nothing at other times, as when it is copied. */
@@ -146,10 +155,21 @@ export class ProbeHooks {
   }
 
   #read(site: number, pointer: Pointer): ProbedValue {
-    const { kind, name, role } = this.#sites[site];
+    const { kind, name, role, parent = site } = this.#sites[site];
     const isSelf = kind === "name" && name === "self";
     const isShown = !isSelf || (role !== "object" && role !== "parameter");
-    return this.#values.read(pointer, isShown && this.#probe!.wants === "contents");
+    const value = this.#values.read(pointer, isShown && this.#probe!.wants === "contents");
+    if (!isShown) return value;
+    const { name: use = "" } = this.#sites[parent];
+    const isKey = role === "key" || (use === "member" && site === parent + 1) ||
+      (role === "argument" && DIALECT.lookupMethods.includes(use));
+    return this.#addParts(site, pointer, isKey ? this.#values.addKey(pointer, value) : value);
+  }
+
+  #addParts(site: number, pointer: Pointer, value: ProbedValue): ProbedValue {
+    const parts = value.object !== undefined && this.#probe!.wantsParts?.(site) &&
+      this.#values.listParts(pointer);
+    return parts ? { ...value, parts } : value;
   }
 
   #run(name: string, ...values: Pointer[]): Pointer {

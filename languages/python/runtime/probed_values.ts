@@ -1,4 +1,10 @@
-import { BRIEF_LENGTH_MAX, FULL_LENGTH_MAX, type ProbedValue } from "../../probe.ts";
+import {
+  BRIEF_LENGTH_MAX,
+  FULL_LENGTH_MAX,
+  PROBED_PARTS_MAX,
+  type ProbedPart,
+  type ProbedValue,
+} from "../../probe.ts";
 import { OFFSET, type Pointer } from "./c_api.ts";
 import type { Interpreter } from "./interpreter.ts";
 
@@ -41,6 +47,35 @@ export class ProbedValues {
       : { ...value, brief: this.#describe(pointer, BRIEF_LENGTH_MAX), full };
   }
 
+  /** Adds its `key` to a value that needs one. */
+  addKey(pointer: Pointer, value: ProbedValue): ProbedValue {
+    if (value.object === undefined && !value.brief.includes("…")) return value;
+    const key = this.#ask("describe_key", pointer, this.#python.newInt(FULL_LENGTH_MAX));
+    return key === "" || key.includes("…") ? value : { ...value, key };
+  }
+
+  /** Returns undefined for a large collection, and for any other value. */
+  listParts(pointer: Pointer): ProbedPart[] | undefined {
+    const python = this.#python;
+    const tuple = this.#call("list_parts", pointer, python.newInt(PROBED_PARTS_MAX));
+    const isTuple = python.typeOf(tuple) === python.c.PyTuple_Type.value;
+    const length = isTuple ? python.words[(tuple + OFFSET.lengthOfTuple) >> 2] : 0;
+    const first = (tuple + OFFSET.itemsOfTuple) >> 2;
+    const [hasKeys, ...items] = python.words.slice(first, first + length);
+    const parts = Array.from(
+      { length: Math.min(items.length >> 1, PROBED_PARTS_MAX) },
+      (_, index) => {
+        const [key, value] = items.slice(2 * index, 2 * index + 2);
+        return {
+          key: python.readSmallInt(hasKeys) ? this.addKey(key, this.read(key, false)) : undefined,
+          value: this.read(value, false),
+        };
+      },
+    );
+    python.release(tuple);
+    return length === 0 ? undefined : parts;
+  }
+
   #identify(pointer: Pointer): ProbedValue {
     const python = this.#python;
     const type = python.typeOf(pointer);
@@ -79,13 +114,21 @@ export class ProbedValues {
 
   #ask(name: string, subject: Pointer, ...others: Pointer[]): string {
     const python = this.#python;
-    this.isDescribing = true;
-    const answer = python.call(this.#module, python.name(name), [python.hold(subject), ...others]);
-    this.isDescribing = false;
+    const answer = this.#call(name, subject, ...others);
     const isText = python.typeOf(answer) === python.c.PyUnicode_Type.value &&
       python.strings.measure(answer) <= FULL_LENGTH_MAX;
     const text = isText ? python.strings.read(answer) : "…";
     python.release(answer);
     return text;
+  }
+
+  #call(name: string, subject: Pointer, ...others: Pointer[]): Pointer {
+    const python = this.#python;
+    this.isDescribing = true;
+    try {
+      return python.call(this.#module, python.name(name), [python.hold(subject), ...others]);
+    } finally {
+      this.isDescribing = false;
+    }
   }
 }

@@ -81,7 +81,7 @@ function prepareText(source: string, options?: PrepareOptions): PreparedProgram 
   instrument(program, edits, { ...options, plan: probed?.plan });
   const isFileStateless = isStateless(program);
   return {
-    code: edits.apply(),
+    code: edits.apply() + (probed?.epilogue ?? ""),
     reporter: probed?.reporter,
     exports,
     restoreMessage: createRestoreMessage(program, edits, probed?.nodes),

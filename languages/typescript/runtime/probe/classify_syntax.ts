@@ -46,6 +46,7 @@ const OPERATOR_NAMES: Readonly<Record<string, string>> = {
   "!==": "unequal",
   "!=": "unequal",
   "instanceof": "instance",
+  "in": "member",
   "&&": "and",
   "||": "or",
   "!": "not",

@@ -1,11 +1,9 @@
 import type { Role } from "@/languages/probe.ts";
 import type { Edits } from "../edits.ts";
 import { type AstNode, hasOptionalChaining, isFunction } from "../syntax_tree.ts";
+import { DIALECT } from "./dialect.ts";
 import { FRAME, REPORTER } from "./reporter.ts";
 import { type ProgramSyntax, STATEMENT_KIND, type SyntaxSite } from "./list_sites.ts";
-
-const CHANGING_METHOD =
-  /^(?:push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin|add|set|delete|clear)$/;
 
 type Wrapping = Parameters<Edits["wrap"]>;
 
@@ -101,7 +99,7 @@ export class ReportPlan {
     if (this.#hasValue(each, owner)) this.#addValue(each, owner);
     if (site.kind === "assignment") this.#addAssignment(each);
     else if (node.operator === "delete") this.#addChange(node, children[0], "deleted");
-    else if (site.kind === "call" && CHANGING_METHOD.test(site.name ?? "")) {
+    else if (site.kind === "call" && DIALECT.changingMethods.includes(site.name ?? "")) {
       this.#addChange(node, children[0], "called");
     } else if (node.type === "YieldExpression") {
       this.#wrap(node, ` ${FRAME}.enter(`, node.argument ? ")" : ` ${FRAME}.leave())`);
@@ -140,7 +138,7 @@ export class ReportPlan {
       this.#wrap(node, "[", `,${this.#writeTargets(each, "target")}][0]`);
     } else if (node.prefix === false) {
       this.#wrap(node, ` ${FRAME}.writeNext(${target.number},${operator[0]}1,`, ")");
-    } else if (["&&=", "||=", "??="].includes(operator)) {
+    } else if (DIALECT.conditionalAssignments.includes(operator)) {
       const value = node.right as AstNode;
       this.#wrap(node, ` ${FRAME}.writeIfHeld(${target.number},`, ")");
       this.#wrap(value, `${FRAME}.hold(${target.number},(`, "))");

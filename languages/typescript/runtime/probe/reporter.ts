@@ -1,5 +1,5 @@
 /** The objects that a probed program calls. A method returns the value that it gets, unchanged. */
-import type { Probe, Site } from "@/languages/probe.ts";
+import type { Constant, Probe, Site } from "@/languages/probe.ts";
 import { METER } from "../realm.ts";
 import { isCollection, readOwn, ValueDescriber } from "./value_describer.ts";
 
@@ -12,11 +12,16 @@ export interface Reporter {
   readonly values: readonly ((value: unknown) => unknown)[];
   /** Returns a frame for a call of a function or, without a site, for the value of a field. */
   open(site?: number): Frame;
+  /** Notes what a site such as `Kind.Ask` stands for, at the end of the top level. */
+  constant(site: number, root: unknown, path: readonly string[]): void;
 }
 
 export function createReporter(
   probe: Probe,
-  sites: readonly Site[],
+  { sites, constants }: {
+    readonly sites: readonly Site[];
+    readonly constants: Map<number, Constant>;
+  },
 ): Reporter {
   // A field's statement comes two sites before its target.
   const privateFields = sites.filter(({ kind }, index) =>
@@ -27,12 +32,28 @@ export function createReporter(
     const isShown = !(kind === "name" && name === "this" && role === "object");
     return (value: unknown): unknown => {
       if (probe.wants === "nothing") return value;
-      probe.onValue(site, describer.describe(value, isShown && probe.wants === "contents"));
+      probe.onValue(
+        site,
+        describer.describe(
+          value,
+          isShown && probe.wants === "contents",
+          isShown && probe.wantsParts?.(site),
+        ),
+      );
       return value;
     };
   });
   const context = { probe, describer };
-  return { values, open: (site) => new Frame(site, context) };
+  return {
+    values,
+    open: (site) => new Frame(site, context),
+    constant(site, root, path) {
+      const value = path.reduce(readOwn, root);
+      if (typeof value === "string" || typeof value === "number") {
+        constants.set(site, { forms: [value] });
+      }
+    },
+  };
 }
 
 interface FrameContext {
@@ -129,6 +150,9 @@ class Frame {
 
   #report(listener: "onWrite" | "onChange", site: number, value: unknown): void {
     const probe = this.#probe;
-    probe?.[listener](site, this.context.describer.describe(value, probe.wants === "contents"));
+    probe?.[listener](
+      site,
+      this.context.describer.describe(value, probe.wants === "contents", probe.wantsParts?.(site)),
+    );
   }
 }

@@ -1,6 +1,12 @@
 /** Reads values only through descriptors and built-ins, so none of the program's code runs. */
 import { escapeConfusingCharacters } from "@/engine/monitors/canonical_text.ts";
-import { BRIEF_LENGTH_MAX, FULL_LENGTH_MAX, type ProbedValue } from "@/languages/probe.ts";
+import {
+  BRIEF_LENGTH_MAX,
+  FULL_LENGTH_MAX,
+  PROBED_PARTS_MAX,
+  type ProbedPart,
+  type ProbedValue,
+} from "@/languages/probe.ts";
 
 /** Maximum number of parts that are read of one object. */
 const PARTS_MAX = 200;
@@ -43,7 +49,31 @@ export class ValueDescriber {
   /** @param hidingClasses names of the classes with `#` fields, which cannot be read from outside. */
   constructor(private readonly hidingClasses: ReadonlySet<string | undefined>) {}
 
-  describe(value: unknown, wantsContents: boolean): ProbedValue {
+  describe(value: unknown, wantsContents: boolean, wantsParts = false): ProbedValue {
+    const described = this.#describeWhole(value, wantsContents);
+    if (
+      typeof value === "string" && value.length <= FULL_LENGTH_MAX && described.brief.includes("…")
+    ) {
+      return { ...described, key: value };
+    }
+    const parts = wantsParts && isObject(value) && this.#listParts(value);
+    return parts ? { ...described, parts } : described;
+  }
+
+  #listParts(collection: object): ProbedPart[] | undefined {
+    const isPlain = [null, Object.prototype].includes(Object.getPrototypeOf(collection));
+    const read = (count: number) =>
+      readCollection(collection, count) ??
+        (isPlain ? this.#readRecord(collection, count) : undefined);
+    if ((read(0)?.size ?? Infinity) > PROBED_PARTS_MAX) return undefined;
+    const { kind, entries } = read(PROBED_PARTS_MAX)!;
+    return (kind === "list" ? entries.toReversed() : entries).map(([key, value]) => ({
+      key: kind === "list" ? undefined : this.describe(key, false),
+      value: this.describe(value, false),
+    }));
+  }
+
+  #describeWhole(value: unknown, wantsContents: boolean): ProbedValue {
     const identity = isObject(value) ? this.#identify(value) : undefined;
     if (!wantsContents) return identity ?? { brief: formatPrimitive(value, BRIEF_LENGTH_MAX) };
     const room = this.#remainingCharacters < 0 ? BRIEF_LENGTH_MAX : FULL_LENGTH_MAX;

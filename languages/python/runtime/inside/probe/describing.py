@@ -6,6 +6,7 @@ name is shown.
 """
 
 import collections
+import dataclasses
 import enum
 import functools
 import itertools
@@ -36,6 +37,8 @@ del BRACKETS[types.MappingProxyType]
 CONTAINERS = tuple(BRACKETS)
 UNNAMED = (list, tuple, dict, set, collections.defaultdict, shapes.Record)
 SCALARS = (enum.Enum, type, str, bytes, int, float, types.NoneType)
+KEYS = (str, tuple, frozenset)
+DATACLASS_OPTIONS: Any = vars(dataclasses)["_DataclassParams"]
 RECORDS = (types.SimpleNamespace, BaseException, collections.UserDict, collections.UserList)
 FUNCTIONS = (types.FunctionType, types.MethodType, types.BuiltinFunctionType)
 # Classes and modules whose `repr` is short, and shows only the value.
@@ -53,6 +56,22 @@ def classify(cls: type) -> str:
     module = read_namespace(cls).get("__module__")
     is_own = type(module) is str and module in ("program", "api")
     return "object" if is_own or issubclass(cls, (CONTAINERS, RECORDS)) else "opaque"
+
+
+def describe_key(value: Any, room: int) -> str:
+    """Returns the text of a value that equals others with the same contents, or else nothing."""
+    options = read_namespace(type(value)).get("__dataclass_params__")
+    is_frozen = type(options) is DATACLASS_OPTIONS and options.frozen and options.eq
+    return describe(value, room) if is_frozen or issubclass(type(value), KEYS) else ""
+
+
+def list_parts(value: Any, count_max: int) -> tuple[object, ...]:
+    """Returns 1 if a collection has keys, or else 0, and then each key and its part in turn."""
+    base = next((each for each in BRACKETS if issubclass(type(value), each)), None)
+    if base is None or base in parts.VIEWS or base.__len__(value) > count_max:
+        return ()
+    pairs = ((key if sign else part, part) for sign, key, part in list_entries(value, base))
+    return int(BRACKETS[base] == "{}"), *itertools.chain.from_iterable(pairs)
 
 
 def describe_cached(value: Any, room: int) -> str:
@@ -84,7 +103,14 @@ def describe(value: Any, room: int, outer: tuple[int, ...] = ()) -> str:
             return "…"
         if id(value) in outer or len(outer) >= DEPTH_MAX:
             return f"{opening}…{closing}"
-        return opening + join(entries, count, room, (*outer, id(value))) + closing
+        around = *outer, id(value)
+        if cls is list:
+            # The end of a list has its newest items.
+            texts = describe_entries(
+                (("", None, each) for each in reversed(value)), count, room, around
+            )
+            return opening + ", ".join(reversed(texts)) + closing
+        return opening + ", ".join(describe_entries(entries, count, room, around)) + closing
     except Exception:  # noqa: BLE001 - the program must not notice that it is watched
         return cut("<" + str.__str__(read_name(cls)) + " …>", room, not outer)
 
@@ -177,7 +203,9 @@ def list_entries(value: Any, base: Any) -> Iterable[Entry]:
     return (("", None, each) for each in items)
 
 
-def join(entries: Iterable[Entry], count: int, room: int, outer: tuple[int, ...]) -> str:
+def describe_entries(
+    entries: Iterable[Entry], count: int, room: int, outer: tuple[int, ...]
+) -> list[str]:
     texts: list[str] = []
     for sign, key, part in entries:
         count -= 1
@@ -187,7 +215,7 @@ def join(entries: Iterable[Entry], count: int, room: int, outer: tuple[int, ...]
         label = describe(key, free, outer) + sign if sign == ": " else sign and key + sign
         text = describe(part, free - len(label), outer)
         if text == "…" or label == "…: ":
-            return ", ".join([*texts, "…"])
+            return [*texts, "…"]
         texts.append(label + text)
         room -= len(texts[-1]) + len(", ")
-    return ", ".join(texts)
+    return texts

@@ -8,15 +8,10 @@ import ast
 import copy
 from typing import Any
 
-from sites import Sites
+from sites import CHANGING_METHODS, Sites
 
 # Each function's code has a constant that consists of this text and its site's number.
 FUNCTION_MARK = "<function>"
-CHANGING_METHODS = """
-    add append appendleft clear difference_update discard extend extendleft insert
-    intersection_update move_to_end pop popitem popleft remove reverse rotate setdefault sort
-    subtract symmetric_difference_update update
-"""
 FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)
 # Expressions whose value is that of the operand that ran last.
 CHOOSING = (ast.BoolOp, ast.IfExp)

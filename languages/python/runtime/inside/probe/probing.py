@@ -20,6 +20,8 @@ sites: Sites
 
 classify = describing.classify
 describe = describing.describe_cached
+describe_key = describing.describe_key
+list_parts = describing.list_parts
 
 
 def compile_again(source: str, *functions: Any) -> None:

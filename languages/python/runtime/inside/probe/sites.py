@@ -1,6 +1,7 @@
 """Lists a program's functions, statements and expressions, as defined in `languages/probe.ts`."""
 
 import ast
+import enum
 import inspect
 import json
 from collections.abc import Iterator
@@ -11,6 +12,12 @@ from source_text import SourceText
 # A key, or the class and the index of a positional pattern, or None if it is unknown.
 type Key = str | tuple[ast.expr, int] | None
 type Path = tuple[Key, ...]
+
+CHANGING_METHODS = """
+    add append appendleft clear difference_update discard extend extendleft insert
+    intersection_update move_to_end pop popitem popleft remove reverse rotate setdefault sort
+    subtract symmetric_difference_update update
+"""
 
 # By class of node: the kind of its site, and the roles of its fields in the order of the code.
 FORMS: dict[type, tuple[str, dict[str, str]]] = {
@@ -52,7 +59,7 @@ FORMS[ast.YieldFrom] = FORMS[ast.Await] = FORMS[ast.Yield]
 NAMES: dict[type, str] = (
     {ast.Return: "return", ast.Raise: "throw", ast.Break: "break", ast.Continue: "continue"}
     | {ast.Eq: "equal", ast.Is: "equal", ast.NotEq: "unequal", ast.IsNot: "unequal"}
-    | {ast.And: "and", ast.Or: "or"}
+    | {ast.And: "and", ast.Or: "or", ast.In: "member", ast.NotIn: "member"}
     | {ast.Add: "+=", ast.Sub: "-=", ast.Mult: "*=", ast.Div: "/=", ast.FloorDiv: "//="}
     | {ast.Mod: "%=", ast.Pow: "**=", ast.MatMult: "@=", ast.LShift: "<<=", ast.RShift: ">>="}
     | {ast.BitAnd: "&=", ast.BitOr: "|=", ast.BitXor: "^="}
@@ -99,7 +106,23 @@ class Sites:
                 site["key"] = resolve_key(site["key"], variables)
             if "path" in site:
                 site["path"] = [resolve_key(key, variables) or "…" for key in site["path"]] or None
-        return json.dumps({"code": self._text.blank_comments(), "sites": self._sites})
+        outline = {
+            "code": self._text.blank_comments(),
+            "sites": self._sites,
+            "constants": list(self._list_constants(variables)),
+            "changingMethods": CHANGING_METHODS.split(),
+        }
+        return json.dumps(outline)
+
+    def _list_constants(self, variables: dict[str, object]) -> Iterator[tuple[int, object]]:
+        global_uses = {n for n, scope, name in self._uses if scope.find_owner(name).outer is None}
+        for node, number in self.numbers.items():
+            root = named = node.cls if type(node) is ast.MatchClass else node
+            while type(root) is ast.Attribute:
+                root = root.value
+            is_global = named is not node or self.numbers.get(root) in global_uses
+            if is_global and (constant := describe_constant(look_up(named, variables))):
+                yield number, constant
 
     def _add(self, kind: str, node: ast.AST, site: dict[str, Any], name: str | None = None) -> int:
         number = len(self._sites)
@@ -330,7 +353,24 @@ def resolve_key(key: Key, variables: dict[str, object]) -> str | None:
 def look_up(node: Any, variables: dict[str, object]) -> object:
     if type(node) is ast.Name:
         return variables.get(node.id)
-    return inspect.getattr_static(look_up(node.value, variables), node.attr, None)
+    owner = look_up(node.value, variables)
+    is_of_member = issubclass(type(owner), enum.Enum) and node.attr in ("name", "value")
+    return inspect.getattr_static(owner, f"_{node.attr}_" if is_of_member else node.attr, None)
+
+
+def describe_constant(value: Any) -> dict[str, object] | None:
+    """Returns a `Constant` of `languages/probe.ts`."""
+    cls, forms = type(value), [value]
+    if issubclass(cls, type):
+        for each in forms:
+            forms += type.__subclasses__(each) if each.__module__ in ("program", "api") else []
+        names = [each.__name__ for each in forms]
+        return None if issubclass(value, enum.Enum) else {"forms": names, "isClass": True}
+    if issubclass(cls, enum.Enum):
+        # A message has its name, and a timer also its class: see `timer_names.py`.
+        forms = [value._name_, value._value_, f"{cls.__name__}.{value._name_}"]
+    forms = [each for each in forms if type(each) is str or type(each) is int and abs(each) < 2**53]
+    return {"forms": forms} if forms else None
 
 
 def list_inserted(text: Any) -> Iterator[ast.expr]:

@@ -1,0 +1,84 @@
+/** Keeps a question on its command, node or entry. This only chooses among the recorded facts. */
+import { toJson } from "@/engine/world/to_json.ts";
+import { type Code, findChild, isInside, listAroundInFunction } from "../recording/code_tree.ts";
+import type { Recording, Report, Request } from "../recording/recording.ts";
+
+export class Subject {
+  readonly isCommand: boolean;
+  /** The other commands or nodes of the run. */
+  readonly #others: ReadonlySet<string>;
+
+  /** @param name the id of a command or node, or the index of an entry. */
+  constructor(readonly name: string, { turns }: Recording) {
+    const commands = turns.flatMap(({ input }) =>
+      input.kind === "command" ? String(Object(input.command.body).id ?? input.command.id) : []
+    );
+    const nodes = turns.map(({ node }) => node);
+    this.isCommand = commands.includes(name);
+    this.#others = new Set(
+      [commands, nodes].find((ids) => ids.includes(name))?.filter((id) => id !== name),
+    );
+  }
+
+  /** Returns whether a call of the context has another command, receiver or index as its target. */
+  isOtherTarget(call: Report): boolean {
+    return listRequests(call).some(({ kind, name }) =>
+      kind === "apply"
+        ? /^\d+$/.test(this.name) && Number(name) < Number(this.name)
+        : this.#others.has(String(name))
+    );
+  }
+
+  /** Returns whether code ran for another subject. The innermost round or call that names one decides. */
+  isOther(report: Report): boolean {
+    if (this.isOtherTarget(report)) return true;
+    const { input, node } = report.frame.turn;
+    const levels = [listStrings(listRequests(report).map(({ effect }) => effect))];
+    for (
+      let each: Report | undefined = report;
+      each;
+      each = each.frame.caller?.reports[each.frame.callerPlace - 1]
+    ) {
+      levels.push(listRound(each).flatMap(({ value }) => /^"(.*)"$/.exec(value.brief)?.[1] ?? []));
+    }
+    if (this.isCommand) levels.push(listStrings(input));
+    const deciding = levels.find((names) =>
+      names.some((name) => name === this.name || (name !== node && this.#others.has(name)))
+    );
+    return deciding !== undefined && !deciding.includes(this.name);
+  }
+
+  isOtherMessage(message: unknown): boolean {
+    const names = this.isCommand ? listStrings(message) : [];
+    return !names.includes(this.name) && names.some((name) => this.#others.has(name));
+  }
+}
+
+/** Returns the strings in some data. */
+export function listStrings(data: unknown): string[] {
+  const collect = (part: unknown): string[] =>
+    typeof part === "string" ? [part] : Object.values(part ?? {}).flatMap(collect);
+  return collect(toJson(data));
+}
+
+/** Returns the variable that starts each round of the innermost loop over a collection around some code. */
+export function findLoopVariable(code: Code): Code | undefined {
+  const inner = listAroundInFunction(code).find(({ role, parent }) =>
+    role !== "subject" && parent?.kind === "loop" && findChild(parent, "target")
+  );
+  return findChild(inner?.parent, "target");
+}
+
+/** Returns the reports of a round or call up to one of them, without the loops that have ended. */
+function listRound({ code, frame, place }: Report): Report[] {
+  const variable = findLoopVariable(code);
+  const reports = frame.reports.slice(0, place + 1);
+  return reports.slice(Math.max(0, reports.findLastIndex((each) => each.code === variable)))
+    .filter((each) => isInside(code, findLoopVariable(each.code)?.parent ?? code));
+}
+
+function listRequests(call: Report): Request[] {
+  return call.frame.turn.requests.filter((each) =>
+    each.call === call && ["send", "reply", "apply"].includes(each.kind)
+  );
+}
