@@ -85,10 +85,10 @@ export class History {
       isConstructor(frame.code) && !frame.caller?.code;
     if (isFirstInput && value.object !== undefined) this.#contexts.add(value.object);
     if (this.#contexts.has(value.object ?? 0)) this.#contextNames.add(code.text);
-    if (kind === "change" || isFieldCopy(report) || isUpdate(report)) {
+    const isInPlace = isUpdate(report) && this.findFirstSight(report) !== report;
+    if (kind === "change" || isFieldCopy(report) || isInPlace) {
       append(this.#byObject, value.object, report);
-    }
-    if (kind === "write" && code.kind === "name") {
+    } else if (kind === "write" && code.kind === "name") {
       append(this.#byVariable, code.variable, report);
     } else if (kind === "write" && !isSetterCall(report)) {
       append(this.#byObject, readField(report).object?.value.object, report);

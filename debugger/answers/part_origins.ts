@@ -38,7 +38,6 @@ export class Edits {
 
   constructor(history: History, object: Report, moment = object) {
     this.original = object;
-    this.parts = object.value.parts;
     for (let count = 0; count < COPIES_MAX; count++) {
       const { original } = this;
       const changes = new Set(history.listChanges(original, count === 0 ? moment : original));

@@ -34,12 +34,12 @@ export class Subject {
     if (this.isOtherTarget(report)) return true;
     const { input, node } = report.frame.turn;
     const levels = [listStrings(listRequests(report).map(({ effect }) => effect))];
-    for (
-      let each: Report | undefined = report;
-      each;
-      each = each.frame.caller?.reports[each.frame.callerPlace - 1]
-    ) {
-      levels.push(listRound(each).flatMap(({ value }) => /^"(.*)"$/.exec(value.brief)?.[1] ?? []));
+    let place: Report | undefined = report;
+    while (place !== undefined) {
+      const names = listRound(place).map(({ value }) => /^"(.*)"$/.exec(value.brief)?.[1] ?? "");
+      // A round starts with the variable of its loop.
+      levels.push(names.slice(0, 1), names);
+      place = place.frame.caller?.reports[place.frame.callerPlace - 1];
     }
     if (this.isCommand) levels.push(listStrings(input));
     const deciding = levels.find((names) =>

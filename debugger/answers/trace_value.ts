@@ -232,7 +232,7 @@ export class ValueTracer {
     }
     const isOfKey = edits.all.some(({ report, isWhole }) => report === write && !isWhole);
     if (isOfKey && rest.length > 0) return this.#tracePart(write!, { ...part, path: rest }, moment);
-    if (isOfKey && !mayBeCopy(write!, part)) return false;
+    if (isOfKey && !isComparable && !mayBeCopy(write!, part)) return false;
     if (write !== undefined) this.#addFieldWrite(write, isLookup(read) ? object : read);
     else if (first?.key !== undefined) {
       this.#traceFirstPart(edits.original, { ...part, path: [first.key, ...rest] }, moment);
