@@ -13,6 +13,7 @@ import type { Counterexample } from "@/engine/types.ts";
 import { Random } from "@/engine/world/random.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { readDebugReply } from "@/sandbox/debug_readers.ts";
+import { listCollectionReads } from "./collection_reads.ts";
 import { LinkReader } from "./link_phrases.ts";
 import { type DebugOptions, type Turn, Witness } from "./witness_run.ts";
 
@@ -30,6 +31,8 @@ export interface Findings {
   /** The notes that compute a result from simple values. They still need to be evaluated. */
   readonly formulas: Set<string>;
   readonly links: Set<string>;
+  /** Number of questions about collections. */
+  collectionCount: number;
 }
 
 export function checkDebugger(failure: Failure, debug = debugRun): Findings {
@@ -40,7 +43,12 @@ export function checkDebugger(failure: Failure, debug = debugRun): Findings {
 }
 
 class Interview {
-  readonly findings: Findings = { complaints: new Set(), formulas: new Set(), links: new Set() };
+  readonly findings: Findings = {
+    complaints: new Set(),
+    formulas: new Set(),
+    links: new Set(),
+    collectionCount: 0,
+  };
   readonly #witness: Witness;
   readonly #random: Random;
 
@@ -70,7 +78,16 @@ class Interview {
     const { steps, statements, notice } = this.#ask({ kind: "values", step: culprit });
     const hasValues = steps.some(({ step }) => step === culprit);
     this.#expect(hasValues || !!notice, "no values at the failing step");
-    if (stall || this.#witness.run.violation?.awaited) this.#explore({ kind: "stall" }, 2);
+    if (stall?.harmStep) {
+      this.#expect(!this.#ask({ kind: "stall" }).answer, "a question despite a guilty step");
+    } else if (stall || this.#witness.run.violation?.awaited) this.#exploreStall();
+    for (const read of this.#draw(listCollectionReads(this.#witness), 2)) {
+      const complaint = read.check(
+        this.#explore({ kind: "value", step: read.step, id: read.id }, 0),
+      );
+      this.findings.collectionCount++;
+      this.#expect(!complaint, `${complaint} (step ${read.step}, value ${read.id})`);
+    }
     const busySteps = steps.filter(({ notes }) => notes.length > 0);
     for (const { step, node, ran } of this.#draw(busySteps, 2)) {
       for (const { site } of this.#draw(statements.filter(({ site }) => !ran.includes(site)))) {
@@ -81,6 +98,17 @@ class Interview {
       steps.flatMap(({ step, node, notes }) => notes.map((note) => ({ step, node, note }))),
       1,
     );
+  }
+
+  #exploreStall(): void {
+    const { run: { violation, events }, claim: { trace } } = this.#witness;
+    const request = events[(violation?.awaited?.sinceStep ?? 0) - 1];
+    this.#expect(
+      request?.kind !== "command" || request.step <= trace.events.length,
+      "the story lacks the request",
+    );
+    const links = this.#explore({ kind: "stall" }, 2);
+    this.#expect(links.filter(({ isDetail }) => !isDetail).length <= 3, "more than three facts");
   }
 
   /** Asks a question, one of its follow-ups, and about values to some depth. */

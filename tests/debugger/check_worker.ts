@@ -1,5 +1,7 @@
 /** A worker that finds the failing run of a wrong program, and checks the debugger on it. */
 import "@/sandbox/inner/lockdown.ts";
+import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
+import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { HIDDEN_SUITE_SEED as seed } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { openProgram } from "@/tools/check/load_program.ts";
@@ -15,4 +17,24 @@ export async function findFailure(program: TestProgram): Promise<Failure> {
   return { suite, seed, load, claim: checks.find(({ name }) => name === fails)!.counterexample! };
 }
 
-self.onmessage = async ({ data }) => self.postMessage(checkDebugger(await findFailure(data)));
+/** Returns the failure in the simplest public plan that has one. A slip need not cause one. */
+async function findPublicFailure(program: TestProgram): Promise<Failure | undefined> {
+  const { suite } = await import(`@/exercises/${program.slug}/examples.ts`);
+  const load = await openProgram(suite, program);
+  const stats = { schedules: 0, events: 0, states: 0 };
+  const context = { guest: load(), seed, slug: program.slug, stats };
+  for (const plan of new Set(sortPlansByCost(suite.checks.flatMap(({ plans }) => plans)))) {
+    const checks = suite.checks.filter(({ plans }) => plans.includes(plan));
+    const result = plan.run(context, checks.map(({ monitor }) => monitor));
+    if (!result.exception && !result.found.some(Boolean)) continue;
+    const [{ counterexample: claim }] = sortChecks(
+      describeCatch(suite, context, { plan, checks, result }).checks,
+    );
+    if (claim) return { suite, seed, load, claim };
+  }
+}
+
+self.onmessage = async ({ data }) => {
+  const failure = await (data.fails ? findFailure : findPublicFailure)(data);
+  self.postMessage(failure ? checkDebugger(failure) : null);
+};

@@ -20,14 +20,19 @@ export async function checkWrongPrograms(
   test: Deno.TestContext,
   programs: readonly TestProgram[],
 ): Promise<void> {
-  const pool = startWorkerPool<TestProgram, Findings>(new URL("check_worker.ts", import.meta.url));
+  const pool = startWorkerPool<TestProgram, Findings | null>(
+    new URL("check_worker.ts", import.meta.url),
+  );
   const batches = Map.groupBy(programs, (_, index) => Math.floor(index / PROGRAMS_PER_STEP));
   let hasAnswers = false;
   for (const batch of batches.values()) {
     await test.step(`from ${batch[0].path}`, async () => {
       const results = await pool.run(batch);
-      hasAnswers ||= results.some(({ formulas, links }) => formulas.size > 0 && links.size > 0);
-      assert.deepEqual(batch.flatMap((each, index) => listComplaints(each, results[index])), []);
+      hasAnswers ||= results.some((each) => each?.formulas.size && each.links.size);
+      assert.deepEqual(
+        batch.flatMap((each, index) => results[index] ? listComplaints(each, results[index]) : []),
+        [],
+      );
     });
   }
   pool.close();

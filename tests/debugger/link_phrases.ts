@@ -1,8 +1,9 @@
 /** The phrases that make up links, and what each one claims about the run. */
 import type { Link } from "@/debugger/protocol.ts";
 import type { Observation } from "@/engine/types.ts";
+import { toJson } from "@/engine/world/to_json.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
-import { typeOf } from "@/tools/gate/explanations/check_sentences.ts";
+import type { Site } from "@/languages/probe.ts";
 import { below, between, matches, oneOf, type Pattern } from "@/tools/gate/explanations/facts.ts";
 import type { Turn, Witness } from "./witness_run.ts";
 
@@ -15,26 +16,42 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   NODE: "(\\w+)",
   STEP: "step (\\d+)",
   TIMES: "(once|\\d+)(?: times)?",
-  PERIOD: "(in this run|(?:at|after|before|between) (?:the start|step \\d+)(?: and step \\d+)?)",
+  PERIOD:
+    "(in this run|in the first \\d+ steps?|in the \\d+ steps after (?:the start|step \\d+)|(?:at|after|before|between) (?:the start|step \\d+)(?: and step \\d+)?)",
 };
 
 /** At each place in a sentence, the first phrase that matches counts. */
 const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => boolean>> = {
   // Where and when.
   "on NODE at STEP": (it, node, step) => it.ranAt(node, +step),
+  "on NODE later in the run": (it, node) =>
+    it.countRuns(it.listTurns(node, `after step ${it.witness.claim.trace.events.length}`)).some(
+      Boolean,
+    ),
   "when NODE started": (it, node) => it.ranAt(node, 0),
   "when NODE restarted at STEP": (it, node, step) => it.ranAt(node, +step) && it.has("start"),
   "in a call by the check at STEP": (it) => it.countRuns([it.witness.checkTurn]).some(Boolean),
   "It ran there TIMES PERIOD": (it, times, period) =>
     it.countRuns(it.listTurns(it.node, period)).includes(+times),
   "as in (\\d+) other calls?": (it, times) =>
-    it.countRuns([...it.listTurns(...it.scope), it.witness.checkTurn]).some((count) =>
-      count > +times
-    ),
+    it.countRuns([
+      ...it.scope[0] ? it.listTurns(...it.scope) : it.witness.turns.values(),
+      it.witness.checkTurn,
+    ]).some((count) => count > +times),
 
   // What a line is for, and that it did not run.
   "calls CALL": (it, name) => it.selectSites(name, "call"),
-  "(?:makes the message|can change) CODE": (it, code) => it.selectSites(code),
+  "can change CODE": (it, code) => it.selectSites(code),
+  "makes the message CODE": (it, label) => it.selectSites(it.findSpelling(label)),
+  "but did not do so for CODE on NODES PERIOD": (it, value, nodes, period) => {
+    it.scope = [nodes, period];
+    const { sites } = it.witness.outline;
+    const first = sites.findIndex(({ parent, role }) =>
+      parent === it.sites[0] && role === "argument"
+    );
+    const values = it.listTurns(nodes, period).flatMap(({ values }) => values.get(first) ?? []);
+    return values.length > 0 && !values.includes(value);
+  },
   "(?:(?:returns|returned|returned an equal value) from|ran last in) CALL": (it, name) =>
     it.isInFunction(name),
   "(has a part that |but that part )?(?:but )?did not run (?:either|on NODES PERIOD)": (
@@ -51,9 +68,15 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
     it.selectSites("", "function") && it.isInFunction(name) &&
     it.countRuns(it.listTurns(...it.scope)).includes(0),
   "skipped (?:that part|line \\d+)|ran without calling that function|was the closest line that ran":
-    (it) => matches(it, readScope(...it.scope)),
+    (it) => it.isLate || it.scope[0] === "" || matches(it, readScope(...it.scope)),
+  "had nothing to loop over": (it) =>
+    it.isLate ||
+    it.sites.some((site) =>
+      it.witness.outline.sites[site].role === "subject" &&
+      it.turn.values.get(site)?.some((text) => /(\[\]|\{\}|\(\)|\{…\}|>)\)?$|^range/.test(text))
+    ),
   "(?:led to|ran) an early CODE": (it, keyword) =>
-    [...it.turn.values.keys()].some((site) => it.quote(site).startsWith(keyword)),
+    it.isLate || [...it.turn.values.keys()].some((site) => it.quote(site).startsWith(keyword)),
   "No new line ran PERIOD": (it, period) => {
     const { turns, run, checkTurn } = it.witness;
     const earlier = turns.values().filter((turn) => turn.step <= it.step && turn !== checkTurn);
@@ -63,30 +86,54 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
     );
   },
 
+  "No line was found that calls CALL": (it, name) =>
+    !it.witness.outline.sites.some((site) =>
+      site.kind === "call" && isNamed(`\`${name}\``)(site.name)
+    ),
+  "No line was found that sends CODE": (it, type) =>
+    !it.witness.run.facts.list("send", { message: { type } }).some(({ node, step }) =>
+      it.witness.findTurn(node, step).values.size > 0
+    ),
+
   // Messages.
   "No messageNAMES reached NODES PERIOD": (it, names, nodes, period) =>
     !it.has("deliver", {
       ...readScope(nodes, period),
-      message: (data: unknown) => isNamed(names)(typeOf(data)),
-    }),
-  "sent one from NODE to NODE PERIOD": (it, from, to, period) =>
+      message: (data: unknown) => names === "" || listLabels(toJson(data)).some(isNamed(names)),
+    }) && !it.hasPassedTestFor(names, it.listTurns(nodes, period), "deliver"),
+  "sent (?:one|a message) from NODE to NODE PERIOD": (it, from, to, period) =>
     matches(it, readScope(from, period)) && it.ranAt(from, it.step) && it.has("send", { to }),
   "sent the message": (it) => it.has("send"),
   "and it reached NODE at STEP": (it, node, step) =>
     it.isFateOfSend("deliver", +step) && it.has("deliver", { node, step: +step }),
   "but it was lost at STEP": (it, step) => it.isFateOfSend("drop", +step),
+  "but it had not arrived by then": (it) => {
+    const { events } = it.witness.run;
+    const arrivals = events.filter(({ kind, step }) =>
+      kind === "deliver" && readScope(...it.scope).step(step)
+    );
+    return it.step === 0 ||
+      events[it.step - 1].effects.some(({ message }) =>
+        message && !arrivals.some((each) => each.message === message)
+      );
+  },
   "got the message from NODE": (it, from) => it.has("deliver", { from }),
 
   // Timers.
   "No timerNAMES fired on NODES PERIOD": (it, names, nodes, period) =>
-    !it.has("fire", { ...readScope(nodes, period), timer: isNamed(names) }),
+    !it.has("fire", { ...readScope(nodes, period), timer: isNamed(names) }) &&
+    !it.hasPassedTestFor(names, it.listTurns(nodes, period), "fire"),
   "No timerNAMES was set on NODES PERIOD": (it, names, nodes, period) =>
-    !it.has("setTimer", { ...readScope(nodes, period), name: isNamed(names) }),
+    !it.has("setTimer", { ...readScope(nodes, period), name: isNamed(names) }) &&
+    !it.hasPassedTestFor(names, it.listTurns(nodes, period), "fire"),
   "set the timer CODE": (it, name) => it.has("setTimer", { name: it.name = JSON.parse(name) }),
   "and TIMES before": (it, times) =>
-    it.count("setTimer", { name: it.name, step: between(0, it.step) }) - 1 === (+times || 1),
-  "That timer fired at STEP": (it, step) => it.has("fire", { timer: it.name, step: +step }),
-  "cleared that timer": (it) => it.has("clearTimer", { name: it.name }),
+    it.isLate
+      ? it.count("setTimer", { name: it.name }) > (+times || 1)
+      : it.count("setTimer", { name: it.name, step: between(0, it.step) }) - 1 === (+times || 1),
+  "The timer CODE fired on NODE at STEP": (it, name, node, step) =>
+    it.has("fire", { timer: JSON.parse(name), node, step: +step }),
+  "cleared the timer CODE": (it, name) => it.has("clearTimer", { name: JSON.parse(name) }),
 
   // Crashes and the disk.
   "NODE crashed at STEP, which ended its timers": (it, node, step) =>
@@ -117,9 +164,7 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
   "(?:and )?ran|computed (?:it|one side)|filled in CODE|gave its last result|had this value": () =>
     true,
   "got it from outside your program|made the last decision before it": () => true,
-  "had nothing to loop over|copied fields into the object|but it had not arrived by then": () =>
-    true,
-  "No line was found that (?:sends|calls) CODE": () => true,
+  "copied fields into the object|Earlier changes of CODE are left out": () => true,
 };
 
 const PATTERNS = Object.entries(PHRASES).map(([phrase, isTrue]) => {
@@ -131,6 +176,8 @@ const PATTERNS = Object.entries(PHRASES).map(([phrase, isTrue]) => {
 export class LinkReader {
   node = "";
   step = NaN;
+  /** True for a fact from a step after the story. */
+  isLate = false;
   turn: Turn;
   /** The sites on the link's line that its sentence can mean. */
   sites: number[] = [];
@@ -147,7 +194,12 @@ export class LinkReader {
   check({ line, node = "", step = NaN, sentence }: Link): string | undefined {
     const { witness } = this;
     let rest = formatSentence(sentence);
-    [this.node, this.step] = [node, step];
+    const [, lateNode] = /on (\w+) later in the run/.exec(rest) ?? [];
+    [this.node, this.step, this.isLate] = [lateNode ?? node, step, lateNode !== undefined];
+    const steps = [step, ...rest.replace(/`.*?`/g, "").match(/(?<=step )\d+/g) ?? []];
+    if (steps.some((each) => +each > witness.claim.trace.events.length)) {
+      return "step outside the story";
+    }
     this.turn = rest.includes("by the check") ? witness.checkTurn : witness.findTurn(node, step);
     this.sites = witness.outline.sites.flatMap((site, index) =>
       site.line === line && site.role !== "callee" ? index : []
@@ -164,7 +216,11 @@ export class LinkReader {
 
   /** Counts what the engine saw. Default: at the link's node and step. */
   count(kind: Observation["kind"], pattern?: Pattern): number {
-    return this.witness.run.facts.list(kind, { node: this.node, step: this.step, ...pattern })
+    return this.witness.run.facts.list(kind, {
+      node: this.node,
+      step: this.isLate ? undefined : this.step,
+      ...pattern,
+    })
       .length;
   }
 
@@ -206,6 +262,36 @@ export class LinkReader {
     return this.sites.length > 0;
   }
 
+  /** Returns the name on the link's line that the program defines as a label, or else the label. */
+  findSpelling(label: string): string {
+    const { code } = this.witness.outline;
+    const value = label.replace(/.*: /, "");
+    const texts = this.sites.map((site) => this.quote(site)).join(" ");
+    const definitions = code.matchAll(
+      new RegExp(`(\\w+)\\s*[=:]\\s*["']?${value.replace(/\W/g, ".")}\\b`, "g"),
+    );
+    return texts.includes(value)
+      ? value
+      : [...definitions].map(([, name]) => name).find((name) => texts.includes(name)) ?? label;
+  }
+
+  /** Returns whether an input was found equal to a constant that is only called like one of the names. */
+  hasPassedTestFor(names: string, turns: readonly Turn[], kind: string): boolean {
+    const { outline: { sites }, run: { events } } = this.witness;
+    const isConstant = ({ kind, name }: Site) =>
+      kind !== "literal" && names.includes(`\`${name}\``);
+    return turns.filter(({ step }) => events[step - 1]?.kind === kind).some(({ values }) =>
+      sites.filter(isConstant).some(({ parent = 0 }) =>
+        sites[parent].kind === "case"
+          ? sites.some((each, site) =>
+            each.parent === parent && each.role === "body" && values.has(site)
+          )
+          : sites[parent].name === "equal" &&
+            values.get(parent)?.some((text) => /^true$/i.test(text))
+      )
+    );
+  }
+
   isInFunction(name?: string): boolean {
     const { sites } = this.witness.outline;
     const { line } = sites[this.sites[0]];
@@ -224,7 +310,7 @@ export class LinkReader {
 function readScope(nodes: string, period: string) {
   const [first, second] = period.replace("the start", "0").match(/\d+/g)?.map(Number) ?? [];
   const tests: Record<string, (step: number) => boolean> = {
-    in: () => true,
+    in: (step) => second === undefined ? !(step > first) : step > second && step <= second + first,
     at: (step) => step === first,
     after: (step) => step > first,
     before: (step) => step < first,
@@ -234,6 +320,12 @@ function readScope(nodes: string, period: string) {
     node: oneOf(nodes.split(/, | or /)),
     step: tests[period.split(" ")[0]] ?? (() => false),
   };
+}
+
+/** Returns all that could tell a message from others: each string, and each number with its key. */
+function listLabels(data: unknown, key = ""): string[] {
+  if (typeof data !== "object") return [String(data), `${key}: ${data}`];
+  return Object.entries(data ?? {}).flatMap(([key, part]) => listLabels(part, key));
 }
 
 /** A list without names stands for all. Python's class `PutAck` has the type "put-ack". */

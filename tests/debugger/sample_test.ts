@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { checkWrongPrograms, WRONG_PROGRAMS } from "./check_wrong_programs.ts";
 import { isFalseFormula } from "./evaluate_formula.ts";
+import { drawRestyled, drawSlips } from "./other_programs.ts";
 
 Deno.test("the debugger tells the truth about every 50th wrong program", (test) =>
   checkWrongPrograms(test, WRONG_PROGRAMS.filter((_, index) => index % 50 === 0)));
@@ -10,3 +11,6 @@ Deno.test("a formula must hold in its own language, without its skipped operands
   assert.ok(isFalseFormula("true && … → true"));
   assert.ok(isFalseFormula("rest = -1 % 3 → -1", "python"));
 });
+
+Deno.test("the debugger tells the truth in each style, and about a slip in each grown program", (test) =>
+  checkWrongPrograms(test, [...drawRestyled(1), ...drawSlips(1)]));

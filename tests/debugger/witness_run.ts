@@ -20,6 +20,8 @@ export interface Turn {
   readonly lines: Set<number>;
   /** For each site that ran: its value each time. */
   readonly values: Map<number, string[]>;
+  /** All reports in order. After step 0, the index is the id in a question. */
+  readonly reports: { site: number; text: string }[];
 }
 
 interface Run {
@@ -33,13 +35,14 @@ export class Witness {
   readonly isChangedByProbe: boolean;
   readonly turns = new Map<string, Turn>();
   readonly checkTurn = this.findTurn("the check", 0);
-  outline: Outline = { code: "", sites: [] };
+  outline: Pick<Outline, "code" | "sites"> = { code: "", sites: [] };
   #turn = this.checkTurn;
 
   constructor(readonly claim: Counterexample, readonly options: DebugOptions) {
     const add = (site: number, value?: ProbedValue) => {
       if (!this.#turn.values.has(site)) this.#turn.values.set(site, []);
       this.#turn.values.get(site)!.push(value?.brief ?? "");
+      this.#turn.reports.push({ site, text: value?.brief ?? "" });
     };
     const probe: Probe = {
       wants: "contents",
@@ -59,7 +62,7 @@ export class Witness {
   findTurn(node: string, step: number): Turn {
     const key = `${node} ${step}`;
     if (!this.turns.has(key)) {
-      this.turns.set(key, { node, step, lines: new Set(), values: new Map() });
+      this.turns.set(key, { node, step, lines: new Set(), values: new Map(), reports: [] });
     }
     return this.turns.get(key)!;
   }

@@ -1,0 +1,226 @@
+/** The same question must get the same answer, however the program is written. */
+import "@/sandbox/inner/lockdown.ts";
+import assert from "node:assert/strict";
+import { debugRun } from "@/debugger/debug_run.ts";
+import { formatSentence } from "@/explanations/sentence.ts";
+import { chooseNotes } from "@/islands/debugger/choose_notes.ts";
+import { openProgram } from "@/tools/check/load_program.ts";
+
+const command = (id) => ({
+  kind: "command",
+  node: "n1",
+  command: { id, client: "client", body: { number: "A1", cents: 1 } },
+  atMs: 0,
+});
+const pass = (kind) => ({
+  kind,
+  message: { from: "n1", to: "n2", ordinal: 1, digest: 0 },
+  atMs: 0,
+});
+
+/** In both, `lines` are separated by " ¦ ", and start in line 4. */
+const typescript = (lines, rest = "") => ({
+  language: "typescript",
+  source: `export class Shop {\nconstructor(readonly io) {}\nonCommand({ id }) {\n${
+    lines.replaceAll(" ¦ ", ";\n")
+  }}}\n${rest}`,
+});
+const python = (lines, rest = "") => ({
+  language: "python",
+  source: "class Shop:\n def __init__(self, io): self.io = io\n def on_command(self, command):\n" +
+    `  ${
+      lines.replaceAll(" ¦ ", "\n  ")
+    }\nfrom dataclasses import dataclass\nfrom enum import Enum\n${rest}`,
+});
+
+async function open(program, schedule = [command("c1")], awaited = undefined) {
+  const scenario = { nodes: ["n1", "n2"], spawn: (context, { Shop }) => new Shop(context) };
+  const monitor = () => ({ observe() {}, finish: () => ({ steps: [1], awaited }) });
+  const suite = {
+    exports: { Shop: "class" },
+    checks: [{ name: "check", monitor, plans: [{ name: "plan", scenario }] }],
+  };
+  const load = await openProgram(suite, { slug: "retry-once", ...program });
+  const claim = { check: "check", plan: "plan", seed: 1, schedule };
+  const ask = (question) =>
+    debugRun({ claim, stepCount: schedule.length, question }, { suite, seed: 1, load });
+  const tell = (question) =>
+    ask(question).answer.links.map(({ line = "", sentence }) =>
+      `${line} ${formatSentence(sentence)}`
+    ).join("\n");
+  const { statements, steps: [values] } = ask({ kind: "values", step: 1 });
+  const whyNot = (line, node) =>
+    tell({
+      kind: "not run",
+      site: statements.findLast((each) => each.line === line).site,
+      nodes: [node],
+      step: 0,
+      lastStep: 2,
+    });
+  return { ask, tell, whyNot, values };
+}
+
+const sendInTypeScript = (message, test, rest) =>
+  typescript(
+    `this.io.send("n2", ${message}) ¦ } onMessage(from, m) { ¦ if (!from) return ¦ if (${test}) if (from === "n9") id()`,
+    rest,
+  );
+const sendInPython = (message, test, rest) =>
+  python(
+    `self.io.send("n2", ${message})\n def on_message(self, sender, m): ¦ if ${test}: ¦  if sender == "n9": return`,
+    rest,
+  );
+
+const LABELS = [
+  [
+    "type: 1",
+    sendInTypeScript("{ type: Kind.Paid }", "m.type === Kind.Paid", "enum Kind { Charge, Paid }"),
+  ],
+  [
+    "REQ",
+    sendInTypeScript("{ tag: TAGS.Ask }", "TAGS.Ask === m.tag", 'const TAGS = { Ask: "REQ" };'),
+  ],
+  ["ask", sendInTypeScript('["ask", 1]', 'm[0] === "ask"')],
+  [
+    "ask",
+    sendInPython('Message("ask")', 'm.kind == "ask"', "@dataclass\nclass Message:\n kind: str"),
+  ],
+  ["ASK", sendInPython('{"t": Kind.ASK}', 'm["t"] is Kind.ASK', "class Kind(Enum):\n ASK = 7")],
+  [
+    "Ask",
+    sendInPython(
+      "Ask()",
+      "isinstance(m, Base)",
+      "class Base: pass\n@dataclass\nclass Ask(Base): pass",
+    ),
+  ],
+];
+
+for (const [label, program] of LABELS) {
+  Deno.test(`the message \`${label}\` in ${program.language} is called missing only if it is`, async () => {
+    const whyNot = async (fate) =>
+      (await open(program, [command("c1"), pass(fate)])).whyNot(7, "n2");
+    assert.match(await whyNot("deliver"), /^7 .*\n7 skipped that part on n2 at step 2.$/);
+    assert.match(
+      await whyNot("drop"),
+      new RegExp(`No message \`${label}\` reached n2.*\n4 sent .* lost`),
+    );
+  });
+}
+
+/** The lines behind the first value of the last line. */
+const ORIGINS = [
+  [
+    [7, 5, 4],
+    typescript(
+      'this.v = new Set(["a"]) ¦ this.v.add("b") ¦ this.v.add("b") ¦ this.v.add("c") ¦ if (this.v.size > 9);',
+    ),
+  ],
+  [
+    [6, 5, 4],
+    typescript(
+      "this.v = [1] ¦ this.v = [...this.v, 2] ¦ this.v = this.v.concat(3) ¦ if (this.v.length > 9);",
+    ),
+  ],
+  [
+    [5],
+    typescript(
+      'this.v = new Map() ¦ this.v.set("a", 7) ¦ this.v.set("b", 7) ¦ if (this.v.get("a") > 9);',
+    ),
+  ],
+  [
+    [5],
+    typescript(
+      "this.v = new Set([1]) ¦ this.v.delete(1) ¦ this.v.add(2) ¦ if (this.v.has(1) === 9);",
+    ),
+  ],
+  [
+    [7],
+    typescript(
+      "this.v = [] ¦ this.v[0] = {} ¦ this.v.splice(0) ¦ this.v.push({}) ¦ if (this.v[0] === 9);",
+    ),
+  ],
+  [
+    [5],
+    typescript(
+      "this.v = [] ¦ this.v.push(3) ¦ this.v.push(1) ¦ this.v.sort() ¦ if (this.v.at(-1) > 9);",
+    ),
+  ],
+  [[6, 5, 4], python("self.v = {1} ¦ self.v |= {2} ¦ self.v.add(3) ¦ if len(self.v) > 9: pass")],
+  [
+    [5],
+    python(
+      "self.v = {} ¦ self.v[command.id, 1] = 7 ¦ self.v[command.id, 2] = 7 ¦ if self.v.get((command.id, 1)) > 9: pass",
+    ),
+  ],
+  [
+    [5],
+    python(
+      'self.v = {} ¦ self.v.setdefault("a", 1) ¦ self.v.setdefault("a", 1) ¦ if self.v["a"] > 9: pass',
+    ),
+  ],
+  [
+    [6],
+    python(
+      "self.v = [] ¦ self.v.append(1) ¦ self.v[0:] = [2] ¦ self.v.insert(0, 3) ¦ if self.v[-1] > 9: pass",
+    ),
+  ],
+];
+
+for (const [lines, program] of ORIGINS) {
+  Deno.test(`a collection leads to the lines ${lines} for ${/if .*9/.exec(program.source)}`, async () => {
+    const { ask, values } = await open(program);
+    const [{ id }] = values.notes.at(-1).parts;
+    const { links } = ask({ kind: "value", step: 1, id }).answer;
+    assert.deepEqual(links.filter(({ step }) => step === 1).map(({ line }) => line), lines);
+  });
+}
+
+Deno.test("a stall is explained by the round of its own command", async () => {
+  const program = typescript(
+    'for (const each of ["c2", "c1"]) { ¦ if (each > "c1") continue ¦ if (each === id) this.io.reply(each) }',
+  );
+  const awaited = { what: "answer", name: "reply", target: "c2", nodes: ["n1"], sinceStep: 0 };
+  const { tell } = await open(program, [command("c1"), command("c2")], awaited);
+  assert.match(
+    tell({ kind: "stall" }),
+    /^6 .* did not do so for `"c2"`.*\n5 led to an early `continue`/,
+  );
+});
+
+Deno.test("a loop that ends with break has had something to loop over", async () => {
+  const { whyNot } = await open(
+    python("for each in [1, 2]: ¦  if each == 2: break ¦ else: ¦  return"),
+  );
+  assert.match(whyNot(7, "n1"), /5 led to an early `break`/);
+});
+
+Deno.test("a finally block does not run just before the exception", async () => {
+  const { values } = await open(typescript("try { this.a.b } finally { ¦ this.io.save(id, 1) }"));
+  assert.deepEqual(values.notes.filter(({ remark }) => remark).map(({ line }) => line), [4]);
+});
+
+Deno.test("echoes, comparators, getters and calls of setters have no notes", async () => {
+  const { values } = await open(
+    typescript(
+      'this.role = "x" ¦ [2, 1].sort((a, b) => a - b) ¦ this.n += 1 ¦ this.copy = this.n ¦ } get n() { return this.role } ¦ set n(n) {',
+    ),
+  );
+  assert.deepEqual(values.notes.map(({ line }) => line), [3, 9, 7]);
+});
+
+Deno.test("a loop has one stepper, which also moves its helper", async () => {
+  const { values } = await open(
+    typescript(
+      "for (let i = 0; i < 2; i++) this.f(i) ¦ } f(n) { ¦ this.a = n ¦ if (n === 0) this.b = n",
+    ),
+  );
+  const show = (round) => [...chooseNotes({ step: 1, values, links: [] }, round).values()].flat();
+  const [stepper, ...others] = show().filter(({ rounds }) => rounds.length > 1);
+  assert.deepEqual(others, []);
+  assert.equal(show().filter(({ origin }) => origin).length, 1);
+  assert.equal(
+    show(stepper.rounds[0]).find(({ note }) => note.line === 6).note.parts[1].brief,
+    "0",
+  );
+});
