@@ -280,7 +280,7 @@ const readStart = listReader(
     disk: optionalField(listReader(readEffect, LIST_LENGTH_MAX)),
   }),
   1_000,
-);
+) as Reader<NonNullable<Counterexample["start"]>>;
 
 const readCounterexample = objectReader({
   check: readName,

@@ -74,7 +74,14 @@ function explainInStep(history: History, target: Target): Findings {
   const isAboutStep = chain.ending !== undefined && chain.ending !== "ran" &&
     chain.focus?.turn?.step === step;
   if (isAboutStep) return { title, ...chain, followUps: [...followUps, ...chain.followUps] };
-  return { title: askAbout(history, gap), ...findChain(history, [gap]) };
+  // A line that no node has run may belong to another role, where the answer is shorter.
+  const everywhere = {
+    code,
+    scope: { nodes: history.selectNodes(code, history.recording.nodes), from: 0, to: lastStep },
+  };
+  const targets = listRuns(history, everywhere).length === 0 ? [gap, everywhere] : [gap];
+  return targets.map((each) => ({ title: askAbout(history, each), ...findChain(history, [each]) }))
+    .reduce((one, other) => other.facts.length < one.facts.length ? other : one);
 }
 
 function askAbout({ recording }: History, { code, scope }: Target): Sentence {

@@ -15,7 +15,12 @@ export function findLastProgress(
 ): Fact | undefined {
   const seen = new Set<Code>();
   let turn: Turn | undefined;
+  let lastOtherStep = 0;
   for (const each of history.listTurns({ ...scope, nodes: history.recording.nodes })) {
+    if (subject?.isOtherMessage(each.input)) {
+      lastOtherStep = each.step;
+      continue;
+    }
     const count = seen.size;
     for (const { code } of each.reports.filter(isLine)) seen.add(code);
     if (seen.size > count) turn = each;
@@ -28,7 +33,7 @@ export function findLastProgress(
     return undefined;
   }
   const rest = { ...scope, from: last.frame.turn.step + 1 };
-  const addition = rest.from >= rest.to
+  const addition = rest.from >= rest.to || lastOtherStep >= rest.from
     ? []
     : words`. No new line ran ${describeSteps(rest, history.recording)}`;
   const deed = words`ran last in ${mentionFunction(last.frame.code!)}`;

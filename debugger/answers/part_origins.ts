@@ -40,23 +40,12 @@ export class Edits {
     this.original = object;
     for (let count = 0; count < COPIES_MAX; count++) {
       const { original } = this;
-      const changes = new Set(history.listChanges(original, count === 0 ? moment : original));
-      const sights = history.listWithParts(original);
-      const edits: Edit[] = [];
-      let before: Edit["before"];
-      for (
-        const report of [...new Set([...changes, ...sights])].sort((one, other) =>
-          one.order - other.order
-        )
-      ) {
-        if (report.order > moment.order) break;
-        const isWhole = report.value.object === original.value.object;
-        if (changes.has(report)) edits.push({ report, isWhole, before });
-        before = isWhole ? report.value.parts : undefined;
-      }
-      if (count === 0) this.parts = before;
+      const { edits, parts } = followObject(history, original, count === 0 ? moment : original);
+      if (count === 0) this.parts = parts;
       this.all = this.all.concat(edits.reverse());
-      const write = sights.find(({ kind, order }) => kind === "write" && order < original.order);
+      const write = history.listWithParts(original).find(({ kind, order }) =>
+        kind === "write" && order < original.order
+      );
       const source = write && findOwnRead(write);
       if (source === undefined) break;
       this.all.push({ report: write!, isWhole: true, before: source.value.parts });
@@ -75,6 +64,27 @@ export class Edits {
     }
     return { first };
   }
+}
+
+/** Returns the edits of one object before a moment, in order, and the parts that it had then. */
+function followObject(
+  history: History,
+  object: Report,
+  moment: Report,
+): { edits: Edit[]; parts: Edit["before"] } {
+  const changes = new Set(history.listChanges(object, moment));
+  const sights = history.listWithParts(object).filter(({ order }) => order <= moment.order);
+  const reports = [...new Set([...changes, ...sights])].sort((one, other) =>
+    one.order - other.order
+  );
+  const edits: Edit[] = [];
+  let parts: Edit["before"];
+  for (const report of reports) {
+    const isWhole = report.value.object === object.value.object;
+    if (changes.has(report)) edits.push({ report, isWhole, before: parts });
+    parts = isWhole ? report.value.parts : undefined;
+  }
+  return { edits, parts };
 }
 
 /** Returns the read of `a` in `a = a + b`, if that was another collection. */

@@ -216,8 +216,9 @@ class RaftProgress implements Monitor {
     const { aspect } = this.options;
     const applied = round.filter(({ holders }) => holders.size > 0);
     if (aspect === "applied everywhere") {
-      const best = round.reduce((one, other) =>
-        other.holders.size > one.holders.size ? other : one
+      const best = round.reduce(
+        (one, other) => other.holders.size > one.holders.size ? other : one,
+        applied[0] ?? round.find(({ isAtLeader }) => isAtLeader) ?? round[0],
       );
       return this.describeUnapplied(best, "any of them", "a command that");
     }

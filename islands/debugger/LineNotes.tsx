@@ -1,5 +1,5 @@
 import type { EditorView } from "@codemirror/view";
-import { formatNote, NoteText } from "./NoteText.tsx";
+import { formatNote, NoteText, Stepper } from "./NoteText.tsx";
 import type { LineNote } from "./shown_step.ts";
 import { changeValues, findQuestion, type ShownValues, valuesField } from "./values_field.ts";
 
@@ -19,23 +19,35 @@ interface LineNotesProps {
 export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
   const values = view.state.field(valuesField);
   const { ask } = values.shown!;
-  const notes = values.notes.get(line) ?? [];
+  const lineNotes = values.notes.get(line) ?? [];
+  const notes = room === Infinity ? addStepper(lineNotes) : lineNotes;
   // The keyboard reaches the same buttons in the strip.
   const tabindex = room === Infinity ? undefined : -1;
   const spareRoom = room - measureNotes(values, line);
+  const onRound = (round: LineNote["note"]) =>
+    view.dispatch({ effects: changeValues.of({ line, round }) });
   if (spareRoom < 0) {
     const text = notes.map(formatNote).join("; ");
+    const looped = room > 2 * WIDTHS.rounds && notes.find(({ rounds }) => rounds.length > 1);
+    const textRoom = looped ? room - WIDTHS.rounds - WIDTHS.frame : room;
     return (
-      <button
-        type="button"
-        tabindex={-1}
-        class="value-note note-shortened"
-        data-in-answer={notes.some(({ isInAnswer }) => isInAnswer) || undefined}
-        title={`${text}\nClick to open it below the code`}
-        onClick={() => view.dispatch({ effects: changeValues.of({ line }) })}
-      >
-        {text.length < room ? text : shorten(notes, room - WIDTHS.frame)}
-      </button>
+      <>
+        {looped && (
+          <span class="value-note">
+            <Stepper {...looped} onRound={onRound} tabindex={-1} />
+          </span>
+        )}
+        <button
+          type="button"
+          tabindex={-1}
+          class="value-note note-shortened"
+          data-in-answer={notes.some(({ isInAnswer }) => isInAnswer) || undefined}
+          title={`${text}\nClick to open it below the code`}
+          onClick={() => view.dispatch({ effects: changeValues.of({ line }) })}
+        >
+          {text.length < textRoom ? text : shorten(notes, textRoom - WIDTHS.frame)}
+        </button>
+      </>
     );
   }
   const question = line === values.line && spareRoom >= QUESTION.length && findQuestion(values);
@@ -47,7 +59,7 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
           {...note}
           ask={ask}
           tabindex={tabindex}
-          onRound={(round) => view.dispatch({ effects: changeValues.of({ line, round }) })}
+          onRound={onRound}
         />
       ))}
       {question && (
@@ -62,6 +74,13 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
       )}
     </>
   );
+}
+
+/** Gives the strip a stepper for any line of a loop, whose head may be out of view. */
+function addStepper(notes: readonly LineNote[]): readonly LineNote[] {
+  if (notes.some(({ rounds }) => rounds.length > 1)) return notes;
+  const first = notes.find(({ allRounds = [] }) => allRounds.length > 1);
+  return notes.map((note) => note === first ? { ...note, rounds: note.allRounds! } : note);
 }
 
 /** Returns the room that the notes of a line need, in characters. */

@@ -10,19 +10,7 @@ interface NoteTextProps extends LineNote, Pick<ShownStep, "ask"> {
 
 /** A note. Each of its values is a button that asks where the value came from. */
 export function NoteText(props: NoteTextProps) {
-  const { note, step, rounds, origin, isInAnswer, ask, onRound, tabindex } = props;
-  const index = rounds.findIndex(({ id }) => id === note.id);
-  const renderArrow = (label: string, symbol: string, by: number) => (
-    <button
-      type="button"
-      tabindex={tabindex}
-      aria-label={label}
-      title={label}
-      onClick={() => onRound?.(rounds.at((index + by) % rounds.length)!)}
-    >
-      {symbol}
-    </button>
-  );
+  const { note, step, rounds, origin, isInAnswer, ask, tabindex } = props;
   const renderValue = (value: ShownValue) => (
     <>
       <button
@@ -40,16 +28,33 @@ export function NoteText(props: NoteTextProps) {
   );
   return (
     <span class="value-note" data-in-answer={isInAnswer || undefined}>
-      {rounds.length > 1 && (
-        <span class="note-rounds">
-          {renderArrow("Previous round", "‹", -1)}
-          {index === -1 ? "…" : `${index + 1} of ${rounds.length}`}
-          {renderArrow("Next round", "›", 1)}
-        </span>
-      )}
+      {rounds.length > 1 && <Stepper {...props} />}
       {origin && <small>{`${origin} `}</small>}
       {note.parts.map((part) => typeof part === "string" ? part : renderValue(part))}
       {note.remark && <small>{` (${note.remark})`}</small>}
+    </span>
+  );
+}
+
+/** The arrows that choose a round of a loop. */
+export function Stepper({ note, rounds, onRound, tabindex }: Omit<NoteTextProps, "ask">) {
+  const index = rounds.findIndex(({ id }) => id === note.id);
+  const renderArrow = (label: string, symbol: string, by: number) => (
+    <button
+      type="button"
+      tabindex={tabindex}
+      aria-label={label}
+      title={label}
+      onClick={() => onRound?.(rounds.at((index + by) % rounds.length)!)}
+    >
+      {symbol}
+    </button>
+  );
+  return (
+    <span class="note-rounds">
+      {renderArrow("Previous round", "‹", -1)}
+      {index === -1 ? "…" : `${index + 1} of ${rounds.length}`}
+      {renderArrow("Next round", "›", 1)}
     </span>
   );
 }

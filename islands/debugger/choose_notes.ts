@@ -26,7 +26,14 @@ export function chooseNotes(
     const note = findClosest(inRound.length > 0 ? inRound : rounds, chosen, values!.notes);
     const isInAnswer = links.some((link) => link.step === step && link.note?.id === note.id);
     const origin = inRound.length === 0 ? "other round" : undefined;
-    notes.push({ note, step, rounds: origin ? [note] : inRound, isInAnswer, origin });
+    notes.push({
+      note,
+      step,
+      rounds: origin ? [note] : inRound,
+      allRounds: rounds,
+      isInAnswer,
+      origin,
+    });
   }
   for (const { note, step: linkStep = step } of links) {
     if (note === undefined || notes.some((shown) => shown.note.site === note.site)) continue;

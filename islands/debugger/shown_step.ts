@@ -28,8 +28,10 @@ export interface Target extends Pick<Link, "line" | "note"> {
 export interface LineNote {
   readonly note: Note;
   readonly step: number;
-  /** The notes of all rounds or calls at the same place, including this one. */
+  /** The rounds or calls at the same place that no outer loop chooses, including this one. */
   readonly rounds: readonly Note[];
+  /** All of them in the step. Default: `rounds`. */
+  readonly allRounds?: readonly Note[];
   /** Set if it is not from the shown step or round: "step 2". */
   readonly origin?: string;
   readonly isInAnswer: boolean;

@@ -104,7 +104,7 @@ Deno.test("a value reads as Python, is bounded, and runs none of the program's c
   const cases = [
     ["None, True, 2.0, (1,), set(), {'n2', 'n1'}", '(None, True, 2.0, (1,), set(), {"n1", "n2"})'],
     ["{Role.LEADER: Vote | int, 1: iter([])}", "{Role.LEADER: Vote | int, 1: <list_iterator>}"],
-    ["Vote(True, ['n1'] * 10**6)", 'Vote(is_granted=True, voters=["n1", "n1", …])'],
+    ["Vote(True, ['n1'] * 10**6)", 'Vote(is_granted=True, voters=[…, "n1", "n1"])'],
     [String.raw`'"\\\'\n\u202e\ud800é'`, String.raw`"\"\\'\n\u202e\ud800é"`],
     ["'a' * 10**7", `"${"a".repeat(45)}…"`],
     ["'😀' * 40", `"${"😀".repeat(23)}…`],

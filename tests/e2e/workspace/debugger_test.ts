@@ -74,7 +74,8 @@ test("the keyboard steps through a loop, opens a long value, and asks about one"
   await strip(page).getByText("2 of 2").waitFor();
   await page.keyboard.press("F9");
   await page.keyboard.press("Enter");
-  await notes(page, "candidateId:").getByText("1 of 2").waitFor();
+  await notes(page, "for (const peer").getByText("1 of 2").waitFor();
+  assert.equal(await page.locator(".cm-scroller .note-rounds").count(), 1);
 
   await button(strip(page), /^Show all/).press("Enter");
   await page.getByRole("dialog").getByText("lastLogTerm: 0").waitFor();
