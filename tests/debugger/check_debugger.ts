@@ -13,7 +13,7 @@ import type { Counterexample } from "@/engine/types.ts";
 import { Random } from "@/engine/world/random.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { readDebugReply } from "@/sandbox/debug_readers.ts";
-import { listCollectionReads } from "./collection_reads.ts";
+import { drawCollectionReads } from "./collection_reads.ts";
 import { LinkReader } from "./link_phrases.ts";
 import { type DebugOptions, type Turn, Witness } from "./witness_run.ts";
 
@@ -81,7 +81,7 @@ class Interview {
     if (stall?.harmStep) {
       this.#expect(!this.#ask({ kind: "stall" }).answer, "a question despite a guilty step");
     } else if (stall || this.#witness.run.violation?.awaited) this.#exploreStall();
-    for (const read of this.#draw(listCollectionReads(this.#witness), 2)) {
+    for (const read of drawCollectionReads(this.#witness, this.#random)) {
       const complaint = read.check(
         this.#explore({ kind: "value", step: read.step, id: read.id }, 0),
       );

@@ -16,6 +16,7 @@ const LIES: Readonly<Record<string, [RegExp, string]>> = {
   "wrong mark": [/"ran":\[\d+,/g, '"ran":['],
   "value that the line did not have": [/"brief":"true"/g, '"brief":"false"'],
   "no answer": [/"answer":/, '"other":'],
+  "step outside the story": [/"step":\d+,"sentence"/g, '"step":9999,"sentence"'],
   "notice": [/^\{/, '{"notice":"Too large.",'],
 };
 

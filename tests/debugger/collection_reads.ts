@@ -1,5 +1,6 @@
 /** Checks answers about the collections in a node's fields, against the states that the trace has. */
 import type { Link } from "@/debugger/protocol.ts";
+import type { Random } from "@/engine/world/random.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { applyChange } from "@/islands/trace_viewer/apply_change.ts";
 import type { Turn, Witness } from "./witness_run.ts";
@@ -15,29 +16,29 @@ export interface CollectionRead {
   check(links: readonly Link[]): string | undefined;
 }
 
-/** Lists the reads of a size or a part, in steps that leave their collection as it is. */
-export function listCollectionReads(witness: Witness): CollectionRead[] {
+/** Draws two reads of a size or a part, in steps that leave their collection as it is. */
+export function drawCollectionReads(witness: Witness, random: Random): CollectionRead[] {
   const { outline: { code, sites }, claim: { trace, culprit } } = witness;
   const turns = [...witness.turns.values()].filter(({ step }) =>
     step > 0 && step <= trace.events.length && step < culprit + 30
   );
-  return turns.slice(-60).flatMap((turn) =>
+  const reads = turns.slice(-60).flatMap((turn) =>
     turn.reports.slice(0, 300).flatMap(({ site }, id) => {
       const { start, end, role, kind } = sites[site];
       const text = code.slice(start, end);
       const field = (SIZE.exec(text) ?? LOOKUP.exec(text))?.slice(1).find(Boolean);
       const isRead = role !== "target" && role !== "object" &&
         (kind === "field" || kind === "call");
-      const ages = field && isRead ? listAges(witness, turn, field) : undefined;
-      if (!ages?.size) return [];
-      const key = turn.reports[id - 1].text;
-      const check = (links) =>
-        SIZE.test(text)
-          ? checkSize(links, ages)
-          : checkLookup(links, key, ages.get(key.replaceAll('"', "")));
-      return { step: turn.step, id, check };
+      return field && isRead ? { turn, id, field, isSize: SIZE.test(text) } : [];
     })
   );
+  return random.shuffle(reads).values().take(12).flatMap(({ turn, id, field, isSize }) => {
+    const ages = listAges(witness, turn, field);
+    const key = turn.reports[id - 1].text;
+    const check = (links) =>
+      isSize ? checkSize(links, ages) : checkLookup(links, key, ages.get(key.replaceAll('"', "")));
+    return ages?.size ? [{ step: turn.step, id, check }] : [];
+  }).take(2).toArray();
 }
 
 /** Returns, by key or index, the step since which each part has been there. */
@@ -49,7 +50,9 @@ function listAges(
   const { claim, run, outline: { sites } } = witness;
   const isEmptying = ({ site, text }) =>
     sites[site].name === field && /(\[\]|\{\}|\(\))$/.test(text);
-  const owner = claim.trace.provided?.[node]?.field;
+  const { field: owner, isShared } = claim.trace.provided?.[node] ?? {};
+  // Other nodes change a shared object too.
+  if (isShared) return undefined;
   let fields = claim.start?.find((each) => each.node === node)?.fields;
   let parts = [];
   for (
