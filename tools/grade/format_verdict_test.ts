@@ -196,9 +196,22 @@ Deno.test("a failure that was printed early is neither repeated nor replaced by 
 Deno.test("formatVerdict() keeps the focus of a long step and a long chain, and escapes values", () => {
   const notes = countTo(90).map((id) => {
     const parts = [{ id, code: "x", brief: `\x1b[2J<${id}>`, full: `all of ${id}` }];
-    return { kind: "test" as const, id, site: id, line: id, within: [], parts };
+    return {
+      kind: "test" as const,
+      id,
+      site: id,
+      line: id,
+      within: [],
+      parts,
+      distance: id <= 40 ? 40 - id : undefined,
+    };
   });
-  const links = notes.slice(0, 40).map((note) => ({ line: note.line, sentence: ["ran."], note }));
+  const links = notes.slice(0, 40).map((note) => ({
+    line: note.line,
+    sentence: ["ran."],
+    note,
+    isDetail: note.id <= 37 || undefined,
+  }));
   const answer = { title: ["Why?"], links, focus: 39, followUps: [] };
   const inspection = {
     check: failed.name,
@@ -210,6 +223,6 @@ Deno.test("formatVerdict() keeps the focus of a long step and a long chain, and 
   );
 
   assert.ok(text.split("\n").length <= 60 && !text.includes("\x1b"));
-  assert.match(text, /at step 2:[^]*<40>\n.*50 more values[^]*more facts[^]*Line 40 ran/);
+  assert.match(text, /at step 2:[^]*<40>\n.*more values[^]*Line 40 ran[^]*37 more facts/);
   assert.match(all, /all of 1\n[^]*all of 90\n[^]*Line 1 ran/);
 });
