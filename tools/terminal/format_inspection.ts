@@ -64,7 +64,7 @@ function createValuesPart(
 function rankNotes(notes: readonly Note[]): Note[] {
   const end = notes.findLastIndex(({ distance }) => distance !== undefined) + 1 || notes.length;
   const causes = notes.filter(({ distance }) => distance !== undefined);
-  const rounds = new Set<number | undefined>(causes.flatMap(({ within }) => within));
+  const rounds = new Set(causes.flatMap(({ within }) => [...within, undefined]));
   const isTelling = ({ kind, within, remark }: Note) =>
     remark !== undefined ||
     ((kind !== "parameters" || within.length === 1) &&
