@@ -158,7 +158,7 @@ export function toPublicCounterexample(counterexample: Counterexample): Countere
   const { check, plan, seed, schedule, program, trace, culprit, slice, doomedFrom, isDoomProved } =
     counterexample;
   const { label, sentence, namedSteps, position, exception, stall, operations } = counterexample;
-  const { firstNaN, output } = counterexample;
+  const { firstNaN, start, output } = counterexample;
   const { version, slug, nodes, roles, provided, events } = trace;
   return {
     check,
@@ -187,6 +187,7 @@ export function toPublicCounterexample(counterexample: Counterexample): Countere
     ...stall && { stall },
     ...operations && { operations },
     ...firstNaN && { firstNaN },
+    ...start && { start },
     ...output && { output },
   };
 }
