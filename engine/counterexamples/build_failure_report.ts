@@ -67,7 +67,7 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     ...stallSteps,
   };
   const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
-  const firstNaN = findFirstNaN(events, () => start);
+  const firstNaN = findFirstNaN(events, start);
   const counterexample = extendToStall({
     check: check.name,
     plan: plan.name,

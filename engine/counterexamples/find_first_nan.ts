@@ -16,16 +16,14 @@ const EFFECT_PLACES: Partial<Record<TraceEffect["kind"], FirstNaN["place"]>> = {
 /**
  * Finds the first NaN that a node has computed. Returns undefined if there is none, or if the test
  * itself passed one in.
- *
- * @param readStart returns the nodes' state before the first step.
  */
 export function findFirstNaN(
   events: readonly TraceEvent[],
-  readStart: () => readonly Pick<InitialNodeState, "node" | "fields">[],
+  start: readonly Pick<InitialNodeState, "node" | "fields">[],
 ): FirstNaN | undefined {
   const event = events.find((each) => findPath(each) !== undefined);
   if (event === undefined || event.node === null) return undefined;
-  for (const { node, fields } of readStart()) {
+  for (const { node, fields } of start) {
     const path = findPath(fields);
     if (path !== undefined) return { step: 0, node, place: "field", path: path.join(".") };
   }

@@ -3,6 +3,7 @@ import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import { isProvidedKey, isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { formatSentence, joinItems, mergeClauses, type Sentence, words } from "../sentence.ts";
+import { isDiskEffect } from "../state/cluster_state.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { nameReceivers, tellMessage } from "./told_message.ts";
@@ -57,10 +58,6 @@ export function tellTimers({ run, event }: ToldStep): Sentence[] {
 export function tellsEachMessage({ effects }: TraceEvent): boolean {
   const sends = effects.filter(({ kind }) => kind === "send");
   return new Set(sends.map(({ payload }) => JSON.stringify(payload))).size <= LISTED_MAX.ordinary;
-}
-
-export function isDiskEffect({ kind }: TraceEffect): boolean {
-  return kind === "save" || kind === "write" || kind === "sync";
 }
 
 function isWorthTelling(effect: TraceEffect, { run, event }: ToldStep): boolean {

@@ -3,8 +3,9 @@ import type { TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { listKeys, listParts } from "@/engine/world/to_json.ts";
 import { joinItems, type Sentence, words } from "../sentence.ts";
+import { isDiskEffect } from "../state/cluster_state.ts";
 import { TraceValue } from "../trace_value.ts";
-import { isDiskEffect, type ToldStep } from "./tell_effects.ts";
+import type { ToldStep } from "./tell_effects.ts";
 
 /** Maximum number of fields that a sentence names. */
 const FIELDS_MAX = 3;

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
-import { isDiskEffect } from "@/explanations/story/tell_effects.ts";
+import { isDiskEffect } from "@/explanations/state/cluster_state.ts";
 import { isReactionMissing } from "@/explanations/story/describe_failed_event.ts";
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
@@ -9,7 +9,6 @@ import type { Story } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { ApiError, readReferenceRun } from "../workspace/api_client.ts";
 import { alignRuns } from "./align_runs.ts";
-import { describeDiskAtRestart } from "./describe_disk_at_restart.ts";
 import {
   describeSameRuns,
   type FailedRun,
@@ -162,9 +161,7 @@ function compareRuns(counterexample: Counterexample, correctEvents: readonly Tra
   );
   const message = difference === undefined
     ? describeSameRuns(run, correctEvents)
-    : `The table marks where the two runs first differ. ${
-      describeDiskAtRestart(counterexample, difference.row)
-    }`.trim();
+    : "The table marks where the two runs first differ.";
   const story = tellStory(counterexample);
   const correctStory = tellCorrectRun(counterexample, correctEvents);
   return {

@@ -1,6 +1,5 @@
 import { useMemo } from "preact/hooks";
 import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
-import { collectMessages } from "@/components/story/collect_messages.ts";
 import { FinalStates } from "@/components/story/FinalStates.tsx";
 import { StepData } from "@/components/story/StepData.tsx";
 import type { Story } from "@/explanations/story/story.ts";
@@ -11,7 +10,7 @@ import { PanelBar, type PanelBarProps } from "./PanelBar.tsx";
 import { RunComparison } from "./RunComparison.tsx";
 import { NodeStates } from "./NodeStates.tsx";
 import { fitsBelowRow } from "./SelectableStory.tsx";
-import { computeClusterState, findCurrentNode } from "./cluster_state.ts";
+import { listProgramHistories } from "@/explanations/state/program_history.ts";
 import { ANSWER_PANEL, DETAILS_PANEL } from "./use_panels.ts";
 import type { Replayer } from "./use_replayer.ts";
 import type { RunBranches } from "./use_run_branches.ts";
@@ -67,29 +66,16 @@ function StepDetails({ branches, steps: { row } }: RunPanelsProps) {
   const { counterexample, start, logs, isLoading } = branches.run;
   const { trace } = counterexample;
   const event = trace.events[row];
-  const messages = useMemo(() => collectMessages(trace), [trace]);
-  const state = useMemo(() => computeClusterState(counterexample, row + 1, start), [
-    counterexample,
-    row,
-    start,
-  ]);
-  const inFlight = messages.filter(({ sentRow, endRow }) =>
-    sentRow <= row && (endRow === undefined || endRow > row)
-  );
+  const histories = useMemo(() => listProgramHistories({ ...counterexample, start }), [start]);
   return (
     <>
       <div role="group" aria-label="This step">
         <StepData event={event} trace={trace} />
         {!fitsBelowRow(logs[event.step]) && <ConsoleOutput logs={logs[event.step] ?? []} />}
       </div>
-      {isLoading ? <p class="text-sm text-muted">Loading the state…</p> : (
-        <NodeStates
-          event={event}
-          state={state}
-          inFlight={inFlight}
-          currentNode={findCurrentNode(state, trace.events, row)}
-        />
-      )}
+      {isLoading
+        ? <p class="text-sm text-muted">Loading the state…</p>
+        : <NodeStates views={histories.map((history) => history[row + 1])} />}
     </>
   );
 }

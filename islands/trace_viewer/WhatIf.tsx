@@ -10,7 +10,7 @@ import { formatSentence } from "@/explanations/sentence.ts";
 import type { Story } from "@/explanations/story/story.ts";
 import { CHOICE_GROUPS, describeChoice } from "./describe_choice.ts";
 import { listChoices, listFaults, NOTHING_HAPPENS } from "./list_choices.ts";
-import { findScriptedPeers } from "./scripted_peers.ts";
+import { findScriptedPeers } from "@/explanations/state/scripted_peers.ts";
 import type { Replayer } from "./use_replayer.ts";
 import {
   HIDDEN_CHECK_TEXT,

@@ -1,5 +1,5 @@
 import { describeEventFully } from "@/explanations/story/describe_event.ts";
-import { isDiskEffect } from "@/explanations/story/tell_effects.ts";
+import { isDiskEffect } from "@/explanations/state/cluster_state.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import type { Data, TraceEffect, TraceEvent } from "@/engine/types.ts";

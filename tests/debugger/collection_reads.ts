@@ -2,7 +2,7 @@
 import type { Link } from "@/debugger/protocol.ts";
 import type { Random } from "@/engine/world/random.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
-import { applyChange } from "@/islands/trace_viewer/apply_change.ts";
+import { applyChange } from "@/explanations/state/apply_change.ts";
 import type { Turn, Witness } from "./witness_run.ts";
 
 const FIELD = "(?:this|self)\\.(#?\\w+)";

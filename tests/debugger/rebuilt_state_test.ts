@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { replay } from "@/engine/counterexamples/replay.ts";
 import { createWorld } from "@/engine/schedulers/run_scenario.ts";
 import { describeStart, Recorder } from "@/engine/world/recorder.ts";
-import { computeClusterState } from "@/islands/trace_viewer/cluster_state.ts";
+import { listClusterStates } from "@/explanations/state/cluster_state.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
 const PROGRAM = `export class Node {
@@ -85,10 +85,10 @@ Deno.test("after every step, a trace gives the fields and the disk that the node
     for (const each of actions) {
       replay(world, [{ ...each, node: "n1", atMs: 0 }]);
       const run = { trace: recorder.trace("", 1, world), schedule: recorder.schedule, start };
-      const [shown] = computeClusterState(JSON.parse(JSON.stringify(run)), world.step).nodes;
+      const [shown] = listClusterStates(JSON.parse(JSON.stringify(run)))[world.step].nodes;
       const { node, durable, unsynced } = world.states[0].process;
       assert.equal(world.exception, undefined);
-      assert.deepEqual(Object.fromEntries(shown.fields), cut(node?.reveal() ?? {}));
+      assert.deepEqual(shown.isRunning ? shown.fields : {}, cut(node?.reveal() ?? {}));
       assert.deepEqual(
         Object.fromEntries([...shown.disk].map(([key, { value }]) => [key, value])),
         cut(new Map([...durable, ...unsynced])),

@@ -10,7 +10,7 @@ import { formatData } from "@/engine/world/format_data.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { World } from "@/engine/world/world.ts";
-import { computeClusterState } from "@/islands/trace_viewer/cluster_state.ts";
+import { listClusterStates } from "@/explanations/state/cluster_state.ts";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { translateResult } from "@/languages/translate_result.ts";
@@ -110,9 +110,9 @@ Deno.test("the state table shows attributes as the program writes them, under th
   const { trace } = play(VALUES);
 
   const run = { trace, schedule: [] } as unknown as Counterexample;
-  const [{ fields, fieldTypes }] = computeClusterState(run, 1).nodes;
+  const [{ fields, fieldTypes }] = listClusterStates(run)[1].nodes;
 
-  const show = (name: string) => formatTraceData(fields.get(name), selectTypes(fieldTypes, name));
+  const show = (name: string) => formatTraceData(fields[name], selectTypes(fieldTypes, name));
   assert.deepEqual(VALUES.map((_, index) => show(`votedFor${index}`)), VALUES);
   assert.equal(show("votedFor"), "RequestVoteReply(term=1, vote_granted=True)");
 });

@@ -8,7 +8,7 @@ import { formatSentence } from "@/explanations/sentence.ts";
 import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
-import { computeClusterState, findCurrentNode } from "@/islands/trace_viewer/cluster_state.ts";
+import { listProgramHistories } from "@/explanations/state/program_history.ts";
 import { NodeStates } from "@/islands/trace_viewer/NodeStates.tsx";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
@@ -81,14 +81,12 @@ function listStoryTexts(counterexample: Counterexample): string[] {
 
 function listStateTexts(
   counterexample: Counterexample,
-  start: Parameters<typeof computeClusterState>[2],
+  start: Counterexample["start"],
 ): string[] {
   const { events } = counterexample.trace;
-  return [...events.entries()].slice(-TABLES_MAX).flatMap(([row, event]) => {
-    const state = computeClusterState(counterexample, row + 1, start);
-    const currentNode = findCurrentNode(state, events, row);
-    const props = { event, state, currentNode, inFlight: [] };
-    const table = renderToString(h(NodeStates, props));
+  const histories = listProgramHistories({ ...counterexample, start });
+  return events.slice(-TABLES_MAX).flatMap(({ step }) => {
+    const table = renderToString(h(NodeStates, { views: histories.map((each) => each[step]) }));
     return table.replace(/<[^>]*>/g, "\n").replaceAll("&quot;", '"');
   });
 }

@@ -8,8 +8,7 @@ import type { CheckResult, TraceEvent } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import type { Story, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
-import { computeClusterState } from "@/islands/trace_viewer/cluster_state.ts";
-import { selectProgramState } from "@/islands/trace_viewer/select_program_state.ts";
+import { listProgramHistories } from "@/explanations/state/program_history.ts";
 import { getLanguage, locateFiles } from "@/languages/languages.ts";
 import { translateResult } from "@/languages/translate_result.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
@@ -32,10 +31,9 @@ export function presentFailure({ suite, guest, check, program }: FailedProgram):
   const { rows, startStep } = story;
   const claim = { ...counterexample, schedule: [] };
   const { start } = replayCounterexample({ suite, guest, seed: claim.seed, claim })!;
-  const state = computeClusterState(counterexample, startStep, start);
-  const current = state.nodes.find(({ id }) =>
-    id === counterexample.trace.events[startStep - 1]?.node
-  );
+  const current = listProgramHistories({ ...counterexample, start })
+    .map((history) => history[startStep])
+    .find((state) => state?.id === counterexample.trace.events[startStep - 1]?.node);
   return {
     message: describeFailure(check),
     firstNaN: formatSentence(describeFirstNaN(counterexample)),
@@ -43,9 +41,7 @@ export function presentFailure({ suite, guest, check, program }: FailedProgram):
     startStep,
     stepCount: counterexample.trace.events.length,
     shownSteps: rows.flatMap((row) => row.kind === "step" ? row.step : []),
-    state: current?.isRunning
-      ? { node: current.id, fields: Object.fromEntries(selectProgramState(current).fields) }
-      : undefined,
+    state: current?.isRunning ? { node: current.id, fields: current.fields } : undefined,
   };
 }
 

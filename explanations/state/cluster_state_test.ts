@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Action, TraceEvent } from "@/engine/types.ts";
-import { computeClusterState, findCurrentNode, hasLateTimer } from "./cluster_state.ts";
+import { listClusterStates } from "./cluster_state.ts";
+import { listProgramHistories } from "./program_history.ts";
 import {
   createTestCounterexample,
   createTestEvent,
@@ -9,37 +10,37 @@ import {
 const change = (path: string, before: unknown, after: unknown) => ({ path, before, after });
 
 function first(events: readonly TraceEvent[], rows = events.length, schedule: Action[] = []) {
-  return computeClusterState(createTestCounterexample(events, { schedule }), rows).nodes[0];
+  return listClusterStates(createTestCounterexample(events, { schedule }))[rows].nodes[0];
 }
 
-Deno.test("computeClusterState() returns a node's fields after the given event", () => {
+Deno.test("listClusterStates() returns a node's fields after the given event", () => {
   const events = [
     createTestEvent(1, { changes: [change("term", null, 1), change("log", null, [{ term: 1 }])] }),
     createTestEvent(2, { changes: [change("term", 1, 2), change("log.0.term", 1, 2)] }),
   ];
 
-  assert.deepEqual(Object.fromEntries(first(events, 1).fields), { term: 1, log: [{ term: 1 }] });
-  assert.deepEqual(Object.fromEntries(first(events, 2).fields), { term: 2, log: [{ term: 2 }] });
+  assert.deepEqual(first(events, 1).fields, { term: 1, log: [{ term: 1 }] });
+  assert.deepEqual(first(events, 2).fields, { term: 2, log: [{ term: 2 }] });
 });
 
-Deno.test("computeClusterState() shortens a list when its last elements are removed", () => {
+Deno.test("listClusterStates() shortens a list when its last elements are removed", () => {
   const { fields } = first([
     createTestEvent(1, { changes: [change("log", null, ["a", "b", "c"])] }),
     createTestEvent(2, { changes: [change("log.1", "b", null), change("log.2", "c", null)] }),
   ]);
 
-  assert.deepEqual(fields.get("log"), ["a"]);
+  assert.deepEqual(fields.log, ["a"]);
 });
 
-Deno.test("computeClusterState() rebuilds a list from its recorded elements", () => {
+Deno.test("listClusterStates() rebuilds a list from its recorded elements", () => {
   const voters = (...changes: ReturnType<typeof change>[]) =>
-    first([createTestEvent(1, { changes })]).fields.get("voters");
+    first([createTestEvent(1, { changes })]).fields.voters;
 
   assert.deepEqual(voters(change("voters.0", null, "n1")), ["n1"]);
   assert.deepEqual(voters(change("voters.0", "n1", null), change("voters.1", "n2", null)), []);
 });
 
-Deno.test("computeClusterState() keeps the disk after a crash, and only synced data after a power failure", () => {
+Deno.test("listClusterStates() keeps the disk after a crash, and only synced data after a power failure", () => {
   const written = createTestEvent(1, {
     effects: [
       { kind: "save", name: "term", payload: 3 },
@@ -60,12 +61,12 @@ Deno.test("computeClusterState() keeps the disk after a crash, and only synced d
   assert.deepEqual([...afterPowerFailure.disk.keys()], ["term"]);
   assert.deepEqual([
     afterPowerFailure.isRunning,
-    afterPowerFailure.fields.size,
+    afterPowerFailure.fields,
     afterPowerFailure.timers.size,
-  ], [false, 0, 0]);
+  ], [false, { term: 3 }, 0]);
 });
 
-Deno.test("computeClusterState() removes timers that fired or were cleared", () => {
+Deno.test("listClusterStates() removes timers that fired or were cleared", () => {
   const arm = (name: string) => ({ kind: "setTimer", name, payload: 10 }) as const;
   const events = [
     createTestEvent(1, { effects: [arm("a"), arm("b"), arm("c")] }),
@@ -75,7 +76,7 @@ Deno.test("computeClusterState() removes timers that fired or were cleared", () 
   assert.deepEqual([...first(events).timers], [["c", 11]]);
 });
 
-Deno.test("computeClusterState() lists links as cut until they heal", () => {
+Deno.test("listClusterStates() lists links as cut until they heal", () => {
   const links = { from: ["n1"], to: ["n2"] };
   const events = [
     createTestEvent(1, { node: null, kind: "cut", payload: links }),
@@ -83,13 +84,13 @@ Deno.test("computeClusterState() lists links as cut until they heal", () => {
   ];
   const cutLinks = (
     rows: number,
-  ) => [...computeClusterState(createTestCounterexample(events), rows).cutLinks];
+  ) => [...listClusterStates(createTestCounterexample(events))[rows].cutLinks];
 
   assert.deepEqual(cutLinks(1), ["n1>n2"]);
   assert.deepEqual(cutLinks(2), []);
 });
 
-Deno.test("computeClusterState() includes the initial state until a crash", () => {
+Deno.test("listClusterStates() includes the initial state until a crash", () => {
   const start = [{
     node: "n1",
     fields: { role: "follower", term: 0 },
@@ -100,14 +101,14 @@ Deno.test("computeClusterState() includes the initial state until a crash", () =
     createTestEvent(2, { kind: "crash" }),
   ];
   const at = (rows: number) =>
-    computeClusterState(createTestCounterexample(events), rows, start).nodes[0];
+    listClusterStates({ ...createTestCounterexample(events), start })[rows].nodes[0];
 
-  assert.deepEqual(Object.fromEntries(at(1).fields), { role: "follower", term: 1 });
+  assert.deepEqual(at(1).fields, { role: "follower", term: 1 });
   assert.deepEqual([...at(1).timers], [["election", 150]]);
-  assert.deepEqual([at(2).fields.size, at(2).timers.size], [0, 0]);
+  assert.deepEqual([at(2).isRunning, at(2).timers.size], [false, 0]);
 });
 
-Deno.test("computeClusterState() knows all fields after a restart from a crash inside a handler", () => {
+Deno.test("listClusterStates() knows all fields after a restart from a crash inside a handler", () => {
   const events = [
     createTestEvent(1, {
       torn: true,
@@ -116,39 +117,28 @@ Deno.test("computeClusterState() knows all fields after a restart from a crash i
     createTestEvent(2, { kind: "restart", changes: [change("term", 2, 1)] }),
   ];
 
-  assert.equal(first(events, 1).fields.size, 0);
-  assert.deepEqual(Object.fromEntries(first(events).fields), { role: "follower", term: 1 });
+  assert.equal(first(events, 1).isRunning, false);
+  assert.deepEqual(first(events).fields, { role: "follower", term: 1 });
 });
 
-Deno.test("hasLateTimer() finds a timer that should have fired already", () => {
-  const view = first([
-    createTestEvent(1, { effects: [{ kind: "setTimer", name: "tick", payload: 150 }] }),
+Deno.test("listProgramHistories() has one history for an object that all nodes share", () => {
+  const count = (after: number) => [change("monitor", null, { count: after })];
+  const run = createTestCounterexample([
+    createTestEvent(1, { node: "n2", changes: count(1) }),
+    createTestEvent(2, { changes: count(2) }),
+    createTestEvent(3, { node: "n2", kind: "crash" }),
   ]);
+  const code = { field: "monitor", isShared: true } as const;
+  const trace = { ...run.trace, provided: { n1: code, n2: code } };
 
-  assert.deepEqual([hasLateTimer(view, 151), hasLateTimer(view, 152)], [false, true]);
-});
+  const histories = listProgramHistories({ ...run, trace });
 
-Deno.test("findCurrentNode() returns the node of the program that acted last", () => {
-  const events = [
-    createTestEvent(1, { node: "n2" }),
-    createTestEvent(2, { node: null, kind: "drop" }),
-    createTestEvent(3, {}),
-  ];
-  const state = computeClusterState(createTestCounterexample(events), 3);
-  const withPeer = {
-    ...state,
-    nodes: state.nodes.map((view) => ({ ...view, isScripted: view.id === "n2" })),
-  };
-
-  assert.deepEqual([0, 1, 2].map((row) => findCurrentNode(state, events, row)?.id), [
-    "n2",
-    "n2",
-    "n1",
+  assert.deepEqual(histories.map((states) => states.map(({ fields }) => fields.count)), [
+    [undefined, 1, 2, 2],
   ]);
-  assert.equal(findCurrentNode(withPeer, events, 1)?.id, "n1");
 });
 
-Deno.test("computeClusterState() keeps unsynced data after a crash inside a handler that keeps the cache", () => {
+Deno.test("listClusterStates() keeps unsynced data after a crash inside a handler that keeps the cache", () => {
   const effects = [{ kind: "write", name: "log", payload: ["x"] }] as const;
   const event = createTestEvent(1, { effects, torn: true });
 

@@ -1,4 +1,4 @@
-import { isInstruction } from "@/explanations/story/indexed_run.ts";
+import { isInstruction } from "../story/indexed_run.ts";
 import type { InitialNodeState } from "@/engine/counterexamples/replay_request.ts";
 import type { NodeId, TraceEvent } from "@/engine/types.ts";
 
