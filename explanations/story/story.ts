@@ -54,4 +54,6 @@ export interface StoryOptions {
   readonly isOthers?: boolean;
   /** True if the trace hides the program's fields, timers and disk, as that of a solution does. */
   readonly isRedacted?: boolean;
+  /** True if the reader also sees each step's message and the nodes' states. Rows are then shorter. */
+  readonly hasBoard?: boolean;
 }
