@@ -83,17 +83,21 @@ function answer(
   run: ProbedRun,
   question: Exclude<DebugQuestion, { kind: "values" }>,
 ): Reply {
-  const { survey, lastStep } = run;
+  const { survey } = run;
   const { awaited, harmStep } = survey.violation ?? {};
   if (question.kind === "stall" && (awaited === undefined || harmStep !== undefined)) {
     return { steps: [] };
   }
 
+  const isField = question.kind === "field";
+  if (isField && question.path.length === 0) return { steps: [] };
+  const lastStep = isField ? Math.min(question.step, run.lastStep) : run.lastStep;
   const isShort = lastStep <= SHORT_RUN_STEPS;
   const recording = recordRun(run, {
     lastStep,
     wants: () => isShort ? "contents" : "identities",
-    askedStep: question.kind === "value" ? question.step : undefined,
+    askedStep: question.kind === "value" || isField ? question.step : undefined,
+    watchedPart: isField && !question.isOnDisk ? question : undefined,
   });
   const notice = recording.isCut && {
     notice: "This run is too large to record in full. " +

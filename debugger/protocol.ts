@@ -27,14 +27,26 @@ export type DebugQuestion =
     readonly subject?: string;
   }
   /** Why this value? */
-  | { readonly kind: "value"; readonly step: number; readonly id: number };
+  | { readonly kind: "value"; readonly step: number; readonly id: number }
+  | FieldQuestion;
+
+/** Which line changed this part of a node's state last in this step? */
+export interface FieldQuestion {
+  readonly kind: "field";
+  readonly node: NodeId;
+  readonly step: number;
+  /** The keys into the program's fields, as a trace spells them: `["log", "2"]`. */
+  readonly path: readonly string[];
+  /** True if the path starts with a key on the disk. */
+  readonly isOnDisk?: boolean;
+}
 
 export interface DebugReply {
   /** The statements inside the program's functions, outer ones first. */
   readonly statements: readonly Statement[];
   /** The steps whose values this reply has. With an answer, those of its links as far as they fit. */
   readonly steps: readonly StepValues[];
-  /** Absent for "values", and if the run has no such stall, statement or value. */
+  /** Absent for "values", and if the run has no such stall, statement, value or change. */
   readonly answer?: Answer;
   /** Says that the run is too large to record in full, or why it cannot be recorded at all. */
   readonly notice?: string;

@@ -170,6 +170,8 @@ export interface ProbedValue {
   readonly key?: string;
   /** Set for a collection of up to `PROBED_PARTS_MAX` parts, if the probe wants them. */
   readonly parts?: readonly ProbedPart[];
+  /** Returns the object as it is now, for `toJson`. Set if the probe wants a reader. */
+  readonly read?: () => unknown;
 }
 
 export const PROBED_PARTS_MAX = 100;
@@ -189,6 +191,8 @@ export interface Probe {
   readonly wants: "nothing" | "identities" | "contents";
   /** Returns whether the next value of a site needs its `parts`. Default: no. */
   wantsParts?(site: number): boolean;
+  /** Returns whether the next object of a site needs `read`. Default: no. */
+  wantsReader?(site: number): boolean;
   /** Called before any report. */
   onOutline(outline: Outline): void;
   /** A function starts, or resumes after a `yield`. At a start, its parameters are written next. */

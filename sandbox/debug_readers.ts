@@ -16,6 +16,9 @@ const TEXT_LENGTH_MAX = 20_000;
 const ITEMS_MAX = 1_000;
 /** Maximum length of the lists that grow with the program. */
 const SITES_MAX = 100_000;
+/** Maximum number of keys in a path, and length of each. A trace cuts deeper and longer ones. */
+const PATH_KEYS_MAX = 16;
+const KEY_LENGTH_MAX = 1_000;
 
 const readText = textReader(TEXT_LENGTH_MAX);
 const readNumber = integerReader(0, Number.MAX_SAFE_INTEGER);
@@ -35,6 +38,13 @@ const QUESTION_READERS: Readonly<Record<DebugQuestion["kind"], Reader<DebugQuest
     subject: textField,
   }),
   value: objectReader({ kind: choiceReader("value"), step: readNumber, id: readNumber }),
+  field: objectReader({
+    kind: choiceReader("field"),
+    node: readText,
+    step: readNumber,
+    path: listReader(textReader(KEY_LENGTH_MAX), PATH_KEYS_MAX),
+    isOnDisk: optionalField(choiceReader(true, false)),
+  }),
 };
 const readQuestionKind = choiceReader(...Object.keys(QUESTION_READERS) as DebugQuestion["kind"][]);
 

@@ -8,6 +8,7 @@ import { chooseBlocker, listBlockers } from "./find_blocker.ts";
 import type { History } from "./history.ts";
 import { Subject } from "./subject.ts";
 import { listRuns, type Target } from "./targets.ts";
+import { explainField } from "./why_field.ts";
 import { findChain } from "./why_not_run.ts";
 import { explainStall } from "./why_stall.ts";
 import { explainValue } from "./why_value.ts";
@@ -25,6 +26,7 @@ export function answerQuestion(
     return explainStall(history, awaited, lastJudgedStep);
   }
   if (question.kind === "not run") return explainLine(history, question);
+  if (question.kind === "field") return explainField(history, question);
   const report = turns.filter(({ step }) => step === question.step).flatMap(({ reports }) =>
     reports
   )

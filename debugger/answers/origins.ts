@@ -87,7 +87,7 @@ export function findOriginOnDisk(history: History, call: Report): Origin | undef
 }
 
 /** Quotes a key as the program has passed it. The exercise may add a prefix on the disk. */
-function mentionKey(call: Report): Sentence {
+export function mentionKey(call: Report): Sentence {
   return [{ code: listArguments(call)[0]?.value.brief ?? "" }];
 }
 

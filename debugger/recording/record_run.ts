@@ -6,6 +6,7 @@ import { LimitExceededError } from "@/engine/world/guest.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
 import type { Probe } from "@/languages/probe.ts";
 import { isStatement, listAroundInFunction } from "./code_tree.ts";
+import { PartWatcher, type WatchedPart } from "./part_watcher.ts";
 import type { Recording, Report, Request, Turn } from "./recording.ts";
 import type { ReportLog } from "./report_log.ts";
 import { type CheckedRun, createMonitor, type Survey } from "./survey_run.ts";
@@ -40,6 +41,7 @@ export interface RecordOptions {
   readonly wants: (step: number) => Probe["wants"];
   /** The step of a question about a value. */
   readonly askedStep?: number;
+  readonly watchedPart?: WatchedPart;
 }
 
 /** Replays a run and records it, up to a step or a limit. */
@@ -74,6 +76,7 @@ export function recordRun(run: ProbedRun, options: RecordOptions): Recording {
     lastStep,
     stepCount: run.stepCount,
     isCut,
+    causeOfChange: isCut ? undefined : turnLog.watcher?.cause,
   };
 }
 
@@ -92,6 +95,7 @@ function findLastBeforeException({ reports }: Turn, line: number | undefined): R
 class TurnLog extends MessageLog implements Monitor {
   readonly turns: Turn[] = [];
   readonly lastStep: number;
+  readonly watcher: PartWatcher | undefined;
   readonly #run: ProbedRun;
   readonly #wants: RecordOptions["wants"];
   /** A node keeps its context when it restarts, and exercises rely on that. */
@@ -102,13 +106,14 @@ class TurnLog extends MessageLog implements Monitor {
   #turn: Turn | undefined;
   #sentStep = 0;
 
-  constructor(run: ProbedRun, { lastStep, wants }: RecordOptions) {
+  constructor(run: ProbedRun, { lastStep, wants, watchedPart }: RecordOptions) {
     super(run.runContext.guest);
     const { survey } = run;
     const failedStep = survey.violation?.steps.at(-1) ?? Infinity;
     // A check may call the program long after the step that it blames.
     const needsCheck = failedStep <= lastStep && survey.failingCalls.size > 0;
     this.lastStep = needsCheck ? Math.max(lastStep, survey.lastStep) : lastStep;
+    this.watcher = watchedPart && new PartWatcher(watchedPart, run.runContext.guest);
     this.#run = run;
     this.#wants = wants;
     this.#monitor = survey.failingCalls.size === 0
@@ -139,9 +144,10 @@ class TurnLog extends MessageLog implements Monitor {
     this.#sentStep = message.causeStep;
   }
 
-  override afterHandler(world: World): void {
-    super.afterHandler(world);
+  override afterHandler(world: World, index: number): void {
+    super.afterHandler(world, index);
     this.#run.log.wants = "nothing";
+    if (this.watcher?.isWatching(this.#turn!)) this.watcher.afterHandler(world, index);
   }
 
   observe(moment: Moment, seen: Observation): Violation | undefined {
@@ -188,7 +194,8 @@ class TurnLog extends MessageLog implements Monitor {
     if (!log.isFull) this.turns.push(this.#turn);
     // A node of the test may use the program too, but what it does with it belongs to the grader.
     if (survey.nodes.includes(node) && input.kind !== "crash") {
-      log.listen(this.#turn, this.#wants(step));
+      const watcher = this.watcher?.isWatching(this.#turn) ? this.watcher : undefined;
+      log.listen(this.#turn, this.#wants(step), watcher);
     }
   }
 

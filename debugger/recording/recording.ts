@@ -15,6 +15,8 @@ export interface Recording {
   readonly stepCount: number;
   /** True if the recording reached a limit, so that the run goes on after `lastStep`. */
   readonly isCut: boolean;
+  /** The report at which the watched part changed last, if there is one and the record tells. */
+  readonly causeOfChange?: Report;
 }
 
 /** What happened at one node because of one input, or in a call that shows a check's failure. */

@@ -5,8 +5,10 @@ import {
   findChild,
   isCallOf,
   isSameName,
+  isSelf,
   listAroundInFunction,
 } from "./code_tree.ts";
+import type { PartWatcher } from "./part_watcher.ts";
 import type { Frame, Report, Request, Turn } from "./recording.ts";
 
 /** Maximum number of reports in a recording. They take about 80 MB. */
@@ -29,6 +31,7 @@ export class ReportLog implements Probe {
   #partCount = 0;
   #frame: Frame | undefined;
   #callee: Frame | undefined;
+  #watcher: PartWatcher | undefined;
   /** Requests of the call that is running. */
   #requests: Request[] = [];
   #countsByStep: number[] = [];
@@ -55,7 +58,8 @@ export class ReportLog implements Probe {
   }
 
   /** Adds the next reports to a turn. */
-  listen(turn: Turn, wants: Probe["wants"]): void {
+  listen(turn: Turn, wants: Probe["wants"], watcher?: PartWatcher): void {
+    this.#watcher = watcher;
     this.wants = this.isFull ? "nothing" : wants;
     this.#frame = { turn, callerPlace: 0, reports: [] };
     this.#callee = undefined;
@@ -75,6 +79,12 @@ export class ReportLog implements Probe {
     const step = this.#frame?.turn.step ?? Infinity;
     if (step === this.#askedStep) return this.#partCount < 2 * PARTS_MAX;
     return step < this.#askedStep && this.#partCount < PARTS_MAX && this.#editingSites.has(site);
+  }
+
+  wantsReader(site: number): boolean {
+    if (this.#watcher === undefined) return false;
+    const code = this.tree[site];
+    return isSelf(code) || (code.parent?.kind === "exit" && code.parent.name === "return");
   }
 
   onEnter(site: number): void {
@@ -126,12 +136,21 @@ export class ReportLog implements Probe {
     this.#partCount += value.parts?.length ?? 0;
     this.#callee = undefined;
     if (this.isFull) this.wants = "nothing";
+    if (this.#watcher !== undefined) this.#showToWatcher(report);
     if (this.#requests.length === 0) return;
     for (const request of this.#requests.splice(0)) {
       // A wrapper may set timers of its own during a call such as `append`.
       const isForeign = request.kind.endsWith("Timer") && !isSameName(code.name, request.kind);
       if (code.kind === "call" && !isForeign) request.call = report;
     }
+  }
+
+  /** Reading the state may run a getter, which is no part of the recording. */
+  #showToWatcher(report: Report): void {
+    const { wants } = this;
+    this.wants = "nothing";
+    this.#watcher!.onReport(report);
+    this.wants = wants;
   }
 }
 

@@ -78,7 +78,7 @@ export class MessageLog extends Recorder {
     this.#sent.push(logged);
   }
 
-  override afterHandler(world: World): void {
+  override afterHandler(world: World, _index: number): void {
     const [received, sent] = [this.#received, this.#sent];
     [this.#received, this.#sent] = [undefined, []];
     // The reaction to an answer starts a new exchange, and so does a message to several nodes.

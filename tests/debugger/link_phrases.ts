@@ -164,7 +164,7 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
   "(?:and )?ran|computed (?:it|one side)|filled in CODE|gave its last result|had this value": () =>
     true,
   "got it from outside your program|made the last decision before it": () => true,
-  "copied fields into the object|Earlier changes of CODE are left out": () => true,
+  "made the change|copied fields into the object|Earlier changes of CODE are left out": () => true,
 };
 
 const PATTERNS = Object.entries(PHRASES).map(([phrase, isTrue]) => {

@@ -176,6 +176,56 @@ for (const [lines, program] of ORIGINS) {
   });
 }
 
+/** A path, the line that changed it last, and the program. */
+const CHANGES = [
+  ["a", 4, typescript("this.a = 1 ¦ this.a = 1 ¦ this.b = 2")],
+  ["a", 6, typescript("this.a = 1 ¦ this.a = 2 ¦ this.a-- ¦ this.a ??= 5")],
+  ["#a", 6, typescript("this.f() ¦ } #a = 0; f() { ¦ this.#a = 1")],
+  ["v n2 a", 6, typescript("this.v = { n2: {} } ¦ const p = this.v.n2 ¦ p.a = 3 ¦ p.b = 3")],
+  ["v a", 4, typescript("this.v = { a: [1] } ¦ this.v = { a: [1], b: 2 }")],
+  ["v b", 5, typescript("this.v = { a: 1, b: 1 } ¦ this.v = { ...this.v, b: 2 } ¦ this.v.a++")],
+  ["v 1", 5, typescript("this.v = [1, 2] ¦ this.v.length = 1 ¦ this.v.splice(1)")],
+  ["v", 5, typescript("this.v = new Set() ¦ this.v.add(1) ¦ this.v.add(1) ¦ this.v.delete(2)")],
+  ["v 0 1", 5, typescript("this.v = new Map([[7, 1]]) ¦ this.v.set(7, 2) ¦ this.v.set(8, 2)")],
+  ["a", 5, typescript("this.a = 1 ¦ Object.assign(this, { a: 2 }) ¦ this.b = 1")],
+  ["v a", 5, typescript("this.v = { a: 1 } ¦ delete this.v.a ¦ this.v.b = 1")],
+  ["a", undefined, typescript("this.b = 1 ¦ const other = { a: 1 } ¦ other.a++")],
+  ["a", undefined, typescript("this.v = { get b() { throw 1 } } ¦ this.a = 1")],
+  ["a", 4, python("self.a, self.b = 1, 2 ¦ self.a = 1")],
+  ["v 1", 6, python("self.v = [1, 2] ¦ log = self.v ¦ del log[1:] ¦ del log[1:]")],
+  ["v", 6, python("self.v = {1} ¦ votes = self.v ¦ votes |= {2} ¦ votes.add(2)")],
+  ["v", 5, python("self.v = [1] ¦ self.v.append(2) ¦ self.v.sort(key=lambda each: abs(each))")],
+  [
+    "v last_term",
+    5,
+    python(
+      "self.v = State(1) ¦ self.v = State(2) ¦ self.v = State(2)",
+      "@dataclass(frozen=True)\nclass State:\n last_term: int",
+    ),
+  ],
+];
+
+for (const [path, line, program] of CHANGES) {
+  Deno.test(`\`${path}\` leads to line ${line} in ${program.source.split("\n").slice(3, 6)}`, async () => {
+    const { ask } = await open(program);
+    const { answer } = ask({ kind: "field", node: "n1", step: 1, path: path.split(" ") });
+    assert.equal(answer?.links[answer.focus].line, line);
+  });
+}
+
+Deno.test("a field leads to its first value after a restart, and a key to its save", async () => {
+  const program = typescript(
+    'this.io.save("k", [1]) ¦ this.io.save("k", [1, 2]) ¦ } a = this.b ¦ c = 0 ¦ onStart() { ¦ this.a = this.io.load("k")',
+  );
+  const [crash, restart] = ["crash", "restart"].map((kind) => ({ kind, node: "n1", atMs: 0 }));
+  const { tell } = await open(program, [command("c1"), crash, restart]);
+  const ask = (step, path, isOnDisk) => tell({ kind: "field", node: "n1", step, path, isOnDisk });
+  assert.equal(ask(0, ["c"]), "7 set `c` when n1 started.");
+  assert.match(ask(3, ["a"]), /^9 set `this.a` when n1 restarted at step 3.\n5 stored `"k"`/);
+  assert.match(ask(1, ["k"], true), /^5 stored/);
+  assert.match(ask(1, ["k", "0"], true), /^4 stored/);
+});
+
 Deno.test("a stall is explained by the round of its own command", async () => {
   const program = typescript(
     'for (const each of ["c2", "c1"]) { ¦ if (each > "c1") continue ¦ if (each === id) this.io.reply(each) }',

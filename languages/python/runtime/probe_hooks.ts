@@ -12,6 +12,7 @@ interface Latest {
 }
 
 type Hook = (probe: Probe, site: number, pointer: Pointer) => void;
+type CreateReader = (pointer: Pointer) => ProbedValue["read"];
 
 /**
  * The functions that a program calls after `inside/probe/instrumenting.py` has rewritten it. A
@@ -23,6 +24,7 @@ export class ProbeHooks {
   readonly #python: Interpreter;
   readonly #module: Pointer;
   readonly #values: ProbedValues;
+  readonly #createReader: CreateReader;
   /** The program's code objects, with their sites if they are functions. */
   readonly #functions = new Map<Pointer, number | undefined>();
   #sites: readonly Site[] = [];
@@ -30,8 +32,9 @@ export class ProbeHooks {
   readonly #latestOfCallers: (Latest | undefined)[] = [];
 
   /** Compiles a program a second time. Call it before the top level runs. */
-  constructor(python: Interpreter, source: string) {
+  constructor(python: Interpreter, source: string, createReader: CreateReader) {
     this.#python = python;
+    this.#createReader = createReader;
     this.#module = python.run("import_module", python.strings.write("probing"));
     this.#values = new ProbedValues(python, this.#module);
     const hooks: Record<string, HostFunction> = {
@@ -158,7 +161,9 @@ export class ProbeHooks {
     const { kind, name, role, parent = site } = this.#sites[site];
     const isSelf = kind === "name" && name === "self";
     const isShown = !isSelf || (role !== "object" && role !== "parameter");
-    const value = this.#values.read(pointer, isShown && this.#probe!.wants === "contents");
+    const plain = this.#values.read(pointer, isShown && this.#probe!.wants === "contents");
+    const hasReader = plain.object !== undefined && this.#probe!.wantsReader?.(site);
+    const value = hasReader ? { ...plain, read: this.#createReader(pointer) } : plain;
     if (!isShown) return value;
     const { name: use = "" } = this.#sites[parent];
     const isKey = role === "key" || (use === "member" && site === parent + 1) ||

@@ -88,7 +88,8 @@ export class RunningProgram {
     compileProgram(python, meter, program);
     if (listeners.probe !== undefined) {
       meter.perCall = PROBED_CALL_FUEL;
-      this.#hooks = meter.guard(() => new ProbeHooks(python, program.source));
+      const createReader = this.#createReader.bind(this);
+      this.#hooks = meter.guard(() => new ProbeHooks(python, program.source, createReader));
     }
     this.loaded = loadProgram(python, meter, program);
     this.outline = meter.guard(() => this.#hooks?.readOutline(program.source));
@@ -271,6 +272,13 @@ export class RunningProgram {
     } finally {
       this.#caller = outerCaller;
     }
+  }
+
+  /** Returns a function that copies an object for a probe. It keeps the object alive. */
+  #createReader(pointer: Pointer): () => unknown {
+    const engineValues = this.#caller?.engineValues ?? [];
+    this.#python.hold(pointer);
+    return () => this.meter.guard(() => this.#fieldsReader.read(pointer, engineValues));
   }
 
   #installGlobals(globals: Handle): void {

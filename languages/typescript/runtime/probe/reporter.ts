@@ -32,14 +32,13 @@ export function createReporter(
     const isShown = !(kind === "name" && name === "this" && role === "object");
     return (value: unknown): unknown => {
       if (probe.wants === "nothing") return value;
-      probe.onValue(
-        site,
-        describer.describe(
-          value,
-          isShown && probe.wants === "contents",
-          isShown && probe.wantsParts?.(site),
-        ),
+      const described = describer.describe(
+        value,
+        isShown && probe.wants === "contents",
+        isShown && probe.wantsParts?.(site),
       );
+      const hasReader = described.object !== undefined && probe.wantsReader?.(site);
+      probe.onValue(site, hasReader ? { ...described, read: () => value } : described);
       return value;
     };
   });
