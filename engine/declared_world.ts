@@ -1,4 +1,4 @@
-import type { Action, Roles } from "./types.ts";
+import type { Action, Roles, Trace } from "./types.ts";
 
 /**
  * The conditions under which an exercise's programs must work. The table of limits in its README,
@@ -8,6 +8,8 @@ export interface DeclaredWorld {
   readonly nodes: ClusterSizes;
   /** Roles in the task: `{ n1: "Bank", others: "Shop" }`. Default: runs show only ids. */
   readonly roles?: Roles;
+  /** True if each node keeps a log as in Raft. Runs then show its entries by index and term. */
+  readonly hasLog?: boolean;
   /** The faults that may happen. All others never do. */
   readonly faults: readonly Fault[];
   /** Maximum duration of one crash, pause or partition. Default: `OUTAGE_MS_MAX`. */
@@ -97,6 +99,11 @@ export const OUTAGE_MS_MAX = 300_000;
 
 /** Maximum deviation of a drifting clock's rate, as a share of the true rate. */
 export const CLOCK_DRIFT_MAX = 0.05;
+
+/** Returns the declarations that a trace repeats for its readers. */
+export function selectTraceFields(world?: DeclaredWorld): Pick<Trace, "roles" | "hasLog"> {
+  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
+}
 
 /** Returns whether the world has the fault that an action causes. Other actions are always allowed. */
 export function allowsAction({ faults }: DeclaredWorld, action: Action): boolean {

@@ -313,7 +313,7 @@ class SuiteRun {
         plan,
         check,
         seed: shrunk.seed,
-        roles: this.#suite.world?.roles,
+        declaredWorld: this.#suite.world,
         exports: this.#suite.exports,
         run: shrunk,
       });

@@ -451,6 +451,8 @@ export interface Trace {
   readonly nodes: readonly NodeId[];
   /** Absent if all nodes have the same role. Name a node with `nameNode`. */
   readonly roles?: Roles;
+  /** True if the exercise declares that each node keeps a log. Absent in older traces. */
+  readonly hasLog?: true;
   /** The nodes that are the exercise's code, by id. Absent if there are none, and in older traces. */
   readonly provided?: Readonly<Record<NodeId, ProvidedCode>>;
   readonly events: readonly TraceEvent[];

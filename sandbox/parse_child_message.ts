@@ -294,6 +294,7 @@ const readCounterexample = objectReader({
     seed: integerReader(0, UINT32_MAX),
     nodes: readIds,
     roles: optionalField(recordReader(readName)),
+    hasLog: optionalField(choiceReader(true)),
     provided: optionalField(recordReader(readProvidedCode)),
     events: listReader(readEvent, LIST_LENGTH_MAX),
   }),

@@ -1,7 +1,8 @@
+import { type DeclaredWorld, selectTraceFields } from "../declared_world.ts";
 import { createWorld, type ScenarioReplay } from "../schedulers/run_scenario.ts";
 import { type Check, type Plan, type RunContext, scenarioOfRun, type Suite } from "../suite.ts";
 import { type CheckResult, type Counterexample, TRACE_VERSION } from "../types.ts";
-import type { NodeId, Roles, Stall, TraceEvent, Violation } from "../types.ts";
+import type { NodeId, Stall, TraceEvent, Violation } from "../types.ts";
 import { describeStart, listProvidedNodes } from "../world/recorder.ts";
 import { abridgeEvents } from "./abridge_events.ts";
 import { addCalls } from "./add_calls.ts";
@@ -27,7 +28,7 @@ export interface FailureReportOptions {
   readonly plan: Plan;
   readonly check: FailedCheck;
   readonly seed: number;
-  readonly roles?: Roles;
+  readonly declaredWorld?: DeclaredWorld;
   /** The suite's exports. Without them, the trace has no calls, and the check's calls no output. */
   readonly exports?: Suite["exports"];
   /** The failing run and its violation. */
@@ -41,7 +42,7 @@ const START_LENGTH_MAX = 20_000;
 
 /** Turns a failing run into a message for the learner and a counterexample that can be replayed. */
 export function buildFailureReport(options: FailureReportOptions): CheckResult {
-  const { runContext, plan, check, seed, roles, exports = {}, run } = options;
+  const { runContext, plan, check, seed, declaredWorld, exports = {}, run } = options;
   const { schedule, violation, world } = run;
   const culprit = violation.steps.at(-1) ?? world.step;
   const events = run.events.slice(0, countEventsToShow(violation, world));
@@ -95,7 +96,7 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const trace = addCalls({
     ...counterexample.trace,
     nodes: listLanes(counterexample, namedNodes),
-    ...roles && { roles },
+    ...selectTraceFields(declaredWorld),
     events: abridgeEvents(counterexample),
   }, { ...repeatable, monitor, exports, violation });
   const lastStep = trace.events.length;

@@ -1,3 +1,4 @@
+import { selectTraceFields } from "../declared_world.ts";
 import { abridgeEvents } from "./abridge_events.ts";
 import { addCalls } from "./add_calls.ts";
 import { readViolationDetails } from "./build_failure_report.ts";
@@ -290,7 +291,7 @@ function buildReplayedRun(
     slug: suite.slug,
     seed: claim.seed,
     nodes: world.nodes,
-    ...suite.world?.roles && { roles: suite.world.roles },
+    ...selectTraceFields(suite.world),
     ...listProvidedNodes(world),
     events: run.events.slice(0, eventsMax),
   } as const;

@@ -46,7 +46,7 @@ export function reproduceFailure(
     plan,
     check,
     seed: claim.seed,
-    roles: suite.world?.roles,
+    declaredWorld: suite.world,
     exports: suite.exports,
     run: { ...run, violation },
   });

@@ -1,6 +1,28 @@
-import type { Trace } from "@/engine/types.ts";
+/** Finds a program's log by the shapes and values of its fields, whatever their names are. */
+import type { DataTypes, Trace } from "@/engine/types.ts";
+import { selectTypes } from "@/engine/world/data_types.ts";
+import { CUT, toJson } from "@/engine/world/to_json.ts";
 import type { NodeView } from "./cluster_state.ts";
-import type { ProgramHistory } from "./program_history.ts";
+import { formatBriefly } from "./format_briefly.ts";
+import {
+  collectEvidence,
+  isWholeNumber,
+  type LogEvent,
+  nameCommand,
+  NO_COMMAND,
+} from "./log_evidence.ts";
+import {
+  findLayout,
+  isContainer,
+  isKeyed,
+  listSlots,
+  type LogLayout,
+  nameItem,
+  readPath,
+  type Slot,
+} from "./log_layout.ts";
+import { findOffsetFields, readOffset } from "./log_offset.ts";
+import { listOffsetClues, type LogState } from "./offset_clues.ts";
 
 /** Where a program keeps its log, and how it numbers the entries. */
 export interface LogField {
@@ -19,24 +41,101 @@ export interface Log {
 
 export interface LogEntry {
   readonly index: number;
-  /** Its key or position in the program's collection. */
+  /** Its key or position in the program's collection, as in the paths of the trace's changes. */
   readonly key: string;
   /** All of it, as the trace has it. */
   readonly value: unknown;
   readonly term?: number;
+  /** A client's command or its body. Null if the entry has none. */
+  readonly command: unknown;
   /** Its command in short: the body, without quotes if it is a word. */
   readonly label: string;
 }
 
-/** Returns undefined if the exercise has no log, or if the numbering of this program's is unsure. */
+/** The label of an entry without a command. */
+const NO_COMMAND_LABEL = "no-op";
+
+/**
+ * Returns undefined if the exercise has no log, or if the numbering of this program's is unsure.
+ *
+ * @param histories each node's state after each step: see `listProgramHistories`.
+ */
 export function findLog(
-  _trace: Trace,
-  _histories: readonly ProgramHistory[],
+  trace: Pick<Trace, "hasLog"> & { readonly events: readonly LogEvent[] },
+  histories: readonly (readonly LogState[])[],
 ): LogField | undefined {
-  return undefined;
+  if (!trace.hasLog) return undefined;
+  const { events } = trace;
+  const evidence = collectEvidence(events);
+  const recorded = new Set(histories.flat().map(({ fields }) => fields));
+  const layout = findLayout([...recorded], evidence);
+  const base = layout && findBase(histories, layout);
+  if (layout === undefined || base === undefined) return undefined;
+  const clues = histories.flatMap((history) =>
+    listOffsetClues(history, { events, evidence, layout, base })
+  );
+  // Keys tell the indices even if no field tells where the snapshot ends.
+  const hasKeys = clues.every(({ fields }) => isKeyed(readPath(fields, layout.path), layout));
+  const offsetFields = findOffsetFields(clues, evidence, layout.path) ?? (hasKeys ? [] : undefined);
+  if (offsetFields === undefined) return undefined;
+  return {
+    path: layout.path,
+    read({ fields, fieldTypes }) {
+      const collection = readPath(fields, layout.path);
+      const offsets = offsetFields.map((field) => readOffset(fields, field, recorded.has(fields)));
+      const snapshotIndex = offsets.length === 0 ? 0 : offsets.find(isWholeNumber);
+      if (!isContainer(collection) || snapshotIndex === undefined) return undefined;
+      const first = isKeyed(collection, layout) ? base : base + snapshotIndex;
+      const types = selectTypes(fieldTypes, ...layout.path);
+      const entries = listSlots(collection, layout)
+        .filter(({ place, item }) =>
+          first + place > snapshotIndex && (isContainer(item) || item === CUT)
+        )
+        .map((slot) => ({ index: first + slot.place, ...describeSlot(slot, layout, types) }));
+      return { snapshotIndex, entries };
+    },
+  };
 }
 
 /** Returns whether a node has applied this entry's command at this entry's index. */
-export function isApplied(_entry: LogEntry, _state: Pick<NodeView, "applied">): boolean {
-  return false;
+export function isApplied(
+  { index, command }: LogEntry,
+  { applied }: Pick<NodeView, "applied">,
+): boolean {
+  return command !== CUT && applied.has(index) &&
+    nameCommand(applied.get(index)) === nameCommand(command);
+}
+
+/**
+ * Returns the index of the item at place 0: 1 if a node's first entry goes there, and 0 if that place
+ * has a placeholder or stays empty. Returns undefined if the nodes disagree.
+ */
+function findBase(
+  histories: readonly (readonly LogState[])[],
+  layout: LogLayout,
+): number | undefined {
+  const bases = new Set<number>();
+  for (const history of histories) {
+    const first = history.map(({ fields }) => readPath(fields, layout.path))
+      .find((collection) => isContainer(collection) && Object.keys(collection).length > 0);
+    const [slot] = first ? listSlots(first, layout) : [];
+    if (slot === undefined) continue;
+    if (slot.place === 0) bases.add(nameItem(slot.item, layout) === undefined ? 0 : 1);
+    else if (slot.place === 1 && isKeyed(first, layout)) bases.add(0);
+  }
+  return bases.size === 1 ? [...bases][0] : undefined;
+}
+
+function describeSlot(
+  { key, item }: Slot,
+  layout: LogLayout,
+  types: DataTypes | undefined,
+): Omit<LogEntry, "index"> {
+  const term = readPath(item, layout.termPath);
+  const stored = readPath(item, layout.commandPath);
+  const command = nameCommand(stored) === NO_COMMAND ? null : toJson(stored);
+  const label = command === null
+    ? NO_COMMAND_LABEL
+    : formatBriefly(command, selectTypes(types, key, ...layout.commandPath));
+  return { key, value: item, ...isWholeNumber(term) && { term }, command, label };
 }

@@ -159,7 +159,7 @@ export function toPublicCounterexample(counterexample: Counterexample): Countere
     counterexample;
   const { label, sentence, namedSteps, position, exception, stall, operations } = counterexample;
   const { firstNaN, start, output } = counterexample;
-  const { version, slug, nodes, roles, provided, events } = trace;
+  const { version, slug, nodes, roles, hasLog, provided, events } = trace;
   return {
     check,
     plan,
@@ -172,6 +172,7 @@ export function toPublicCounterexample(counterexample: Counterexample): Countere
       seed: trace.seed,
       nodes,
       ...roles && { roles },
+      ...hasLog && { hasLog },
       ...provided && { provided },
       events,
     },
