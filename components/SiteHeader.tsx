@@ -22,16 +22,19 @@ export function SiteHeader({ accountName, isStaff, path, searchBox, unreadCount 
 }) {
   return (
     <header class="sticky top-0 z-20 border-b border-line bg-paper">
-      <div class="mx-auto flex h-14 max-w-[84rem] items-center gap-1.5 px-3 sm:gap-4 sm:px-8 md:gap-8">
+      <div class="site-bar mx-auto flex h-14 max-w-[84rem] items-center gap-1.5 px-3 sm:gap-4 sm:px-8 md:gap-8">
         <a
           href="/"
           class="touch flex shrink-0 items-center gap-2.5 text-[1.0625rem] font-semibold tracking-tight"
         >
           <Logo />
-          <span class="hidden sm:inline">Truthlab</span>
-          <span class="sr-only sm:hidden">Truthlab, home</span>
+          <span aria-hidden="true" class="site-extra hidden sm:inline">Truthlab</span>
+          <span class="sr-only">Truthlab, home</span>
         </a>
-        <nav aria-label="Main" class="flex items-center text-[0.9375rem] font-medium sm:gap-1">
+        <nav
+          aria-label="Main"
+          class="site-extra flex items-center text-[0.9375rem] font-medium sm:gap-1"
+        >
           <a
             href="/chapter"
             class={LINK_CLASS}
@@ -46,7 +49,7 @@ export function SiteHeader({ accountName, isStaff, path, searchBox, unreadCount 
           <NotificationsLink unreadCount={unreadCount} />
           {searchBox}
           {/* On narrow screens, this switch is in the footer. */}
-          <div class="hidden sm:block">
+          <div class="site-extra hidden sm:block">
             <ThemeSwitch path={path} />
           </div>
           <AccountLink name={accountName} />
@@ -80,7 +83,7 @@ function NotificationsLink({ unreadCount }: { unreadCount: number }) {
   return (
     <a
       href="/notifications"
-      class="touch relative -mr-1.5 inline-flex h-9 w-7 items-center justify-center rounded-full text-ink hover:bg-sunken sm:mr-0 sm:w-9"
+      class="site-extra touch relative -mr-1.5 inline-flex h-9 w-7 items-center justify-center rounded-full text-ink hover:bg-sunken sm:mr-0 sm:w-9"
     >
       <svg
         viewBox="0 0 20 20"

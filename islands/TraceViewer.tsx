@@ -3,14 +3,21 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { DataLanguage } from "@/components/DataText.tsx";
 import { FailureCause } from "@/components/failure/FailureCause.tsx";
-import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp.tsx";
-import { OperationBars } from "@/components/OperationBars.tsx";
+import {
+  type ExerciseHelp,
+  FailureHelp,
+  FailureHint,
+  QuotedRule,
+} from "@/components/failure/FailureHelp.tsx";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
 import type { Counterexample, Output } from "@/engine/types.ts";
-import type { StoryRow } from "@/explanations/story/story.ts";
+import { planBoard } from "@/explanations/board/plan_board.ts";
+import { chooseTaskRule } from "@/explanations/rules/task_rules.ts";
+import type { Story, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { getLanguage } from "@/languages/languages.ts";
+import { Board } from "./board/Board.tsx";
 import { AnswerPanel, AnswerShortcut } from "./debugger/AnswerPanel.tsx";
 import type { CodeDisplay } from "./debugger/shown_step.ts";
 import { useDebugger } from "./debugger/use_debugger.ts";
@@ -22,7 +29,7 @@ import { RunNotice } from "./trace_viewer/RunNotice.tsx";
 import { RunPanels } from "./trace_viewer/RunPanels.tsx";
 import { fitsBelowRow, SelectableStory } from "./trace_viewer/SelectableStory.tsx";
 import type { SharedRun } from "./trace_viewer/share_link.ts";
-import { DETAILS_PANEL, usePanels } from "./trace_viewer/use_panels.ts";
+import { DATA_PANEL, OUTPUT_PANEL, RULE_PANEL, usePanels } from "./trace_viewer/use_panels.ts";
 import { type Replayer, useReplayer } from "./trace_viewer/use_replayer.ts";
 import { useRunActions } from "./trace_viewer/use_run_actions.ts";
 import {
@@ -44,8 +51,10 @@ export interface TraceViewerProps extends SharedRun {
   readonly display?: CodeDisplay;
   /** The exercise's rules and hints. */
   readonly help?: ExerciseHelp;
-  /** Content below the failure's message. Default: the check's rule and hint in `help`. */
-  readonly hint?: ComponentChildren;
+  /** The stage whose check has failed, for choosing among those. */
+  readonly stage?: number;
+  /** Content below the hint. */
+  readonly extraHelp?: ComponentChildren;
   /**
    * True if the program is an example from the course with a deliberate mistake. Its run is neither
    * compared with a correct one nor saved as a test.
@@ -61,14 +70,12 @@ export interface TraceViewerProps extends SharedRun {
  * Shows a run step by step: what happened, the state of every node, and alternative continuations.
  */
 export default function TraceViewer(props: TraceViewerProps) {
-  const { counterexample, help } = props;
-  const hint = props.hint ??
-    (help && <FailureHelp help={help} failure={{ ...props, name: counterexample.check }} />);
+  const { counterexample } = props;
   const { events } = counterexample.trace;
   const Viewer = events.length > 0 ? Run : FailedStart;
   const renderRun = (display: CodeDisplay) => (
     <DataLanguage.Provider value={events.some(({ types }) => types) ? undefined : props.language}>
-      <Viewer {...props} hint={hint} display={display} />
+      <Viewer {...props} display={display} />
     </DataLanguage.Provider>
   );
   if (props.display !== undefined) return renderRun(props.display);
@@ -82,9 +89,7 @@ interface RunProps extends TraceViewerProps {
 }
 
 function Run(props: RunProps) {
-  const { submission, readProgram, display, hint, isExample, promise, message, counterexample } =
-    props;
-  const { language } = props;
+  const { submission, readProgram, isExample, promise, message, counterexample, language } = props;
   const shared = { promise, message, counterexample, language };
   const replayer = useReplayer(counterexample.trace.slug, getLanguage(language).name, submission);
   const branches = useRunBranches({ shared, replayer });
@@ -107,14 +112,11 @@ function Run(props: RunProps) {
     >
       {branches.depth > 0 && <BranchBar key={branches.depth} branches={branches} />}
       <Branch
+        {...props}
         key={`run ${branches.depth}`}
         branches={branches}
         replayer={replayer}
-        submission={submission}
         listPrograms={listPrograms}
-        display={display}
-        hint={hint}
-        isExample={isExample}
         isOthers={props.isOthers ?? isExample}
         isVisible={() => viewer.current !== null && viewer.current.getClientRects().length > 0}
       />
@@ -122,8 +124,7 @@ function Run(props: RunProps) {
   );
 }
 
-interface BranchProps
-  extends Pick<RunProps, "submission" | "display" | "hint" | "isExample" | "isOthers"> {
+interface BranchProps extends RunProps {
   readonly branches: RunBranches;
   readonly replayer: Replayer;
   readonly listPrograms: () => readonly ReplayProgram[];
@@ -132,69 +133,77 @@ interface BranchProps
 
 /** Shows one run: the original one, or a branch of it. */
 function Branch(props: BranchProps) {
-  const { branches, replayer, submission, listPrograms, display, hint, isExample = false } = props;
-  const { run, depth } = branches;
-  const { promise, message, counterexample } = run;
-  const { trace: { events }, culprit } = counterexample;
-  const shared = { promise, message, counterexample, language: run.language };
+  const { branches: { run, depth }, replayer, display, help, isExample = false } = props;
+  const { promise, message, counterexample, start, language } = run;
+  const { trace, culprit, operations } = counterexample;
+  const shared = { promise, message, counterexample, language };
+  const failure = { ...props, name: counterexample.check };
   const { story, steps, shown } = useStory(props);
-  const panels = usePanels();
-  const event = events[steps.row];
+  const plan = useMemo(() => planBoard({ ...counterexample, start }), [trace, start]);
+  const rule = help && depth === 0 ? chooseTaskRule(help.taskRules, failure) : undefined;
+  const output = findOtherOutput(run, shown);
+  const panels = usePanels(rule && RULE_PANEL);
+  useEffect(() => output && panels.open(OUTPUT_PANEL, "none"), [output !== undefined]);
   const debug = useDebugger({ run, replayer, display, steps, panels });
-  const canSave = culprit > 0 && !isExample;
-  const { items, result } = useRunActions(shared, { ...props, canSave });
+  const { items, result } = useRunActions(shared, { ...props, canSave: culprit > 0 && !isExample });
   const menuGroups = [
     { label: "Steps shown", items: shown.viewItems },
     { label: "Keep this run", items },
   ];
-  const notice = <RunNotice result={result} slug={counterexample.trace.slug} />;
-  const controls = <PlaybackControls steps={steps} eventCount={events.length} />;
+  const notice = <RunNotice result={result} slug={trace.slug} />;
+  const tip = run.source === "" ? "" : "Click a value or a gray line to ask why.";
+  const extras = {
+    ...rule && { [RULE_PANEL]: <QuotedRule rule={rule} /> },
+    ...output && { [OUTPUT_PANEL]: <ProgramOutput output={output} /> },
+  };
   const openRow = (row: StoryRow) => {
     if (row.kind === "fold") shown.unfold(row);
-    else if (row.kind === "end" || panels.current === undefined) panels.open(DETAILS_PANEL);
+    else if (row.kind === "end") panels.open(DATA_PANEL);
   };
   return (
     <>
       {depth === 0 && (
         <FailureCause failure={shared} onStep={(step) => steps.go(step - 1)}>
           <AnswerShortcut debug={debug} panels={panels} />
-          {hint}
-          <ProgramOutput output={findOtherOutput(run, shown)} />
+          {help && <FailureHint help={help} failure={failure} />}
+          {props.extraHelp}
         </FailureCause>
       )}
-      <p class="sr-only" role="status">
-        {steps.hasMoved && debug.step > 0 && (
-          <>
-            Step {event.step}: <SentenceText sentence={story.tellStep(event.step).sentence} />
-          </>
-        )}
-      </p>
-      <div class="trace-run">
-        <SelectableStory
-          trace={counterexample.trace}
-          cast={story.cast}
-          rows={shown.rows}
-          causes={shown.causes}
-          steps={steps}
-          logs={run.logs}
-          isAtStart={debug.step === 0}
-          onPress={openRow}
-        >
-          {counterexample.operations && <OperationBars operations={counterexample.operations} />}
-        </SelectableStory>
-        <RunPanels
-          bar={{ panels, controls, menuGroups, notice }}
-          branches={branches}
-          replayer={replayer}
-          submission={submission}
-          listPrograms={listPrograms}
-          steps={steps}
-          story={story}
-          isExample={isExample}
-          debug={debug}
+      <StepAnnouncement story={story} step={steps.hasMoved ? debug.step : 0} />
+      <div class="trace-stage">
+        <Board
+          plan={plan}
+          step={debug.step}
+          hasStart={start.length > 0}
+          operations={operations}
+          onOrigin={debug.showOrigin}
+          showAllFields={() => panels.open(DATA_PANEL, "focus")}
         />
+        <PlaybackControls steps={steps} eventCount={trace.events.length} />
       </div>
+      <SelectableStory
+        {...{ trace, steps, ...shown, cast: story.cast, logs: run.logs }}
+        isAtStart={debug.step === 0}
+        onPress={openRow}
+      />
+      <RunPanels
+        {...{ ...props, isExample, steps, story, debug, plan, extras }}
+        bar={{ panels, tip, menuGroups, notice }}
+      />
     </>
+  );
+}
+
+/** Tells screen readers the step that the reader has selected. */
+function StepAnnouncement({ story, step }: { story: Story; step: number }) {
+  return (
+    <p class="sr-only" role="status">
+      {step > 0 && (
+        <>
+          Step {step}: <SentenceText sentence={story.tellStep(step).sentence} />
+        </>
+      )}
+    </p>
   );
 }
 
@@ -202,7 +211,9 @@ function Branch(props: BranchProps) {
 function useStory({ branches: { run, depth, hasReturned }, isOthers, isVisible }: BranchProps) {
   const { counterexample, message } = run;
   const { trace: { events }, culprit } = counterexample;
-  const story = useMemo(() => tellStory(counterexample, { message, isOthers }), [counterexample]);
+  const story = useMemo(() => tellStory(counterexample, { message, isOthers, hasBoard: true }), [
+    counterexample,
+  ]);
   const steps = useSteps({
     eventCount: events.length,
     startRow: run.startRow ?? story.startStep - 1,
@@ -254,15 +265,16 @@ function listReplayPrograms(
 
 /** Shows a run that failed before its first step: the initial state of each node, and the error. */
 function FailedStart(props: RunProps) {
-  const { counterexample, language, submission, display } = props;
+  const { counterexample, language, submission, display, help } = props;
   const { program: source, exception, trace: { slug, nodes } } = counterexample;
   const replayer = useReplayer(slug, getLanguage(language).name, submission);
   const run = { counterexample, source, isLoading: false, replayProblem: "" };
   const debug = useDebugger({ run, replayer, display, panels: usePanels() });
   return (
-    <section aria-label="The run" class="bg-panel">
+    <section aria-label="The run" class="trace-start-failure bg-panel">
       <FailureCause failure={props}>
-        {props.hint}
+        {help && <FailureHelp help={help} failure={{ ...props, name: counterexample.check }} />}
+        {props.extraHelp}
         <ProgramOutput output={counterexample.output} />
       </FailureCause>
       <div class="space-y-5 px-4 py-4">

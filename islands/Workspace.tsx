@@ -94,25 +94,32 @@ function FramedPanes({ exercise, taskHtml, section, isEmbedded = false }: Worksp
         data-full={panes.maximized}
         data-task-pinned={panes.isTaskPinned || undefined}
       >
-        <WorkspaceHead workspace={workspace} frame={frame} section={section} />
+        <WorkspaceHead workspace={workspace} frame={frame} section={section}>
+          <SideTabs panes={panes} />
+        </WorkspaceHead>
         <PaneTabs panes={panes} layout="one" tabs={WORKSPACE_TABS} />
         <Code workspace={workspace} panes={panes} onClick={begin} />
         <PaneEdge panes={panes} layout="two" edge="code" />
-        <PaneTabs panes={panes} layout="two" tabs={SIDE_TABS}>
-          {panes.canPinTask && (
-            <label class="ml-auto flex items-center gap-1.5 truncate text-sm text-muted">
-              <input type="checkbox" checked={panes.isTaskPinned} onChange={panes.toggleTaskPin} />
-              {panes.isOpen("task") ? "Show task" : "Show hints"}
-            </label>
-          )}
-          <MaximizeButton panes={panes} group={findTabGroup(panes.findLastOpened(SIDE_TABS))} />
-        </PaneTabs>
         <PaneGroup panes={panes} group="task" contents={taskTabs} />
         <PaneEdge panes={panes} layout="three" edge="task" />
         <PaneEdge panes={panes} layout="three" edge="result" />
         <PaneGroup panes={panes} group="result" contents={resultTabs} />
       </div>
     </div>
+  );
+}
+
+function SideTabs({ panes }: { panes: Panes }) {
+  return (
+    <PaneTabs panes={panes} layout="two" tabs={SIDE_TABS}>
+      {panes.canPinTask && (
+        <label class="ml-auto flex items-center gap-1.5 truncate text-sm text-muted">
+          <input type="checkbox" checked={panes.isTaskPinned} onChange={panes.toggleTaskPin} />
+          {panes.isOpen("task") ? "Show task" : "Show hints"}
+        </label>
+      )}
+      <MaximizeButton panes={panes} group={findTabGroup(panes.findLastOpened(SIDE_TABS))} />
+    </PaneTabs>
   );
 }
 

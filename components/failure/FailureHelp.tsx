@@ -11,19 +11,33 @@ export interface ExerciseHelp {
   readonly language: LanguageName;
 }
 
+interface HelpProps {
+  readonly help: ExerciseHelp;
+  readonly failure: Failure;
+}
+
 /** The task's rule and the hint for a failure. Each is left out unless one fits the run. */
-export function FailureHelp({ help, failure }: { help: ExerciseHelp; failure: Failure }) {
+export function FailureHelp({ help, failure }: HelpProps) {
   const rule = chooseTaskRule(help.taskRules, failure);
-  const hint = chooseHint(help.checkHints, failure, help.language);
   return (
     <>
-      {rule !== undefined && <p class="failure-rule">From the task: {renderMarkup(rule)}</p>}
-      {hint !== undefined && (
-        <p class="failure-hint">
-          <b class="text-accent">Hint:</b> {renderMarkup(hint)}
-        </p>
-      )}
+      {rule !== undefined && <QuotedRule rule={rule} />}
+      <FailureHint help={help} failure={failure} />
     </>
+  );
+}
+
+export function QuotedRule({ rule }: { rule: string }) {
+  return <p class="failure-rule">From the task: {renderMarkup(rule)}</p>;
+}
+
+export function FailureHint({ help, failure }: HelpProps) {
+  const hint = chooseHint(help.checkHints, failure, help.language);
+  if (hint === undefined) return null;
+  return (
+    <p class="failure-hint">
+      <b class="text-accent">Hint:</b> {renderMarkup(hint)}
+    </p>
   );
 }
 

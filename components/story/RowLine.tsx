@@ -46,10 +46,10 @@ function Mark({ event, nodes }: { event: TraceEvent; nodes: readonly NodeId[] })
   if (node === null || !nodes.includes(node)) return null;
   return (
     <svg x={toLaneX(nodes.indexOf(node), nodes.length)}>
-      <circle class="story-halo" r="10.5" />
+      <circle class="story-halo" r="9" />
       {kind === "crash" || torn
         ? <path d="M-5 -5l10 10m0 -10l-10 10" />
-        : <circle class="story-dot" r="4.75" />}
+        : <circle class="story-dot" r="4.25" />}
     </svg>
   );
 }

@@ -24,9 +24,7 @@ export const UNEXPLAINED_TEXT = "impossible answer";
  * two bars overlap exactly if their operations are concurrent.
  */
 export function layOutOperations(operations: readonly ClientOperation[]): OperationLane[] {
-  const times = [
-    ...new Set(operations.flatMap((operation) => Object.values(findTimes(operation)))),
-  ].filter((time) => time !== undefined).sort((one, other) => one - other);
+  const times = listTimes(operations);
   const place = (time: number) => times.indexOf(time) / (times.length - 1);
   const bars = operations.map((operation): OperationBar => {
     const { start, end, retry } = findTimes(operation);
@@ -40,6 +38,19 @@ export function layOutOperations(operations: readonly ClientOperation[]): Operat
   return [...Map.groupBy(bars, ({ operation }) => operation.node)]
     .map(([node, bars]) => ({ node, bars }))
     .sort((one, other) => one.node.localeCompare(other.node, "en", { numeric: true }));
+}
+
+/** Returns the place on the axis at which a step has just happened. */
+export function placeStep(operations: readonly ClientOperation[], step: number): number {
+  const times = listTimes(operations);
+  const last = times.findLastIndex((time) => time < step + 1);
+  const place = times[last] >= step ? last : last + 0.5;
+  return Math.max(0, Math.min(1, place / (times.length - 1)));
+}
+
+function listTimes(operations: readonly ClientOperation[]): number[] {
+  return [...new Set(operations.flatMap((operation) => Object.values(findTimes(operation))))]
+    .filter((time) => time !== undefined).sort((one, other) => one - other);
 }
 
 /** Within a step, the command comes before all answers. */

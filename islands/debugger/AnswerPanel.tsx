@@ -16,7 +16,10 @@ interface AnswerPanelProps {
 export function AnswerPanel({ debug, source }: AnswerPanelProps) {
   const { question, reply } = debug.inquiries.at(-1)!;
   const answer = reply?.answer;
-  const fallback = reply === undefined ? "Replaying the run…" : "The run has no record of this.";
+  const unknown = question.kind === "field" ? "which line changed this value" : "this";
+  const fallback = reply === undefined
+    ? "Replaying the run…"
+    : `The run has no record of ${unknown}.`;
   const panel = useRef<HTMLDivElement>(null);
   // The panel grows with its answer. If the reader is waiting there, bring all of it into view.
   useEffect(() => {

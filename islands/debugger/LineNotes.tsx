@@ -6,12 +6,12 @@ import { changeValues, findQuestion, type ShownValues, valuesField } from "./val
 const QUESTION = "Why did this not run?";
 
 /** Widths of the parts of a note around its text, in characters. */
-const WIDTHS = { frame: 1, rounds: 10, more: 4 };
+const WIDTHS = { frame: 1, rounds: 10, more: 4, question: 5 };
 
 interface LineNotesProps {
   readonly view: EditorView;
   readonly line: number;
-  /** Number of characters that fit beside the code. Absent in the strip, which has room for all. */
+  /** Number of characters that fit beside the code. Absent in the line's box, which has room for all. */
   readonly room?: number;
 }
 
@@ -21,7 +21,7 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
   const { ask } = values.shown!;
   const lineNotes = values.notes.get(line) ?? [];
   const notes = room === Infinity ? addStepper(lineNotes) : lineNotes;
-  // The keyboard reaches the same buttons in the strip.
+  // The keyboard reaches the same buttons in the line's box.
   const tabindex = room === Infinity ? undefined : -1;
   const spareRoom = room - measureNotes(values, line);
   const onRound = (round: LineNote["note"]) =>
@@ -42,15 +42,16 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
           tabindex={-1}
           class="value-note note-shortened"
           data-in-answer={notes.some(({ isInAnswer }) => isInAnswer) || undefined}
-          title={`${text}\nClick to open it below the code`}
-          onClick={() => view.dispatch({ effects: changeValues.of({ line }) })}
+          title={`${text}\nClick to see all of it`}
+          onClick={() => view.dispatch({ effects: changeValues.of({ line, isOpen: true }) })}
         >
           {text.length < textRoom ? text : shorten(notes, textRoom - WIDTHS.frame)}
         </button>
       </>
     );
   }
-  const question = line === values.line && spareRoom >= QUESTION.length && findQuestion(values);
+  const question = line === values.line && findQuestion(values);
+  const questionText = values.ranLines.includes(line) ? "Why did the rest not run?" : QUESTION;
   return (
     <>
       {notes.map((note) => (
@@ -67,20 +68,31 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
           type="button"
           tabindex={tabindex}
           class="why-link"
+          aria-label={questionText}
           onClick={() => ask(question)}
         >
-          {values.ranLines.includes(line) ? "Why did the rest not run?" : QUESTION}
+          {spareRoom >= QUESTION.length ? questionText : "Why?"}
         </button>
       )}
     </>
   );
 }
 
-/** Gives the strip a stepper for any line of a loop, whose head may be out of view. */
+/** Gives the line's box a stepper for any line of a loop, whose head may be out of view. */
 function addStepper(notes: readonly LineNote[]): readonly LineNote[] {
   if (notes.some(({ rounds }) => rounds.length > 1)) return notes;
   const first = notes.find(({ allRounds = [] }) => allRounds.length > 1);
   return notes.map((note) => note === first ? { ...note, rounds: note.allRounds! } : note);
+}
+
+/** Tells screen readers the notes of the selected line. */
+export function describeLine({ notes, line = 0 }: ShownValues): string {
+  return `Line ${line}: ${notes.get(line)?.map(formatNote).join("; ") ?? "no values"}`;
+}
+
+/** Returns the room that the question about a line needs at least, in characters. */
+export function measureQuestion(values: ShownValues, line: number): number {
+  return line === values.line && findQuestion(values) ? WIDTHS.question : 0;
 }
 
 /** Returns the room that the notes of a line need, in characters. */

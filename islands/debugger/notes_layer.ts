@@ -1,7 +1,7 @@
 import type { Extension } from "@codemirror/state";
 import { type EditorView, layer, type LayerMarker } from "@codemirror/view";
 import { h, render } from "preact";
-import { LineNotes, measureNotes } from "./LineNotes.tsx";
+import { LineNotes, measureNotes, measureQuestion } from "./LineNotes.tsx";
 import { valuesField } from "./values_field.ts";
 
 /** The font size of a note, relative to that of the code. See debugger.css. */
@@ -43,7 +43,7 @@ function placeNotes(view: EditorView, line: number): LayerMarker | undefined {
   const values = view.state.field(valuesField);
   const own = measureSpace(view, line);
   if (own === undefined) return undefined;
-  const width = measureNotes(values, line);
+  const width = measureNotes(values, line) + measureQuestion(values, line);
   const isNextFree = !values.notes.has(line + 1) && values.line !== line + 1;
   const next = own.room < width && isNextFree ? measureSpace(view, line + 1) : undefined;
   const isBelow = next !== undefined &&

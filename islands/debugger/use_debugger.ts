@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { DebugQuestion, Link } from "@/debugger/protocol.ts";
-import { ANSWER_PANEL, type Panels } from "../trace_viewer/use_panels.ts";
+import type { Origin } from "@/explanations/board/board.ts";
+import { ANSWER_PANEL, type Panels, RULE_PANEL } from "../trace_viewer/use_panels.ts";
 import type { Replayer } from "../trace_viewer/use_replayer.ts";
 import type { StepSelection } from "../trace_viewer/use_steps.ts";
 import type { CodeDisplay, Target } from "./shown_step.ts";
@@ -31,6 +32,8 @@ export interface Debugger {
   /** The link that the code shows. */
   readonly chosen: Place | undefined;
   ask(question: DebugQuestion): void;
+  /** Goes to the step that last changed a value of the board, and to its line if that is known. */
+  showOrigin(origin: Origin): void;
   showAllLinks(): void;
   back(): void;
   /** Shows a place in the story and in the code. */
@@ -51,21 +54,30 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
   const { step, node, target, chosen, choose } = usePlace(run, steps);
   const [inquiries, setInquiries] = useState<readonly Inquiry[]>([]);
   const recording = useRecording(run, replayer, step);
-  const ask = async (question: DebugQuestion): Promise<void> => {
+  const inquire = async (question: DebugQuestion): Promise<void> => {
     const asked: Inquiry = { question };
     setInquiries((all) => [...all.filter(({ reply }) => reply?.answer), asked]);
+    const reply = await recording.request(question);
+    setInquiries((all) => all.map((each) => each === asked ? { question, reply } : each));
+  };
+  const ask = (question: DebugQuestion): void => {
     steps?.pause();
     display.open("result");
     panels.open(ANSWER_PANEL, "focus");
-    const reply = await recording.request(question);
-    setInquiries((all) => all.map((each) => each === asked ? { question, reply } : each));
+    inquire(question);
+  };
+  const showOrigin = ({ node, step, place, path }: Origin): void => {
+    choose({ node, step });
+    if (!canDebug(run) || place === "timer") return;
+    panels.open(ANSWER_PANEL, "none");
+    inquire({ kind: "field", node, step, path, ...place === "disk" && { isOnDisk: true } });
   };
   const stall = useStallReply(run, recording);
   useEffect(() => {
     // Most failures are no stalls, and have no answer. A stall says why it has none.
     if (!stall?.answer && !(stall?.notice && run.counterexample.stall)) return;
     setInquiries((all) => [{ question: { kind: "stall" }, reply: stall }, ...all]);
-    if (panels.current === undefined) panels.open(ANSWER_PANEL, "none");
+    if ([undefined, RULE_PANEL].includes(panels.current)) panels.open(ANSWER_PANEL, "none");
   }, [stall]);
 
   const answer = inquiries.at(-1)?.reply?.answer;
@@ -96,7 +108,11 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
     inquiries,
     links,
     step,
-    showAllLinks: () => setShowsAll(true),
+    showOrigin,
+    showAllLinks() {
+      setShowsAll(true);
+      panels.open(ANSWER_PANEL);
+    },
     chosen,
     ask,
     back() {

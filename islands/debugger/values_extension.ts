@@ -8,26 +8,30 @@ import {
   lineNumberMarkers,
   type Panel,
   showPanel,
+  showTooltip,
+  type Tooltip,
+  type TooltipView,
 } from "@codemirror/view";
 import { h, render } from "preact";
+import { describeLine, LineNotes } from "./LineNotes.tsx";
 import { notesLayer } from "./notes_layer.ts";
 import { goToRanLine, scrollToValues } from "./scroll_to_values.ts";
 import type { ShownStep } from "./shown_step.ts";
-import { changeValues, valuesField } from "./values_field.ts";
-import { ValuesStrip } from "./ValuesStrip.tsx";
+import { StepLabel } from "./StepLabel.tsx";
+import { changeValues, findQuestion, valuesField } from "./values_field.ts";
 
 /** Editor extension that shows what a step did: the lines that ran, and their values. */
 export const valuesExtension: Extension = [
   valuesField,
   notesLayer,
   scrollToValues,
-  EditorView.editorAttributes.of({ class: "cm-with-values" }),
   EditorView.decorations.compute([valuesField], markStatements),
   lineNumberMarkers.compute([valuesField], markLinks),
-  showPanel.from(valuesField, ({ shown }) => shown === undefined ? null : createStrip),
+  showPanel.from(valuesField, ({ shown }) => shown === undefined ? null : createLabel),
+  showTooltip.compute([valuesField], placeOpenLine),
   keymap.of([
-    { key: "F4", run: (view) => goToRanLine(view, 1), shift: (view) => goToRanLine(view, -1) },
-    { key: "F9", run: focusStrip },
+    { key: "F4", run: (view) => visitRanLine(view, 1), shift: (view) => visitRanLine(view, -1) },
+    { key: "F9", run: openLine },
   ]),
 ];
 
@@ -35,7 +39,9 @@ export const valuesExtension: Extension = [
 export function showStep(view: EditorView, shown: ShownStep | undefined): void {
   const target = shown?.target;
   const isSameTarget = target === view.state.field(valuesField).shown?.target;
-  const change = isSameTarget ? { shown } : { shown, line: target?.line, round: target?.note };
+  const change = isSameTarget
+    ? { shown }
+    : { shown, line: target?.line, round: target?.note, isOpen: false };
   view.dispatch({ effects: changeValues.of(change) });
 }
 
@@ -63,15 +69,50 @@ function markLinks(state: EditorState): RangeSet<GutterMarker> {
   return RangeSet.of(lines.map((line) => linkMarker.range(state.doc.line(line).from)), true);
 }
 
-function createStrip(view: EditorView): Panel {
+function createLabel(view: EditorView): Panel {
   const dom = document.createElement("div");
-  const update = () => render(h(ValuesStrip, { view }), dom);
+  const update = () => render(h(StepLabel, { view }), dom);
   update();
   return { dom, update };
 }
 
-function focusStrip(view: EditorView): boolean {
-  const line = view.dom.querySelector<HTMLElement>(".values-line");
-  (line?.querySelector("button") ?? line)?.focus();
-  return line !== null;
+function visitRanLine(view: EditorView, by: 1 | -1): boolean {
+  if (!goToRanLine(view, by)) return false;
+  view.dispatch({ effects: EditorView.announce.of(describeLine(view.state.field(valuesField))) });
+  return true;
+}
+
+function openLine(view: EditorView): boolean {
+  const values = view.state.field(valuesField);
+  const { line = 0, notes } = values;
+  if (!notes.has(line) && !findQuestion(values)) return false;
+  view.dispatch({ effects: changeValues.of({ isOpen: true }) });
+  return true;
+}
+
+function placeOpenLine(state: EditorState): Tooltip | null {
+  const { isOpen, line } = state.field(valuesField);
+  return isOpen && line ? { pos: state.doc.line(line).from, create: createLineBox } : null;
+}
+
+/** Creates the box with all notes of a line. It has the focus until it closes. */
+function createLineBox(view: EditorView): TooltipView {
+  const dom = document.createElement("div");
+  const close = () => view.dispatch({ effects: changeValues.of({ isOpen: false }) });
+  const update = () => {
+    const line = view.state.field(valuesField).line!;
+    dom.ariaLabel = `Values of line ${line}`;
+    render(h(LineNotes, { view, line }), dom);
+  };
+  Object.assign(dom, { className: "values-line", role: "group", tabIndex: -1 });
+  dom.addEventListener("keydown", (event) => {
+    if (event.key !== "Escape" || dom.querySelector("dialog[open]")) return;
+    event.preventDefault();
+    view.focus();
+    close();
+  });
+  update();
+  // The box is still far away when it is mounted.
+  const mount = () => (dom.querySelector("button") ?? dom).focus({ preventScroll: true });
+  return { dom, update, mount };
 }

@@ -16,8 +16,10 @@ export interface ShownValues extends Choices {
 
 interface Choices {
   readonly shown?: ShownStep;
-  /** The line in the strip below the code. It follows the cursor and the links of an answer. */
+  /** The selected line. It follows the cursor and the links of an answer. */
   readonly line?: number;
+  /** True while a box below that line shows all its notes. */
+  readonly isOpen?: boolean;
   /** The note whose round the reader has chosen. */
   readonly round?: Note;
 }
@@ -31,13 +33,13 @@ export const valuesField = StateField.define<ShownValues>({
   update(previous, transaction) {
     const change = readChange(transaction);
     if (change === undefined && !transaction.docChanged) return previous;
-    const { shown, line, round } = { ...previous, ...change };
+    const { shown, line, round, isOpen } = { ...previous, ...change };
     if (shown === undefined) return NO_VALUES;
     if (!transaction.newDoc.eq(transaction.startState.toText(shown.source))) {
       return { ...NO_VALUES, shown, isOutdated: true };
     }
     const notes = chooseNotes(shown, round);
-    return { shown, line, round, isOutdated: false, notes, ...splitStatements(shown) };
+    return { shown, line, round, isOpen, isOutdated: false, notes, ...splitStatements(shown) };
   },
 });
 
@@ -50,7 +52,9 @@ export function findQuestion({ shown, skipped, line = 0 }: ShownValues): DebugQu
 }
 
 function readChange({ effects, selection, newDoc }: Transaction): Choices | undefined {
-  if (selection !== undefined) return { line: newDoc.lineAt(selection.main.head).number };
+  if (selection !== undefined) {
+    return { line: newDoc.lineAt(selection.main.head).number, isOpen: false };
+  }
   return effects.find((effect) => effect.is(changeValues))?.value;
 }
 

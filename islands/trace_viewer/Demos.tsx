@@ -32,7 +32,7 @@ export function Demos({ slug, language, readProgram, display, opening, offersOth
   const [shown, setShown] = useState<ShownDemo>();
   const [status, setStatus] = useState("");
   const section = useRef<HTMLElement>(null);
-  // Scroll to the run, so that it fills the pane.
+  // In a small window, the pane scrolls to the run.
   useEffect(() => {
     if (shown !== undefined && shown.props.counterexample !== opening?.run) {
       section.current!.scrollIntoView();
@@ -73,7 +73,7 @@ export function Demos({ slug, language, readProgram, display, opening, offersOth
             key={demo.name}
             type="button"
             aria-pressed={demo.name === shown?.name}
-            onClick={() => play(demo)}
+            onClick={() => demo.name === shown?.name ? setShown(undefined) : play(demo)}
           >
             {demo.name}
           </button>

@@ -1,27 +1,35 @@
+import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
+import { DataText } from "@/components/DataText.tsx";
+import { collectMessages } from "@/components/story/collect_messages.ts";
 import { FinalStates } from "@/components/story/FinalStates.tsx";
 import { StepData } from "@/components/story/StepData.tsx";
+import type { BoardPlan } from "@/explanations/board/plan_board.ts";
+import { formatData } from "@/explanations/format_trace_data.ts";
+import { listClusterStates } from "@/explanations/state/cluster_state.ts";
 import type { Story } from "@/explanations/story/story.ts";
+import { AllFields } from "../board/AllFields.tsx";
 import { AnswerPanel } from "../debugger/AnswerPanel.tsx";
 import type { Debugger } from "../debugger/use_debugger.ts";
 import { CheckStrip } from "./CheckStrip.tsx";
-import { PanelBar, type PanelBarProps } from "./PanelBar.tsx";
+import { Dock, type DockProps } from "./Dock.tsx";
 import { RunComparison } from "./RunComparison.tsx";
-import { NodeStates } from "./NodeStates.tsx";
 import { fitsBelowRow } from "./SelectableStory.tsx";
-import { listProgramHistories } from "@/explanations/state/program_history.ts";
-import { ANSWER_PANEL, DETAILS_PANEL } from "./use_panels.ts";
+import { ANSWER_PANEL, DATA_PANEL } from "./use_panels.ts";
 import type { Replayer } from "./use_replayer.ts";
 import type { RunBranches } from "./use_run_branches.ts";
 import type { StepSelection } from "./use_steps.ts";
 import { type ReplayProgram, WhatIf } from "./WhatIf.tsx";
 
 export interface RunPanelsProps {
-  readonly bar: Omit<PanelBarProps, "contents">;
+  readonly bar: Omit<DockProps, "contents">;
+  /** The contents of the panels about the failure, by their labels. */
+  readonly extras: Readonly<Record<string, ComponentChildren>>;
+  readonly plan: BoardPlan;
   readonly branches: RunBranches;
   readonly replayer: Replayer;
-  readonly submission: string | undefined;
+  readonly submission?: string;
   readonly listPrograms: () => readonly ReplayProgram[];
   readonly steps: StepSelection;
   readonly story: Story;
@@ -40,9 +48,8 @@ export function RunPanels(props: RunPanelsProps) {
     ...props.debug.inquiries.length > 0 && {
       [ANSWER_PANEL]: <AnswerPanel debug={props.debug} source={source} />,
     },
-    [DETAILS_PANEL]: steps.endRow
-      ? <FinalStates run={counterexample} />
-      : <StepDetails {...props} />,
+    ...props.extras,
+    [DATA_PANEL]: steps.endRow ? <FinalStates run={counterexample} /> : <StepDetails {...props} />,
     "What if": (
       <WhatIf
         branches={branches}
@@ -58,24 +65,45 @@ export function RunPanels(props: RunPanelsProps) {
     },
     "Checks": <CheckStrip judgements={judgements} events={events} steps={steps} isDemo={isDemo} />,
   };
-  return <PanelBar {...bar} contents={contents} />;
+  return <Dock {...bar} contents={contents} />;
 }
 
-/** The raw data of the selected step, and the state of the nodes after it. */
-function StepDetails({ branches, steps: { row } }: RunPanelsProps) {
-  const { counterexample, start, logs, isLoading } = branches.run;
+/** The raw data of the selected step, and all that is known about the nodes and the network after it. */
+function StepDetails({ branches, plan, debug: { step } }: RunPanelsProps) {
+  const { counterexample, logs } = branches.run;
   const { trace } = counterexample;
-  const event = trace.events[row];
-  const histories = useMemo(() => listProgramHistories({ ...counterexample, start }), [start]);
+  const messages = useMemo(() => collectMessages(trace), [trace]);
+  const inFlight = messages.filter(({ sentRow, endRow = Infinity }) =>
+    sentRow < step && endRow >= step
+  );
+  const states = useMemo(() => listClusterStates(counterexample), [trace]);
+  const cutLinks = [...states[step].cutLinks];
   return (
     <>
-      <div role="group" aria-label="This step">
-        <StepData event={event} trace={trace} />
-        {!fitsBelowRow(logs[event.step]) && <ConsoleOutput logs={logs[event.step] ?? []} />}
-      </div>
-      {isLoading
-        ? <p class="text-sm text-muted">Loading the state…</p>
-        : <NodeStates views={histories.map((history) => history[row + 1])} />}
+      <AllFields plan={plan} step={step} />
+      {step > 0 && (
+        <div role="group" aria-label="This step">
+          <StepData event={trace.events[step - 1]} trace={trace} />
+          {!fitsBelowRow(logs[step]) && <ConsoleOutput logs={logs[step] ?? []} />}
+        </div>
+      )}
+      {cutLinks.length > 0 && (
+        <p class="text-sm text-bad">Links that are cut: {cutLinks.join(", ")}</p>
+      )}
+      {inFlight.length > 0 && (
+        <details class="text-sm">
+          <summary class="underline decoration-line underline-offset-4">
+            {inFlight.length === 1 ? "1 message" : `${inFlight.length} messages`} in flight
+          </summary>
+          <ul class="mt-1 space-y-1">
+            {inFlight.map(({ name, payload, types }) => (
+              <li key={name} class="break-words font-mono text-[0.8125rem]">
+                <strong>{name}</strong> <DataText text={formatData(payload, types)} />
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
     </>
   );
 }

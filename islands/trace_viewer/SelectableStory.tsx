@@ -1,4 +1,3 @@
-import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
 import { RowLine } from "@/components/story/RowLine.tsx";
@@ -10,7 +9,7 @@ import type { StoryRow } from "@/explanations/story/story.ts";
 import { useSelectionInView } from "./use_selection_in_view.ts";
 import type { StepSelection } from "./use_steps.ts";
 
-/** Maximum number of printed lines below a row. Longer output is in the step's details. */
+/** Maximum number of printed lines below a row. Longer output is in the step's data. */
 const PRINTED_LINES_MAX = 3;
 
 interface SelectableStoryProps {
@@ -26,13 +25,11 @@ interface SelectableStoryProps {
   readonly logs?: readonly (readonly LoggedValues[])[];
   /** Called when the reader presses a row, after that has selected it. */
   readonly onPress?: (row: StoryRow) => void;
-  /** Content below the last row. */
-  readonly children?: ComponentChildren;
 }
 
 /** A story that scrolls, and whose rows the reader selects with the mouse or the arrow keys. */
 export function SelectableStory(props: SelectableStoryProps) {
-  const { trace, cast, rows, steps, causes, logs = [], onPress, children } = props;
+  const { trace, cast, rows, steps, causes, logs = [], onPress } = props;
   const selected = steps.endRow ??
     rows.find((row) => row.kind === "step" && row.step === steps.row + 1 && !props.isAtStart);
   const scroller = useSelectionInView([selected, steps.selectionCount, rows, logs.length]);
@@ -82,7 +79,6 @@ export function SelectableStory(props: SelectableStoryProps) {
           </li>
         ))}
       </StoryDiagram>
-      <div class="px-4">{children}</div>
     </div>
   );
 }

@@ -1,14 +1,18 @@
 import { useState } from "preact/hooks";
 
-/** Label of the panel with the raw data of the selected step and the state of the nodes. */
-export const DETAILS_PANEL = "Details";
 /** Label of the panel with the debugger's answer. */
 export const ANSWER_PANEL = "Why";
+/** Label of the panel with the task's rule that the failure breaks. */
+export const RULE_PANEL = "Rule";
+/** Label of the panel with the raw data of the selected step, and all fields of the nodes. */
+export const DATA_PANEL = "Data";
+/** Label of the panel with the printed lines that the story does not show. */
+export const OUTPUT_PANEL = "Output";
 
 /** How a panel gets the reader's attention when it opens. The focus also scrolls to it. */
 type Attention = "none" | "scroll" | "focus";
 
-/** The panels of a run, by their labels. At first, all of them are closed. */
+/** The panels in a run's dock, by their labels. */
 export interface Panels {
   readonly current: string | undefined;
   /** The panels that have been open. They keep their state while they are hidden. */
@@ -19,9 +23,10 @@ export interface Panels {
   close(): void;
 }
 
-export function usePanels(): Panels {
-  const [current, setCurrent] = useState<string>();
-  const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
+/** @param first the panel that is open at first. Default: none. */
+export function usePanels(first?: string): Panels {
+  const [current, setCurrent] = useState(first);
+  const [opened, setOpened] = useState<ReadonlySet<string>>(new Set(first ? [first] : []));
   const [attention, setAttention] = useState<Attention>("none");
   return {
     current,

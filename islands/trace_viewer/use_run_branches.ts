@@ -90,7 +90,7 @@ export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches
     replayProblem: replay?.problem ?? "",
     logs: replayedRun?.logs ?? EMPTY_LIST,
     judgements: replayedRun?.judgements ?? [createOwnJudgement(shared)],
-    start: replayedRun?.start ?? counterexample.start ?? EMPTY_LIST,
+    start: counterexample.start ?? replayedRun?.start ?? EMPTY_LIST,
     isLoading: replay === undefined,
     isDemo: counterexample.culprit === 0,
     isTruncated: false,

@@ -6,7 +6,8 @@ const ROW_MARGIN = 36;
 
 /**
  * Returns a ref for the element in which a story scrolls. It keeps the selected row in view, and at
- * first the failing row too if there is room. The page around it never moves.
+ * first the failing row too if there is room. In a small window the page scrolls instead, but only
+ * while the reader uses the run.
  *
  * @param selection changes whenever the selected row should come into view.
  */
@@ -16,6 +17,7 @@ export function useSelectionInView(selection: readonly unknown[]): RefObject<HTM
     const element = scroller.current!;
     const selected = element.querySelector<HTMLElement>("[aria-current]");
     scrollToRow(element, selected);
+    scrollPageToRow(element, selected);
     if (element.querySelector(":focus")) selected?.focus({ preventScroll: true });
   }, selection);
   useEffect(() => {
@@ -31,6 +33,15 @@ export function useSelectionInView(selection: readonly unknown[]): RefObject<HTM
     return () => observer.disconnect();
   }, []);
   return scroller;
+}
+
+/** Brings a row into view below the board, which stays at the top. */
+function scrollPageToRow(story: HTMLElement, row: HTMLElement | null): void {
+  const stage = story.parentElement!.querySelector(".trace-stage");
+  const isInUse = stage?.matches(":focus-within") || story.matches(":focus-within");
+  if (!row || !stage || !isInUse || getComputedStyle(story).overflowY !== "clip") return;
+  row.style.scrollMarginTop = `${stage.clientHeight}px`;
+  row.scrollIntoView({ block: "nearest" });
 }
 
 function scrollToRow(scroller: HTMLElement, row: Element | null): void {

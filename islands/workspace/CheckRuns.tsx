@@ -7,13 +7,11 @@ import { describeCoverage } from "@/explanations/results/describe_coverage.ts";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import type { SourcePosition } from "@/engine/types.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import { DebuggerTip } from "../debugger/DebuggerTip.tsx";
 import type { RunCheckResult } from "../run/protocol.ts";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { useElementId } from "./id_prefix.ts";
 import { JumpButton } from "./JumpButton.tsx";
 import { formatCheckCounts, formatCheckTitle, isSavedTest } from "./list_checks.ts";
-import { useRunInView } from "./use_run_in_view.ts";
 import type { Workspace } from "./use_workspace.ts";
 
 export interface CheckRunsProps {
@@ -28,7 +26,7 @@ export interface CheckRunsProps {
   readonly jump: (place: SourcePosition) => void;
   readonly display: Workspace["display"];
   readonly help: ExerciseHelp;
-  /** Shown with the hint of the first failed check, since the pane scrolls to that check. */
+  /** Shown with the hint of the first failed check. */
   readonly mistakeHint?: ComponentChildren;
 }
 
@@ -39,7 +37,7 @@ export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsPr
   const others = checks.filter((check) => !passed.includes(check) && !unjudged.includes(check));
   const [open, setOpen] = useState(startsClosed ? undefined : others[0]?.name);
   return (
-    <ul class="divide-y divide-line border-t border-line">
+    <ul class="check-list divide-y divide-line border-t border-line">
       {others.map((check, index) => (
         <OpenableCheck
           key={check.name}
@@ -105,29 +103,29 @@ function OpenableCheck(
 ) {
   const { check, isFirst, isOpen, toggle, readProgram, jump, display, help } = props;
   const { name, promise, verdict, message, counterexample, submission = props.submission } = check;
-  const hint = (
+  const extraHelp = (
     <>
-      {verdict === "failed" && <FailureHelp help={help} failure={check} />}
       {isFirst && props.mistakeHint}
       <JumpButton place={counterexample?.position ?? check.position} jump={jump} />
     </>
   );
   const id = useElementId(`check-${name}`);
-  const item = useRunInView(isOpen);
   return (
-    <li ref={item} id={id} class={isOpen ? "check flex flex-col" : ""}>
+    <li id={id} class={isOpen ? "check" : ""}>
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={toggle} class="check-line">
           <VerdictIcon verdict={verdict} class="h-5 w-5" />
           <span class={`min-w-0 flex-1 ${isOpen ? "" : "font-normal"}`}>
             {formatCheckTitle(check)}
           </span>
+          {isOpen && <span aria-hidden="true" class="check-others">All checks</span>}
           <Chevron class={`mt-0.5 shrink-0 text-muted ${isOpen ? "rotate-180" : ""}`} />
         </button>
       </h2>
       {isOpen && counterexample === null && (
         <FailureCause failure={check}>
-          {hint}
+          {verdict === "failed" && <FailureHelp help={help} failure={check} />}
+          {extraHelp}
         </FailureCause>
       )}
       {isOpen && counterexample !== null && (
@@ -138,7 +136,9 @@ function OpenableCheck(
           counterexample={counterexample}
           submission={submission}
           readProgram={readProgram}
-          hint={hint}
+          help={help}
+          stage={check.stage}
+          extraHelp={extraHelp}
           display={display}
         />
       )}
@@ -160,14 +160,13 @@ function RunView(props: TraceViewerProps) {
     );
   }, []);
   return (
-    <div class="flex min-h-0 flex-auto flex-col">
+    <>
       {viewer === undefined ? <FailureCause failure={props} /> : <viewer.Component {...props} />}
-      <DebuggerTip />
       {hasFailed && (
         <p role="alert" class="px-4 py-3 text-sm text-warn">
           The run could not be loaded. Check your connection and try again.
         </p>
       )}
-    </div>
+    </>
   );
 }

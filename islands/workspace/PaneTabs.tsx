@@ -39,7 +39,7 @@ export function PaneTabs({ panes, layout, tabs, children }: {
 
 /** CSS classes of the bar at the top of a pane. */
 export const PANE_HEAD_CLASS =
-  "pane-head flex h-9 shrink-0 items-center justify-between gap-2 border-b border-line bg-panel px-1.5";
+  "pane-head flex h-8 shrink-0 items-center justify-between gap-2 border-b border-line bg-panel px-1.5";
 
 /** Returns a tab's CSS classes. */
 export function getTabClass(isOpen: boolean): string {

@@ -25,7 +25,7 @@ export function PassNote({ exercise, isNew, deepCheck }: {
   const wayOn = <WayOn exercise={exercise} />;
   return (
     <div
-      class={`mx-4 mb-3 mt-1 rounded-xl border border-good/40 bg-good/10 p-4 sm:p-5 ${
+      class={`pass-note mx-4 mb-3 mt-1 rounded-xl border border-good/40 bg-good/10 p-4 sm:p-5 ${
         isNew ? "new-pass" : ""
       }`}
     >

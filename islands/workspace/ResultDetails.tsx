@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { LimitNotes } from "@/components/failure/LimitNotes.tsx";
 import { orderChecks } from "@/components/failure/order_checks.ts";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
@@ -109,7 +109,7 @@ function Finding(
   const { exercise, language, help, jump, display, program: { read } } = workspace;
   if (deepCheck?.state !== "failed") return null;
   return (
-    <div class="mb-3 border-b border-line">
+    <div class="deep-finding mb-3 border-b border-line">
       <p role="alert" class="border-t border-line bg-warn/10 px-4 py-2 text-[0.9375rem]">
         <strong class="font-semibold">{describeDeepCheck(deepCheck)}</strong>{" "}
         {describeFindingEffect(exercise.showsPoints)}
@@ -131,29 +131,20 @@ function Finding(
 }
 
 function Warnings({ workspace: { status, jump } }: { workspace: Workspace }) {
-  const warnings = findWarnings(status);
-  const box = useRef<HTMLDivElement>(null);
-  const hasWarnings = warnings !== undefined;
-  // They come with the verdict, when the pane may have scrolled to the first failure.
-  useEffect(() => {
-    if (hasWarnings) box.current!.closest(".pane-body")?.scrollTo({ top: 0 });
-  }, [hasWarnings]);
   return (
-    <div ref={box}>
-      <ProgramWarnings
-        warnings={warnings}
-        renderLine={(line) => (
-          <button
-            type="button"
-            onClick={() => jump({ line })}
-            class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
-          >
-            line {line}
-          </button>
-        )}
-        class="program-warnings mx-4 mb-2"
-      />
-    </div>
+    <ProgramWarnings
+      warnings={findWarnings(status)}
+      renderLine={(line) => (
+        <button
+          type="button"
+          onClick={() => jump({ line })}
+          class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
+        >
+          line {line}
+        </button>
+      )}
+      class="program-warnings mx-4 mb-2"
+    />
   );
 }
 

@@ -10,13 +10,8 @@ export function Results({ workspace }: { workspace: Workspace }) {
   const { status, language, showNewestAttempt } = workspace;
   const { details, hasFailed } = useDetails(status.kind !== "none" || workspace.hasPassed);
   const { verdict } = createResultHeadline(status);
-  const isStaged = status.kind === "ran" && status.stageHeadline !== undefined;
-  const { passedCount, bestCount } = workspace.staging.progress;
   return (
-    <div
-      data-broken-stage={isStaged && passedCount < bestCount || undefined}
-      class="flex min-h-full flex-col"
-    >
+    <div class="results">
       <Summary status={status} failure={details?.describeFirstFailure(status)}>
         {status.kind === "none" && (
           <RunAndSubmitHelp
@@ -84,11 +79,11 @@ function Summary({ status, failure, children }: {
   const { title, detail, verdict } = createResultHeadline(status);
   const reason = getReason(status);
   return (
-    <div class="flex flex-wrap items-start gap-x-5 gap-y-1 px-4 py-2">
+    <div class="flex flex-wrap items-start gap-x-5 gap-y-1 px-4 py-1.5 text-[0.9375rem] leading-5">
       <div role="status" class="flex min-w-0 flex-1 basis-60 items-start gap-2.5">
         {verdict !== undefined && (
           <span aria-hidden="true" class="contents">
-            <VerdictIcon verdict={verdict} class="h-6 w-6" />
+            <VerdictIcon verdict={verdict} class="h-5 w-5" />
           </span>
         )}
         <div class="flex min-w-0 flex-wrap items-baseline gap-x-3">
@@ -106,7 +101,7 @@ function Summary({ status, failure, children }: {
       {"url" in status && status.url !== undefined && (
         <a
           href={status.url}
-          class="text-sm leading-6 text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
+          class="text-sm text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
         >
           Submission page
         </a>

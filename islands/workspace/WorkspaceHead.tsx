@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { LanguageSwitch } from "./LanguageSwitch.tsx";
 import { LazyImageDownload } from "./LazyImageDownload.tsx";
 import { RunButtons } from "./RunButtons.tsx";
@@ -17,44 +18,46 @@ const BEGIN_CLASS =
   "mr-auto min-h-[2rem] rounded-md border border-accent px-3 text-sm font-semibold text-accent hover:bg-accent hover:text-accent-ink";
 
 /** The head of the panes: the way back to the section, the title, the language, Run and Submit. */
-export function WorkspaceHead({ workspace, frame, section }: {
+export function WorkspaceHead({ workspace, frame, section, children }: {
   workspace: Workspace;
   frame: Frame;
   section: SectionLink | undefined;
+  /** The tabs of the pane beside the code. */
+  children: ComponentChildren;
 }) {
   const isInText = frame.isEmbedded && !frame.isOpen;
   return (
-    <header class="flex flex-wrap items-center gap-x-2 gap-y-1.5 border-b border-line bg-panel px-2 py-1.5 sm:gap-x-3 sm:px-4">
-      {section !== undefined && (
-        <a href={section.href} title={section.title} class={BACK_CLASS}>
-          <BackLabel />
-        </a>
-      )}
-      {frame.isEmbedded && (
-        <button
-          ref={frame.toggle}
-          type="button"
-          data-needs-script
-          onClick={isInText ? frame.open : frame.close}
-          class={isInText ? BEGIN_CLASS : BACK_CLASS}
-        >
-          {isInText ? describeOpening(workspace) : <BackLabel />}
-        </button>
-      )}
-      {!isInText && (
-        <h1 class="min-w-0 flex-1 truncate text-[0.9375rem] font-semibold">
-          {workspace.exercise.title}
-        </h1>
-      )}
-      <LazyImageDownload
-        language={workspace.language}
-        class="order-last w-full lg:order-none lg:w-auto lg:min-w-[22rem]"
-      />
-      {/* A narrow window has the switch below the code. */}
-      <div class="hidden sm:flex">
-        <LanguageSwitch languages={workspace.exercise.languages} />
+    <header class="workspace-head">
+      <div>
+        {section !== undefined && (
+          <a href={section.href} title={section.title} class={BACK_CLASS}>
+            <BackLabel />
+          </a>
+        )}
+        {frame.isEmbedded && (
+          <button
+            ref={frame.toggle}
+            type="button"
+            data-needs-script
+            onClick={isInText ? frame.open : frame.close}
+            class={isInText ? BEGIN_CLASS : BACK_CLASS}
+          >
+            {isInText ? describeOpening(workspace) : <BackLabel />}
+          </button>
+        )}
+        {!isInText && (
+          <h1 class="min-w-0 flex-1 truncate text-[0.9375rem] font-semibold">
+            {workspace.exercise.title}
+          </h1>
+        )}
+        {/* A narrow window has the switch below the code. */}
+        <div class="hidden sm:flex">
+          <LanguageSwitch languages={workspace.exercise.languages} />
+        </div>
       </div>
+      {children}
       <RunButtons workspace={workspace} />
+      <LazyImageDownload language={workspace.language} class="w-full pb-1.5" />
     </header>
   );
 }
@@ -63,7 +66,7 @@ function BackLabel() {
   return (
     <>
       <span aria-hidden="true">←</span>
-      <span class="sr-only sm:not-sr-only">Back to the section</span>
+      <span class="sr-only xl:not-sr-only">Back to the section</span>
     </>
   );
 }

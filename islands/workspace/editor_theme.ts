@@ -21,7 +21,7 @@ const theme = EditorView.theme({
   ".cm-scroller": {
     fontFamily: "var(--font-mono)",
     fontFeatureSettings: '"calt" 0',
-    lineHeight: "1.5",
+    lineHeight: "1.1875rem",
     overflow: "auto",
   },
   ".cm-content": { padding: "0.5rem 0", caretColor: color("ink") },

@@ -27,9 +27,9 @@ export const WORKSPACE_TABS = Object.keys(TAB_TITLES) as readonly WorkspaceTab[]
 
 /** The borders that can be moved. Each sets the width of a pane, in percent of the window. */
 export const PANE_EDGES = {
-  code: { label: "Width of the code", start: 56, min: 30, max: 75 },
-  task: { label: "Width of the task", start: 26, min: 15, max: 40 },
-  result: { label: "Width of the result", start: 35, min: 20, max: 50 },
+  code: { label: "Width of the code", start: 46, min: 30, max: 75 },
+  task: { label: "Width of the task", start: 21, min: 15, max: 40 },
+  result: { label: "Width of the result", start: 42, min: 20, max: 50 },
 } as const;
 export type PaneEdgeName = keyof typeof PANE_EDGES;
 export type PaneWidths = Readonly<Record<PaneEdgeName, number>>;

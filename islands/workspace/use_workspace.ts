@@ -159,7 +159,9 @@ function createDisplay(
       const host = program.host.current!;
       // The code may take the place of the result, and so hide the link that has the focus.
       if (host.clientHeight === 0) {
-        requestAnimationFrame(() => host.querySelector<HTMLElement>(".values-line")?.focus());
+        requestAnimationFrame(() =>
+          host.querySelector<HTMLElement>(".step-label")?.focus()
+        );
       }
       openProgram();
     },

@@ -9,7 +9,7 @@ import { joinSentence } from "@/engine/counterexamples/split_sentence.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { listProgramHistories } from "@/explanations/state/program_history.ts";
-import { NodeStates } from "@/islands/trace_viewer/NodeStates.tsx";
+import { AllFields } from "@/islands/board/AllFields.tsx";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { translateResult } from "@/languages/translate_result.ts";
@@ -86,7 +86,9 @@ function listStateTexts(
   const { events } = counterexample.trace;
   const histories = listProgramHistories({ ...counterexample, start });
   return events.slice(-TABLES_MAX).flatMap(({ step }) => {
-    const table = renderToString(h(NodeStates, { views: histories.map((each) => each[step]) }));
+    const table = renderToString(
+      h(AllFields, { plan: { trace: counterexample.trace, histories }, step }),
+    );
     return table.replace(/<[^>]*>/g, "\n").replaceAll("&quot;", '"');
   });
 }

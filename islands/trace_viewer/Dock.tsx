@@ -3,25 +3,25 @@ import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useHydration } from "../figures/kit/use_is_hydrated.ts";
 import { useElementId } from "../workspace/id_prefix.ts";
 import { type MenuGroup, MoreMenu } from "./MoreMenu.tsx";
-import { ANSWER_PANEL, DETAILS_PANEL, type Panels } from "./use_panels.ts";
+import { ANSWER_PANEL, DATA_PANEL, OUTPUT_PANEL, type Panels, RULE_PANEL } from "./use_panels.ts";
 
-export interface PanelBarProps {
+/** The panels that always have a button. The others are in the menu. */
+const MAIN_PANELS = [ANSWER_PANEL, RULE_PANEL, OUTPUT_PANEL, DATA_PANEL];
+
+export interface DockProps {
   readonly panels: Panels;
   /** The content of each panel, by its label. */
   readonly contents: Readonly<Record<string, ComponentChildren>>;
-  /** Buttons at the start of the bar. */
-  readonly controls: ComponentChildren;
+  /** Text in the free part of the bar. */
+  readonly tip: string;
   /** Items of the menu, after those that open a panel. */
   readonly menuGroups: readonly MenuGroup[];
   /** Result of the last action in the menu. */
   readonly notice: ComponentChildren;
 }
 
-/**
- * The bar below a story, and the panel that is open. An answer and the details have a button in the
- * bar, and so does the last panel that the reader chose in the menu.
- */
-export function PanelBar({ panels, contents, controls, menuGroups, notice }: PanelBarProps) {
+/** A bar of buttons, and the panel that is open. A wide window has them below the code. */
+export function Dock({ panels, contents, tip, menuGroups, notice }: DockProps) {
   const id = useElementId(useId());
   const isHydrated = useHydration();
   const frame = useRef<HTMLDivElement>(null);
@@ -33,7 +33,7 @@ export function PanelBar({ panels, contents, controls, menuGroups, notice }: Pan
     frame.current!.querySelector<HTMLElement>(":scope > :not([hidden])")?.focus();
   }, [opened]);
   const labels = Object.keys(contents);
-  const isInBar = (label: string) => label === ANSWER_PANEL || label === DETAILS_PANEL;
+  const isInBar = (label: string) => MAIN_PANELS.includes(label);
   const buttonLabels = labels.filter((label) => isInBar(label) || label === chosenLabel);
   const items = labels.filter((label) => !isInBar(label)).map((label) => ({
     label,
@@ -42,10 +42,12 @@ export function PanelBar({ panels, contents, controls, menuGroups, notice }: Pan
       setChosenLabel(label);
     },
   }));
+  const shown = labels.find((label) => label === current);
+  // A panel that the reader has asked for may take room from the code.
+  const size = attention === "none" || current === RULE_PANEL ? "small" : "large";
   return (
-    <>
+    <div class="dock" data-size={shown === undefined ? "closed" : size}>
       <div class="trace-bar" role="group" aria-disabled={!isHydrated || undefined}>
-        {controls}
         {buttonLabels.map((label) => (
           <button
             key={label}
@@ -58,16 +60,17 @@ export function PanelBar({ panels, contents, controls, menuGroups, notice }: Pan
             {label === current && <span aria-hidden="true" class="ml-1.5 text-muted">×</span>}
           </button>
         ))}
+        <p class="trace-tip">{tip}</p>
         <MoreMenu groups={[{ label: "Panels", items }, ...menuGroups]} />
         {notice}
       </div>
-      <div ref={frame} id={id} class="trace-panels" hidden={current === undefined}>
+      <div ref={frame} id={id} class="trace-panels" hidden={shown === undefined}>
         {[...opened].map((label) => (
           <section key={label} aria-label={label} tabindex={0} hidden={label !== current}>
             {contents[label]}
           </section>
         ))}
       </div>
-    </>
+    </div>
   );
 }

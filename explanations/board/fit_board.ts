@@ -1,0 +1,214 @@
+/** Gives the columns of a board their widths, so that all values of the run fit as well as they can. */
+import { listParts } from "@/engine/world/to_json.ts";
+import type { NodeView } from "../state/cluster_state.ts";
+import { formatBriefly } from "../state/format_briefly.ts";
+import { DISK_ONLY } from "./mirror_disk.ts";
+import { isContainer, readPart, startsWith } from "./parts.ts";
+import { type BoardPlan, isDiskOnly, listStates, type NodeGroup } from "./plan_board.ts";
+import type { Column } from "./split_fields.ts";
+
+export interface BoardLayout {
+  readonly plan: BoardPlan;
+  /** Width of the column with the nodes' names. */
+  readonly namesPx: number;
+  readonly groups: readonly GroupLayout[];
+}
+
+export interface GroupLayout extends NodeGroup {
+  readonly shown: readonly FittedColumn[];
+  readonly hidden: readonly Column[];
+  /** True if no saved value belongs to a field. A disk then gets the whole width of its row. */
+  readonly isDiskApart: boolean;
+  /** Width of all columns, and of the room after them. */
+  readonly widthPx: number;
+}
+
+export interface FittedColumn extends Column {
+  readonly widthPx: number;
+  /** For the log: the number of its indices in the run, and the width that an entry needs. */
+  readonly indexCount?: number;
+  readonly entryPx?: number;
+}
+
+/** Sizes in board.css, in pixels. A letter of a header is narrower than a character of a value. */
+export const SIZES = { char: 7.25, letter: 6, cell: 14, item: 14, node: 17, more: 26, entry: 34 };
+/** Number of characters to which a value may be cut, before its column is left out. */
+const CHARS_MIN = 10;
+/** Number of characters beyond which a cell does not grow. */
+const CHARS_MAX = 90;
+/** Maximum length of a number that is shown with the one before it: "6→8". */
+export const SHORT_NUMBER_MAX = 3;
+/** Maximum room that is added to a column which has enough. */
+const SPARE_MAX_PX = 20;
+/** Number of a log's indices that are shown before any other column. */
+const INDICES_MIN = 4;
+const ENTRY_MAX_PX = 112;
+
+interface MeasuredColumn extends FittedColumn {
+  /** The width that all its values need. `widthPx` is the least that it can do with. */
+  readonly fullPx: number;
+}
+
+export function fitBoard(plan: BoardPlan, widthPx: number): BoardLayout {
+  const nameLength = Math.max(4, ...plan.histories.map(([{ name }]) => name.length + 2));
+  const namesPx = Math.round(Math.min(nameLength * SIZES.char + 20, widthPx / 4));
+  const groups = plan.groups.map((group) => fitGroup(group, plan, widthPx - namesPx));
+  return { plan, namesPx, groups };
+}
+
+function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayout {
+  const isDiskApart = group.copies.every(isDiskOnly);
+  const columns = group.columns.filter(({ path }) => !isDiskApart || path[0] !== DISK_ONLY);
+  const states = listStates(group.rows.map(({ history }) => history));
+  const measured = columns.map((column) =>
+    column.kind === "log" ? measureLog(column, states, plan) : measure(column, states, columns)
+  );
+  const bundles = [
+    ...Map.groupBy(measured, ({ map, path, inner }) => `${map ?? path} ${inner}`).values(),
+  ]
+    .sort(([one], [other]) => rank(one, group) - rank(other, group));
+  const chosen = new Set<MeasuredColumn>();
+  let roomPx = widthPx;
+  for (const bundle of bundles) {
+    // Part of a map is better than an empty board.
+    for (const part of chosen.size === 0 ? bundle.map((column) => [column]) : [bundle]) {
+      const neededPx = sum(part.map((column) => column.widthPx));
+      if (neededPx > roomPx) continue;
+      roomPx -= neededPx;
+      part.forEach((column) => chosen.add(column));
+    }
+  }
+  return {
+    ...group,
+    shown: widen(measured.filter((column) => chosen.has(column)), roomPx),
+    hidden: measured.filter((column) => !chosen.has(column)),
+    isDiskApart,
+    widthPx,
+  };
+}
+
+/** Columns with a lower rank get their room first. */
+function rank({ kind, path, map }: Column, { copies, rows }: NodeGroup): number {
+  if (kind === "log") return 0;
+  const hasDisk = rows.some(({ memory }) => memory);
+  if (hasDisk && copies.some((copy) => !isDiskOnly(copy) && startsWith(path, copy.field))) return 1;
+  if (kind === "value" && map === undefined && path.length === 1) return 2;
+  if (kind === "timers") return 3;
+  if (kind === "peer") return 4;
+  return path.length > 2 || path[0] === DISK_ONLY ? 6 : 5;
+}
+
+/** Shares the room that is left: first among the columns that cut their values, then among all. */
+function widen(columns: readonly MeasuredColumn[], roomPx: number): FittedColumn[] {
+  const lackingPx = sum(columns.map(({ widthPx, fullPx }) => fullPx - widthPx));
+  const share = Math.min(1, roomPx / Math.max(1, lackingPx));
+  const sparePx = Math.min(SPARE_MAX_PX, (roomPx - share * lackingPx) / columns.length);
+  return columns.map(({ fullPx, ...column }) => ({
+    ...column,
+    widthPx: Math.floor(column.widthPx + share * (fullPx - column.widthPx) + sparePx),
+  }));
+}
+
+function measure(
+  column: Column,
+  states: readonly NodeView[],
+  all: readonly Column[],
+): MeasuredColumn {
+  const { group, name } = nameColumn(column);
+  // The name of a group goes on above its next columns.
+  const groupSize = all.filter((other) => nameColumn(other).group === group).length;
+  const letters = Math.max(name.length, group.length / (column.alias ? 1 : groupSize));
+  const headerPx = Math.min(letters, CHARS_MIN * 2) * SIZES.letter;
+  const [leastPx, fullPx] = measureContent(column, states);
+  return {
+    ...column,
+    widthPx: Math.max(headerPx, leastPx) + SIZES.cell,
+    fullPx: Math.max(headerPx, fullPx) + SIZES.cell,
+  };
+}
+
+/** Returns the least width of a column's content, and the width that all of it needs. */
+function measureContent({ kind, path, inner = [] }: Column, states: readonly NodeView[]): number[] {
+  const cut = (fullPx: number, leastPx: number) =>
+    [leastPx, CHARS_MAX * SIZES.char].map((limitPx) => Math.min(fullPx, limitPx));
+  const leastPx = CHARS_MIN * SIZES.char;
+  if (kind === "timers") {
+    const widths = states.map(({ timers }) => sum([...timers.keys()].map(measureItem)));
+    return cut(max(widths), leastPx);
+  }
+  const values = [...new Set(states.map(({ fields }) => readPart(fields, path)))];
+  const containers = values.filter(isContainer);
+  if (kind === "nodes") {
+    const fullPx = max(containers.map((ids) => sum(Object.values(ids).map(measureNode))));
+    return cut(fullPx, leastPx + SIZES.node);
+  }
+  if (kind === "items") {
+    const widths = containers.map((container) =>
+      sum(listParts(container).map((part) => measureItem(formatItem(container, part))))
+    );
+    return cut(max(widths), leastPx + SIZES.item + SIZES.more);
+  }
+  const plain = kind === "peer"
+    ? containers.flatMap(Object.values).map((value) => readPart(value, inner))
+    : values;
+  return cut(max(plain.map(countCharacters)) * SIZES.char, leastPx);
+}
+
+function countCharacters(value: unknown): number {
+  const { length } = formatBriefly(value);
+  return typeof value === "number" && length <= SHORT_NUMBER_MAX ? 2 * length + 1 : length;
+}
+
+function measureLog(column: Column, states: readonly NodeView[], plan: BoardPlan): MeasuredColumn {
+  const logs = states.flatMap((state) => plan.readLog(state) ?? []);
+  const lastIndex = max(logs.map((log) => log.entries.at(-1)?.index ?? log.snapshotIndex));
+  const labelLength = max(logs.map(({ entries }) => max(entries.map(({ label }) => label.length))));
+  // A leader's next index is one beyond its log.
+  const indexCount = lastIndex + 1;
+  const entryPx = Math.min(ENTRY_MAX_PX, SIZES.entry + Math.max(3, labelLength) * SIZES.char);
+  const leastPx = Math.min(indexCount, INDICES_MIN) * (SIZES.entry + SIZES.char) +
+    (indexCount > INDICES_MIN ? 2 * SIZES.more : 0);
+  const fullPx = Math.max(leastPx, Math.min(indexCount * entryPx, CHARS_MAX * SIZES.char));
+  return {
+    ...column,
+    indexCount,
+    entryPx,
+    widthPx: leastPx + SIZES.cell,
+    fullPx: fullPx + SIZES.cell,
+  };
+}
+
+export function nameColumn(
+  { kind, path, inner = [], alias }: Column,
+): { group: string; name: string } {
+  if (alias !== undefined) return { group: `${path[0]},`, name: alias };
+  if (kind === "peer") return { group: "", name: [...path, ...inner].slice(-2).join(".") };
+  return { group: path.slice(0, -1).join("."), name: path.at(-1)! };
+}
+
+/** An item of a map has its key. */
+export function formatItem(
+  container: object,
+  [key, item]: readonly [string, unknown],
+  types?: Parameters<typeof formatBriefly>[1],
+): string {
+  const text = formatBriefly(item, types);
+  return Array.isArray(container) ? text : `${key}: ${text}`;
+}
+
+export function measureItem(text: string): number {
+  return text.length * SIZES.char + SIZES.item;
+}
+
+/** A node is drawn as its number. */
+export function measureNode(id: unknown): number {
+  return SIZES.node + Math.max(0, String(id).length - 2) * SIZES.letter;
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0);
+}
+
+function max(numbers: readonly number[]): number {
+  return numbers.reduce((most, number) => Math.max(most, number), 0);
+}

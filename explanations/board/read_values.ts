@@ -1,0 +1,190 @@
+/** Reads the values of one row at one step, with what that step has changed. */
+import { selectTypes } from "@/engine/world/data_types.ts";
+import { countParts, CUT, listParts } from "@/engine/world/to_json.ts";
+import { formatDataBriefly } from "../format_trace_data.ts";
+import type { NodeView } from "../state/cluster_state.ts";
+import { formatBriefly } from "../state/format_briefly.ts";
+import type { BoardValue, Cell, Origin } from "./board.ts";
+import { formatItem, measureItem, measureNode, SIZES } from "./fit_board.ts";
+import { type Copy, DISK_ONLY } from "./mirror_disk.ts";
+import { isContainer, isSameData, type Path, readPart, startsWith } from "./parts.ts";
+import type { PlannedRow } from "./plan_board.ts";
+
+export interface RowAtStep extends PlannedRow {
+  readonly step: number;
+  readonly copies: readonly Copy[];
+}
+
+/** Returns where a value is in a state. An item of a list moves when others are removed. */
+export type Locator = (state: NodeView) => Path | undefined;
+
+/** Maximum length of a value in a tooltip. */
+const TITLE_CHARS_MAX = 400;
+
+/** Reads a field, or a part of one. */
+export function readValue(row: RowAtStep, path: Path): BoardValue {
+  const [state, earlier] = listStepStates(row);
+  const [value, old] = [state, earlier].map(({ fields }) => readPart(fields, path));
+  const format = ({ fields, fieldTypes }: NodeView) =>
+    formatBriefly(readPart(fields, path), selectTypes(fieldTypes, ...path));
+  const isChanged = isChange(old, value);
+  if (value === undefined && !isChanged) {
+    return { kind: "absent", text: "", title: path.join("."), isUnsafe: isUnsafe(row, path) };
+  }
+  const common = describePart(row, () => path);
+  if (value === undefined) return { ...common, kind: "plain", text: format(earlier) };
+  const before = isChanged && old !== undefined ? format(earlier) : undefined;
+  return { ...common, kind: "plain", text: format(state), before };
+}
+
+/** Reads as many of a collection's items as fit: those that this step has changed, then the last. */
+export function readItems(row: RowAtStep, path: Path, { kind, widthPx }: {
+  readonly kind: "item" | "node";
+  readonly widthPx: number;
+}): Cell {
+  const [state, earlier] = listStepStates(row);
+  const container = readPart(state.fields, path);
+  const [current, removed] = [state, earlier].map((owner) =>
+    listItems(owner, path).map(({ locate, text }): BoardValue => ({
+      ...describePart(row, locate),
+      kind,
+      text,
+    }))
+  );
+  const all = [...removed.filter(({ change }) => change === "removed"), ...current];
+  if (all.length === 0) return { values: [readValue(row, path)] };
+  const values = selectFitting(all, widthPx);
+  const shownCount = values.filter(({ change }) => change !== "removed").length;
+  return { values, moreCount: isContainer(container) ? countParts(container) - shownCount : 0 };
+}
+
+function listItems(state: NodeView, path: Path): { locate: Locator; text: string }[] {
+  const container = readPart(state.fields, path);
+  if (!isContainer(container)) return [];
+  const parts = listParts<unknown>(container).filter(([key]) => key !== CUT);
+  return parts.map(([key, item], place) => {
+    const text = formatItem(container, [key, item], selectTypes(state.fieldTypes, ...path, key));
+    if (!Array.isArray(container)) return { text, locate: () => [...path, key] };
+    const rank = parts.slice(0, place).filter(([, other]) => isSameData(other, item)).length;
+    const locate: Locator = ({ fields }) => {
+      const equal = listParts(Object(readPart(fields, path)))
+        .filter(([, other]) => isSameData(other, item));
+      return equal[rank] && [...path, equal[rank][0]];
+    };
+    return { text, locate };
+  });
+}
+
+export function readTimers(row: RowAtStep, widthPx: number, nowMs: number): Cell {
+  const [{ id: node, timers }, earlier] = listStepStates(row);
+  const all = [...timers].map(([name, atMs]): BoardValue => {
+    const findOrigin = (): Origin => {
+      const states = row.history.slice(0, row.step + 1);
+      const step = states.findLastIndex(({ timers }) => timers.get(name) !== atMs) + 1;
+      return { node, step, place: "timer", path: [name] };
+    };
+    return {
+      kind: "item",
+      text: name,
+      title: `timer ${name}: ${describeTimer(atMs, nowMs)}`,
+      change: earlier.timers.get(name) === atMs ? undefined : "set",
+      findOrigin,
+    };
+  });
+  const values = selectFitting(all, widthPx);
+  return { values, moreCount: all.length - values.length };
+}
+
+export function describeTimer(atMs: number, nowMs: number): string {
+  const inMs = Math.round(atMs) - Math.round(nowMs);
+  return inMs < 0 ? `${-inMs} ms late, as on a busy machine` : `due in ${inMs} ms`;
+}
+
+function selectFitting(values: readonly BoardValue[], widthPx: number): BoardValue[] {
+  const measure = ({ kind, text }: BoardValue) =>
+    (kind === "node" ? measureNode : measureItem)(text);
+  const neededPx = values.reduce((sum, value) => sum + measure(value), 0);
+  let roomPx = widthPx - SIZES.cell + 1;
+  if (neededPx > roomPx) roomPx -= SIZES.more;
+  const byUrgency = values.toReversed().sort((one, other) => +!one.change - +!other.change);
+  const shown = new Set<BoardValue>();
+  for (const value of byUrgency) {
+    roomPx -= measure(value);
+    if (roomPx >= 0 || shown.size === 0) shown.add(value);
+  }
+  return values.filter((value) => shown.has(value));
+}
+
+/** Returns the state after the step, and the one before it. */
+export function listStepStates({ history, step }: RowAtStep): [NodeView, NodeView] {
+  return [history[step], history[Math.max(0, step - 1)]];
+}
+
+/** Returns what all kinds of values have. The part exists in this step, or in the one before. */
+export function describePart(
+  row: RowAtStep,
+  locate: Locator,
+): Pick<BoardValue, "title" | "change" | "isUnsafe" | "findOrigin"> {
+  const [state, earlier] = listStepStates(row);
+  const [value, old] = [state, earlier].map((each) => readLocated(each, locate));
+  const owner = value === undefined ? earlier : state;
+  const path = locate(owner)!;
+  const text = formatDataBriefly(
+    value ?? readPart(owner.fields, path),
+    selectTypes(owner.fieldTypes, ...path),
+    TITLE_CHARS_MAX,
+  );
+  return {
+    title: `${findSavedPath(row, path).join(".")}: ${text}`,
+    ...isChange(old, value) && { change: value === undefined ? "removed" : "set" },
+    isUnsafe: value !== undefined && isUnsafe(row, path),
+    findOrigin: () => findOrigin(row, locate),
+  };
+}
+
+function readLocated(state: NodeView, locate: Locator): unknown {
+  const path = locate(state);
+  return path && readPart(state.fields, path);
+}
+
+/** A value that a long trace has left out may or may not have changed. */
+function isChange(old: unknown, value: unknown): boolean {
+  return old !== CUT && value !== CUT && !isSameData(old, value);
+}
+
+/** Returns the last step up to the row's that changed a part. A restart sets all fields anew. */
+export function findChangeStep({ history, step }: RowAtStep, locate: Locator): number {
+  const value = readLocated(history[step], locate);
+  for (let at = step; at > 0; at--) {
+    const [state, earlier] = [history[at], history[at - 1]];
+    if (state === earlier) continue;
+    if (state.isRunning && !earlier.isRunning) return at;
+    if (!isSameData(readLocated(earlier, locate), value)) return at;
+  }
+  return 0;
+}
+
+function findOrigin(row: RowAtStep, locate: Locator): Origin {
+  const step = findChangeStep(row, locate);
+  const [state, earlier] = listStepStates({ ...row, step });
+  const path = findSavedPath(row, locate(state) ?? locate(earlier)!);
+  return { node: state.id, step, place: row.memory ? "disk" : "field", path };
+}
+
+/** Returns where a disk really has a part of its mirror. Any other path stays as it is. */
+function findSavedPath({ memory, copies }: RowAtStep, path: Path): Path {
+  const copy = memory && copies.find(({ field }) => startsWith(path, field));
+  return copy ? [...copy.saved, ...path.slice(copy.field.length)] : path;
+}
+
+/** A field that has never been saved is safe while it has the value that it starts with. */
+function isUnsafe(row: RowAtStep, path: Path): boolean {
+  const { history, memory, step } = row;
+  if (memory === undefined) return false;
+  const [key] = findSavedPath(row, path);
+  if (memory[step].disk.get(key)?.isDurable === false) return true;
+  if (path[0] === DISK_ONLY) return false;
+  const [saved, held, first] = [history[step], memory[step], memory[0]]
+    .map(({ fields }) => readPart(fields, path));
+  return isChange(saved === undefined ? first : saved, held);
+}

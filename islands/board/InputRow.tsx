@@ -1,0 +1,93 @@
+import { DataText } from "@/components/DataText.tsx";
+import { LogCell, toTermClass } from "@/components/log/LogCell.tsx";
+import type { Trace, TraceEvent } from "@/engine/types.ts";
+import type { Header } from "@/explanations/board/board.ts";
+import {
+  type ArrivingEntries,
+  type InputPart,
+  readArrivingEntries,
+  readInput,
+} from "@/explanations/board/read_input.ts";
+
+/** The board's last row: what reaches a node in this step. Entries stand below their indices. */
+export function InputRow({ event, trace, headers }: {
+  event: TraceEvent | undefined;
+  trace: Trace;
+  headers: readonly Header[];
+}) {
+  const isLibrary = Object.values(trace.provided ?? {}).some(({ isLibrary }) => isLibrary);
+  const input = event && readInput(event, isLibrary);
+  const columnCount = headers.length + 2;
+  if (input === undefined) {
+    return (
+      <tr class="board-input">
+        <td colSpan={columnCount}>
+          {isLibrary ? "No call is recorded in this step." : "Nothing arrives in this step."}
+        </td>
+      </tr>
+    );
+  }
+  const slots = headers.filter(({ index }) => index !== undefined);
+  const arriving = slots.length > 0 ? readArrivingEntries(event!) : undefined;
+  const parts = input.parts.filter(({ isInLog }) => !(isInLog && arriving));
+  const firstSlot = 1 + headers.indexOf(slots[0]);
+  return (
+    <tr class="board-input">
+      <td colSpan={arriving ? firstSlot : columnCount}>
+        <b>{input.way}</b> {input.type} <Parts parts={arriving ? parts.slice(0, 1) : parts} />
+      </td>
+      {arriving && (
+        <>
+          {slots.map(({ index }) => <Slot key={index} index={index!} arriving={arriving} />)}
+          <td colSpan={columnCount - firstSlot - slots.length}>
+            <Parts parts={[...describePlace(arriving, slots), ...parts.slice(1)]} />
+          </td>
+        </>
+      )}
+    </tr>
+  );
+}
+
+function Parts({ parts }: { parts: readonly InputPart[] }) {
+  return (
+    <>
+      {parts.map(({ name, text }, place) => (
+        <span key={place}>
+          {`${name} `}
+          <code>
+            <DataText text={text} />
+          </code>
+          {" "}
+        </span>
+      ))}
+    </>
+  );
+}
+
+function Slot({ index, arriving }: { index: number; arriving: ArrivingEntries }) {
+  const { previous, entries } = arriving;
+  const entry = entries.find((each) => each.index === index);
+  return (
+    <td class="board-slot">
+      {entry && <LogCell label={entry.label} term={entry.term} />}
+      {index === previous.index && (
+        <span
+          class={`log-cell board-previous ${toTermClass(previous.term)}`}
+          title={`The sender expects an entry of term ${previous.term} here`}
+        >
+          <span class="sr-only">expects an entry of term</span> <b>{previous.term}?</b>
+        </span>
+      )}
+    </td>
+  );
+}
+
+/** Tells in words what the visible indices do not show. */
+function describePlace(
+  { previous, entries }: ArrivingEntries,
+  slots: readonly Header[],
+): InputPart[] {
+  const isShown = (at: number) => at === 0 || slots.some(({ index }) => index === at);
+  if ([previous, ...entries].every(({ index }) => isShown(index))) return [];
+  return [{ name: "after entry", text: String(previous.index) }];
+}
