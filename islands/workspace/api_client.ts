@@ -212,12 +212,21 @@ export async function readAttempt(id: string, options: ApiOptions = {}): Promise
 }
 
 /**
+ * Returns one of the learner's submissions.
+ *
+ * @throws ApiError
+ */
+export async function readSubmission(id: string): Promise<Submission> {
+  return await request(`/api/submissions/${id}`, {}) as Submission;
+}
+
+/**
  * Returns the deep check of a submission, if it has one.
  *
  * @throws ApiError
  */
 export async function readDeepCheck(id: string): Promise<Submission["deepCheck"]> {
-  return (await request(`/api/submissions/${id}`, {}) as Submission).deepCheck;
+  return (await readSubmission(id)).deepCheck;
 }
 
 /**

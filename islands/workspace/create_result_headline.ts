@@ -2,7 +2,7 @@ import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe
 import type { Verdict } from "@/components/VerdictLabel.tsx";
 import type { CheckResult, Stats } from "@/engine/types.ts";
 import { describeGradingStatus } from "../live/describe_grading_status.ts";
-import { isSavedTest } from "./list_checks.ts";
+import { isRecheck, isSavedTest } from "./list_checks.ts";
 import type { RunStatus } from "./use_run_result.ts";
 
 /** Summary of a result: icon, headline and further text. */
@@ -82,8 +82,11 @@ function createRanHeadline(
       return { title: "Grader error", detail: "", verdict: "our fault" };
     case "done": {
       const { checks, verdict, stats } = outcome;
+      const rechecks = checks.filter(isRecheck);
+      const openRecheck = rechecks.findLast((each) => each.verdict !== "passed");
+      if (openRecheck !== undefined) return createRecheckHeadline(openRecheck);
       const savedTests = checks.filter(isSavedTest);
-      const publicChecks = checks.filter((check) => !isSavedTest(check));
+      const publicChecks = checks.filter((check) => !isSavedTest(check) && !isRecheck(check));
       const resultsText = describeResults("public checks", publicChecks) +
         describeSavedTests(savedTests, publicChecks);
       const summary = `${resultsText[0].toUpperCase()}${resultsText.slice(1)}`;
@@ -92,6 +95,9 @@ function createRanHeadline(
         return stageHeadline !== undefined && publicChecks.some((each) => each.verdict !== "passed")
           ? { title: stageHeadline, detail: summary, verdict }
           : { title: summary, detail: "", verdict };
+      }
+      if (rechecks.length > 0 && savedTests.every((each) => each.verdict === "passed")) {
+        return { title: stageHeadline ?? summary, detail: describeFixed(rechecks.length), verdict };
       }
       const detail = [
         stageHeadline !== undefined && savedTests.length > 0 && `${summary}.`,
@@ -103,12 +109,28 @@ function createRanHeadline(
   }
 }
 
+function createRecheckHeadline({ verdict, message }: CheckResult): ResultHeadline {
+  if (verdict === "not run") {
+    const [reason] = message.split(/(?<=\.) /);
+    return { title: "Public checks passed, hidden failure not rechecked", detail: reason, verdict };
+  }
+  const title = `A hidden check ${
+    verdict === "failed" ? "still fails" : UNPASSED_TEXTS["ran out"]
+  }`;
+  return { title, detail: "This is the run that your submission failed.", verdict };
+}
+
+function describeFixed(runCount: number): string {
+  const runs = runCount === 1 ? "The failed run passes" : `${runCount} failed runs pass`;
+  return `${runs} now. Submit runs the other hidden checks.`;
+}
+
 function createGradedHeadline(
-  { submission, isEarlier, showsPoints }: Extract<RunStatus, { kind: "graded" }>,
+  { submission, isEarlier, isSuperseded, showsPoints }: Extract<RunStatus, { kind: "graded" }>,
 ): ResultHeadline {
   const { verdict, checks = [], score = 0, scoreReason } = submission.verdict ?? {};
   const detail = [
-    isEarlier && "This is your last submission.",
+    isEarlier && `This is ${isSuperseded ? "an earlier" : "your last"} submission.`,
     showsPoints && `${score} of 100 points.`,
     showsPoints && verdict !== "passed" && scoreReason,
     submission.scoreNote,

@@ -1,6 +1,9 @@
 import { type RunCheckResult, SAVED_TEST_PREFIX } from "../run/protocol.ts";
 import type { RunStatus } from "./use_run_result.ts";
 
+/** Prefix of the names that a submission's failed checks have when Run repeats them. */
+export const RECHECK_PREFIX = "rechecked-";
+
 /** Returns the results of the checks; empty if nothing was checked yet. */
 export function listChecks(status: RunStatus): readonly RunCheckResult[] {
   if (status.kind === "ran" && status.outcome.kind === "done") return status.outcome.checks;
@@ -11,6 +14,11 @@ export function listChecks(status: RunStatus): readonly RunCheckResult[] {
 /** Returns whether a result belongs to one of the learner's saved tests, not to a check. */
 export function isSavedTest({ name }: Pick<RunCheckResult, "name">): boolean {
   return name.startsWith(SAVED_TEST_PREFIX);
+}
+
+/** Returns whether a result repeats a failed check of the last failed submission. */
+export function isRecheck({ name }: Pick<RunCheckResult, "name">): boolean {
+  return name.startsWith(RECHECK_PREFIX);
 }
 
 /**
@@ -29,6 +37,7 @@ export function formatCheckCounts(results: readonly RunCheckResult[]): string {
 
 /** Returns a check's title. Saved tests are numbered, since several can belong to one check. */
 export function formatCheckTitle({ name, promise }: RunCheckResult): string {
+  if (isRecheck({ name })) return `From your submission: ${promise}`;
   if (!isSavedTest({ name })) return promise;
   return `Saved test ${name.slice(SAVED_TEST_PREFIX.length)}: ${promise}`;
 }

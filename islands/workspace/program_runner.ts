@@ -5,6 +5,7 @@ import type { Staging } from "../run/protocol.ts";
 import { getReplayQueue } from "../run/replay_queue.ts";
 import { type ClientRunOutcome, RunClient } from "../run/run_client.ts";
 import { startWorker } from "../run/start_worker.ts";
+import { recheckSubmission } from "./recheck_submission.ts";
 import { runWithSavedTests } from "./run_saved_tests.ts";
 import { createSavedTests } from "./saved_tests.ts";
 
@@ -13,9 +14,14 @@ export interface RunProgress {
   readonly isLatest: () => boolean;
   readonly onProgress: (stats: Stats) => void;
   readonly staging: Staging | undefined;
+  /** The learner's last failed submission, unless a later one has passed. */
+  readonly failedSubmission: string | undefined;
 }
 
-/** Runs an exercise's programs in one language: the saved tests first, then the public checks. */
+/**
+ * Runs an exercise's programs in one language: the saved tests, the public checks, and then the runs
+ * that the last submission failed.
+ */
 export class ProgramRunner {
   readonly client: RunClient;
 
@@ -29,17 +35,12 @@ export class ProgramRunner {
     // Start the worker of the trace viewer, which replays a failed run to show its state.
     getReplayQueue(slug, language).warm();
     const tests = createSavedTests(slug, getLearnerStorage, language);
-    const outcome = await runWithSavedTests({
-      ...progress,
-      client,
-      source,
-      savedTests: tests.read(),
-      firstSeed: tests.readSeed(),
-    });
+    const options = { ...progress, source, savedTests: tests.read() };
+    const outcome = await runWithSavedTests({ ...options, client, firstSeed: tests.readSeed() });
     // The next run starts with the seed that failed.
     if (outcome.kind === "done" && outcome.failedSeed !== undefined) {
       tests.writeSeed(outcome.failedSeed);
     }
-    return outcome;
+    return await recheckSubmission(outcome, options);
   }
 }

@@ -12,20 +12,31 @@ import type { ClientRunOutcome, RunClient, RunListener } from "../run/run_client
 import { listShownNodes } from "../trace_viewer/list_shown_nodes.ts";
 import { replayOnServer } from "./api_client.ts";
 
-/** A saved test from a submission. Its plan is hidden, so the browser cannot run it. */
-type HiddenTest = SavedCounterexample & { readonly submission: string };
+const SKIPPED_ACTIONS_MESSAGE = "Its run no longer applies, so submit again. " +
+  "Your program now sends other messages or sets other timers, and the replay had to skip steps. " +
+  "The rest of the run does not show whether the mistake is fixed.";
 
-export interface SavedTestsRunOptions extends RunListener {
+/** A saved test from a submission. Its plan is hidden, so the browser cannot run it. */
+export type HiddenTest = SavedCounterexample & { readonly submission: string };
+
+type DoneOutcome = Extract<ClientRunOutcome, { kind: "done" }>;
+
+interface ReplayOptions {
+  readonly source: string;
+  /** The submission whose failure is still open. Its runs pass only if no action is skipped. */
+  readonly failedSubmission?: string;
+  /** Replays a failed check of a submission. Overridable for tests. */
+  readonly replay?: typeof replayOnServer<ReplayOutcome>;
+}
+
+export interface SavedTestsRunOptions extends RunListener, ReplayOptions {
   /** Runs the program in the browser. */
   readonly client: Pick<RunClient, "run">;
-  readonly source: string;
   readonly savedTests: readonly SavedCounterexample[];
   readonly firstSeed: number | undefined;
   readonly staging?: Staging;
   /** Returns false once the result is no longer needed. */
   readonly isLatest: () => boolean;
-  /** Replays a failed check of a submission. Overridable for tests. */
-  readonly replay?: typeof replayOnServer<ReplayOutcome>;
 }
 
 /**
@@ -40,15 +51,17 @@ export async function runWithSavedTests(
     firstSeed,
     staging,
     isLatest,
-    replay = replayOnServer,
+    failedSubmission,
+    replay,
     ...listener
   }: SavedTestsRunOptions,
 ): Promise<ClientRunOutcome> {
   let isNeeded = true;
   const hiddenTestReplays = replayHiddenTests(savedTests.filter(isHidden), {
-    isNeeded: () => isNeeded && isLatest(),
-    replay: ({ submission, check, schedule }) => replay(submission, { check, schedule, source }),
-  });
+    source,
+    failedSubmission,
+    replay,
+  }, () => isNeeded && isLatest());
   const browserTests = savedTests.filter((test) => !isHidden(test));
   const outcome = await client.run(source, listener, {
     savedTests: browserTests,
@@ -63,7 +76,12 @@ export async function runWithSavedTests(
     ...(isHidden(test) ? replayedTests : browserResults).shift()!,
     name: `${SAVED_TEST_PREFIX}${index + 1}`,
   }));
-  const checks = [...results, ...outcome.checks.slice(browserTests.length)];
+  return addResults({ ...outcome, checks: outcome.checks.slice(browserTests.length) }, results);
+}
+
+/** Puts results before those of an outcome, and updates its verdict. */
+export function addResults(outcome: DoneOutcome, results: readonly RunCheckResult[]): DoneOutcome {
+  const checks = [...results, ...outcome.checks];
   const verdict = (["failed", "ran out"] as const).find((failure) =>
     checks.some(({ verdict }) => verdict === failure)
   );
@@ -75,20 +93,34 @@ function isHidden(test: SavedCounterexample): test is HiddenTest {
 }
 
 /** Replays one test after another, since the server limits concurrent replays. Never rejects. */
-async function replayHiddenTests(tests: readonly HiddenTest[], { isNeeded, replay }: {
-  readonly isNeeded: () => boolean;
-  readonly replay: (test: HiddenTest) => Promise<ReplayOutcome>;
-}): Promise<readonly RunCheckResult[]> {
+async function replayHiddenTests(
+  tests: readonly HiddenTest[],
+  options: ReplayOptions,
+  isNeeded: () => boolean,
+): Promise<readonly RunCheckResult[]> {
   const results: RunCheckResult[] = [];
   for (const test of tests) {
     if (!isNeeded()) break;
-    const outcome = await replay(test).catch((error: Error): ReplayOutcome => ({
-      kind: "our fault",
-      reason: error.message,
-    }));
-    results.push(toCheckResult(test, outcome));
+    results.push(await replayHiddenTest(test, options));
   }
   return results;
+}
+
+/** Replays a failed check of a submission with another program. Never rejects. */
+export async function replayHiddenTest(
+  test: HiddenTest,
+  { source, failedSubmission, replay = replayOnServer }: ReplayOptions,
+): Promise<RunCheckResult> {
+  const { submission, check, schedule } = test;
+  const outcome = await replay(submission, { check, schedule, source })
+    .catch((error: Error): ReplayOutcome => ({ kind: "our fault", reason: error.message }));
+  const result = toCheckResult(test, outcome);
+  // A replay has only the actions that were possible.
+  const performed = outcome.kind === "played" ? outcome.played?.counterexample.schedule : undefined;
+  const isInconclusive = result.verdict === "passed" && performed!.length < schedule.length;
+  return isInconclusive && submission === failedSubmission
+    ? { ...result, verdict: "not run", message: SKIPPED_ACTIONS_MESSAGE }
+    : result;
 }
 
 function toCheckResult(test: HiddenTest, outcome: ReplayOutcome): RunCheckResult {
@@ -125,9 +157,14 @@ function toCheckResult(test: HiddenTest, outcome: ReplayOutcome): RunCheckResult
  * Returns the outcome of the test's own check if it failed. Otherwise, returns the exception that
  * ended the run, if any, since the check can no longer fail after it.
  */
-function findFailure({ judgements: [own, ...others] }: ReplayedRun): CheckOutcome | undefined {
-  const thrown = others.find(({ name }) => name === NO_EXCEPTION.name);
-  return [own, thrown].find((outcome) => outcome?.failedAt !== undefined);
+function findFailure(
+  { judgements: [own, ...others], counterexample: { trace } }: ReplayedRun,
+): CheckOutcome | undefined {
+  // If a class hides the names of checks, only the trace has the exception.
+  const { step, threw = "" } = trace.events.find((event) => event.threw !== undefined) ?? {};
+  const thrown = others.find(({ name }) => name === NO_EXCEPTION.name) ??
+    { ...NO_EXCEPTION, failedAt: step, message: threw };
+  return [own, thrown].find(({ failedAt }) => failedAt !== undefined);
 }
 
 /** Returns as much of the run as a new counterexample would show, with the nodes that take part. */

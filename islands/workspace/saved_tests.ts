@@ -54,10 +54,10 @@ export function createSavedTests(
     return Array.isArray(storedTests) ? storedTests as SavedTest[] : [];
   };
   const listOtherTests = (test: SavedCounterexample) =>
-    read().filter((each) => !isSame(each, test));
+    read().filter((each) => !isSameTest(each, test));
   return {
     read,
-    has: (test) => read().some((each) => isSame(each, test)),
+    has: (test) => read().some((each) => isSameTest(each, test)),
     add: (test) => writeJson(key, [...listOtherTests(test), test].slice(-SAVED_TESTS_MAX)),
     remove: (test) => void writeJson(key, listOtherTests(test)),
     readSeed() {
@@ -83,7 +83,7 @@ export function toSavedTest(
   return { check, plan, seed, schedule, nodes: trace.nodes, promise, message, submission };
 }
 
-function isSame(one: SavedCounterexample, other: SavedCounterexample): boolean {
+export function isSameTest(one: SavedCounterexample, other: SavedCounterexample): boolean {
   const key = ({ check, plan, seed, schedule }: SavedCounterexample) =>
     JSON.stringify([check, plan, seed, schedule]);
   return key(one) === key(other);

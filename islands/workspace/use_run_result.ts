@@ -36,8 +36,10 @@ export type RunStatus =
     readonly submission: Submission;
     /** The failure that arrived before the verdict. The learner may be reading its run. */
     readonly firstFailure?: CheckResult;
-    /** True if the program was submitted before the page was opened. */
+    /** True if the verdict was looked up, and has not just arrived. */
     readonly isEarlier?: boolean;
+    /** True if the learner has a newer submission in this language. */
+    readonly isSuperseded?: boolean;
     readonly showsPoints: boolean;
   }
   /**
@@ -102,7 +104,12 @@ export function useRunResult(options: RunResultOptions) {
     }
     if (loaded === undefined || !isLatest()) return show({ kind: "stopped" });
     const onProgress = (stats: Stats) => show({ kind: "running", stats });
-    const outcome = await loaded.run(read(), { isLatest, onProgress, staging: staging.request });
+    const outcome = await loaded.run(read(), {
+      isLatest,
+      onProgress,
+      staging: staging.request,
+      failedSubmission: submission.failedSubmission,
+    });
     if (outcome.kind === "stopped") return show(outcome);
     const stages = outcome.kind === "done" && isLatest() ? outcome.stages : undefined;
     const stageHeadline = stages && staging.record(stages.passedCount, isUntouched);

@@ -21,7 +21,9 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
     setProgressByLanguage((all) => ({ ...all, [language]: next }));
   /** Reading an earlier stage again does not lower this, and a look ahead does not raise it. */
   const [reached, setReached] = useState(1);
-  const [shown, setShown] = useState<number | "whole">(1);
+  const [chosen, setChosen] = useState(1);
+  /** Reading the whole task leaves the chosen stage, and so the next Run, as it was. */
+  const [showsWhole, setShowsWhole] = useState(false);
   const [focusRequests, setFocusRequests] = useState(0);
   useLayoutEffect(() => {
     if (stages.length === 0) return;
@@ -32,14 +34,15 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
       addRun(NO_PROGRESS, hasPassed ? stages.length : 0);
     setProgress(stored);
     setReached(Math.min(stored.bestCount + 1, stages.length));
-    setShown((before) =>
-      before === "whole" ? before : Math.min(stored.passedCount + 1, stages.length)
-    );
+    setChosen(Math.min(stored.passedCount + 1, stages.length));
   }, [language]);
-  const current = shown === "whole" ? stages.length : Math.max(reached, shown);
-  const show = (stage: typeof shown): void => {
-    setShown(stage);
-    if (stage !== "whole" && stage <= progress.bestCount + 1) setReached(Math.max(reached, stage));
+  const shown: number | "whole" = showsWhole ? "whole" : chosen;
+  const current = Math.max(reached, chosen);
+  const show = (stage: number | "whole"): void => {
+    setShowsWhole(stage === "whole");
+    if (stage === "whole") return;
+    setChosen(stage);
+    if (stage <= progress.bestCount + 1) setReached(Math.max(reached, stage));
   };
   const store = (passedCount: number, isUntouched: boolean): StageProgress => {
     const next = addRun(readStageProgress(slug)[language] ?? progress, passedCount, isUntouched);
@@ -67,9 +70,7 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
     record(passedCount: number, isUntouched = false): string {
       const next = store(passedCount, isUntouched);
       // The text and the hints at hand are those of the stage that failed.
-      if (passedCount < current) {
-        setShown((before) => before === "whole" ? before : passedCount + 1);
-      }
+      if (passedCount < current) setChosen(passedCount + 1);
       return describeStageRun(stages, next, current);
     },
   };

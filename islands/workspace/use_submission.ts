@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
-import { getLanguage } from "@/languages/languages.ts";
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { followSubmission, type GradingStatus } from "../live/follow_submission.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { refreshPath } from "../path/use_path.ts";
@@ -9,9 +9,9 @@ import {
   findSourceError,
   listAttempts,
   type ListedAttempt,
+  readSubmission,
   type Submission,
   submitProgram,
-  waitForVerdict,
 } from "./api_client.ts";
 import type { RunOrSubmit, RunResultOptions } from "./use_run_result.ts";
 
@@ -29,7 +29,7 @@ export function useSubmission(
 ) {
   const [attempts, setAttempts] = useState(initialAttempts);
   const [isSubmitting, setSubmitting] = useState(false);
-  const newestAttempt = attempts.find((each) => getLanguage(each.language).name === language);
+  const ownAttempts = selectAttempts(attempts, language);
 
   const send = async () => {
     const operation = startOperation();
@@ -62,6 +62,9 @@ export function useSubmission(
     showProgress({ progress: { state: "queued" }, isDisconnected: false });
     try {
       const submission = await followSubmission(id, showProgress);
+      // The next Run needs the verdict, even if the list below is late.
+      const graded = toAttempt({ ...submission, language, comments: 0 });
+      setAttempts((previous) => previous.map((each) => each.id === id ? graded : each));
       if (submission.verdict?.verdict === "passed") {
         refreshPath();
         if (staging.request !== undefined) staging.record(staging.request.stages.length);
@@ -75,32 +78,63 @@ export function useSubmission(
     if (newAttempts !== undefined) setAttempts(newAttempts.map(toAttempt));
   };
 
-  /** Shows the result of the newest attempt in this language, for a learner who returns to the page. */
-  const showNewestAttempt = async () => {
-    const { id, createdAt, standing } = newestAttempt!;
-    const url = `/submissions/${id}`;
-    const operation = startOperation();
-    if (isWaiting(standing)) return await follow(operation, { id, url, createdAt });
-    const submission = await readGradedSubmission(id);
-    if (submission !== undefined) {
-      operation.show({ kind: "graded", url, submission, showsPoints, isEarlier: true });
-    }
+  const showAttempt = (id: string, isQuiet = false) =>
+    lookUpAttempt(id, { attempts: ownAttempts, showsPoints, isQuiet, startOperation, follow });
+  return {
+    attempts,
+    hasPassed: attempts.some(({ standing }) => standing === "passed"),
+    failedSubmission: findFailedSubmission(attempts, language),
+    isSubmitting,
+    send,
+    /** Shows the result of an attempt in this language. Ignores those in other languages. */
+    showAttempt: (id: string) => showAttempt(id),
+    /** For a learner who returns to the page. Undefined without an attempt in this language. */
+    showNewestAttempt: ownAttempts.at(0) && (() => showAttempt(ownAttempts[0].id, true)),
   };
-
-  const hasPassed = attempts.some(({ standing }) => standing === "passed");
-  const showNewest = newestAttempt && showNewestAttempt;
-  return { attempts, hasPassed, isSubmitting, send, showNewestAttempt: showNewest };
 }
 
-/**
- * Returns a graded submission, or undefined if the server does not respond. The page then shows no
- * result, but the list of attempts links to it.
- */
-async function readGradedSubmission(id: string): Promise<Submission | undefined> {
-  const stopped = new AbortController();
-  const onFailure = () => stopped.abort();
-  return await waitForVerdict(id, () => {}, { signal: stopped.signal, onFailure })
-    .catch(() => undefined);
+/** Returns the id of the newest failed attempt in a language, unless a later one has passed. */
+export function findFailedSubmission(
+  attempts: readonly AttemptSummary[],
+  language: LanguageName,
+): string | undefined {
+  const judged = selectAttempts(attempts, language)
+    .find(({ standing }) => standing === "passed" || standing === "failed");
+  return judged?.standing === "failed" ? judged.id : undefined;
+}
+
+function selectAttempts(
+  attempts: readonly AttemptSummary[],
+  language: LanguageName,
+): AttemptSummary[] {
+  return attempts.filter((each) => getLanguage(each.language).name === language);
+}
+
+interface LookUpOptions {
+  /** Newest first. */
+  readonly attempts: readonly AttemptSummary[];
+  readonly showsPoints: boolean;
+  /** True if the learner has not asked for the result, and so needs no error message. */
+  readonly isQuiet: boolean;
+  readonly startOperation: () => RunOrSubmit;
+  readonly follow: (operation: RunOrSubmit, stored: StoredSubmission) => Promise<void>;
+}
+
+/** Shows an attempt's verdict, or its progress. Never rejects. */
+async function lookUpAttempt(id: string, options: LookUpOptions): Promise<void> {
+  const { attempts, showsPoints, isQuiet, startOperation, follow } = options;
+  const attempt = attempts.find((each) => each.id === id);
+  if (attempt === undefined) return;
+  const url = `/submissions/${id}`;
+  const operation = startOperation();
+  if (isWaiting(attempt.standing)) return await follow(operation, { ...attempt, url });
+  try {
+    const submission = await readSubmission(id);
+    const isSuperseded = attempt !== attempts[0];
+    operation.show({ kind: "graded", url, submission, showsPoints, isEarlier: true, isSuperseded });
+  } catch (error) {
+    if (!isQuiet) showFailure(operation, error, { url, retry: () => lookUpAttempt(id, options) });
+  }
 }
 
 function isWaiting(standing: AttemptSummary["standing"]): boolean {

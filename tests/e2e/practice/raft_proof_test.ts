@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import { removeTopComments } from "@/lib/hidden_program.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
+import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { locateStory, waitForSelection } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
@@ -41,7 +42,7 @@ async function runWrong(page: Page): Promise<void> {
   await page.goto(`${site.url}/exercises/${SLUG}`);
   await page.locator(".cm-content").waitFor();
   await pasteProgram(page, WRONG);
-  await page.getByRole("radio", { name: "Whole task" }).check();
+  await chooseLastStage(page);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   const failed = page.locator("#check-one-vote-per-term");
   await failed.locator("p", { hasText: "n1 voted twice in term 5" }).waitFor();

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
+import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { waitForSelection } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
@@ -19,7 +20,7 @@ function test(name: string, body: (page: Page) => Promise<void>, width = 1280): 
     const { page, errors, close } = await visit(site.browser, { viewport: { width, height: 800 } });
     try {
       await page.goto(`${site.url}/exercises/raft-election`);
-      await page.getByRole("radio", { name: "Whole task" }).check();
+      await chooseLastStage(page);
       if (width < 960) await page.getByRole("tab", { name: "Code" }).click();
       await pasteProgram(page, PROGRAM);
       await body(page);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
+import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
 import { assertPartAccessible } from "../visit.ts";
@@ -73,7 +74,7 @@ async function runStall(page: Page): Promise<void> {
     page,
     writeUpToStage(5).replace("else this.lead", `if (name === "beat") this.lead`),
   );
-  await page.getByRole("radio", { name: "Whole task" }).check();
+  await chooseLastStage(page);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.locator(".why-chain").waitFor();
 }

@@ -92,3 +92,28 @@ Deno.test("a failure of a hidden check can be saved, and fails until it is fixed
     await close();
   }
 });
+
+Deno.test("Run repeats a hidden failure until it is fixed, also after a reload", async () => {
+  const { page, errors, close } = await visit(site.browser);
+  const see = (text: string | RegExp) => page.getByRole("status").getByText(text).waitFor();
+  try {
+    await page.goto(`${site.url}/exercises/${SLUG}`);
+    await pasteProgram(page, WRONG);
+    await page.getByRole("button", { name: "Submit" }).click();
+    await see(/hidden checks failed/);
+    await run(page);
+    await see("A hidden check still fails");
+    await page.getByRole("region", { name: "The run, step by step" }).waitFor();
+
+    await page.reload();
+    await pasteProgram(page, SOLUTION);
+    await page.route("**/plays", (route) => route.fulfill({ body: "cut off" }), { times: 1 });
+    await run(page);
+    await see("hidden failure not rechecked");
+    await run(page);
+    await see(/failed runs? pass(es)? now/);
+    assert.deepEqual(errors, []);
+  } finally {
+    await close();
+  }
+});

@@ -60,11 +60,13 @@ test(
     const workspace = page.locator(".workspace");
     await page.locator(".cm-content").waitFor();
 
-    await page.getByRole("radio", { name: /^Stage 4/ }).check();
-    assert.deepEqual(await listShownStages(workspace), ["Stage 4: Timers"]);
     await page.getByRole("radio", { name: "Whole task" }).check();
     assert.equal((await listShownStages(workspace)).length, 5);
+    await run(workspace, writeUpToStage(1), "Stage 1 of 5, Terms: passed");
 
+    await page.getByRole("tab", { name: "Task" }).click();
+    await page.getByRole("radio", { name: /^Stage 4/ }).check();
+    assert.deepEqual(await listShownStages(workspace), ["Stage 4: Timers"]);
     await run(workspace, writeUpToStage(2), "Stage 3 of 5, Disk: not yet");
   },
 );

@@ -1,6 +1,7 @@
 /** The story of a failed run in the workspace: its room, its arrows, and the data behind its rows. */
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { closeAnswer, locateStep, locateStory } from "../locate_story.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
@@ -18,7 +19,7 @@ async function runStall(page: Page): Promise<void> {
   await page.goto(`${site.url}/exercises/raft-election`);
   const solution = await Deno.readTextFile("solutions/raft-election/solution.ts");
   await pasteProgram(page, solution.replace("else this.sendHeartbeats();", ""));
-  await page.getByRole("radio", { name: "Whole task" }).check();
+  await chooseLastStage(page);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await closeAnswer(page);
   await page.evaluate(async () => void await document.fonts.ready);

@@ -4,6 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
+import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { closeAnswer, locateStep, locateStory } from "../locate_story.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
@@ -106,7 +107,7 @@ test("on a phone the panes are tabs", async (page) => {
 /** Runs a program whose first failure is in a run in which a node starts an election. */
 async function runElection(page: Page, program = writeUpToStage(3)): Promise<void> {
   await pasteProgram(page, program);
-  await page.getByRole("radio", { name: "Whole task" }).check();
+  await chooseLastStage(page);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByRole("button", { name: /A node that hears from no leader/, expanded: true })
     .waitFor();
@@ -160,7 +161,7 @@ test("What if shows the run without its crash", async (page) => {
     page,
     solution.replace(saving, "const unsaved = (..._: unknown[]) => {};\n    unsaved("),
   );
-  await page.getByRole("radio", { name: "Whole task" }).check();
+  await chooseLastStage(page);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await chooseInMenu(page, "What if");
   const crash = page.getByLabel("When").locator("option", { hasText: /n1 crashes/ });
