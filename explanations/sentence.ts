@@ -4,6 +4,22 @@ import type { NodeId, StepMention } from "@/engine/types.ts";
 /** Data or a name from the program. */
 export interface Code {
   readonly code: string;
+  /** The term of the log entry that has this command. Pages then draw the entry. */
+  readonly term?: number;
+  /** The entry's text on pages. Default: `code`. */
+  readonly label?: string;
+}
+
+/** A verb that says that something is destroyed. Pages make it red. */
+export interface Loss {
+  readonly loss: string;
+}
+
+/** Words that a row may shorten if the reader can look them up: see `fitSentence`. */
+export interface Detail {
+  readonly full: Sentence;
+  readonly brief: Sentence;
+  readonly isAside: boolean;
 }
 
 /** The node that acts in a sentence. Pages make it bold. */
@@ -14,12 +30,14 @@ export interface Actor {
 }
 
 /** Text, with the program's data and names as code, and the steps that it names. */
-export type Sentence = readonly (string | StepMention | Code | Actor)[];
+export type Sentence = readonly (string | StepMention | Code | Actor | Loss | Detail)[];
 
 /** Returns a sentence as plain text, with its code in backticks. */
 export function formatSentence(sentence: Sentence): string {
   return sentence.map((part) => {
     if (typeof part === "string" || "step" in part) return joinSentence([part]);
+    if (isDetail(part)) return formatSentence(part.full);
+    if ("loss" in part) return part.loss;
     return "code" in part ? `\`${part.code}\`` : part.text;
   }).join("");
 }
@@ -32,6 +50,20 @@ export function words(
   return texts.flatMap((text, index) => [text, values[index] ?? ""].flat())
     .map((part) => typeof part === "number" ? String(part) : part)
     .filter((part) => part !== "");
+}
+
+/** Marks words that a row shortens only if it is too long. */
+export function abridge(full: Sentence, brief: Sentence = []): Detail {
+  return { full, brief, isAside: false };
+}
+
+/** Marks words that a row needs only if the failure rests on it, such as a message's term. */
+export function aside(full: Sentence, brief: Sentence = []): Detail {
+  return { full, brief, isAside: true };
+}
+
+export function isDetail(part: Sentence[number]): part is Detail {
+  return typeof part !== "string" && "full" in part;
 }
 
 /** Puts a space between the sentences that are not empty. */

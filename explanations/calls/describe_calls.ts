@@ -1,12 +1,14 @@
 /** Puts calls into words: "after `merge({n1: 2})`, `value()` returns `2`". */
 import type { TraceCall, TracePayload } from "@/engine/types.ts";
-import { UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
+import { CUT, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { formatDataBriefly } from "../format_trace_data.ts";
 import { type Code, joinClauses, joinItems, type Sentence, words } from "../sentence.ts";
 import { EVIDENCE_CHARS_MAX } from "../trace_value.ts";
 
 const OBJECT_NAMES = "abcdefgh";
 const POSITIONS = ["first", "second", "third"];
+/** Maximum length of an argument that a short description shows. */
+const SHORT_ARGUMENT_CHARS_MAX = 20;
 
 /** Describes calls in order. Those that return nothing lead up to the next one with a result. */
 export function describeCalls(calls: readonly TraceCall[]): Sentence {
@@ -34,6 +36,13 @@ export function describeCall(call: TraceCall): Sentence {
   });
   const onlyChanges = changes.length > 0 && result?.payload === UNDEFINED_TEXT;
   return words`${subject} ${joinItems(onlyChanges ? changes : [...changes, outcome])}`;
+}
+
+/** Keeps the arguments of a suspicious call. */
+export function omitLongArguments(call: TraceCall): TraceCall {
+  const shorten = (value: TracePayload) =>
+    quoteValue(value).code.length > SHORT_ARGUMENT_CHARS_MAX ? { payload: CUT } : value;
+  return isSuspicious(call) ? call : { ...call, arguments: call.arguments.map(shorten) };
 }
 
 /** Lists calls without their results. */

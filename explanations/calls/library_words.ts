@@ -13,6 +13,8 @@ export interface LibraryWords {
   tellActions(event: TraceEvent): Sentence[];
   /** Describes the calls that matter. */
   tellCalls(calls: readonly TraceCall[], event: TraceEvent, trace: Trace): Sentence;
+  /** Describes them for a row that is too long. Default: without long arguments and states. */
+  tellCallsBriefly?(event: TraceEvent): Sentence;
   /** Describes the program's part in a step that has no calls, from its notes. */
   tellNotes(event: TraceEvent): Sentence;
 }

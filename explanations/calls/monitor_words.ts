@@ -1,7 +1,7 @@
 import type { TraceCall, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { REPORT_LABEL } from "@/lib/judging/watch_run.ts";
 import { formatData, unwrapFields } from "../format_trace_data.ts";
-import { type Code, joinClauses, type Sentence, words } from "../sentence.ts";
+import { abridge, type Code, joinClauses, type Sentence, words } from "../sentence.ts";
 import { describeCall, isSuspicious, quoteValue } from "./describe_calls.ts";
 import { findNote, type LibraryWords, nameReceivers, readPart } from "./library_words.ts";
 
@@ -38,11 +38,14 @@ export function createMonitorWords(system: WatchedSystem): LibraryWords {
       const hiddenCount = calls.slice(1, -1).reduce((sum, { count = 1 }) => sum + count, 0);
       return words`${first}, and after ${hiddenCount} more calls, ${last}`;
     },
-    tellNotes(event) {
-      const report = findNote(event, REPORT_LABEL);
-      return report ? words`the monitor reports ${quoteValue(report)}` : [];
-    },
+    tellCallsBriefly: tellReport,
+    tellNotes: tellReport,
   };
+}
+
+function tellReport(event: TraceEvent): Sentence {
+  const report = findNote(event, REPORT_LABEL);
+  return report ? words`the monitor reports ${abridge([quoteValue(report)], ["a violation"])}` : [];
 }
 
 function tellOutputs({ effects }: TraceEvent, system: WatchedSystem): Sentence[] {
@@ -56,7 +59,7 @@ function tellSends({ effects }: TraceEvent, { nameMessage }: WatchedSystem): Sen
   const sends = effects.filter(({ kind }) => kind === "send");
   return [...new Set(sends.map(({ payload }) => nameMessage(payload)))].map((noun) => {
     const receivers = nameReceivers(sends.filter(({ payload }) => nameMessage(payload) === noun));
-    return words`sends its ${noun} to ${receivers}`;
+    return words`sends ${abridge(words`its ${noun}`, ["a message"])} to ${receivers}`;
   });
 }
 

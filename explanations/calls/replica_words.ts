@@ -1,5 +1,5 @@
 import type { Trace, TraceCall, TraceEvent } from "@/engine/types.ts";
-import { joinClauses, type Sentence, words } from "../sentence.ts";
+import { abridge, joinClauses, type Sentence, words } from "../sentence.ts";
 import { describeCalls, isSuspicious, quoteValue } from "./describe_calls.ts";
 import {
   findNote,
@@ -23,7 +23,8 @@ export function createReplicaWords(noun: string): LibraryWords {
       if (readPart(event.payload, "body", "update") === undefined) {
         return [receivers ? words`sends its state to ${receivers}` : words`is asked for its state`];
       }
-      return [tellUpdate(event, noun), receivers ? words`tells ${receivers}` : []];
+      const spread = receivers ? abridge(words`, and tells ${receivers}`) : "";
+      return [words`${tellUpdate(event, noun)}${spread}`];
     },
     tellCalls: (calls, event, trace) => describeCalls(selectCalls(calls, event, trace)),
     tellNotes(event) {

@@ -1,8 +1,14 @@
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceEvent } from "@/engine/types.ts";
-import { joinClauses, type Sentence, words } from "../sentence.ts";
+import { abridge, joinClauses, type Sentence, words } from "../sentence.ts";
 import { LAMPORT_CLOCK_WORDS, VECTOR_CLOCK_WORDS } from "./clock_words.ts";
-import { describeCall, describeCalls, nameCall } from "./describe_calls.ts";
+import {
+  describeCall,
+  describeCalls,
+  isSuspicious,
+  nameCall,
+  omitLongArguments,
+} from "./describe_calls.ts";
 import type { LibraryWords } from "./library_words.ts";
 import { createMonitorWords } from "./monitor_words.ts";
 import { createReplicaWords } from "./replica_words.ts";
@@ -36,11 +42,14 @@ export function tellCalls(event: TraceEvent, trace: Trace): Sentence | undefined
   const deeds = library.tellActions(event);
   const skipsCause = library.showsOnlySends && deeds.length > 0 && event.kind !== "restart";
   const actions = joinClauses([skipsCause ? [] : tellCause(event, library), ...deeds]);
-  const calls = tellNodeCalls(event, trace, library);
+  const [full, brief] = [tellNodeCalls, tellNodeCallsBriefly].map((tell) =>
+    tell(event, trace, library)
+  )
+    .map((calls) => calls.length > 0 ? words`: ${calls}` : []);
   const checkCalls = tellCheckCalls(event.checkCalls ?? []);
   return [
     ...words`${actor} ${actions.length > 0 ? actions : "does nothing"}`,
-    ...calls.length > 0 ? words`: ${calls}` : [],
+    abridge(full, brief),
     ...checkCalls.length > 0 ? words`; ${checkCalls}` : [],
   ];
 }
@@ -58,6 +67,12 @@ function tellCause({ kind, node, from, payload }: TraceEvent, library: LibraryWo
   if (kind === "fire") return words`wakes up`;
   if (kind !== "deliver") return [];
   return words`gets ${from === node ? "its own" : `${from}'s`} ${library.nameMessage(payload)}`;
+}
+
+function tellNodeCallsBriefly(event: TraceEvent, trace: Trace, library: LibraryWords): Sentence {
+  if (library.tellCallsBriefly && event.threw === undefined) return library.tellCallsBriefly(event);
+  const calls = event.calls?.filter((call) => call.name !== "state" || isSuspicious(call));
+  return tellNodeCalls({ ...event, calls: calls?.map(omitLongArguments) }, trace, library);
 }
 
 function tellNodeCalls(event: TraceEvent, trace: Trace, library: LibraryWords): Sentence {

@@ -3,8 +3,8 @@ import { foldFailingRun, isFaultOrRepair } from "@/engine/counterexamples/fold_e
 import { listKeptSteps } from "@/engine/counterexamples/kept_steps.ts";
 import { findType } from "@/engine/counterexamples/message_type.ts";
 import type { TraceEvent } from "@/engine/types.ts";
-import { isWrapperMessage, isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { type IndexedRun, readLink } from "./indexed_run.ts";
+import { isUnseen } from "./is_unseen.ts";
 import { listEndedFaults } from "./tell_faults.ts";
 
 /** Maximum number of steps of a run that has no folds. */
@@ -28,8 +28,10 @@ export function chooseSteps(
   const { events, counterexample } = run;
   const kept = counterexample.culprit > 0 ? listKeptSteps(counterexample, message) : new Set();
   const notable = listNotableEvents(run, message);
-  const candidates = events.filter((event) =>
-    events.length <= UNFOLDED_STEPS_MAX || notable.has(event) || kept.has(event.step)
+  const told = listToldEvents(run, required);
+  const candidates = told.filter((event) =>
+    kept.has(event.step) ||
+    (!isUnseen(event, run) && (events.length <= UNFOLDED_STEPS_MAX || notable.has(event)))
   );
   const shown = new Set([...required, ...candidates.map(({ step }) => step)]);
   const optional = candidates.filter(({ step }) => !required.has(step))
@@ -38,16 +40,26 @@ export function chooseSteps(
       weight: weigh(event, run) + Number(kept.has(event.step)),
     }))
     .sort((one, other) => one.weight - other.weight);
-  const isFolded = (step: number) => step >= 1 && step <= events.length && !shown.has(step);
-  let rowCount = events.filter(({ step }) => !isFolded(step) || !isFolded(step - 1)).length;
+  const isFolded = (index: number) => index in told && !shown.has(told[index].step);
+  let rowCount = told.filter((_, index) => !isFolded(index) || !isFolded(index - 1)).length;
   for (const { step } of optional) {
     if (rowCount <= rowsMax) break;
     shown.delete(step);
-    rowCount -= [step - 1, step + 1].filter(isFolded).length;
+    const index = told.indexOf(events[step - 1]);
+    rowCount -= [index - 1, index + 1].filter(isFolded).length;
   }
   // A fold of one step would save no row.
-  const single = events.filter(({ step }) => !isFolded(step - 1) && !isFolded(step + 1));
+  const single = told.filter((event, index) =>
+    !isFolded(index - 1) && !isFolded(index + 1) && !isUnseen(event, run)
+  );
   return new Set([...shown, ...single.map(({ step }) => step)]);
+}
+
+/** Leaves out each `settle` that only lets time pass, unless it is required. */
+export function listToldEvents(run: IndexedRun, required: ReadonlySet<number>): TraceEvent[] {
+  return run.events.filter((event) =>
+    event.kind !== "settle" || required.has(event.step) || listEndedFaults(event, run).length > 0
+  );
 }
 
 /** Returns the faults, and those causes of the failure that bring news. */
@@ -66,10 +78,9 @@ function listNotableEvents(run: IndexedRun, message: string): Set<TraceEvent> {
       hasResult(event)
     );
   const isNews = createNewsFilter();
-  const notable = relevant.filter((event) => {
-    if (event.kind === "settle") return listEndedFaults(event, run).length > 0;
-    return isNews(event) && !isBackground(event, run) && !isInsideSeries(event, run);
-  });
+  const notable = relevant.filter((event) =>
+    isNews(event) && !isSilentPeer(event, run) && !isInsideSeries(event, run)
+  );
   // Without the last new role, a reader would wonder why that node leads.
   const newRoles = events.slice(0, culprit).filter((event) => run.vocabulary.change?.(event));
   return new Set([...notable, ...newRoles.slice(-1)]);
@@ -108,18 +119,11 @@ function describeKind(data: unknown): unknown {
   return [findType(data), Object.values(Object(data)).filter((part) => typeof part === "boolean")];
 }
 
-/** Returns whether only the exercise's own machinery works in a step, such as Raft under a store. */
-function isBackground(event: TraceEvent, run: IndexedRun): boolean {
-  const { node, kind, from = "", payload, effects, changes } = event;
-  const code = run.findProvided(node);
-  if (code === undefined || event.torn || hasResult(event) || run.vocabulary.change?.(event)) {
-    return false;
-  }
-  if (!run.runsProgram(node)) return kind === "deliver" && effects.every(({ to }) => !to);
-  const isWrappers = kind === "fire"
-    ? typeof payload === "string" && isWrapperTimer(code, payload)
-    : kind === "deliver" && code.types !== undefined && isWrapperMessage(code, from, payload);
-  return isWrappers && !changes.some(({ path }) => path.startsWith(`${code.field}.`));
+/** Returns whether a node of the test gets a message, and does not react. */
+function isSilentPeer(event: TraceEvent, run: IndexedRun): boolean {
+  const { node, kind, effects, torn } = event;
+  return kind === "deliver" && !run.runsProgram(node) && !torn && !hasResult(event) &&
+    !run.vocabulary.change?.(event) && effects.every(({ to }) => !to);
 }
 
 /** Returns how much a story loses without a step. Among equals, the earlier ones fold first. */

@@ -2,6 +2,8 @@ import type { IndexedRun } from "./indexed_run.ts";
 
 /** The parts of the story around a step that decide how much its sentence says. */
 export interface Emphasis {
+  /** The steps that the failure names. */
+  readonly named: ReadonlySet<number>;
   /** The steps on which the failure rests. */
   readonly evidence: ReadonlySet<number>;
   /** The steps that have rows of their own. */
@@ -22,6 +24,7 @@ export function findEmphasis(
   const timerStarts = named.filter(({ step }) => step === culprit || step === startStep)
     .flatMap((event) => run.findTimerStart(event)?.step ?? []);
   return {
+    named: new Set(named.map(({ step }) => step)),
     evidence: new Set([...named, ...sends].map(({ step }) => step)),
     timed: new Set([...timerStarts, ...stall ? [culprit, startStep] : []]),
   };

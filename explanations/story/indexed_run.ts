@@ -9,9 +9,20 @@ import { runsProgram } from "@/engine/world/provided_code.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import { CUT } from "@/engine/world/to_json.ts";
 import { type Actor, formatSentence, type Sentence, words } from "../sentence.ts";
+import type { NodeView } from "../state/cluster_state.ts";
+import { findLog, type LogField } from "../state/find_log.ts";
+import { listProgramHistories, type ProgramHistory } from "../state/program_history.ts";
 import { TraceValue } from "../trace_value.ts";
 import { findVocabulary } from "../vocabularies/find_vocabulary.ts";
 import type { Vocabulary } from "../vocabularies/vocabulary.ts";
+
+interface RunStates {
+  readonly histories: readonly ProgramHistory[];
+  readonly log: LogField | undefined;
+}
+
+/** The terminal tells one run many times, to find a size that fits. */
+const statesByRun = new WeakMap<Counterexample, RunStates>();
 
 /** A run, with the connections between its steps that sentences need. */
 export class IndexedRun {
@@ -27,7 +38,7 @@ export class IndexedRun {
   /** Older traces do not list the test's nodes, but its instructions give some of them away. */
   readonly #instructedNodes = new Set<NodeId | null>();
 
-  constructor(readonly counterexample: Counterexample, isRedacted = false) {
+  constructor(readonly counterexample: Counterexample, readonly isRedacted = false) {
     const { events, slug, provided } = counterexample.trace;
     this.events = events;
     this.#twins = findTwins(events);
@@ -53,6 +64,17 @@ export class IndexedRun {
   get isWatched(): boolean {
     const { slug, provided = {} } = this.counterexample.trace;
     return slug.startsWith("judge-") || Object.values(provided).some(({ isShared }) => isShared);
+  }
+
+  get log(): LogField | undefined {
+    return readStates(this.counterexample).log;
+  }
+
+  /** Returns the program's state before and after an event, if the trace shows a change. */
+  findStates({ node, step, changes }: TraceEvent): [NodeView, NodeView] | undefined {
+    if (this.isRedacted || changes.length === 0) return undefined;
+    const history = readStates(this.counterexample).histories.find(([{ id }]) => id === node);
+    return history?.[step] && [history[step - 1], history[step]];
   }
 
   nameActor(node: NodeId): Actor {
@@ -112,6 +134,14 @@ export class IndexedRun {
     return this.findProvided(event.node)?.staysDown === true &&
       [...this.listEarlier(event), event].some(({ kind }) => kind === "restart");
   }
+}
+
+function readStates(run: Counterexample): RunStates {
+  if (!statesByRun.has(run)) {
+    const histories = listProgramHistories(run);
+    statesByRun.set(run, { histories, log: findLog(run.trace, histories) });
+  }
+  return statesByRun.get(run)!;
 }
 
 /** Returns the ids of commands that have the same body as another one, and no id inside it. */

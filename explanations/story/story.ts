@@ -4,7 +4,10 @@ import type { Sentence } from "../sentence.ts";
 export interface Story {
   /** Says who runs the program: "n1 runs your code. The test plays n2 and n3." */
   readonly cast: Sentence;
-  /** The rows to show at first, in order. Steps and folds cover each step of the trace once. */
+  /**
+   * The rows to show at first, in order. Steps and folds cover each step of the trace once, except that
+   * a `settle` which only lets time pass may have no row.
+   */
   readonly rows: readonly StoryRow[];
   /** The step to look at first. It has a row of its own, unless the trace is empty. */
   readonly startStep: number;

@@ -1,11 +1,20 @@
 /** Tells what a handler did. Writes to the disk keep their place, since a crash can come between. */
 import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { isProvidedKey, isWrapperTimer } from "@/engine/world/provided_code.ts";
-import { formatSentence, joinItems, mergeClauses, type Sentence, words } from "../sentence.ts";
+import { isProvidedKey, isWrapperMessage, isWrapperTimer } from "@/engine/world/provided_code.ts";
+import {
+  abridge,
+  formatSentence,
+  joinItems,
+  mergeClauses,
+  type Sentence,
+  words,
+} from "../sentence.ts";
 import { isDiskEffect } from "../state/cluster_state.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
+import { isProvidedTraffic, isUnseen } from "./is_unseen.ts";
+import { findAppliedTerm } from "./tell_log.ts";
 import { nameReceivers, tellMessage } from "./told_message.ts";
 
 /** Maximum number of similar effects that a sentence tells one by one. It counts more. */
@@ -50,7 +59,7 @@ export function tellTimers({ run, event }: ToldStep): Sentence[] {
     const timer = words`its timer ${{ code: name }}`;
     if (kind === "clearTimer") return words`clears ${timer}`;
     const delay = typeof payload === "number" ? ` to ${Math.round(payload)} ms` : "";
-    return words`sets ${timer}${delay}`;
+    return words`sets ${timer}${abridge([delay])}`;
   });
 }
 
@@ -62,6 +71,10 @@ export function tellsEachMessage({ effects }: TraceEvent): boolean {
 
 function isWorthTelling(effect: TraceEffect, { run, event }: ToldStep): boolean {
   const { kind, name = "" } = effect;
+  // Where the provided code calls the learner's, its own messages would distract from that.
+  if (kind === "send" && !event.torn && isProvidedTraffic(event, run) && !isUnseen(event, run)) {
+    return !isWrapperMessage(run.findProvided(event.node), effect.to ?? "", effect.payload);
+  }
   if (!isDiskEffect(effect)) return !kind.endsWith("Timer");
   return !isProvidedKey(run.findProvided(event.node), name) &&
     !run.vocabulary.providedKeys?.test(name);
@@ -160,8 +173,10 @@ function tellNote(effect: TraceEffect, { run, event, isEvidence }: ToldStep): Se
   return words`notes ${{ code: label }}${data.isUndefined ? "" : words` with ${data.quote()}`}`;
 }
 
-function tellApplied(group: readonly TraceEffect[], { run, isEvidence }: ToldStep): Sentence {
+function tellApplied(group: readonly TraceEffect[], step: ToldStep): Sentence {
+  const { run, isEvidence } = step;
   const applied = group.map((effect) => ({
+    term: findAppliedTerm(step, Number(effect.name)),
     index: Number(effect.name),
     value: TraceValue.of(effect, isEvidence),
   }));
@@ -182,9 +197,10 @@ function tellWrites(writes: readonly TraceEffect[], { run, isEvidence }: ToldSte
     return [fields ?? { code: `${write.name}: ${value.quote(charsMax).code}` }];
   });
   const what = values.length <= LISTED_MAX[weight] ? joinItems(values) : `${values.length} keys`;
+  const detail = abridge(words` ${what}`);
   return writes[0].kind === "save"
-    ? words`saves ${what}`
-    : words`writes ${what} to the disk's cache`;
+    ? words`saves${detail}`
+    : words`writes${detail} to the disk's cache`;
 }
 
 function keepLastByName(effects: readonly TraceEffect[]): TraceEffect[] {

@@ -3,18 +3,25 @@ import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import { isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { tellCalls } from "../calls/tell_calls.ts";
-import { joinClauses, type Sentence, words } from "../sentence.ts";
+import { abridge, joinClauses, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { Emphasis } from "./find_emphasis.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { tellArrival } from "./tell_arrival.ts";
 import { readCommandId, tellEffects, tellTimers, type ToldStep } from "./tell_effects.ts";
 import { tellCrash, tellNetworkEvent } from "./tell_faults.ts";
-import { tellChanges, tellRestart } from "./tell_fields.ts";
+import { tellChanges, tellDestruction, tellLostFields } from "./tell_fields.ts";
+import { tellAppending, tellLogDamage, tellLostEntries } from "./tell_log.ts";
 import { findMessageWords, tellMessage } from "./told_message.ts";
 
 /** Maximum number of clauses about a handler's effects. */
 const CLAUSES_MAX = { ordinary: 5, evidence: 16 };
+
+/** The clauses about a handler. A row that is too long can do without the minor ones. */
+interface Deeds {
+  readonly main: readonly Sentence[];
+  readonly minor: readonly Sentence[];
+}
 
 export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis): Sentence {
   const step = { run, event, isEvidence: emphasis.evidence.has(event.step) };
@@ -25,10 +32,17 @@ export function tellEvent(event: TraceEvent, run: IndexedRun, emphasis: Emphasis
   const calls = tellCalls(event, run.counterexample.trace);
   if (calls !== undefined) return event.torn ? words`${calls}; ${event.node} ${crash}` : calls;
   const exception = event.threw === undefined ? [] : words`fails with ${{ code: event.threw }}`;
-  const deeds = [...tellDeeds(step, emphasis), exception, crash].filter(({ length }) => length > 0);
+  const { main, minor } = tellDeeds(step, emphasis);
+  const tell = (deeds: readonly Sentence[]) =>
+    tellReaction(step, emphasis, [...deeds, exception, crash].filter(({ length }) => length > 0));
+  return minor.length === 0 ? tell(main) : [abridge(tell([...main, ...minor]), tell(main))];
+}
+
+function tellReaction(step: ToldStep, emphasis: Emphasis, deeds: readonly Sentence[]): Sentence {
+  const actor = step.run.nameActor(step.event.node!);
   const trigger = tellTrigger(step, emphasis, deeds.length > 0);
   if (trigger !== undefined) return words`${actor} ${joinClauses([trigger, ...deeds])}`;
-  const timer = words`${actor}'s timer ${{ code: readTimerName(event) }} fires`;
+  const timer = words`${actor}'s timer ${{ code: readTimerName(step.event) }} fires`;
   if (deeds.length === 0) return timer;
   return words`${timer}${deeds.length === 1 ? ", and" : ":"} it ${joinClauses(deeds)}`;
 }
@@ -54,7 +68,7 @@ function tellTrigger(
     case "crash":
       return tellCrash(event, run);
     case "restart":
-      return tellRestart(step);
+      return event.torn ? words`begins to restart` : words`restarts`;
     case "skew": {
       const byMs = Number(event.payload);
       const direction = byMs < 0 ? "back" : "ahead";
@@ -67,22 +81,50 @@ function tellTrigger(
   }
 }
 
-/** Tells the effects. If the program has none that others can see, it tells what else happens. */
-function tellDeeds(step: ToldStep, { timed }: Emphasis): Sentence[] {
-  const { run, event, isEvidence } = step;
-  const newState = run.vocabulary.change?.(event);
+/** Tells the effects, and what they destroy. If others can see none, it tells what else happens. */
+function tellDeeds(step: ToldStep, { timed, named }: Emphasis): Deeds {
+  const { run, event } = step;
+  const effects = tellVisibleEffects(step);
+  if (!run.runsProgram(event.node) || event.torn || event.threw !== undefined) {
+    return { main: effects, minor: [] };
+  }
+  const timers = timed.has(event.step) ? tellTimers(step) : [];
+  if (event.kind === "restart") {
+    // Entries of the log matter more than any field.
+    const losses = [...tellLostEntries(step), ...tellLostFields(step)].slice(0, 1);
+    return { main: [...losses, ...effects], minor: timers };
+  }
+  if (!["deliver", "fire", "command"].includes(event.kind)) return { main: effects, minor: timers };
+  const logDamage = tellLogDamage(step);
+  if (effects.length > 0 && logDamage.length === 0 && !named.has(event.step)) {
+    return { main: effects, minor: [...tellDestruction(step, ["removed"]), ...timers] };
+  }
+  if (effects.length > 0) {
+    const damage = logDamage.length > 0
+      ? logDamage
+      : tellDestruction(step, ["removed", "replaced"]);
+    return { main: [...effects, ...damage], minor: timers };
+  }
+  if (event.effects.length + event.changes.length === 0) {
+    return { main: tellIdleness(step), minor: [] };
+  }
+  const changes = [...tellAppending(step), ...tellChanges(step), ...tellTimers(step)];
+  return logDamage.length > 0
+    ? { main: logDamage, minor: changes }
+    : { main: changes.slice(0, 1), minor: changes.slice(1) };
+}
+
+function tellVisibleEffects(step: ToldStep): Sentence[] {
+  const newState = step.run.vocabulary.change?.(step.event);
   const effects = [...newState ? [newState] : [], ...tellEffects(step)];
-  const clausesMax = CLAUSES_MAX[isEvidence ? "evidence" : "ordinary"];
-  if (effects.length > clausesMax) return [...effects.slice(0, clausesMax - 1), words`does more`];
-  if (!run.runsProgram(event.node) || event.torn || event.threw !== undefined) return effects;
-  const isHandler = ["deliver", "fire", "command"].includes(event.kind);
-  if (effects.length > 0 || !isHandler) {
-    return [...effects, ...timed.has(event.step) ? tellTimers(step) : []];
-  }
-  if (event.effects.length + event.changes.length > 0) {
-    return [tellChanges(step), ...tellTimers(step)];
-  }
-  // An ignored request can explain a stall, but most answers call for no reaction.
+  const clausesMax = CLAUSES_MAX[step.isEvidence ? "evidence" : "ordinary"];
+  return effects.length > clausesMax
+    ? [...effects.slice(0, clausesMax - 1), words`does more`]
+    : effects;
+}
+
+/** An ignored request can explain a stall, but most answers call for no reaction. */
+function tellIdleness({ run, event, isEvidence }: ToldStep): Sentence[] {
   const isAnswer = findMessageWords(event.payload, run.vocabulary)?.answers !== undefined;
   const isNotable = isEvidence || (run.counterexample.stall !== undefined && !isAnswer);
   if (event.kind === "deliver" && !isNotable) return [];

@@ -2,7 +2,14 @@
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { nameCallMessage } from "../calls/tell_calls.ts";
-import { formatSentence, joinItems, joinNames, type Sentence, words } from "../sentence.ts";
+import {
+  abridge,
+  formatSentence,
+  joinItems,
+  joinNames,
+  type Sentence,
+  words,
+} from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { type IndexedRun, readLink } from "./indexed_run.ts";
 import { isFault, isFaultAction } from "./is_fault.ts";
@@ -21,7 +28,7 @@ export function tellNetworkEvent({ run, event, isEvidence }: ToldStep): Sentence
   const { from, to } = readLink(event.message);
   const message = tellMessage(TraceValue.of(event, isEvidence), run.vocabulary);
   const name = nameCallMessage(event.payload, run.counterexample.trace);
-  const what = words`${from}'s ${name ?? message.content}`;
+  const what = words`${from}'s ${name ?? abridge(message.content, message.noun(1))}`;
   const way = from === to ? "" : ` on its way to ${to}`;
   return words`The network ${kind === "drop" ? "loses" : "duplicates"} ${what}${way}`;
 }
@@ -113,14 +120,14 @@ export function listEndedFaults(settle: TraceEvent, { events }: IndexedRun): Tra
 
 function tellSettle(settle: TraceEvent, run: IndexedRun): string {
   const faults = listEndedFaults(settle, run);
-  if (faults.length === 0) return "The test lets the nodes run";
+  const start = faults.length === 0 ? "No faults follow" : "The faults stop";
   const links = faults.some(({ kind }) => kind === "cut") ? ", and all links work again" : "";
   const later = run.events.slice(settle.step - 1);
   const nextFault = later.findIndex(isFault);
   const hasFaultAfterTrace =
     run.counterexample.schedule.filter(isFaultAction).length > run.events.filter(isFault).length;
-  if (nextFault < 0 && !hasFaultAfterTrace) return `The faults stop${links}`;
+  if (nextFault < 0 && !hasFaultAfterTrace) return `${start}${links}`;
   const calm = nextFault < 0 ? later : later.slice(0, nextFault);
   const { timeMs, payload } = calm.findLast(({ kind }) => kind === "settle") ?? settle;
-  return `The faults stop for ${formatDuration(timeMs + Number(payload) - settle.timeMs)}${links}`;
+  return `${start} for ${formatDuration(timeMs + Number(payload) - settle.timeMs)}${links}`;
 }

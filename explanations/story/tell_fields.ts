@@ -1,90 +1,114 @@
-/** Tells how the fields of the learner's object change, where messages do not show it. */
-import type { TraceEvent } from "@/engine/types.ts";
-import { selectTypes } from "@/engine/world/data_types.ts";
-import { listKeys, listParts } from "@/engine/world/to_json.ts";
-import { joinItems, type Sentence, words } from "../sentence.ts";
+/** Tells how the fields of the learner's object change. */
+import { countParts } from "@/engine/world/to_json.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import { abridge, aside, type Code, joinItems, type Sentence, words } from "../sentence.ts";
 import { isDiskEffect } from "../state/cluster_state.ts";
+import { formatBriefly } from "../state/format_briefly.ts";
 import { TraceValue } from "../trace_value.ts";
+import { type Difference, listDifferences } from "./list_differences.ts";
 import type { ToldStep } from "./tell_effects.ts";
 
-/** Maximum number of fields that a sentence names. */
-const FIELDS_MAX = 3;
-/** Length from which a field's value is summarized. */
+/** Maximum number of differences, and of items in each, that a sentence names. */
+const NAMED_MAX = 3;
+/** Length from which a value is summarized. */
 const VALUE_CHARS_MAX = 50;
+/** Maximum length of a field with its new value that every row has room for. */
+const SHORT_FIELD_CHARS_MAX = 35;
 
-type Change = TraceEvent["changes"][number];
-
-/** "now has `commitIndex: 2`", or "changes the field `votes`". Empty if no field of the program changes. */
-export function tellChanges(step: ToldStep): Sentence {
-  const prefix = findPrefix(step);
-  const changes = step.event.changes.filter(({ path }) => path.startsWith(prefix));
-  if (changes.length === 0) return [];
-
-  if (changes.length <= FIELDS_MAX && changes.every(isPlain)) {
-    return words`now has ${joinItems(changes.map((change) => quoteField(change, step)))}`;
-  }
-  const names = [...new Set(changes.map((change) => listKeys(change)[prefix === "" ? 0 : 1]))];
-  if (names.length > FIELDS_MAX) return words`changes ${names.length} fields`;
-  const fields = joinItems(names.map((code) => [{ code }]));
-  return words`changes the ${names.length === 1 ? "field" : "fields"} ${fields}`;
+/** Returns a clause for each kind of change, with the most destructive first. */
+export function tellChanges(step: ToldStep): Sentence[] {
+  const differences = listFieldDifferences(step).slice(0, NAMED_MAX);
+  const groups = Map.groupBy(differences, (each) => each.kind === "set" ? "set" : each);
+  return [...groups].map(([key, group]) =>
+    key === "set" ? words`now has ${joinItems(group.map(nameNewValue))}` : tellDifference(key)
+  );
 }
 
-/** Tells a restart by what the node has forgotten, first of all among the things that it saves. */
-export function tellRestart(step: ToldStep): Sentence {
-  const { run, event } = step;
-  if (event.torn) return words`begins to restart`;
-  const earlier = run.listEarlier(event);
-  const history = earlier.flatMap(({ changes }) => changes);
-  const forgotten = listFields(step).filter((field) =>
-    isPlain(field) && differsFromBefore(field, history)
+/** Tells the first value that a step replaces, or part that it removes. */
+export function tellDestruction(step: ToldStep, kinds: readonly Difference["kind"][]): Sentence[] {
+  return listFieldDifferences(step).filter(({ kind }) => kinds.includes(kind))
+    .slice(0, 1).map(tellDifference);
+}
+
+/** Tells what a restart has lost, first of all among the things that the node saves. */
+export function tellLostFields(step: ToldStep): Sentence[] {
+  const lost = listFieldDifferences(step).filter(({ kind }) =>
+    kind === "removed" || kind === "replaced"
   );
   const savedNames = new Set(
-    earlier.flatMap(({ effects }) => effects.filter(isDiskEffect))
+    step.run.listEarlier(step.event).flatMap(({ effects }) => effects.filter(isDiskEffect))
       .flatMap(({ name, payload }) => [name, ...Object.keys(Object(payload))]),
   );
-  const saved = forgotten.filter(({ path }) => savedNames.has(path));
-  const shown = (saved.length > 0 ? saved : forgotten).slice(0, FIELDS_MAX);
-  if (shown.length === 0 || !run.runsProgram(event.node)) return words`restarts`;
-  return words`restarts with ${joinItems(shown.map((field) => quoteField(field, step)))}`;
+  const saved = lost.filter(({ keys }) => savedNames.has(keys[0]));
+  const names = (saved.length > 0 ? saved : lost).slice(0, NAMED_MAX).map(nameLoss);
+  // A correct program also loses the fields that it never saves.
+  const verb = saved.length > 0 ? { loss: "has lost" } : "has lost";
+  return names.length === 0 ? [] : [words`${verb} ${abridge(joinItems(names), names[0])}`];
 }
 
-/** Returns whether a change reads well as a field with a value. An item of a list does not. */
-function isPlain({ path, after, isRemoved }: Change): boolean {
-  return !isRemoved && after !== "…" && !/\.(\d+|…)(\.|$)/.test(path);
+/** Leaves out the log and the node's role, which have their own words. */
+function listFieldDifferences({ run, event }: ToldStep): Difference[] {
+  const states = run.findStates(event);
+  if (states === undefined) return [];
+  const [before, after] = states.map(({ fields, fieldTypes = event.types && {} }) =>
+    new TraceValue(fields, fieldTypes)
+  );
+  const logPath = states.every((state) => run.log?.read(state)) ? run.log?.path : undefined;
+  return listDifferences({ keys: [], before, after })
+    .filter(({ keys }) => !logPath?.every((key, index) => keys[index] === key))
+    .filter(({ after }) => !run.vocabulary.roles?.test(String(after.data)))
+    .sort((one, other) => rank(one) - rank(other));
 }
 
-/** Returns the beginning of the paths to the program's fields, which a wrapper keeps in one of its own. */
-function findPrefix({ run, event }: ToldStep): string {
-  const { field } = run.findProvided(event.node) ?? {};
-  return field === undefined ? "" : `${field}.`;
+function rank({ kind, before, after }: Difference): number {
+  if (kind === "replaced") return typeof before.data === "string" ? 0 : 2;
+  if (kind === "set") return after.isRecord ? 3 : 5;
+  return kind === "removed" ? 1 : 4;
 }
 
-/** The changes of a restart contain all fields. */
-function listFields(step: ToldStep): readonly Change[] {
-  const [prefix, { changes }] = [findPrefix(step), step.event];
-  if (prefix === "") return changes;
-  const fields = Object(changes.find(({ path }) => `${path}.` === prefix)?.after);
-  return Object.entries(fields).map(([name, after]) => ({
-    path: prefix + name,
-    before: null,
-    after,
-  }));
+function tellDifference(difference: Difference): Sentence {
+  const { kind, before, after, items } = difference;
+  const place = namePlace(difference);
+  if (kind === "added") return words`adds ${nameItems(items)} to ${place}`;
+  if (kind === "removed") {
+    return items.length > 1 && countParts(Object(after.data)) === 0
+      ? words`empties ${place} of ${nameItems(items)}`
+      : words`removes ${nameItems(items)} from ${place}`;
+  }
+  if (after.isAbsent) return words`clears ${place}${abridge(words` (it was ${quote(before)})`)}`;
+  return words`changes ${place}: ${quote(before)} becomes ${quote(after)}`;
 }
 
-/** Returns whether a field lacks the result of its last change. */
-function differsFromBefore(field: Change, history: readonly Change[]): boolean {
-  const last = history.findLast(({ path }) => `${path}.`.startsWith(`${field.path}.`));
-  if (last === undefined) return false;
-  const keys = listKeys(last).slice(listKeys(field).length);
-  const part = keys.reduce((value, key) => new Map(listParts(Object(value))).get(key), field.after);
-  return JSON.stringify(part ?? null) !== JSON.stringify(last.after);
+function nameLoss(difference: Difference): Sentence {
+  const { kind, before, after, items } = difference;
+  if (kind === "removed") return words`${nameItems(items)} from ${namePlace(difference)}`;
+  const field = abridge([quoteField(difference, before)], [namePlace(difference)]);
+  return after.isAbsent ? [field] : words`${field}${aside(words` (now ${quote(after)})`)}`;
 }
 
-function quoteField(change: Change, step: ToldStep): Sentence {
-  const { path, after } = change;
-  const { run, event } = step;
-  const { fieldTypes = event.types && {} } =
-    [...run.listEarlier(event), event].findLast((each) => each.fieldTypes) ?? {};
-  const value = new TraceValue(after, selectTypes(fieldTypes, ...listKeys(change)));
-  return [{ code: `${path.slice(findPrefix(step).length)}: ${value.quote(VALUE_CHARS_MAX).code}` }];
+function nameNewValue(difference: Difference): Sentence {
+  const field = quoteField(difference, difference.after);
+  const isLong = field.code.length > SHORT_FIELD_CHARS_MAX;
+  return [isLong ? abridge([field], words`a new ${namePlace(difference)}`) : field];
+}
+
+function nameItems(items: readonly TraceValue[]): Sentence {
+  const count = [formatCount(items.length, "item")];
+  if (items.length > NAMED_MAX) return count;
+  return [abridge(joinItems(items.map((item) => [quote(item)])), count)];
+}
+
+function namePlace({ keys }: Difference): Code {
+  return { code: keys.join(".") };
+}
+
+function quoteField({ keys }: Difference, value: TraceValue): Code {
+  return { code: `${keys.join(".")}: ${value.quote(VALUE_CHARS_MAX).code}` };
+}
+
+function quote(value: TraceValue): Code {
+  const { data, types } = value;
+  return typeof data === "string"
+    ? { code: formatBriefly(data, types) }
+    : value.quote(VALUE_CHARS_MAX);
 }

@@ -2,10 +2,11 @@
 import { findType } from "@/engine/counterexamples/message_type.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { countTimes, formatSentence, joinNames } from "../sentence.ts";
+import { abridge, countTimes, formatSentence, joinNames } from "../sentence.ts";
 import { type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
+import { isProvidedTraffic, isUnseen } from "./is_unseen.ts";
 import { isPowerFailure } from "./tell_faults.ts";
 import { findMessageWords, tellMessage, tellOutcomes, type ToldMessage } from "./told_message.ts";
 
@@ -33,20 +34,31 @@ interface Passage {
 }
 
 export function tellFoldedEvents(events: readonly TraceEvent[], run: IndexedRun): Sentence {
+  const told = tellActivity(events, run);
+  const faults = countFaults(events, run);
+  if (faults.length === 0) return told.length > 0 ? told : ["Time passes"];
+  return told.length > 0
+    ? words`${told}, amid ${joinNames(faults)}`
+    : words`The test causes ${joinNames(faults)}`;
+}
+
+function tellActivity(events: readonly TraceEvent[], run: IndexedRun): Sentence {
+  const handled = events.filter(({ kind }) => ["deliver", "fire", "command"].includes(kind));
+  const isBackground = (event: TraceEvent) => isUnseen(event, run) || isProvidedTraffic(event, run);
+  if (handled.length > 0 && handled.every(isBackground)) {
+    if (run.isWatched) return words`The nodes work, unseen by the monitor`;
+    return words`${run.vocabulary.background ?? "The provided code"} works in the background`;
+  }
   const commands = events.filter((event) => event.kind === "command" && !run.isScripted(event));
   const traffic = tellTraffic(events, run);
-  const clauses = [
+  const [first = [], ...others] = [
     ...commands.length === 0
       ? []
       : [words`${tellWho(commands, "get")} ${formatCount(commands.length, "command")}`],
     ...traffic.length > 0 ? traffic : tellFirings(events),
   ];
-  const told = clauses.flatMap((clause, index) => index === 0 ? clause : words`; ${clause}`);
-  const faults = countFaults(events, run);
-  if (faults.length === 0) return told.length > 0 ? told : ["The test lets the nodes run"];
-  return told.length > 0
-    ? words`${told}, amid ${joinNames(faults)}`
-    : words`The test causes ${joinNames(faults)}`;
+  if (others.length === 0) return first;
+  return words`${first}${abridge(others.flatMap((clause) => words`; ${clause}`), ["; and more"])}`;
 }
 
 /** Counts the messages that are sent, or else those that arrive. */

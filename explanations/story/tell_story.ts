@@ -1,11 +1,13 @@
 import { listExplainedSteps } from "@/engine/counterexamples/kept_steps.ts";
 import { listNamedSteps } from "@/engine/counterexamples/split_sentence.ts";
 import type { Counterexample } from "@/engine/types.ts";
-import { chooseSteps } from "./choose_steps.ts";
+import { chooseSteps, listToldEvents } from "./choose_steps.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
 import { findEmphasis } from "./find_emphasis.ts";
 import { findStartStep } from "./find_start_step.ts";
+import { expandSentence, fitSentence } from "./fit_sentence.ts";
 import { IndexedRun } from "./indexed_run.ts";
+import { isUnseen } from "./is_unseen.ts";
 import type { EndRow, FoldRow, StepRow, Story, StoryOptions } from "./story.ts";
 import { tellCast } from "./tell_cast.ts";
 import { tellEnding } from "./tell_ending.ts";
@@ -18,7 +20,8 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
   const { trace: { events }, culprit, stall, sentence } = counterexample;
   const run = new IndexedRun(counterexample, options.isRedacted);
   const startStep = findStartStep(counterexample);
-  const endRows = listEndRows(run);
+  const finish = options.hasBoard ? fitSentence : expandSentence;
+  const endRows = listEndRows(run).map((row) => ({ ...row, sentence: finish(row.sentence, true) }));
   // A stall also lists the steps in which its nodes could have acted. Those may fold.
   const namedSteps = sentence ? listNamedSteps(sentence) : counterexample.namedSteps;
   const required = new Set(
@@ -34,7 +37,7 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     kind: "step",
     step,
     timeMs: events[step - 1].timeMs,
-    sentence: tellEvent(events[step - 1], run, emphasis),
+    sentence: finish(tellEvent(events[step - 1], run, emphasis), emphasis.evidence.has(step)),
     ...step === culprit && !stall && { failureLabel: describeFailedEvent({ counterexample }) },
   });
   const tellFold = (firstStep: number, lastStep: number): FoldRow => ({
@@ -42,16 +45,12 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     firstStep,
     lastStep,
     timeMs: events[lastStep - 1].timeMs,
-    sentence: firstStep === lastStep
+    sentence: firstStep === lastStep && !isUnseen(events[lastStep - 1], run)
       ? tellStep(firstStep).sentence
-      : tellFoldedEvents(events.slice(firstStep - 1, lastStep), run),
+      : finish(tellFoldedEvents(events.slice(firstStep - 1, lastStep), run), false),
   });
-  const firstSteps = events.map((_, index) => index + 1)
-    .filter((step) => step === 1 || shown.has(step) || shown.has(step - 1));
-  const rows = firstSteps.map((step, index) =>
-    shown.has(step)
-      ? tellStep(step)
-      : tellFold(step, (firstSteps[index + 1] ?? events.length + 1) - 1)
+  const rows = listSpans(run, shown).map(([firstStep, lastStep]) =>
+    shown.has(firstStep) ? tellStep(firstStep) : tellFold(firstStep, lastStep)
   );
   return {
     cast: tellCast(run, isOthers),
@@ -61,6 +60,17 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     tellStep,
     tellFold,
   };
+}
+
+/** Returns the first and the last step of each row. */
+function listSpans(run: IndexedRun, shown: ReadonlySet<number>): [number, number][] {
+  const spans: [number, number][] = [];
+  for (const { step } of listToldEvents(run, shown)) {
+    const last = spans.at(-1);
+    if (last === undefined || shown.has(last[0]) || shown.has(step)) spans.push([step, step]);
+    else last[1] = step;
+  }
+  return spans;
 }
 
 function listEndRows(run: IndexedRun): EndRow[] {

@@ -78,7 +78,7 @@ Deno.test("a story tells each step in the words of its protocol", () => {
     "n2 asks n1 for a vote in term 5",
     "n1 gets n2's vote request, writes `term: 5, votedFor: \"n2\"` to the disk's cache, and says yes",
     "n1 crashes in a power failure, losing its unsynced writes of `state`",
-    "n1 restarts with `votedFor: null`",
+    'n1 restarts, and has lost `votedFor: "n2"`',
   ]);
 });
 
@@ -170,6 +170,26 @@ Deno.test("a row shows all of its evidence, but only the size of other long data
     assert.match(rows[0], size);
     assert.deepEqual(rows[1].match(/c\d+/g), entries.map(({ command }) => command));
   }
+});
+
+Deno.test("below a board, a row fits in a line, and has details only if the failure rests on it", () => {
+  const [first, last] = [1, 2].map((ordinal) => ({
+    payload: "beat",
+    effects: [send(`n1>n2#${ordinal}`, { ...HEARTBEAT, leaderCommit: 1, call: "x".repeat(60) })],
+  }));
+  assert.deepEqual(tell(createRun("raft-election", [first, last]), { hasBoard: true }), [
+    "n1's timer `beat` fires, and it sends a heartbeat to n2",
+    "n1's timer `beat` fires, and it sends a heartbeat to n2 in term 1 (committed up to 1)",
+  ]);
+});
+
+Deno.test("the provided Raft's traffic folds even in a short run", () => {
+  const run = createRun("raft-kv", [...listHeartbeats([true]), { kind: "crash" }]);
+  const code = { field: "store", timers: ["beat"], types: ["AppendEntries", "AppendEntriesReply"] };
+  assert.deepEqual(tell({ ...run, trace: { ...run.trace, provided: { n1: code, n2: code } } }), [
+    "Raft works in the background",
+    "n1 crashes",
+  ]);
 });
 
 Deno.test("a message that was overtaken says when it was sent", () => {
@@ -274,8 +294,8 @@ Deno.test("a stall counts the messages after its trace, also in an older counter
 Deno.test("only a settle after a fault says that the faults stop, and for how long", () => {
   const settle = { kind: "settle", node: null, payload: 300 } as const;
   const cut = { kind: "cut", node: null, payload: { from: ["n1"], to: ["n1", "n2"] } } as const;
+  assert.deepEqual(tell(createRun("", [settle])), ["No faults follow"]);
   assert.deepEqual(tell(createRun("", [settle, cut, settle, { kind: "crash" }, settle])), [
-    "The test lets the nodes run",
     "The network cuts the link from n1 to n2",
     "The faults stop for 300 ms, and all links work again",
     "n1 crashes",

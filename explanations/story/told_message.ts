@@ -2,6 +2,8 @@ import { findType, splitMessage } from "@/engine/counterexamples/message_type.ts
 import type { DataTypes, NodeId } from "@/engine/types.ts";
 import { nameMessageType } from "../format_trace_data.ts";
 import {
+  abridge,
+  aside,
   formatSentence,
   joinItems,
   joinNames,
@@ -93,9 +95,10 @@ function wordMessage(declared: MessageWords, fields: Fields<Shape>): ToldMessage
   const noun = declared.kind?.(fields) ?? declared.noun;
   const ownFields = new TraceValue(splitMessage(value.data).content, value.types, value.isEvidence)
     .quoteOtherFields(Object.keys(declared.shape));
-  const extra = ownFields ? words` with ${ownFields}` : [];
+  const extra = ownFields ? [aside(words` with ${ownFields}`)] : [];
   const name = inflect(noun, 1);
-  const core = joinSentences([[name], declared.details?.(fields) ?? []]);
+  const details = declared.details?.(fields);
+  const core = details?.length ? [name, abridge(words` ${details}`)] : [name];
   const content = words`${core}${extra}`;
   const sendsBriefly = (to: string, received?: TraceValue) =>
     declared.sends?.(fields, to, received) ??
@@ -122,7 +125,9 @@ function quoteMessage(value: TraceValue): ToldMessage {
   const type = nameMessageType(value.data, value.types);
   const typeCode = type === undefined ? [] : [{ code: type }];
   const noun = (count: number) => joinSentences([typeCode, [inflect("message", count)]]);
-  const sends = (to: string) => words`sends ${value.quoteMessage()} to ${to}`;
+  const quote = () =>
+    abridge([value.quoteMessage()], type === undefined ? ["a message"] : typeCode);
+  const sends = (to: string) => words`sends ${quote()} to ${to}`;
   return {
     get content() {
       return [value.quoteMessage()];
@@ -132,11 +137,11 @@ function quoteMessage(value: TraceValue): ToldMessage {
     outcome: type === undefined ? ["answered"] : words`answered with ${typeCode}`,
     sends,
     sendsBriefly: sends,
-    replies: () => words`sends back ${value.quoteMessage()}`,
+    replies: () => words`sends back ${quote()}`,
     gets: (from, isKnown) =>
       isKnown && typeof value.data === "object"
         ? words`gets ${toPossessive(from)} ${type === undefined ? "message" : typeCode}`
-        : words`gets ${value.quoteMessage()} from ${from}`,
+        : words`gets ${quote()} from ${from}`,
   };
 }
 

@@ -1,4 +1,4 @@
-import { joinItems, type Sentence, words } from "../sentence.ts";
+import { abridge, aside, joinItems, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
@@ -19,7 +19,9 @@ export const BROADCAST: Vocabulary = {
   messages: { Message, object: Message },
   command: (post) => words`is asked to publish ${namePost(post)}`,
   apply(applied) {
-    const posts = applied.map(({ index, value }) => words`${namePost(value)} in place ${index}`);
+    const posts = applied.map(({ index, value }) =>
+      words`${namePost(value)}${abridge(words` in place ${index}`)}`
+    );
     return posts.length > LISTED_POSTS_MAX[applied[0].value.isEvidence ? "evidence" : "ordinary"]
       ? words`delivers ${posts.length} posts, beginning with ${posts[0]}`
       : words`delivers ${joinItems(posts)}`;
@@ -28,5 +30,5 @@ export const BROADCAST: Vocabulary = {
 
 function namePost(value: TraceValue): Sentence {
   const post = readFields(value, POST_SHAPE);
-  return post ? words`post ${post.id} (${post.text.quote()})` : [value.quote()];
+  return post ? words`post ${post.id}${aside(words` (${post.text.quote()})`)}` : [value.quote()];
 }

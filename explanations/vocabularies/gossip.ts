@@ -1,5 +1,5 @@
 import { countParts } from "@/engine/world/to_json.ts";
-import { joinClauses, joinNames, type Sentence, words } from "../sentence.ts";
+import { abridge, joinClauses, joinNames, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
@@ -35,7 +35,9 @@ export const GOSSIP: Vocabulary = {
   note(label, data) {
     const opinion = readFields(data, NEWS_SHAPE);
     if (label !== "opinion" || opinion === undefined) return undefined;
-    return words`reports ${opinion.node} as ${opinion.status} in incarnation ${opinion.incarnation}`;
+    return words`reports ${opinion.node} as ${opinion.status}${
+      abridge(words` in incarnation ${opinion.incarnation}`)
+    }`;
   },
 };
 
@@ -55,5 +57,5 @@ function tellNews(news: readonly TraceValue[]): Sentence {
   const claims = [...groups].map(([state, group]) =>
     words`${joinNames(group.map(({ node }) => node))} ${group.length === 1 ? "is" : "are"} ${state}`
   );
-  return claims.length === 0 ? [] : words` (${joinClauses(claims)})`;
+  return claims.length === 0 ? [] : [abridge(words` (${joinClauses(claims)})`)];
 }

@@ -1,4 +1,4 @@
-import { type Sentence, words } from "../sentence.ts";
+import { abridge, aside, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
@@ -14,10 +14,9 @@ export const PAXOS: Vocabulary = {
     Promise: defineMessage({
       shape: { ballot: "number", accepted: "any" },
       noun: "promise",
-      details: ({ ballot, accepted }) => words`for ballot ${ballot} (${tellAccepted(accepted)})`,
+      details: ({ ballot, accepted }) => words`for ballot ${ballot}${tellReport(accepted)}`,
       answers: ["Prepare"],
-      replies: ({ ballot, accepted }) =>
-        words`promises ballot ${ballot} (${tellAccepted(accepted)})`,
+      replies: ({ ballot, accepted }) => words`promises ballot ${ballot}${tellReport(accepted)}`,
       outcome: () => "promised",
     }),
     Accept: defineMessage({
@@ -51,10 +50,10 @@ export const PAXOS: Vocabulary = {
 };
 
 /** Tells what a promise reports, which need not be what its sender has accepted. */
-function tellAccepted(accepted: TraceValue): Sentence {
-  if (accepted.data === null) return words`reporting no value`;
+function tellReport(accepted: TraceValue): Sentence {
+  if (accepted.data === null) return [aside(words` (reporting no value)`)];
   const proposal = readFields(accepted, { ballot: "number", value: "any" });
-  return proposal === undefined
-    ? words`reporting ${accepted.quote()}`
-    : words`reporting ${proposal.value.quote()} from ballot ${proposal.ballot}`;
+  if (proposal === undefined) return words` (reporting ${accepted.quote()})`;
+  const origin = abridge(words` from ballot ${proposal.ballot}`);
+  return words` (reporting ${proposal.value.quote()}${origin})`;
 }

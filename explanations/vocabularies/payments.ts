@@ -1,4 +1,4 @@
-import { joinItems, type Sentence, words } from "../sentence.ts";
+import { abridge, joinItems, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
@@ -29,5 +29,7 @@ export const PAYMENTS: Vocabulary = {
 
 function nameOrder(value: TraceValue): Sentence {
   const order = readFields(value, ORDER_SHAPE);
-  return order ? words`order ${order.number} (${order.cents} cents)` : [value.quote()];
+  return order
+    ? words`order ${order.number}${abridge(words` (${order.cents} cents)`)}`
+    : [value.quote()];
 }

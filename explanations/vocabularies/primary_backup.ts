@@ -1,4 +1,4 @@
-import { type Sentence, words } from "../sentence.ts";
+import { abridge, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { KEY_VALUE_STORE } from "./key_value_store.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
@@ -7,7 +7,8 @@ const State = defineMessage({
   shape: { view: "number", values: "any" },
   noun: "state",
   details: ({ view, values }) => words`${values.quote()} for view ${view}`,
-  sends: ({ view, values }, to) => words`sends ${to} the state ${values.quote()} for view ${view}`,
+  sends: ({ view, values }, to) =>
+    words`sends ${to} the state${abridge(words` ${values.quote()}`)} for view ${view}`,
 });
 
 const Forward = defineMessage({
@@ -16,7 +17,9 @@ const Forward = defineMessage({
   fits: ({ command }) => typeof command.field("id").data === "string",
   details: ({ view, index, command }) => words`${readId(command)} (index ${index} in view ${view})`,
   sends: ({ view, index, command }, to) =>
-    words`forwards command ${readId(command)} to ${to} as index ${index} in view ${view}`,
+    words`forwards command ${readId(command)} to ${to}${
+      abridge(words` as index ${index} in view ${view}`)
+    }`,
 });
 
 const Ack = defineMessage({
@@ -24,7 +27,7 @@ const Ack = defineMessage({
   noun: "confirmation",
   details: ({ view, index }) => words`of index ${index} in view ${view}`,
   answers: ["State", "Forward", "state", "forward"],
-  replies: ({ view, index }) => words`confirms index ${index} in view ${view}`,
+  replies: ({ view, index }) => words`confirms index ${index}${abridge(words` in view ${view}`)}`,
 });
 
 export const PRIMARY_BACKUP: Vocabulary = {
@@ -61,7 +64,7 @@ function tellView(view: TraceValue): Sentence {
   if (fields === undefined) return [view.quote()];
   const { number, primary, backup: { data: backup } } = fields;
   const second = typeof backup === "string" ? `backup ${backup}` : "no backup";
-  return words`view ${number} (primary ${primary}, ${second})`;
+  return words`view ${number}${abridge(words` (primary ${primary}, ${second})`)}`;
 }
 
 function readId(command: TraceValue): string {

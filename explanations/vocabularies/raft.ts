@@ -1,6 +1,7 @@
 import type { TraceEvent } from "@/engine/types.ts";
 import { countParts } from "@/engine/world/to_json.ts";
-import { joinItems, type Sentence, words } from "../sentence.ts";
+import { abridge, aside, joinItems, type Sentence, words } from "../sentence.ts";
+import { formatBriefly } from "../state/format_briefly.ts";
 import type { TraceValue } from "../trace_value.ts";
 import {
   type Applied,
@@ -54,10 +55,10 @@ const defineAppendEntries = (twins?: Twins) =>
     details: (request) =>
       request.entries.length === 0
         ? tellPlace(request)
-        : words`with ${tellEntries(request, twins)} ${tellPlace(request)}`,
+        : words`with ${tellEntries(request, twins)}${aside(words` ${tellPlace(request)}`)}`,
     sends(request, to) {
       const content = request.entries.length === 0 ? "a heartbeat" : tellEntries(request, twins);
-      return words`sends ${content} to ${to} ${tellPlace(request)}`;
+      return words`sends ${content} to ${to}${aside(words` ${tellPlace(request)}`)}`;
     },
   });
 
@@ -81,8 +82,10 @@ const InstallSnapshot = defineMessage({
     data: "any",
   },
   noun: "snapshot",
-  details: ({ term, lastIncludedIndex: index, lastIncludedTerm, data }) =>
+  details: ({ term, lastIncludedIndex: index, lastIncludedTerm, data }) => [aside(
     words`in term ${term} (${data.quote()}, up to entry ${index} of term ${lastIncludedTerm})`,
+    words`up to entry ${index}`,
+  )],
 });
 
 const InstallSnapshotReply = defineMessage({
@@ -128,12 +131,13 @@ export const RAFT: Vocabulary = {
     return asksForVotes && startsTerm ? words`times out` : undefined;
   },
   change: tellNewRole,
+  roles: /^(\w+\.)?(leader|candidate|follower)$/i,
 };
 
-function tellLogEnd(request: { lastLogIndex: number; lastLogTerm: number }): string {
+function tellLogEnd(request: { lastLogIndex: number; lastLogTerm: number }): Sentence {
   const { lastLogIndex, lastLogTerm } = request;
-  if (lastLogIndex === 0 && lastLogTerm === 0) return "";
-  return ` (log up to entry ${lastLogIndex} of term ${lastLogTerm})`;
+  if (lastLogIndex === 0 && lastLogTerm === 0) return [];
+  return [aside(words` (log up to entry ${lastLogIndex} of term ${lastLogTerm})`)];
 }
 
 function tellOtherTerm(term: number, request: TraceValue): string {
@@ -147,7 +151,7 @@ function tellPlace(request: Fields<typeof APPEND_SHAPE>): Sentence {
     ...prevLogIndex || prevLogTerm ? [`after entry ${prevLogIndex} of term ${prevLogTerm}`] : [],
     ...leaderCommit ? [`committed up to ${leaderCommit}`] : [],
   ];
-  return words`in term ${term}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}`;
+  return words`in term ${term}${facts.length === 0 ? "" : aside([` (${facts.join(", ")})`])}`;
 }
 
 /** Lists the commands, each with its term unless all have that of the message. */
@@ -163,27 +167,29 @@ function tellEntries(
     return words`${range} (${whole.field("entries").quote()})`;
   }
   const isCurrent = terms.every((each) => each === term);
-  const commands = entries.flatMap((entry, index) => {
+  const cells = entries.map((entry, index) =>
+    quoteCommand(entry.field("command"), terms[index], twins)
+  );
+  const commands = cells.flatMap((cell, index) => {
     const isLastOfTerm = !isCurrent && terms[index] !== terms[index + 1];
     const ofTerm = isLastOfTerm ? ` of term ${terms[index]}` : "";
-    return words`${index === 0 ? "" : ", "}${quoteCommand(entry.field("command"), twins)}${ofTerm}`;
+    return words`${index === 0 ? "" : ", "}${cell}${ofTerm}`;
   });
-  return words`${range} (${commands})`;
+  return [aside(words`${range} (${commands})`, [abridge(joinItems(cells), [range])])];
 }
 
 function tellApplied(applied: readonly Applied[], twins?: Twins): Sentence {
   const [{ index: first, value }] = applied;
   if (applied.some(({ index }, place) => index !== first + place)) {
     const entries = applied.map((each) =>
-      words`entry ${each.index} (${quoteCommand(each.value, twins)})`
+      words`entry ${each.index} (${quoteCommand(each.value, each.term, twins)})`
     );
     return words`applies ${joinItems(entries)}`;
   }
   const range = nameEntries(first, first + applied.length - 1);
   if (applied.length > LISTED_ENTRIES_MAX && !value.isEvidence) return words`applies ${range}`;
-  return words`applies ${range} (${
-    joinItems(applied.map(({ value }) => quoteCommand(value, twins)))
-  })`;
+  const cells = joinItems(applied.map(({ value, term }) => quoteCommand(value, term, twins)));
+  return words`applies ${aside(words`${range} (${cells})`, [abridge(cells, [range])])}`;
 }
 
 function nameEntries(first: number, last: number): string {
@@ -192,12 +198,15 @@ function nameEntries(first: number, last: number): string {
 }
 
 /** An entry has the client's whole command, only its body, or the command of a store. */
-function quoteCommand(command: TraceValue, twins?: Twins): Sentence {
+function quoteCommand(command: TraceValue, term: number | undefined, twins?: Twins): Sentence {
   const stored = readFields(command, { id: "string", op: "string" });
   if (stored !== undefined) return words`command ${stored.id}`;
   const body = command.field("body");
   const { data: id } = command.field("id");
-  return words`${twins?.has(id) ? `${id} ` : ""}${(body.isUndefined ? command : body).quote()}`;
+  const shown = body.isUndefined ? command : body;
+  const label = shown.isAbsent ? "no-op" : formatBriefly(shown.data, shown.types);
+  const cell = { ...shown.quote(), term, label };
+  return words`${twins?.has(id) ? `${id} ` : ""}${cell}`;
 }
 
 /** Finds the role in any field, also as a member of an enum. A crash undoes the change. */

@@ -1,4 +1,4 @@
-import { words } from "../sentence.ts";
+import { abridge, words } from "../sentence.ts";
 import { defineMessage, type Vocabulary } from "./vocabulary.ts";
 
 const Ask = defineMessage({
@@ -7,7 +7,7 @@ const Ask = defineMessage({
   details: ({ round, store }) =>
     words`${store.isAbsent ? "" : words`to store ${store.quote()} `}in round ${round}`,
   sends({ round, store }, to) {
-    const task = store.isAbsent ? "answer" : words`store ${store.quote()}`;
+    const task = store.isAbsent ? "answer" : words`store ${abridge([store.quote()], ["a copy"])}`;
     return words`asks ${to} to ${task} in round ${round}`;
   },
 });

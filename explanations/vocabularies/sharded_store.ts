@@ -1,5 +1,5 @@
 import { nameMessageType } from "../format_trace_data.ts";
-import { joinItems, joinNames, type Sentence, words } from "../sentence.ts";
+import { abridge, joinItems, joinNames, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { KEY_VALUE_STORE } from "./key_value_store.ts";
 import { defineMessage, type Vocabulary } from "./vocabulary.ts";
@@ -10,7 +10,7 @@ const Handover = defineMessage({
   noun: "handover",
   details: ({ number, shard }) => words`of shard ${shard} for configuration ${number}`,
   sends: ({ number, shard }, to) =>
-    words`hands shard ${shard} to ${to} for configuration ${number}`,
+    words`hands shard ${shard} to ${to}${abridge(words` for configuration ${number}`)}`,
 });
 
 export const SHARDED_STORE: Vocabulary = {
@@ -58,7 +58,8 @@ function nameNewest(configs: readonly TraceValue[]): string {
 
 function nameEntry(entry: TraceValue, isKnown = false): Sentence {
   const code = nameMessageType(entry.data, entry.types);
-  return isKnown && code ? words`this ${{ code }}` : [entry.quoteMessage()];
+  if (isKnown && code) return words`this ${{ code }}`;
+  return [abridge([entry.quoteMessage()], [code ? { code } : "an entry"])];
 }
 
 function tellMove(owners: TraceValue): Sentence {

@@ -1,4 +1,4 @@
-import { words } from "../sentence.ts";
+import { aside, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 
@@ -16,7 +16,8 @@ const MESSAGE = defineMessage({
     if (isOutcome(outcome)) return words`tells ${to} to ${outcome.data} ${id}`;
     if (isOutcome(state)) return words`confirms the ${state.data} of ${id} to ${to}`;
     if (state.isAbsent) return words`asks ${to} about ${id}`;
-    return words`tells ${to} that it votes ${String(state.data)} on ${id}`;
+    const vote = words`votes ${String(state.data)}`;
+    return [aside(words`tells ${to} that it ${vote} on ${id}`, vote)];
   },
   answers: ["object", "ToParticipant"],
 });
@@ -26,7 +27,7 @@ export const TWO_PHASE_COMMIT: Vocabulary = {
   // A participant's `{id}` is no question, and the coordinator's `{id, state}` is no confirmation.
   isRedefined: (message, sender) =>
     !message.field("id").isAbsent && message.field("state").isAbsent !== (sender === COORDINATOR),
-  command: (_body, id) => words`is asked to carry out transaction ${id}`,
+  command: (_body, id) => words`is asked to carry out ${aside(["transaction "])}${id}`,
   reply: (outcome, id) => isOutcome(outcome) ? [`${outcome.data}s`, " ", id] : undefined,
   note(label, data) {
     const answer = readFields(data, { id: "string", isAble: "boolean" });

@@ -28,6 +28,10 @@ export interface Vocabulary {
   timer?(name: string, event: TraceEvent): Sentence | undefined;
   /** Tells a change of the node's state that its messages do not show, such as a new role. */
   change?(event: TraceEvent): Sentence | undefined;
+  /** Matches the values of a field for the node's role, whose changes need no further words. */
+  readonly roles?: RegExp;
+  /** The name of the provided code that works under the learner's. */
+  readonly background?: string;
   /** True if the checks ignore a message that has its type in another field than `type`. */
   readonly requiresType?: boolean;
   /** True if the test plays a role in every run, such as that of the workers. */
@@ -43,6 +47,8 @@ export interface Vocabulary {
 export interface Applied {
   readonly index: number;
   readonly value: TraceValue;
+  /** The term of the entry, if the node's log has it. */
+  readonly term?: number;
 }
 
 /** The kind of each field. */

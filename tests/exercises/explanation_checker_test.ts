@@ -11,6 +11,7 @@ import { type Fact, Facts } from "@/tools/gate/explanations/facts.ts";
 import { findQuotedMessages } from "@/tools/gate/explanations/find_quoted_messages.ts";
 import { presentFailure } from "@/tools/gate/explanations/present_failure.ts";
 import { recordRawRun } from "@/tools/gate/explanations/raw_run.ts";
+import { isTrueChange } from "@/tools/gate/explanations/story/check_change.ts";
 import { checkStory } from "@/tools/gate/explanations/story/check_story.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { checkPairs } from "./check_pairs.ts";
@@ -23,7 +24,7 @@ async function explain(slug: string, mutant: string, checkName: string) {
   const guest = createGuest(source, suite.exports);
   const program = { path: mutant, slug, source, kind: "wrong" } as const;
   const counterexample = check.counterexample!;
-  const run = recordRawRun(suite, guest, counterexample, 1);
+  const run = recordRawRun(suite, guest, counterexample);
   const present = () => presentFailure({ suite, guest, program, check });
   return { run, present, counterexample, trace: counterexample.trace };
 }
@@ -92,9 +93,35 @@ Deno.test("a row is false with any other node, number or time, and none may be m
     );
 
     assert.ok(isAccepted(story.rows));
-    assert.ok(!isAccepted(story.rows.slice(1)));
+    assert.ok(!isAccepted(story.rows.toSpliced(1, 1)));
     assert.deepEqual(unnoticed.map(({ text }) => text), []);
   }
+});
+
+Deno.test("a clause about fields is false unless the object has changed so", () => {
+  const states = {
+    before: { best: { value: "Ana" }, outbox: ["a", "b"], votes: ["n1"], term: 1 },
+    after: { best: { value: "Ben" }, outbox: [], votes: ["n1", "n2"], term: 1 },
+  };
+  const isTrue = (text: string) => {
+    const quotes = text.split("`").filter((_, index) => index % 2 === 1);
+    return isTrueChange(text.replace(/`[^`]*`/g, "``"), quotes, states);
+  };
+  const truths = [
+    "changes `best.value`: `Ana` becomes `Ben`",
+    "empties `outbox` of `a` and `b`",
+    "adds `n2` to `votes`",
+    'has lost `best.value: "Ana"`',
+  ];
+  const lies = [
+    "changes `best.value`: `Ben` becomes `Ana`",
+    "empties `votes` of `n1`",
+    "adds `n3` to `votes`",
+    "now has `term: 1`",
+    "overwrites `c`",
+  ];
+
+  assert.deepEqual([...truths, ...lies].filter(isTrue), truths);
 });
 
 Deno.test("a vocabulary that says no for yes tells a false story", () => {

@@ -12,6 +12,8 @@ export interface Presentation {
   readonly message: string;
   readonly firstNaN: string;
   readonly story: StoryText;
+  /** The shorter story below a board. */
+  readonly boardStory: StoryText;
   readonly startStep: number;
   /** The node of that step, unless it is down. */
   readonly state?: { readonly node: string; readonly fields: object };
@@ -34,7 +36,7 @@ export interface ExplainedFailure {
 export function checkExplanation(failure: ExplainedFailure): Record<string, string[]> {
   const { suite, guest, check, shown, readme } = failure;
   const counterexample = check.counterexample!;
-  const run = recordRawRun(suite, guest, counterexample, shown.startStep);
+  const run = recordRawRun(suite, guest, counterexample);
   const text = [shown.message, shown.firstNaN].join(" ")
     .replace(/`[^`]*`|"[^"]*"|From step \d+ on/g, "");
   const mentions = [...text.matchAll(/\bsteps? (\d+(?:(?:, | and )\d+\b(?! (?:ms|sec)))*)/gi)];
@@ -46,7 +48,8 @@ export function checkExplanation(failure: ExplainedFailure): Record<string, stri
     "says something false": check.name === "no-exception"
       ? []
       : findFalseClaims(shown.message, run, readme),
-    "tells a false story": checkStory(shown.story, run, counterexample.trace),
+    "tells a false story": [shown.story, shown.boardStory]
+      .flatMap((story) => checkStory(story, run, counterexample.trace)),
     "lets two numbers collide": [shown.message, shown.firstNaN]
       .flatMap((paragraph) => paragraph.match(/\S*\d[.!?] \d\S*/g) ?? []),
     "folds away": findFoldedSteps(shown, run, namedSteps),
@@ -89,9 +92,9 @@ function findFoldedSteps(shown: Presentation, run: RawRun, namedSteps: number[])
 }
 
 function findForeignParts({ startStep, stepCount, state }: Presentation, run: RawRun): string[] {
-  const { events, ownNodes, fieldsAtStep } = run;
+  const { events, ownNodes, fieldsByStep } = run;
   const hasOwnStep = events.slice(0, stepCount).some(({ node }) => ownNodes.has(node!));
-  const realFields = state && fieldsAtStep.get(state.node);
+  const realFields = state && fieldsByStep.get(startStep)?.after;
   const start = events[startStep - 1];
   const actor = start?.kind === "drop" ? start.from : start?.node;
   const nameFields = (fields: unknown) => Object.keys(Object(fields)).sort().join();

@@ -27,7 +27,8 @@ export function presentFailure({ suite, guest, check, program }: FailedProgram):
   const counterexample = check.counterexample!;
   const language = getLanguage(program.language);
   const api = Deno.readTextFileSync(locateFiles(program.slug, language).api);
-  const story = tellStory(translateResult(counterexample, language, api));
+  const translated = translateResult(counterexample, language, api);
+  const story = tellStory(translated);
   const { rows, startStep } = story;
   const claim = { ...counterexample, schedule: [] };
   const { start } = replayCounterexample({ suite, guest, seed: claim.seed, claim })!;
@@ -38,6 +39,10 @@ export function presentFailure({ suite, guest, check, program }: FailedProgram):
     message: describeFailure(check),
     firstNaN: formatSentence(describeFirstNaN(counterexample)),
     story: writeOutStory(story, counterexample.trace.events),
+    boardStory: writeOutStory(
+      tellStory(translated, { hasBoard: true }),
+      counterexample.trace.events,
+    ),
     startStep,
     stepCount: counterexample.trace.events.length,
     shownSteps: rows.flatMap((row) => row.kind === "step" ? row.step : []),

@@ -34,15 +34,20 @@ export interface RawRun {
   readonly violation: Violation | undefined;
   /** The nodes that have created an object of the learner's class, or that call its functions. */
   readonly ownNodes: ReadonlySet<string>;
-  /** By node: the fields of that object after the chosen step. */
-  readonly fieldsAtStep: ReadonlyMap<string, unknown>;
+  /** By step of the trace: the fields of that object at the step's node, if a handler runs. */
+  readonly fieldsByStep: ReadonlyMap<number, FieldStates>;
+}
+
+export interface FieldStates {
+  readonly before: unknown;
+  readonly after: unknown;
 }
 
 class MessageRecorder extends Recorder {
   readonly messages: RawMessage[] = [];
   readonly #byName = new Map<string, RawMessage>();
   readonly #lastOrdinals = new Map<string, number>();
-  onHandled = (_world: World) => {};
+  onHandled = (_node: string, _step: number) => {};
 
   override effect(world: World, effect: Effect, sent?: PendingEvent): void {
     super.effect(world, effect, sent);
@@ -70,7 +75,7 @@ class MessageRecorder extends Recorder {
 
   override afterHandler(world: World, index: number): void {
     super.afterHandler(world, index);
-    this.onHandled(world);
+    this.onHandled(world.nodes[index], world.step);
   }
 
   #add({ from, node }: PendingEvent, message: RawMessage): void {
@@ -88,7 +93,6 @@ export function recordRawRun(
   suite: Suite,
   guest: Guest,
   claim: Counterexample,
-  step: number,
 ): RawRun {
   const { check, plan } = findPlan(suite, claim)!;
   const original = scenarioOfRun(plan, claim.seed);
@@ -109,17 +113,17 @@ export function recordRawRun(
     }
     return node;
   };
-  const readFields = () =>
-    new Map([...objects].map(([node, object]) => [
-      node,
-      callGuest(guest, () =>
-        toJson(object, (part) => "peers" in part && "random" in part, guest.listPrivateFields)),
-    ]));
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed: claim.seed, slug: suite.slug, stats };
   const recorder = new MessageRecorder(guest);
-  let fieldsAtStep = new Map<string, unknown>();
-  recorder.onHandled = (world) => void (world.step === step && (fieldsAtStep = readFields()));
+  const lastFields = new Map<string, unknown>();
+  const fieldsByStep = new Map<number, FieldStates>();
+  recorder.onHandled = (node, step) => {
+    if (step > claim.trace.events.length || !objects.has(node)) return;
+    const after = readFields(objects.get(node)!, guest);
+    fieldsByStep.set(step, { before: lastFields.get(node), after });
+    lastFields.set(node, after);
+  };
   const observed: Fact[] = [];
   const observer: Monitor = {
     observe: (moment, seen) => void observed.push({ ...moment, ...seen }),
@@ -145,8 +149,13 @@ export function recordRawRun(
     world,
     violation,
     ownNodes,
-    fieldsAtStep,
+    fieldsByStep,
   };
+}
+
+function readFields(object: object, guest: Guest): unknown {
+  const isContext = (part: object) => "peers" in part && "random" in part;
+  return callGuest(guest, () => toJson(object, isContext, guest.listPrivateFields));
 }
 
 function watchClasses(

@@ -2,6 +2,7 @@
 import type { TraceCall, TraceEffect } from "@/engine/types.ts";
 import { listFalseClaims, removeClaims } from "../claims/claim.ts";
 import { isQuoteOf, listLeaves, simplifyName } from "../shown_values.ts";
+import { CHANGE_VERBS, isTrueChange } from "./check_change.ts";
 import { MESSAGE_CLAIMS } from "./message_claims.ts";
 import { type RawStep, STEP_CLAIMS } from "./step_claims.ts";
 
@@ -17,13 +18,13 @@ const NODE = /(?<![\w-])n\d+\b/g;
 const SUBJECT = /^(?:(?:(?!The )[A-Z][a-z ]+)?(n\d+)(?:'s)?|The network) /;
 /** The start of a clause: a verb, or the calls of a library. */
 const CLAUSE_START =
-  /(?:, and|[,:;]) (?:it |n\d+ (?=crashes|fails))?(?=(?!shards)[a-z]+s\b|now has)|[:;] /;
+  /(?:, and|[,:;]) (?:it |n\d+ (?=crashes|fails))?(?=(?!shards)[a-z]+s\b|now has)|[:;] (?!`` becomes)/;
 const CALL = /`(?:\w+\.)?(\w+)\(([^`]*)\)`(?: returns `([^`]*)`)?/g;
 const CALL_COUNT = /\d+ (?:other |more )?calls/g;
 
 const ARRIVAL_VERBS = /^(gets|hears|misses|loses|duplicates|applies .* from its log)/;
 const SEND_VERBS =
-  /^(sends (?!nothing)|asks|says|accepts|refuses|promises|rejects ballot|tells (?!the client)|grants|releases|returns|confirms (it|index|the commit|the abort|round)|forwards|hands|announces|proposes|answers($| with| in| round))/;
+  /^(sends (?!nothing)|asks|says|accepts|refuses|promises|rejects ballot|tells (?!the client)|votes|grants|releases|returns|confirms (it|index|the commit|the abort|round)|forwards|hands|announces|proposes|answers($| with| in| round))/;
 
 /** Verbs, and the kinds of effects that they can stand for. */
 const EFFECT_VERBS: readonly (readonly [RegExp, ...TraceEffect["kind"][]])[] = [
@@ -59,6 +60,10 @@ function splitClauses(text: string): Clause[] {
 }
 
 function isTrue({ words, quotes }: Clause, event: RawStep): boolean {
+  if (CHANGE_VERBS.test(words)) {
+    const states = event.run.fieldsByStep.get(event.step);
+    return states !== undefined && isTrueChange(words, quotes, states);
+  }
   if (listFalseClaims(STEP_CLAIMS, words, event).length > 0) return false;
   const rest = { words: removeClaims(STEP_CLAIMS, words).replace(CALL_COUNT, ""), quotes };
   if (event.message !== undefined && ARRIVAL_VERBS.test(words)) {
@@ -97,7 +102,7 @@ function listPeers({ words }: Clause, { node }: RawStep): string[] {
 
 /** Returns the data that a clause may mention. Empty if the step has nothing of that kind. */
 function selectData(words: string, event: RawStep): unknown[] {
-  const { run, node, payload, effects, changes, prevented, threw, calls, checkCalls } = event;
+  const { run, node, payload, effects, prevented, threw, calls, checkCalls } = event;
   const kinds = EFFECT_VERBS.find(([verb]) => verb.test(words))?.slice(1);
   if (kinds !== undefined) {
     return effects.filter(({ kind }) => kinds.includes(kind)).map((
@@ -107,11 +112,6 @@ function selectData(words: string, event: RawStep): unknown[] {
       name.split(/\W/),
       kind === "reply" ? listCommands(name, event) : [],
     ]);
-  }
-  if (/^(now has|changes (?!its)|restarts with)/.test(words)) {
-    return changes.map((
-      { path, after },
-    ) => [path.split(/\W/), { [path.split(".").at(-1)!]: after }]);
   }
   if (words.startsWith("crashes")) {
     const keys = [

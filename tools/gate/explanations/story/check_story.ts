@@ -1,9 +1,9 @@
 /** Compares the text of a story with the raw run. It uses none of the code that tells stories. */
-import type { Trace } from "@/engine/types.ts";
+import type { Trace, TraceEvent } from "@/engine/types.ts";
 import { type Claim, claim, listFalseClaims } from "../claims/claim.ts";
 import type { RawRun } from "../raw_run.ts";
 import { checkStep } from "./check_step.ts";
-import { checkEndRow, checkFold } from "./check_tallies.ts";
+import { BACKGROUND, checkEndRow, checkFold } from "./check_tallies.ts";
 import { isFault } from "./step_claims.ts";
 
 /** Maximum number of complaints about one story. A wrong word repeats in many rows. */
@@ -51,8 +51,11 @@ const CAST_CLAIMS: readonly Claim<RawRun>[] = [
  * @param trace says how many steps the story has, and has the calls of a program that is a library.
  */
 export function checkStory({ cast, rows, steps }: StoryText, run: RawRun, trace: Trace): string[] {
-  const isComplete =
-    String(rows.flatMap(listSteps)) === String(trace.events.map(({ step }) => step));
+  const covered = rows.flatMap(listSteps);
+  const expected = trace.events.filter((event) =>
+    covered.includes(event.step) || !isIdle(event, run)
+  );
+  const isComplete = String(covered) === String(expected.map(({ step }) => step));
   const complaints = new Set([
     ...listFalseClaims(CAST_CLAIMS, cast, run),
     ...isComplete ? [] : ["the rows do not have each step once"],
@@ -65,11 +68,24 @@ export function checkStory({ cast, rows, steps }: StoryText, run: RawRun, trace:
   return [...complaints].slice(0, COMPLAINTS_MAX);
 }
 
+/** Returns whether a step is a `settle` that ends no fault. It needs no row. */
+function isIdle({ kind, step }: TraceEvent, { events }: RawRun): boolean {
+  if (kind !== "settle") return false;
+  const last = events.slice(0, step - 1).findLast((each) =>
+    each.kind === "settle" || isFault(each)
+  );
+  return last === undefined || last.kind === "settle";
+}
+
 function checkRow(row: RowText, run: RawRun, trace: Trace): string[] {
   const events = listSteps(row).map((step) => run.events[step - 1]);
   if (row.timeMs !== (events.at(-1)?.timeMs ?? run.world.nowMs)) return [`${row.timeMs} ms`];
   if (row.kind === "end") return checkEndRow(row.text, run);
-  if (events.length > 1) return checkFold(row.text, { events, run, lastStep: trace.events.length });
+  const hasCalls = ({ step }: TraceEvent) => trace.events[step - 1].calls?.length;
+  if (row.text.includes("unseen by") && events.some(hasCalls)) return ["unseen"];
+  if (events.length > 1 || BACKGROUND.test(row.text)) {
+    return checkFold(row.text, { events, run, lastStep: trace.events.length });
+  }
   const { calls, checkCalls } = trace.events[events[0].step - 1];
   return checkStep(row.text, { ...events[0], calls, checkCalls, run });
 }

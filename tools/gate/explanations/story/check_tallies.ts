@@ -24,6 +24,9 @@ interface Tally extends Span {
 const TRAFFIC =
   /^(?<who>.*?) (?<verb>send|get)s? (?<count>\d+) (?!commands?\b)(?<noun>.+?)(?: to (?<to>(?:n\d+|itself)(?:(?:, | and )(?:n\d+|itself))*))?(?: and (?<others>\d+) other messages)?(?<rest>, .*)?$/;
 
+/** Matches a fold of the traffic that the learner's code does not see. */
+export const BACKGROUND = /unseen by the monitor|works in the background/;
+
 const KIND_BY_NOUN = {
   "lost message": "drop",
   duplicate: "duplicate",
@@ -44,6 +47,7 @@ const ANSWERS_BY_OUTCOME: Readonly<Record<string, readonly Pattern[]>> = {
 };
 
 const SPAN_CLAIMS: readonly Claim<Span>[] = [
+  claim(BACKGROUND.source, (_, span) => countEvents(span, { kind: "command" }) === 0),
   claim(
     "({nodes}|{number} nodes) gets? {count} command",
     ({ nodes, count }, span) =>

@@ -48,7 +48,8 @@ const MEANINGS: readonly (readonly [form: string, ...Pattern[]])[] = [
   ["acknowledges no view", { acknowledged: 0 }],
   ["no backup", { view: { backup: null } }],
   ["announce|hears of", { type: "view" }, { type: "announce" }],
-  ["acknowledgment", { type: "heard" }],
+  ["(?<!Raft )acknowledgment", { type: "heard" }],
+  ["Raft acknowledgment", { success: true }],
   ["log entr|its log", { type: (type: unknown) => String(type).startsWith("log:") }],
 ];
 
@@ -66,6 +67,10 @@ export const MESSAGE_CLAIMS: readonly Claim<unknown>[] = [
     ({ term, index }, message) =>
       matches(message, { lastLogIndex: index, lastLogTerm: term }) ||
       matches(message, { lastIncludedIndex: index, lastIncludedTerm: term }),
+  ),
+  claim(
+    "snapshot up to entry {index}",
+    ({ index }, message) => matches(message, { lastIncludedIndex: index }),
   ),
   claim(
     "committed up to {index}",

@@ -17,7 +17,7 @@ const KIND_BY_FORM: Readonly<Record<string, TraceEvent["kind"]>> = {
   "^duplicates": "duplicate",
   "^cuts": "cut",
   "^restores the link": "heal",
-  "^The test lets|^The faults stop": "settle",
+  "^No faults follow|^The faults stop": "settle",
   "^(begins to )?restart": "restart",
   "^is paused": "pause",
   "^resumes": "resume",
@@ -63,7 +63,7 @@ const FAULT_CLAIMS: readonly Claim<RawStep>[] = [
       Math.abs(Number(event.payload) - (word === "back" ? -ms : ms)) <= ROUNDING_MS,
   ),
   claim(
-    "^The faults stop( for {ms})?",
+    "^(The faults stop|No faults follow)( for {ms})?",
     ({ ms }, event) =>
       !event.run.events.slice(event.step).filter(isFault).some(({ timeMs }) =>
         timeMs < event.timeMs + (ms ?? Infinity) - ROUNDING_MS
@@ -110,8 +110,8 @@ const EFFECT_CLAIMS: readonly Claim<RawStep>[] = [
     ({ count }, event) => countEffects(event, { kind: oneOf(["save", "write"]) }) >= count,
   ),
   claim(
-    "^changes {count} {word}",
-    ({ count, word }, event) => (word === "fields" ? event.changes : event.effects).length >= count,
+    "^changes {count} timers",
+    ({ count }, event) => event.effects.length >= count,
   ),
   claim(
     "^sets its timer `+ to {ms}",
