@@ -87,6 +87,10 @@ class LinearizableSoFar implements CorrectMonitor {
       : describeViolation(operations, operation);
   }
 
+  listOperations(): ClientOperation[] {
+    return listClientOperations([...this.operations.values()]);
+  }
+
   explain(): string {
     const order = findOrder([...this.operations.values()], INITIAL_VALUE) ?? [];
     if (order.length === 0) return "There is no answer yet.";
@@ -98,9 +102,12 @@ class LinearizableSoFar implements CorrectMonitor {
 }
 
 /** Lists all writes and all answered reads. A shrunk run has only those that matter. */
-function describeViolation(history: readonly Operation[], culprit: Operation): Violation {
+function listClientOperations(
+  history: readonly Operation[],
+  culprit?: Operation,
+): ClientOperation[] {
   const shown = history.filter(({ written, answer }) => (written ?? answer) !== undefined);
-  const operations = shown.map((operation): ClientOperation => {
+  return shown.map((operation): ClientOperation => {
     const { node, written, answer, steps: [calledStep, answeredStep] } = operation;
     return {
       node,
@@ -110,6 +117,10 @@ function describeViolation(history: readonly Operation[], culprit: Operation): V
       ...operation === culprit && { isCulprit: true },
     };
   });
+}
+
+function describeViolation(history: readonly Operation[], culprit: Operation): Violation {
+  const operations = listClientOperations(history, culprit);
   const descriptions = operations.map(describeOperation);
   return {
     message: `No order of the operations explains these answers: ${descriptions.join("; ")}.`,

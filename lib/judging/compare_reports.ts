@@ -1,5 +1,12 @@
 import type { Check, Plan } from "@/engine/suite.ts";
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/types.ts";
+import type {
+  ClientOperation,
+  Moment,
+  Monitor,
+  NodeId,
+  Observation,
+  Violation,
+} from "@/engine/types.ts";
 import { REPORT_LABEL } from "./watch_run.ts";
 
 /**
@@ -9,6 +16,8 @@ import { REPORT_LABEL } from "./watch_run.ts";
 export interface CorrectMonitor extends Monitor {
   /** Explains in a sentence why the last event does not break the property. */
   explain(): string;
+  /** Lists the clients' operations so far, if the property is about them. */
+  listOperations?(): ClientOperation[];
 }
 
 /**
@@ -66,6 +75,12 @@ class ReportComparison implements Monitor {
     const message = `False alarm: at step ${step}, your monitor reported ` +
       `"${report.replace(/[.!]$/, "")}", but this event at ${node} breaks no promise. ` +
       this.correct.explain();
-    return { message, steps: [step], label: "false alarm" };
+    const operations = this.correct.listOperations?.();
+    return {
+      message,
+      steps: [step],
+      label: "false alarm",
+      ...operations?.length && { operations },
+    };
   }
 }
