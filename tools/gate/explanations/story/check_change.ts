@@ -27,7 +27,8 @@ export function isTrueChange(
     const [, path = code, value = ""] = /^(.*?): (.*)$/s.exec(code) ?? [];
     const isField = /^(now has|has lost)/.test(words) && readPath(fields, path) !== undefined;
     if (isField) return differs(path) && isQuoteOf(value, readPath(fields, path));
-    const scopes = places.length === 0 ? [""] : places;
+    // A list of losses can name several fields.
+    const scopes = places.length === 0 || words.startsWith("has lost") ? [""] : places;
     return scopes.some((place) => shows(code, readPath(fields, place)));
   };
   const rest = listLeaves(readPath(states.after, places[0] ?? ""));
