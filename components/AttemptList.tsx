@@ -15,7 +15,12 @@ export interface AttemptSummary {
 
 /** Earlier attempts at one exercise, newest first. */
 export function AttemptList(
-  { attempts, showsPoints }: { attempts: readonly AttemptSummary[]; showsPoints: boolean },
+  { attempts, showsPoints, onOpen }: {
+    attempts: readonly AttemptSummary[];
+    showsPoints: boolean;
+    /** Handles a plain click on an attempt's link. */
+    onOpen?: (attempt: AttemptSummary, click: MouseEvent) => void;
+  },
 ) {
   if (attempts.length === 0) {
     return (
@@ -27,10 +32,13 @@ export function AttemptList(
   const isMixed = new Set(attempts.map(({ language }) => getLanguage(language))).size > 1;
   return (
     <ol class="border-t border-line">
-      {attempts.map(({ id, language, createdAt, standing, score, comments }) => (
+      {attempts.map(({ id, language, createdAt, standing, score, comments }, place) => (
         <li key={id} class="border-b border-line">
           <a
             href={`/submissions/${id}`}
+            onClick={(click) =>
+              !(click.ctrlKey || click.metaKey || click.shiftKey) &&
+              onOpen?.(attempts[place], click)}
             class="grid grid-cols-[1fr_auto] gap-x-6 py-3 text-[0.9375rem] hover:bg-sunken sm:grid-cols-[10rem_1fr_auto]"
           >
             <VerdictLabel verdict={standing} />

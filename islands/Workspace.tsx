@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
-import { AttemptList } from "@/components/AttemptList.tsx";
+import { AttemptList, type AttemptSummary } from "@/components/AttemptList.tsx";
 import { Html } from "@/components/Html.tsx";
+import { getLanguage } from "@/languages/languages.ts";
 import Continue from "./Continue.tsx";
 import { CodePane } from "./workspace/CodePane.tsx";
 import { LanguageSwitch } from "./workspace/LanguageSwitch.tsx";
@@ -78,7 +79,7 @@ function FramedPanes({ exercise, taskHtml, section, isEmbedded = false }: Worksp
   };
   const resultTabs = {
     result: <Results workspace={workspace} />,
-    attempts: <Attempts workspace={workspace} isOpen={panes.isOpen("attempts")} />,
+    attempts: <Attempts workspace={workspace} panes={panes} />,
   };
   return (
     <div
@@ -167,12 +168,20 @@ function Task({ workspace, html }: { workspace: WorkspaceState; html: string }) 
 }
 
 /** The learner's submissions and saved tests. */
-function Attempts({ workspace, isOpen }: { workspace: WorkspaceState; isOpen: boolean }) {
+function Attempts({ workspace, panes }: { workspace: WorkspaceState; panes: Panes }) {
   const { attempts, language, exercise: { slug, showsPoints } } = workspace;
-  const module = useModule(isOpen, () => import("./workspace/SavedTestList.tsx"));
+  const module = useModule(panes.isOpen("attempts"), () => import("./workspace/SavedTestList.tsx"));
+  const openInResult = (attempt: AttemptSummary, click: MouseEvent) => {
+    // Only the submission's page has its comments.
+    if (attempt.comments > 0 || getLanguage(attempt.language).name !== language) return;
+    click.preventDefault();
+    workspace.showAttempt(attempt.id);
+    panes.open("result");
+    requestAnimationFrame(() => document.getElementById(panes.idOf("result"))!.focus());
+  };
   return (
     <div class="px-5 py-5">
-      <AttemptList attempts={attempts} showsPoints={showsPoints} />
+      <AttemptList attempts={attempts} showsPoints={showsPoints} onOpen={openInResult} />
       {module && <module.SavedTestList slug={slug} language={language} />}
     </div>
   );

@@ -4,8 +4,14 @@ import { toLaneX } from "./lay_out_lanes.ts";
 import { SentenceText } from "./SentenceText.tsx";
 
 /** One row of a story: its step, its mark on the lanes, its time and its sentence. */
-export function RowLine({ row, trace }: { row: StoryRow; trace: Trace }) {
+export function RowLine({ row, trace, previous }: {
+  row: StoryRow;
+  trace: Trace;
+  /** The row above. A time that stays the same is not repeated. */
+  previous?: StoryRow;
+}) {
   const { kind, sentence, timeMs, failureLabel } = row;
+  const isSameTime = previous !== undefined && Math.round(previous.timeMs) === Math.round(timeMs);
   return (
     <span class={`story-line story-${kind} ${failureLabel ? "story-failed" : ""}`}>
       {kind === "step" && (
@@ -25,7 +31,7 @@ export function RowLine({ row, trace }: { row: StoryRow; trace: Trace }) {
             : `Steps ${row.firstStep} to ${row.lastStep}`}
         </span>
       )}{" "}
-      <span class="story-time">
+      <span class={isSameTime ? "sr-only" : "story-time"}>
         <span class="sr-only">{kind === "fold" ? "until" : "at"}</span> {Math.round(timeMs)} ms
       </span>{" "}
       <span class="story-sentence">

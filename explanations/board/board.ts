@@ -19,6 +19,8 @@ export interface BoardTable {
   /** Without that of the nodes' names. */
   readonly headers: readonly Header[];
   readonly rows: readonly Row[];
+  /** Number of lines that each row has for items. */
+  readonly lineCount: number;
 }
 
 export interface Header {
@@ -65,8 +67,8 @@ export interface BoardValue {
   readonly change?: "set" | "removed";
   /** The value that it has replaced. */
   readonly before?: string;
-  /** On a disk: true if the node's memory has another value, or a power failure would undo it. */
-  readonly isUnsafe?: boolean;
+  /** For a value on a disk. */
+  readonly warning?: "differs from memory" | "not synced";
   readonly findOrigin?: () => Origin;
 }
 

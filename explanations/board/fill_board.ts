@@ -39,7 +39,12 @@ interface TableAtStep {
 
 export function fillBoard({ plan, groups }: BoardLayout, step: number): Board {
   const tables = groups.map((group): TableAtStep => {
-    const rows = group.rows.map((row) => ({ ...row, step, copies: group.copies }));
+    const rows = group.rows.map((row) => ({
+      ...row,
+      step,
+      copies: group.copies,
+      lineCount: group.lineCount,
+    }));
     return { plan, group, rows, step, owner: findOwner(rows, group.shown) };
   });
   return {
@@ -82,6 +87,7 @@ function fillTable(table: TableAtStep): BoardTable {
       ? [readItems(row, [DISK_ONLY], { kind: "item", widthPx: group.widthPx })]
       : columns.flatMap((column) => column.read(row));
   return {
+    lineCount: group.lineCount,
     headers: columns.flatMap(({ headers }) => headers),
     rows: rows.map((row): Row => {
       const { id: node, name, isRunning, isPaused } = row.history[step];

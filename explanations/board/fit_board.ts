@@ -1,7 +1,6 @@
 /** Gives the columns of a board their widths, so that all values of the run fit as well as they can. */
-import { listParts } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
-import { formatBriefly } from "../state/format_briefly.ts";
+import { formatBriefly, formatItems } from "../state/format_briefly.ts";
 import { DISK_ONLY } from "./mirror_disk.ts";
 import { isContainer, readPart, startsWith } from "./parts.ts";
 import { type BoardPlan, isDiskOnly, listStates, type NodeGroup } from "./plan_board.ts";
@@ -17,6 +16,8 @@ export interface BoardLayout {
 export interface GroupLayout extends NodeGroup {
   readonly shown: readonly FittedColumn[];
   readonly hidden: readonly Column[];
+  /** Number of lines in which the items of a cell may stand. */
+  readonly lineCount: number;
   /** True if no saved value belongs to a field. A disk then gets the whole width of its row. */
   readonly isDiskApart: boolean;
   /** Width of all columns, and of the room after them. */
@@ -25,13 +26,15 @@ export interface GroupLayout extends NodeGroup {
 
 export interface FittedColumn extends Column {
   readonly widthPx: number;
+  /** For a collection: the width that all its items need at most. */
+  readonly itemsPx?: number;
   /** For the log: the number of its indices in the run, and the width that an entry needs. */
   readonly indexCount?: number;
   readonly entryPx?: number;
 }
 
 /** Sizes in board.css, in pixels. A letter of a header is narrower than a character of a value. */
-export const SIZES = { char: 7.25, letter: 6, cell: 14, item: 14, node: 17, more: 26, entry: 34 };
+export const SIZES = { char: 7.25, letter: 6, cell: 16, item: 14, node: 17, more: 26, entry: 34 };
 /** Number of characters to which a value may be cut, before its column is left out. */
 const CHARS_MIN = 10;
 /** Number of characters beyond which a cell does not grow. */
@@ -42,6 +45,8 @@ export const SHORT_NUMBER_MAX = 3;
 const SPARE_MAX_PX = 20;
 /** Number of a log's indices that are shown before any other column. */
 const INDICES_MIN = 4;
+/** Number of lines that a board with few rows may fill with items. */
+const LINES_MAX = 4;
 const ENTRY_MAX_PX = 112;
 
 interface MeasuredColumn extends FittedColumn {
@@ -78,23 +83,32 @@ function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayo
       part.forEach((column) => chosen.add(column));
     }
   }
+  const shown = widen(measured.filter((column) => chosen.has(column)), roomPx);
+  const linesMax = Math.floor(LINES_MAX / plan.groups.flatMap(({ rows }) => rows).length);
   return {
     ...group,
-    shown: widen(measured.filter((column) => chosen.has(column)), roomPx),
-    hidden: measured.filter((column) => !chosen.has(column)),
+    shown,
+    hidden: measured.filter((column) => !chosen.has(column) && !column.isConstant),
+    lineCount: Math.max(
+      1,
+      ...shown.map(({ widthPx, itemsPx = 0 }) =>
+        Math.min(linesMax, Math.ceil(itemsPx / (widthPx - SIZES.cell)))
+      ),
+    ),
     isDiskApart,
     widthPx,
   };
 }
 
 /** Columns with a lower rank get their room first. */
-function rank({ kind, path, map }: Column, { copies, rows }: NodeGroup): number {
+function rank({ kind, path, map, isConstant }: Column, { copies, rows }: NodeGroup): number {
   if (kind === "log") return 0;
+  if (isConstant) return 7;
   const hasDisk = rows.some(({ memory }) => memory);
   if (hasDisk && copies.some((copy) => !isDiskOnly(copy) && startsWith(path, copy.field))) return 1;
   if (kind === "value" && map === undefined && path.length === 1) return 2;
   if (kind === "timers") return 3;
-  if (kind === "peer") return 4;
+  if (kind === "peer" || (map !== undefined && path.length === 2)) return 4;
   return path.length > 2 || path[0] === DISK_ONLY ? 6 : 5;
 }
 
@@ -119,39 +133,37 @@ function measure(
   const groupSize = all.filter((other) => nameColumn(other).group === group).length;
   const letters = Math.max(name.length, group.length / (column.alias ? 1 : groupSize));
   const headerPx = Math.min(letters, CHARS_MIN * 2) * SIZES.letter;
-  const [leastPx, fullPx] = measureContent(column, states);
+  const contentPx = measureContent(column, states);
+  const leastPx = CHARS_MIN * SIZES.char + (column.kind === "items" ? SIZES.item + SIZES.more : 0);
   return {
     ...column,
-    widthPx: Math.max(headerPx, leastPx) + SIZES.cell,
-    fullPx: Math.max(headerPx, fullPx) + SIZES.cell,
+    ...column.kind === "items" && { itemsPx: contentPx },
+    widthPx: Math.max(headerPx, Math.min(contentPx, leastPx)) + SIZES.cell,
+    fullPx: Math.max(headerPx, Math.min(contentPx, CHARS_MAX * SIZES.char)) + SIZES.cell,
   };
 }
 
-/** Returns the least width of a column's content, and the width that all of it needs. */
-function measureContent({ kind, path, inner = [] }: Column, states: readonly NodeView[]): number[] {
-  const cut = (fullPx: number, leastPx: number) =>
-    [leastPx, CHARS_MAX * SIZES.char].map((limitPx) => Math.min(fullPx, limitPx));
-  const leastPx = CHARS_MIN * SIZES.char;
+/** Returns the width that a column's longest content needs. */
+function measureContent({ kind, path, inner = [] }: Column, states: readonly NodeView[]): number {
   if (kind === "timers") {
-    const widths = states.map(({ timers }) => sum([...timers.keys()].map(measureItem)));
-    return cut(max(widths), leastPx);
+    return max(states.map(({ timers }) => sum([...timers.keys()].map(measureItem))));
   }
   const values = [...new Set(states.map(({ fields }) => readPart(fields, path)))];
   const containers = values.filter(isContainer);
   if (kind === "nodes") {
-    const fullPx = max(containers.map((ids) => sum(Object.values(ids).map(measureNode))));
-    return cut(fullPx, leastPx + SIZES.node);
+    return max(containers.map((ids) => sum(Object.values(ids).map(measureNode))));
   }
   if (kind === "items") {
-    const widths = containers.map((container) =>
-      sum(listParts(container).map((part) => measureItem(formatItem(container, part))))
+    return max(
+      containers.map((container) =>
+        sum(formatItems(container).map(({ text }) => measureItem(text)))
+      ),
     );
-    return cut(max(widths), leastPx + SIZES.item + SIZES.more);
   }
   const plain = kind === "peer"
     ? containers.flatMap(Object.values).map((value) => readPart(value, inner))
     : values;
-  return cut(max(plain.map(countCharacters)) * SIZES.char, leastPx);
+  return max(plain.map(countCharacters)) * SIZES.char;
 }
 
 function countCharacters(value: unknown): number {
@@ -184,16 +196,6 @@ export function nameColumn(
   if (alias !== undefined) return { group: `${path[0]},`, name: alias };
   if (kind === "peer") return { group: "", name: [...path, ...inner].slice(-2).join(".") };
   return { group: path.slice(0, -1).join("."), name: path.at(-1)! };
-}
-
-/** An item of a map has its key. */
-export function formatItem(
-  container: object,
-  [key, item]: readonly [string, unknown],
-  types?: Parameters<typeof formatBriefly>[1],
-): string {
-  const text = formatBriefly(item, types);
-  return Array.isArray(container) ? text : `${key}: ${text}`;
 }
 
 export function measureItem(text: string): number {

@@ -6,7 +6,7 @@ import { findLog, type Log } from "../state/find_log.ts";
 import { formatBriefly } from "../state/format_briefly.ts";
 import { listProgramHistories, type ProgramHistory } from "../state/program_history.ts";
 import { type Copy, DISK_ONLY, listCopies, mirrorDisk } from "./mirror_disk.ts";
-import { isContainer, isSameData, type Path, readPart } from "./parts.ts";
+import { isSameData, type Path, readPart } from "./parts.ts";
 import { type Column, splitFields } from "./split_fields.ts";
 
 export interface BoardPlan {
@@ -20,7 +20,6 @@ export interface BoardPlan {
 /** Nodes that start with the same fields. */
 export interface NodeGroup {
   readonly rows: readonly PlannedRow[];
-  /** The columns that change during the run. */
   readonly columns: readonly Column[];
   /** The plain fields that all of these nodes keep at one value. In a stall, one may be the bug. */
   readonly constants: readonly { readonly name: string; readonly text: string }[];
@@ -32,6 +31,9 @@ export interface PlannedRow {
   /** Set for a disk: the history of its node. */
   readonly memory?: ProgramHistory;
 }
+
+/** Maximum length of the saved values that get a row even if their node never crashes. */
+const SAVED_CHARS_MAX = 50;
 
 export function planBoard(run: RecordedRun): BoardPlan {
   const { trace } = run;
@@ -62,6 +64,19 @@ function planGroup(
   const changing = all.filter(({ kind, path, map }) =>
     kind === "log" || histories.some((history) => everChanges(history, map ?? path))
   );
+  const unchanged = all.filter((column) =>
+    !changing.includes(column) && !isAboutCluster(column, states)
+  );
+  // The footnote takes plain values that all nodes share, unless that would leave no column.
+  const constants = changing.length === 0
+    ? []
+    : unchanged.filter((column) => isSharedValue(column, states));
+  const columns = all.flatMap((column) => {
+    if (changing.includes(column)) return column;
+    return unchanged.includes(column) && !constants.includes(column)
+      ? { ...column, isConstant: true }
+      : [];
+  });
   const copies = listCopies(histories);
   const rows = histories.flatMap((history): PlannedRow[] =>
     needsDiskRow(history, copies)
@@ -73,11 +88,11 @@ function planGroup(
   return {
     rows,
     columns: [
-      ...mergeEqualColumns(changing, states, copies),
+      ...mergeEqualColumns(columns, states, copies),
       ...hasDiskOnly ? [{ kind: "items", path: [DISK_ONLY] } as const] : [],
       ...hasTimers ? [{ kind: "timers", path: ["timers"] } as const] : [],
     ],
-    constants: listConstants(all.filter((column) => !changing.includes(column)), states),
+    constants: describeConstants(constants, states[0]),
     copies,
   };
 }
@@ -96,11 +111,28 @@ function everChanges(history: ProgramHistory, path: Path): boolean {
   return history.some(({ fields }) => !isSameData(readPart(fields, path), first));
 }
 
-/** The disk matters if the node crashes, or if it has state that no field shows. */
+/** The disk matters if the node crashes, or if it has state that no field shows and a row can. */
 function needsDiskRow(history: ProgramHistory, copies: readonly Copy[]): boolean {
-  if (copies.length === 0) return false;
-  return history.some(({ isRunning }) => !isRunning) ||
-    (copies.every(isDiskOnly) && history.some(({ disk }) => disk.size > 0));
+  const crashStep = history.findIndex(({ isRunning }) => !isRunning);
+  const restarts = crashStep >= 0 &&
+    history.findLastIndex(({ isRunning }) => isRunning) > crashStep;
+  // An empty disk explains nothing if the exercise's code does the saving.
+  if (copies.length === 0) return restarts && history[0].provided === undefined;
+  if (crashStep >= 0) return true;
+  const saved = [...history.at(-1)!.disk.values()];
+  return copies.every(isDiskOnly) && saved.length > 0 &&
+    saved.every(({ value }) => formatBriefly(value).length <= SAVED_CHARS_MAX);
+}
+
+/** Returns whether a constant only repeats a node's id or its peers, or has no value at all. */
+function isAboutCluster({ kind, path }: Column, states: readonly NodeView[]): boolean {
+  return kind === "nodes" ||
+    states.every(({ id, fields }) => [id, undefined].includes(readPart(fields, path) as string));
+}
+
+function isSharedValue({ kind, path }: Column, states: readonly NodeView[]): boolean {
+  const [first, ...others] = states.map(({ fields }) => readPart(fields, path));
+  return kind === "value" && others.every((value) => isSameData(value, first));
 }
 
 function mergeEqualColumns(
@@ -108,8 +140,9 @@ function mergeEqualColumns(
   states: readonly NodeView[],
   copies: readonly Copy[],
 ): Column[] {
-  const canMerge = ({ kind, path }: Column) =>
-    kind === "value" && path.length === 1 && !copies.some(({ field }) => field[0] === path[0]);
+  const canMerge = ({ kind, path, isConstant }: Column) =>
+    kind === "value" && !isConstant && path.length === 1 &&
+    !copies.some(({ field }) => field[0] === path[0]);
   const merged: Column[] = [];
   for (const column of columns) {
     const isEqual = (other: Column) =>
@@ -122,23 +155,14 @@ function mergeEqualColumns(
   return merged;
 }
 
-/** Numbers come first. A list that is filled from the start, such as the peers, is no news. */
-function listConstants(
+/** Numbers come first. */
+function describeConstants(
   columns: readonly Column[],
-  states: readonly NodeView[],
+  { fields, fieldTypes }: NodeView,
 ): NodeGroup["constants"] {
-  const [first] = states;
-  return columns.map(({ path }) => ({ path, value: readPart(first.fields, path) }))
-    .filter(({ path, value }) =>
-      value !== undefined && value !== first.id &&
-      !(isContainer(value) && Object.keys(value).length > 0) &&
-      states.every(({ fields }) => isSameData(readPart(fields, path), value))
-    )
-    .sort((one, other) =>
-      Number(typeof other.value === "number") - Number(typeof one.value === "number")
-    )
-    .map(({ path, value }) => ({
-      name: path.join("."),
-      text: formatBriefly(value, selectTypes(first.fieldTypes, ...path)),
-    }));
+  const isNumber = ({ path }: Column) => Number(typeof readPart(fields, path) === "number");
+  return columns.toSorted((one, other) => isNumber(other) - isNumber(one)).map(({ path }) => ({
+    name: path.join("."),
+    text: formatBriefly(readPart(fields, path), selectTypes(fieldTypes, ...path)),
+  }));
 }

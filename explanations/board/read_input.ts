@@ -6,7 +6,7 @@ import { CUT, listParts } from "@/engine/world/to_json.ts";
 import { nameCall } from "../calls/describe_calls.ts";
 import { toEngineName } from "../engine_names.ts";
 import { listShownFields, nameMessageType } from "../format_trace_data.ts";
-import { formatBriefly, isRecord } from "../state/format_briefly.ts";
+import { formatBriefly, formatInner, isRecord } from "../state/format_briefly.ts";
 import { TraceValue } from "../trace_value.ts";
 
 export interface Input {
@@ -52,9 +52,9 @@ export function readInput(event: TraceEvent, isLibrary: boolean): Input | undefi
     return { way, type: "timer", parts: [{ name: "", text: String(data.data) }] };
   }
   if (kind === "deliver") return { way, ...splitData(data, from) };
-  return kind === "command"
-    ? { way: `client → ${node}`, ...splitData(data.field("body")) }
-    : undefined;
+  if (kind !== "command") return undefined;
+  const { type, parts } = splitData(data.field("body"));
+  return { way: `client → ${node}`, type: type || "command", parts };
 }
 
 /** Leaves out a field that only repeats the sender's id. */
@@ -65,7 +65,7 @@ function splitData({ data, types }: TraceValue, sender?: string): Omit<Input, "w
     .filter(([name, value]) => !(value === sender && /id$/i.test(name)) && value !== type)
     .map(([name, value]) => ({
       name,
-      text: formatBriefly(value, selectTypes(types, name)),
+      text: formatInner(value, selectTypes(types, name)),
       isInLog: LOG_FIELDS.includes(toEngineName(name)),
     }));
   return { type, parts };

@@ -87,8 +87,10 @@ function readEntry(row: RowAtStep, window: LogWindow, index: number): BoardValue
   const [entry, old] = [log, readLog(earlier)].map((each) => findEntry(each, index));
   const title = `${path.join(".")}, entry ${index}`;
   const held = row.memory && readLog(row.memory[row.step]);
-  const isUnsafe = held !== undefined && index > held.snapshotIndex &&
+  // Memory and disk may keep an entry at different positions, so only its index tells.
+  const differs = held !== undefined && index > held.snapshotIndex &&
     !isSameData(findEntry(held, index)?.value, entry?.value);
+  const warning = differs ? "differs from memory" : undefined;
   if (entry === undefined && index <= (log?.snapshotIndex ?? 0)) {
     const isNew = index > (readLog(earlier)?.snapshotIndex ?? 0);
     return [{
@@ -102,7 +104,7 @@ function readEntry(row: RowAtStep, window: LogWindow, index: number): BoardValue
     return [{ kind: "plain", text: "…", title: `${title}: not recorded` }];
   }
   const shown = entry ?? old;
-  if (shown === undefined) return [{ kind: "absent", text: "", title, isUnsafe }];
+  if (shown === undefined) return [{ kind: "absent", text: "", title, warning }];
   const locate: Locator = (each) => {
     const found = findEntry(readLog(each), index);
     return found && [...path, found.key];
@@ -114,8 +116,7 @@ function readEntry(row: RowAtStep, window: LogWindow, index: number): BoardValue
     text: shown.label,
     term: shown.term,
     isApplied: entry !== undefined && isApplied(entry, state),
-    isUnsafe: isUnsafe ||
-      (part.isUnsafe && row.memory![row.step].disk.values().some(({ isDurable }) => !isDurable)),
+    warning: part.warning === "not synced" ? part.warning : warning,
     before: entry && findOverwritten(row, window, { index, locate })?.label,
   }];
 }

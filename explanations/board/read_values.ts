@@ -3,9 +3,9 @@ import { selectTypes } from "@/engine/world/data_types.ts";
 import { countParts, CUT, listParts } from "@/engine/world/to_json.ts";
 import { formatDataBriefly } from "../format_trace_data.ts";
 import type { NodeView } from "../state/cluster_state.ts";
-import { formatBriefly } from "../state/format_briefly.ts";
+import { formatBriefly, formatItems } from "../state/format_briefly.ts";
 import type { BoardValue, Cell, Origin } from "./board.ts";
-import { formatItem, measureItem, measureNode, SIZES } from "./fit_board.ts";
+import { measureItem, measureNode, SIZES } from "./fit_board.ts";
 import { type Copy, DISK_ONLY } from "./mirror_disk.ts";
 import { isContainer, isSameData, type Path, readPart, startsWith } from "./parts.ts";
 import type { PlannedRow } from "./plan_board.ts";
@@ -13,6 +13,7 @@ import type { PlannedRow } from "./plan_board.ts";
 export interface RowAtStep extends PlannedRow {
   readonly step: number;
   readonly copies: readonly Copy[];
+  readonly lineCount: number;
 }
 
 /** Returns where a value is in a state. An item of a list moves when others are removed. */
@@ -29,7 +30,7 @@ export function readValue(row: RowAtStep, path: Path): BoardValue {
     formatBriefly(readPart(fields, path), selectTypes(fieldTypes, ...path));
   const isChanged = isChange(old, value);
   if (value === undefined && !isChanged) {
-    return { kind: "absent", text: "", title: path.join("."), isUnsafe: isUnsafe(row, path) };
+    return { kind: "absent", text: "", title: path.join("."), warning: findWarning(row, path) };
   }
   const common = describePart(row, () => path);
   if (value === undefined) return { ...common, kind: "plain", text: format(earlier) };
@@ -53,7 +54,7 @@ export function readItems(row: RowAtStep, path: Path, { kind, widthPx }: {
   );
   const all = [...removed.filter(({ change }) => change === "removed"), ...current];
   if (all.length === 0) return { values: [readValue(row, path)] };
-  const values = selectFitting(all, widthPx);
+  const values = selectFitting(all, widthPx, row.lineCount);
   const shownCount = values.filter(({ change }) => change !== "removed").length;
   return { values, moreCount: isContainer(container) ? countParts(container) - shownCount : 0 };
 }
@@ -61,14 +62,15 @@ export function readItems(row: RowAtStep, path: Path, { kind, widthPx }: {
 function listItems(state: NodeView, path: Path): { locate: Locator; text: string }[] {
   const container = readPart(state.fields, path);
   if (!isContainer(container)) return [];
-  const parts = listParts<unknown>(container).filter(([key]) => key !== CUT);
-  return parts.map(([key, item], place) => {
-    const text = formatItem(container, [key, item], selectTypes(state.fieldTypes, ...path, key));
+  const parts = formatItems(container, selectTypes(state.fieldTypes, ...path));
+  return parts.map(({ key, item, isPair, text }, place) => {
     if (!Array.isArray(container)) return { text, locate: () => [...path, key] };
-    const rank = parts.slice(0, place).filter(([, other]) => isSameData(other, item)).length;
+    const isSameItem = (other: unknown) =>
+      isPair ? isSameData(readPart(other, ["0"]), readPart(item, ["0"])) : isSameData(other, item);
+    const rank = parts.slice(0, place).filter((other) => isSameItem(other.item)).length;
     const locate: Locator = ({ fields }) => {
       const equal = listParts(Object(readPart(fields, path)))
-        .filter(([, other]) => isSameData(other, item));
+        .filter(([, other]) => isSameItem(other));
       return equal[rank] && [...path, equal[rank][0]];
     };
     return { text, locate };
@@ -91,7 +93,7 @@ export function readTimers(row: RowAtStep, widthPx: number, nowMs: number): Cell
       findOrigin,
     };
   });
-  const values = selectFitting(all, widthPx);
+  const values = selectFitting(all, widthPx, row.lineCount);
   return { values, moreCount: all.length - values.length };
 }
 
@@ -100,19 +102,32 @@ export function describeTimer(atMs: number, nowMs: number): string {
   return inMs < 0 ? `${-inMs} ms late, as on a busy machine` : `due in ${inMs} ms`;
 }
 
-function selectFitting(values: readonly BoardValue[], widthPx: number): BoardValue[] {
+function selectFitting(
+  values: readonly BoardValue[],
+  widthPx: number,
+  lineCount: number,
+): readonly BoardValue[] {
+  const roomPx = widthPx - SIZES.cell + 1;
   const measure = ({ kind, text }: BoardValue) =>
     (kind === "node" ? measureNode : measureItem)(text);
-  const neededPx = values.reduce((sum, value) => sum + measure(value), 0);
-  let roomPx = widthPx - SIZES.cell + 1;
-  if (neededPx > roomPx) roomPx -= SIZES.more;
+  if (countLines(values.map(measure), roomPx) <= lineCount) return values;
   const byUrgency = values.toReversed().sort((one, other) => +!one.change - +!other.change);
-  const shown = new Set<BoardValue>();
-  for (const value of byUrgency) {
-    roomPx -= measure(value);
-    if (roomPx >= 0 || shown.size === 0) shown.add(value);
+  const selectFirst = (count: number) => values.filter((value) => byUrgency.indexOf(value) < count);
+  const fits = ([first, ...rest]: readonly BoardValue[]) =>
+    countLines([SIZES.more + measure(first), ...rest.map(measure)], roomPx) <= lineCount;
+  let count = 1;
+  while (fits(selectFirst(count + 1))) count++;
+  return selectFirst(count);
+}
+
+/** An item that is wider than a line is cut. */
+function countLines(widths: readonly number[], roomPx: number): number {
+  let [lineCount, usedPx] = [0, Infinity];
+  for (const widthPx of widths) {
+    if (usedPx + widthPx > roomPx) [lineCount, usedPx] = [lineCount + 1, 0];
+    usedPx += widthPx;
   }
-  return values.filter((value) => shown.has(value));
+  return lineCount;
 }
 
 /** Returns the state after the step, and the one before it. */
@@ -124,7 +139,7 @@ export function listStepStates({ history, step }: RowAtStep): [NodeView, NodeVie
 export function describePart(
   row: RowAtStep,
   locate: Locator,
-): Pick<BoardValue, "title" | "change" | "isUnsafe" | "findOrigin"> {
+): Pick<BoardValue, "title" | "change" | "warning" | "findOrigin"> {
   const [state, earlier] = listStepStates(row);
   const [value, old] = [state, earlier].map((each) => readLocated(each, locate));
   const owner = value === undefined ? earlier : state;
@@ -137,7 +152,7 @@ export function describePart(
   return {
     title: `${findSavedPath(row, path).join(".")}: ${text}`,
     ...isChange(old, value) && { change: value === undefined ? "removed" : "set" },
-    isUnsafe: value !== undefined && isUnsafe(row, path),
+    warning: value === undefined ? undefined : findWarning(row, path),
     findOrigin: () => findOrigin(row, locate),
   };
 }
@@ -177,14 +192,14 @@ function findSavedPath({ memory, copies }: RowAtStep, path: Path): Path {
   return copy ? [...copy.saved, ...path.slice(copy.field.length)] : path;
 }
 
-/** A field that has never been saved is safe while it has the value that it starts with. */
-function isUnsafe(row: RowAtStep, path: Path): boolean {
+/** A field that has never been saved needs no warning while it has the value that it starts with. */
+function findWarning(row: RowAtStep, path: Path): BoardValue["warning"] {
   const { history, memory, step } = row;
-  if (memory === undefined) return false;
+  if (memory === undefined) return undefined;
   const [key] = findSavedPath(row, path);
-  if (memory[step].disk.get(key)?.isDurable === false) return true;
-  if (path[0] === DISK_ONLY) return false;
+  if (memory[step].disk.get(key)?.isDurable === false) return "not synced";
+  if (path[0] === DISK_ONLY) return undefined;
   const [saved, held, first] = [history[step], memory[step], memory[0]]
     .map(({ fields }) => readPart(fields, path));
-  return isChange(saved === undefined ? first : saved, held);
+  return isChange(saved === undefined ? first : saved, held) ? "differs from memory" : undefined;
 }

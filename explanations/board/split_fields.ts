@@ -2,7 +2,7 @@
 import type { NodeId } from "@/engine/types.ts";
 import { CUT, PARTS_MAX, readCutCount, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { formatBriefly, isCommand, isRecord } from "../state/format_briefly.ts";
-import { isContainer, listAllKeys, type Path, readPart, startsWith } from "./parts.ts";
+import { isContainer, isSameData, listAllKeys, type Path, readPart, startsWith } from "./parts.ts";
 
 export interface Column {
   /**
@@ -17,6 +17,8 @@ export interface Column {
   readonly map?: Path;
   /** Another field that always has the same value. */
   readonly alias?: string;
+  /** True if it never changes. It is shown only if there is room to spare. */
+  readonly isConstant?: boolean;
 }
 
 export interface Shapes {
@@ -69,7 +71,8 @@ function splitList(lists: readonly unknown[][], path: Path, shapes: Shapes): Col
   if (items.every((item) => isNodeId(item, shapes))) return [{ kind: "nodes", path }];
   const [{ length }] = lists;
   const isFixed = length <= DEPTH_MAX && lists.every((list) => list.length === length);
-  if (!isFixed || path.length >= DEPTH_MAX) return [{ kind: "items", path }];
+  const changes = lists.some((list) => !isSameData(list, lists[0]));
+  if (!isFixed || !changes || path.length >= DEPTH_MAX) return [{ kind: "items", path }];
   return items.every(isRecord) ? splitByKey(lists, path, shapes) : [{ kind: "value", path }];
 }
 
@@ -87,11 +90,15 @@ function splitByPeer(maps: readonly object[], path: Path, shapes: Shapes): Colum
 function splitMap(maps: readonly object[], path: Path, shapes: Shapes): Column[] {
   const keys = listAllKeys(maps).sort(new Intl.Collator("en", { numeric: true }).compare);
   if (keys.length > MAP_COLUMNS_MAX) return [{ kind: "items", path }];
-  const whole = keys.map((key): Column => ({ kind: "value", path: [...path, key], map: path }));
   const values = keys.flatMap((key) => listValues(maps, key));
-  if (values.every((value) => formatBriefly(value).length <= SHORT_CHARS_MAX)) return whole;
-  const parts = keys.flatMap((key) => split(listValues(maps, key), [...path, key], shapes));
-  return parts.length <= MAP_COLUMNS_MAX ? parts.map((part) => ({ ...part, map: path })) : whole;
+  const isShort = values.every((value) => formatBriefly(value).length <= SHORT_CHARS_MAX);
+  const parts = keys.flatMap((key): Column[] =>
+    isShort
+      ? [{ kind: "value", path: [...path, key] }]
+      : split(listValues(maps, key), [...path, key], shapes)
+  );
+  if (parts.length > MAP_COLUMNS_MAX) return [{ kind: "items", path }];
+  return parts.map((part) => ({ ...part, map: path }));
 }
 
 function listValues(containers: readonly unknown[], key: string): unknown[] {

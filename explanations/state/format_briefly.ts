@@ -1,10 +1,11 @@
 /** Formats a program's data for a cell or a short sentence, where every character counts. */
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { CUT, listParts } from "@/engine/world/to_json.ts";
 import { formatData, listShownFields } from "../format_trace_data.ts";
 
 /** Matches a string that cannot be taken for a number, a constant or several values. */
-const WORD_PATTERN = /^(?!(?:true|false|null|none|nan|inf)$)\p{L}[\p{L}\d_ .-]*(?<! )$/iu;
+const WORD_PATTERN = /^(?!(?:true|false|null|none|nan|inf)$)\p{L}[\p{L}\d_ .=-]*(?<! )$/iu;
 const DECIMALS_MAX = 2;
 
 /**
@@ -23,10 +24,7 @@ export function formatBriefly(value: unknown, types?: DataTypes): string {
   if (isCommand(value)) return formatBriefly(value.body, selectTypes(types, "body"));
   const parts = listShownFields(value);
   if (parts.length === 0) return formatData(value, types);
-  const formatPart = ([key, part]: [string, unknown]): string => {
-    const text = formatBriefly(part, selectTypes(types, key));
-    return isRecord(part) && !isCommand(part) && text !== "{}" ? `{${text}}` : text;
-  };
+  const formatPart = ([key, part]: [string, unknown]) => formatInner(part, selectTypes(types, key));
   if (Array.isArray(value)) {
     const items = parts.map(formatPart).join(", ");
     return types?.kind === "tuple" ? `(${items})` : `[${items}]`;
@@ -37,6 +35,41 @@ export function formatBriefly(value: unknown, types?: DataTypes): string {
   return isClear
     ? parts.map(formatPart).join(" ")
     : parts.map((part) => `${part[0]}: ${formatPart(part)}`).join(", ");
+}
+
+/** A part of a collection. */
+export interface FormattedItem {
+  /** Its key or index in the trace. */
+  readonly key: string;
+  readonly item: unknown;
+  /** True for an entry of a map whose keys are no strings, which a trace has as a pair. */
+  readonly isPair: boolean;
+  /** With its key, in a map. */
+  readonly text: string;
+}
+
+export function formatItems(collection: object, types?: DataTypes): FormattedItem[] {
+  const parts = listParts<unknown>(collection).filter(([key]) => key !== CUT);
+  const keys = parts.map(([, item]) => Array.isArray(item) && item.length === 2 ? item[0] : {});
+  const isPair = Array.isArray(collection) && (types === undefined || types.kind === "dict") &&
+    new Set(keys).size === keys.length && !keys.some(isRecord);
+  return parts.map(([key, item]) => {
+    const format = (value: unknown, ...path: string[]) =>
+      formatInner(value, selectTypes(types, key, ...path));
+    const text = isPair
+      ? (item as unknown[]).map((half, place) => format(half, String(place))).join(": ")
+      : Array.isArray(collection)
+      ? formatBriefly(item, selectTypes(types, key))
+      : `${key}: ${format(item)}`;
+    return { key, item, isPair, text };
+  });
+}
+
+/** A record inside another value needs its braces. */
+export function formatInner(value: unknown, types: DataTypes | undefined): string {
+  const text = formatBriefly(value, types);
+  const content = isCommand(value) ? value.body : value;
+  return isRecord(content) && listShownFields(content).length > 0 ? `{${text}}` : text;
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -71,6 +71,11 @@ export function Board(props: BoardProps) {
 function Footnote({ plan, board, hasStart, showAllFields }: BoardProps & { board: FilledBoard }) {
   const { tables, hiddenCount, hasHiddenChange } = board;
   const hasLog = tables.some(({ headers }) => headers.some(({ index }) => index !== undefined));
+  const hasSnapshot = useMemo(
+    () =>
+      plan.histories.some((states) => states.some((state) => plan.readLog(state)?.snapshotIndex)),
+    [plan],
+  );
   const gap = describeGap(plan, hasStart);
   // A field may be constant in one group of nodes, and change in another.
   const constants = plan.groups.length === 1 && !gap ? plan.groups[0].constants : [];
@@ -82,11 +87,16 @@ function Footnote({ plan, board, hasStart, showAllFields }: BoardProps & { board
             entry<b>term</b>
           </span>
           <LogCell label="applied" isApplied />
+          {hasSnapshot && (
+            <>
+              <span class="board-snapshot" />snapshot
+            </>
+          )}
         </span>
       )}
       <p class={gap ? "" : "board-constants"}>
         {gap}
-        {constants.length > 0 && "Never changes here:"}
+        {constants.length > 0 && "Same in all these steps:"}
         {constants.map(({ name, text }) => (
           <span key={name}>
             {` ${name} `}
@@ -123,7 +133,7 @@ function describeGap({ histories, groups }: BoardPlan, hasStart: boolean): strin
     return "No field is recorded. The board cannot see closures or top-level variables.";
   }
   return groups.every(({ columns, constants }) => columns.length + constants.length === 0)
-    ? "No recorded field changes in these steps."
+    ? "The recorded fields have only the ids of the nodes."
     : "";
 }
 

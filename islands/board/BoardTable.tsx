@@ -26,7 +26,12 @@ export function BoardTable(
   const element = useRef<HTMLTableElement>(null);
   useLayoutEffect(() => offerOneTabStop(element.current!));
   return (
-    <table ref={element} class="board-table" onKeyDown={moveFocusByArrowKey}>
+    <table
+      ref={element}
+      class="board-table"
+      data-lines={table.lineCount}
+      onKeyDown={moveFocusByArrowKey}
+    >
       <caption class="sr-only">{caption}</caption>
       <colgroup>
         <col width={namesPx} />
@@ -38,9 +43,7 @@ export function BoardTable(
           <th scope="col">
             <span class="sr-only">Node</span>
           </th>
-          {headers.map((header, place) => (
-            <ColumnHeader key={place} header={header} previous={headers[place - 1]} />
-          ))}
+          {headers.map((_, place) => <ColumnHeader key={place} headers={headers} place={place} />)}
           <td />
         </tr>
       </thead>
@@ -60,8 +63,14 @@ export function BoardTable(
   );
 }
 
-function ColumnHeader({ header, previous }: { header: Header; previous: Header | undefined }) {
-  const { group, name, mark, index, isMargin } = header;
+function ColumnHeader({ headers, place }: { headers: readonly Header[]; place: number }) {
+  const [previous, { group, name, mark, index, isMargin }, next] = [-1, 0, 1].map((by) =>
+    headers[place + by]
+  );
+  // A field with several columns has its name above the first, and a line above all of them.
+  const hasLine = group !== "" && !mark && index === undefined &&
+    [previous, next].some((other) => other?.group === group);
+  const lineClass = next?.group === group ? "board-line board-line-goes-on" : "board-line";
   const startsGroup = group !== previous?.group || mark !== undefined;
   return (
     <th
@@ -73,7 +82,7 @@ function ColumnHeader({ header, previous }: { header: Header; previous: Header |
         {mark && <i aria-hidden="true">{mark}</i>}
         {group}
       </span>{" "}
-      <span class={isMargin ? "sr-only" : "board-name"}>{name}</span>
+      <span class={isMargin ? "sr-only" : `board-name ${hasLine ? lineClass : ""}`}>{name}</span>
     </th>
   );
 }

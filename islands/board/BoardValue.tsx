@@ -10,14 +10,14 @@ const SHORT_NUMBER_PATTERN = new RegExp(`^\\d{1,${SHORT_NUMBER_MAX}}$`);
 
 /** A value on the board. It is a button that goes to its last change. */
 export function BoardValue({ value, onOrigin }: { value: Value } & Pick<BoardProps, "onOrigin">) {
-  const { kind, change, before, isUnsafe, findOrigin } = value;
+  const { kind, change, before, warning, findOrigin } = value;
   const title = useDataText(value.title);
   const remark = useDataText(describeChange(value));
   const attributes = {
     title: remark ? `${title}\n${remark}` : title,
     class: `board-value board-${kind}`,
     "data-change": change,
-    "data-unsafe": isUnsafe || undefined,
+    "data-warning": warning,
   };
   const content = (
     <>
@@ -36,11 +36,11 @@ export function BoardValue({ value, onOrigin }: { value: Value } & Pick<BoardPro
 }
 
 function Content({ value }: { value: Value }) {
-  const { kind, term, isApplied, isUnsafe, before = "" } = value;
+  const { kind, term, isApplied, warning, before = "" } = value;
   const text = useDataText(value.text);
   if (kind === "entry") return <LogCell label={text} term={term} isApplied={isApplied} />;
   if (kind === "snapshot") return <span class="sr-only">in the snapshot</span>;
-  if (kind === "absent") return <span class={isUnsafe ? "" : "sr-only"}>none</span>;
+  if (kind === "absent") return <span class={warning ? "" : "sr-only"}>none</span>;
   if (kind === "node" && /^n\d+$/.test(text)) {
     return (
       <>
@@ -58,11 +58,11 @@ function Content({ value }: { value: Value }) {
   );
 }
 
-function describeChange({ change, before, isUnsafe }: Value): string {
+function describeChange({ change, before, warning }: Value): string {
   return [
     change === "removed" && "removed in this step",
     change === "set" && "set in this step",
     before !== undefined && `was ${before}`,
-    isUnsafe && "the value in memory is not safely on disk",
+    warning,
   ].filter(Boolean).join(", ");
 }

@@ -9,6 +9,9 @@ import {
   readInput,
 } from "@/explanations/board/read_input.ts";
 
+/** Width that a message's type and first field need. */
+const WORDS_MIN_PX = 170;
+
 /** The board's last row: what reaches a node in this step. Entries stand below their indices. */
 export function InputRow({ event, trace, headers }: {
   event: TraceEvent | undefined;
@@ -31,16 +34,21 @@ export function InputRow({ event, trace, headers }: {
   const arriving = slots.length > 0 ? readArrivingEntries(event!) : undefined;
   const parts = input.parts.filter(({ isInLog }) => !(isInLog && arriving));
   const firstSlot = 1 + headers.indexOf(slots[0]);
+  const beforePx = headers.slice(0, firstSlot - 1).reduce((sum, { widthPx }) => sum + widthPx, 0);
+  // Without room before the log, all words but the sender's name stand after it.
+  const isCramped = arriving !== undefined && beforePx < WORDS_MIN_PX;
+  const countBefore = arriving === undefined ? parts.length : isCramped ? 0 : 1;
   return (
     <tr class="board-input">
       <td colSpan={arriving ? firstSlot : columnCount}>
-        <b>{input.way}</b> {input.type} <Parts parts={arriving ? parts.slice(0, 1) : parts} />
+        <b>{input.way}</b> {!isCramped && input.type} <Parts parts={parts.slice(0, countBefore)} />
       </td>
       {arriving && (
         <>
           {slots.map(({ index }) => <Slot key={index} index={index!} arriving={arriving} />)}
           <td colSpan={columnCount - firstSlot - slots.length}>
-            <Parts parts={[...describePlace(arriving, slots), ...parts.slice(1)]} />
+            {isCramped && `${input.type} `}
+            <Parts parts={[...describePlace(arriving, slots), ...parts.slice(countBefore)]} />
           </td>
         </>
       )}

@@ -34,9 +34,15 @@ export function SelectableStory(props: SelectableStoryProps) {
     rows.find((row) => row.kind === "step" && row.step === steps.row + 1 && !props.isAtStart);
   const scroller = useSelectionInView([selected, steps.selectionCount, rows, logs.length]);
   // Selecting a row of a long run must not render all the sentences again.
-  const lines = useMemo(() => rows.map((row) => <RowLine key="line" row={row} trace={trace} />), [
-    rows,
-  ]);
+  const lines = useMemo(
+    () =>
+      rows.map((row, index) => (
+        <RowLine key="line" row={row} trace={trace} previous={rows[index - 1]} />
+      )),
+    [
+      rows,
+    ],
+  );
   const press = (row: StoryRow) => {
     if (row.kind === "end") steps.goToEnd(row);
     else steps.go((row.kind === "step" ? row.step : row.firstStep) - 1);

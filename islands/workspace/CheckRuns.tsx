@@ -115,7 +115,7 @@ function OpenableCheck(
       <h2>
         <button type="button" aria-expanded={isOpen} onClick={toggle} class="check-line">
           <VerdictIcon verdict={verdict} class="h-5 w-5" />
-          <span class={`min-w-0 flex-1 ${isOpen ? "" : "font-normal"}`}>
+          <span class={`min-w-0 flex-1 ${isOpen ? "font-medium" : "font-normal"}`}>
             {formatCheckTitle(check)}
           </span>
           {isOpen && <span aria-hidden="true" class="check-others">All checks</span>}

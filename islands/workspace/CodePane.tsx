@@ -1,6 +1,7 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { getLanguage } from "@/languages/languages.ts";
+import { ProgramCopy } from "../debugger/ProgramCopy.tsx";
 import { RetryNote } from "../run/RetryNote.tsx";
 import { ApiFile } from "./ApiFile.tsx";
 import { getTabClass, PANE_HEAD_CLASS } from "./PaneTabs.tsx";
@@ -9,7 +10,7 @@ import { ProgramNotes } from "./ProgramNotes.tsx";
 import { ProgramTools, useResetting } from "./ProgramTools.tsx";
 import type { Workspace } from "./use_workspace.ts";
 
-const FILE_NAMES = ["program", "api"] as const;
+const FILE_NAMES = ["program", "api", "submitted"] as const;
 
 /** The contents of the code pane: the exercise's two files, with tools above and notes below. */
 export function CodePane({ workspace, children }: {
@@ -45,6 +46,9 @@ export function CodePane({ workspace, children }: {
           {file.name === "api" && (
             <ApiFile language={language} text={files.api} definition={file.definition} />
           )}
+          {file.name === "submitted" && (
+            <ProgramCopy step={workspace.submittedStep} language={language} />
+          )}
           <ProgramFile
             workspace={workspace}
             files={files}
@@ -60,7 +64,8 @@ export function CodePane({ workspace, children }: {
   );
 }
 
-function FileTabs({ workspace: { program, language, file, openFile } }: { workspace: Workspace }) {
+function FileTabs({ workspace }: { workspace: Workspace }) {
+  const { program, language, file, openFile, submittedStep } = workspace;
   return (
     <div
       role="group"
@@ -68,7 +73,7 @@ function FileTabs({ workspace: { program, language, file, openFile } }: { worksp
       data-awaits-language={!program.hasScript || undefined}
       class="flex h-full"
     >
-      {FILE_NAMES.map((name) => (
+      {FILE_NAMES.filter((name) => name !== "submitted" || submittedStep).map((name) => (
         <button
           key={name}
           type="button"

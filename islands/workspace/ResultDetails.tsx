@@ -75,9 +75,8 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           language={language}
           checks={checks}
           submission={status.kind === "grading" ? status.id : graded?.submission.id}
-          // An open check replays its run on the server. For an earlier submission, wait until the
-          // learner asks for that.
-          startsClosed={graded?.isEarlier ?? false}
+          // An open check replays its run on the server, so wait until the learner asks for that.
+          startsClosed={graded?.isQuiet ?? false}
           readProgram={read}
           help={help}
           mistakeHint={graded?.submission.verdict?.verdict === "failed" && (
@@ -183,7 +182,7 @@ const resultKeys = new WeakMap<RunStatus, number>();
  */
 function getResultKey(status: RunStatus): number | string {
   if (status.kind === "grading") return status.id;
-  if (status.kind === "graded") return status.submission.id;
+  if (status.kind === "graded" && !status.isEarlier) return status.submission.id;
   const key = resultKeys.get(status) ?? ++lastKey;
   resultKeys.set(status, key);
   return key;

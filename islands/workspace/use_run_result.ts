@@ -38,6 +38,8 @@ export type RunStatus =
     readonly firstFailure?: CheckResult;
     /** True if the verdict was looked up, and has not just arrived. */
     readonly isEarlier?: boolean;
+    /** True if the page shows it by itself, and the learner has not asked for it. */
+    readonly isQuiet?: boolean;
     /** True if the learner has a newer submission in this language. */
     readonly isSuperseded?: boolean;
     readonly showsPoints: boolean;

@@ -131,7 +131,15 @@ async function lookUpAttempt(id: string, options: LookUpOptions): Promise<void> 
   try {
     const submission = await readSubmission(id);
     const isSuperseded = attempt !== attempts[0];
-    operation.show({ kind: "graded", url, submission, showsPoints, isEarlier: true, isSuperseded });
+    operation.show({
+      kind: "graded",
+      url,
+      submission,
+      showsPoints,
+      isEarlier: true,
+      isSuperseded,
+      isQuiet,
+    });
   } catch (error) {
     if (!isQuiet) showFailure(operation, error, { url, retry: () => lookUpAttempt(id, options) });
   }

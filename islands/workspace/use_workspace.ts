@@ -6,13 +6,13 @@ import type { TaskRule } from "@/explanations/rules/task_rules.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
-import type { CodeDisplay } from "../debugger/shown_step.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { NextStop } from "../path/next_stop.ts";
 import type { HintsProps } from "./Hints.tsx";
 import type { AfterPass } from "./after_pass.ts";
 import type { EarlierPart } from "./earlier_part.ts";
 import { useCarry } from "./use_carry.ts";
+import { useCodeDisplay } from "./use_code_display.ts";
 import { useDraftSync } from "./use_draft_sync.ts";
 import { type ProgramEditor, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
@@ -68,7 +68,8 @@ export interface WorkspaceLayout {
 
 /** The file that the code pane shows. */
 export interface OpenFile {
-  readonly name: "program" | "api";
+  /** "submitted" is the program of an earlier attempt, while its run is shown. */
+  readonly name: "program" | "api" | "submitted";
   /** The part of the API file to show. Default: its beginning. */
   readonly definition?: Definition;
 }
@@ -127,6 +128,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
   return {
     ...work,
     ...result,
+    ...useCodeDisplay({ program, layout, openFile, status: result.status }),
     exercise,
     file,
     openFile,
@@ -141,29 +143,6 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     jump(place: SourcePosition) {
       openProgram();
       program.jump(place);
-    },
-    display: createDisplay(program, layout, openProgram),
-  };
-}
-
-/** Lets a run show its steps in the editor. */
-function createDisplay(
-  program: ProgramEditor,
-  layout: WorkspaceLayout,
-  openProgram: () => void,
-): CodeDisplay {
-  return {
-    show: (step) => program.editor.current?.showStep(step),
-    open(part) {
-      if (part === "result") return layout.open(part);
-      const host = program.host.current!;
-      // The code may take the place of the result, and so hide the link that has the focus.
-      if (host.clientHeight === 0) {
-        requestAnimationFrame(() =>
-          host.querySelector<HTMLElement>(".step-label")?.focus()
-        );
-      }
-      openProgram();
     },
   };
 }
