@@ -104,6 +104,12 @@ function answer(
       `Questions cover only the steps before step ${recording.lastStep + 1}.`,
   };
   const findings = answerQuestion(new History(recording), question, survey);
+  const isStart = !recording.isCut &&
+    recording.turns.some(({ step, input }) => step === lastStep && input.kind === "start");
+  if (isField && isStart && findings === undefined) {
+    // No line removes a part that a restart has lost, so ask about the object that lacks it.
+    return answer(run, { ...question, path: question.path.slice(0, -1) });
+  }
   if (!findings?.facts.length) return { steps: [], ...notice };
   const steps = [findings.focus, ...findings.facts].flatMap((fact) => fact?.turn?.step ?? []);
   const detailed = isShort ? recording : recordSteps(run, steps);

@@ -11,6 +11,7 @@ import type {
 } from "@/debugger/protocol.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { Random } from "@/engine/world/random.ts";
+import { listKeys } from "@/engine/world/to_json.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { readDebugReply } from "@/sandbox/debug_readers.ts";
 import { drawCollectionReads } from "./collection_reads.ts";
@@ -88,6 +89,7 @@ class Interview {
       this.findings.collectionCount++;
       this.#expect(!complaint, `${complaint} (step ${read.step}, value ${read.id})`);
     }
+    this.#exploreFields();
     const busySteps = steps.filter(({ notes }) => notes.length > 0);
     for (const { step, node, ran } of this.#draw(busySteps, 2)) {
       for (const { site } of this.#draw(statements.filter(({ site }) => !ran.includes(site)))) {
@@ -111,11 +113,36 @@ class Interview {
     this.#expect(links.filter(({ isDetail }) => !isDetail).length <= 3, "more than three facts");
   }
 
+  /** A line that sets a changed field must have written the value that the trace has. */
+  #exploreFields(): void {
+    const { events, provided = {} } = this.failure.claim.trace;
+    const questions = events.flatMap(({ node, step, changes }) => {
+      const code = provided[node ?? ""];
+      // A shared object's changes include those of other nodes' steps.
+      if (node === null || code?.isShared) return [];
+      const own = changes.filter((each) => !code || listKeys(each)[0] === code.field);
+      return own.map((change) => {
+        const path = listKeys(change).slice(code && !code.isData ? 1 : 0);
+        return { question: { kind: "field", node, step, path } as const, after: change.after };
+      });
+    });
+    for (const { question, after } of this.#draw(questions, 2)) {
+      const [link] = this.#explore(question, 0);
+      const written = listValues(link?.note).at(-1)?.brief ?? "";
+      const isOfField = link &&
+        formatSentence(link.sentence).includes(`.${question.path.at(-1)}\``);
+      const isOther = isOfField && /^-?\d+$/.test(written) && written !== String(after);
+      const isElsewhere = link && (link.step !== question.step || link.node !== question.node);
+      this.#expect(!isOther && !isElsewhere, `not the change: ${JSON.stringify(question)}`);
+    }
+  }
+
   /** Asks a question, one of its follow-ups, and about values to some depth. */
   #explore(question: DebugQuestion, depth: number): readonly Link[] {
     const { answer, notice } = this.#ask(question);
     const { links = [], followUps = [] } = answer ?? {};
-    this.#expect(links.length > 0 || !!notice, `no answer: ${JSON.stringify(question)}`);
+    const mayBeEmpty = !!notice || question.kind === "field";
+    this.#expect(links.length > 0 || mayBeEmpty, `no answer: ${JSON.stringify(question)}`);
     const reader = new LinkReader(this.#witness);
     for (const link of links) {
       const text = `${link.line ?? ""} ${formatSentence(link.sentence)}`;

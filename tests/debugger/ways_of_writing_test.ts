@@ -222,6 +222,7 @@ Deno.test("a field leads to its first value after a restart, and a key to its sa
   const ask = (step, path, isOnDisk) => tell({ kind: "field", node: "n1", step, path, isOnDisk });
   assert.equal(ask(0, ["c"]), "7 set `c` when n1 started.");
   assert.match(ask(3, ["a"]), /^9 set `this.a` when n1 restarted at step 3.\n5 stored `"k"`/);
+  assert.equal(ask(3, ["a", "2"]), ask(3, ["a"]));
   assert.match(ask(1, ["k"], true), /^5 stored/);
   assert.match(ask(1, ["k", "0"], true), /^4 stored/);
 });
