@@ -28,13 +28,12 @@ export interface FittedColumn extends Column {
   readonly widthPx: number;
   /** For a collection: the width that all its items need at most. */
   readonly itemsPx?: number;
-  /** For the log: the number of its indices in the run, and the width that an entry needs. */
-  readonly indexCount?: number;
-  readonly entryPx?: number;
+  /** For the log: the number of its indices in the run, and the widths that an entry can have. */
+  readonly slots?: { readonly count: number; readonly leastPx: number; readonly fullPx: number };
 }
 
 /** Sizes in board.css, in pixels. A letter of a header is narrower than a character of a value. */
-export const SIZES = { char: 7.25, letter: 6, cell: 16, item: 14, node: 17, more: 26, entry: 34 };
+export const SIZES = { char: 7.25, letter: 6, cell: 16, item: 14, node: 17, more: 26, entry: 25 };
 /** Number of characters to which a value may be cut, before its column is left out. */
 const CHARS_MIN = 10;
 /** Number of characters beyond which a cell does not grow. */
@@ -47,7 +46,8 @@ const SPARE_MAX_PX = 20;
 const INDICES_MIN = 4;
 /** Number of lines that a board with few rows may fill with items. */
 const LINES_MAX = 4;
-const ENTRY_MAX_PX = 112;
+/** The least and the greatest number of characters that an entry has room for. */
+const LABEL_CHARS = { least: 4, most: 12 };
 
 interface MeasuredColumn extends FittedColumn {
   /** The width that all its values need. `widthPx` is the least that it can do with. */
@@ -175,19 +175,21 @@ function measureLog(column: Column, states: readonly NodeView[], plan: BoardPlan
   const logs = states.flatMap((state) => plan.readLog(state) ?? []);
   const lastIndex = max(logs.map((log) => log.entries.at(-1)?.index ?? log.snapshotIndex));
   const labelLength = max(logs.map(({ entries }) => max(entries.map(({ label }) => label.length))));
+  const termLength = max(logs.map(({ entries }) => String(entries.at(-1)?.term ?? 0).length));
+  const measureEntry = (charsMax: number) =>
+    Math.ceil(SIZES.entry + (Math.min(labelLength + 1, charsMax) + termLength - 1) * SIZES.char);
   // A leader's next index is one beyond its log.
-  const indexCount = lastIndex + 1;
-  const entryPx = Math.min(ENTRY_MAX_PX, SIZES.entry + Math.max(3, labelLength) * SIZES.char);
-  const leastPx = Math.min(indexCount, INDICES_MIN) * (SIZES.entry + SIZES.char) +
-    (indexCount > INDICES_MIN ? 2 * SIZES.more : 0);
-  const fullPx = Math.max(leastPx, Math.min(indexCount * entryPx, CHARS_MAX * SIZES.char));
-  return {
-    ...column,
-    indexCount,
-    entryPx,
-    widthPx: leastPx + SIZES.cell,
-    fullPx: fullPx + SIZES.cell,
+  const slots = {
+    count: lastIndex + 1,
+    leastPx: measureEntry(LABEL_CHARS.least),
+    fullPx: measureEntry(LABEL_CHARS.most) + SIZES.item,
   };
+  const leastPx = Math.min(
+    slots.count * slots.leastPx,
+    INDICES_MIN * slots.leastPx + 2 * SIZES.more,
+  );
+  const fullPx = Math.max(leastPx, Math.min(slots.count * slots.fullPx, CHARS_MAX * SIZES.char));
+  return { ...column, slots, widthPx: leastPx + SIZES.cell, fullPx: fullPx + SIZES.cell };
 }
 
 export function nameColumn(

@@ -28,10 +28,10 @@ export interface LogWindow {
 
 /** Chooses the indices: all of them, or else those around the place at which the step works. */
 export function openLogWindow(plan: BoardPlan, column: FittedColumn, step: number): LogWindow {
-  const { widthPx, indexCount = 0 } = column;
-  const countFitting = (roomPx: number) => Math.floor(roomPx / (SIZES.entry + SIZES.char));
-  const isPartial = countFitting(widthPx - SIZES.cell + 1) < indexCount;
-  const count = isPartial ? countFitting(widthPx - SIZES.cell - 2 * SIZES.more + 1) : indexCount;
+  const { count: indexCount, leastPx } = column.slots!;
+  const roomPx = column.widthPx - SIZES.cell;
+  const isPartial = roomPx < indexCount * leastPx;
+  const count = isPartial ? Math.floor((roomPx - 2 * SIZES.more) / leastPx) : indexCount;
   const last = Math.max(count, Math.min(indexCount, findFocus(plan, step) + 1));
   const indices = Array.from({ length: count }, (_, place) => last - count + 1 + place);
   return { plan, column, indices, isPartial };
@@ -53,7 +53,7 @@ function findFocus({ trace, histories, readLog }: BoardPlan, step: number): numb
 export function listLogHeaders({ column, indices, isPartial }: LogWindow): Header[] {
   const group = column.path.join(".");
   const roomPx = column.widthPx - SIZES.cell - (isPartial ? 2 * SIZES.more : 0);
-  const widthPx = Math.floor(Math.min(roomPx / indices.length, column.entryPx!));
+  const widthPx = Math.floor(Math.min(roomPx / indices.length, column.slots!.fullPx));
   const headers = indices.map((index) => ({ group, name: String(index), index, widthPx }));
   const restPx = column.widthPx - indices.length * widthPx;
   const toMargin = (name: string, widthPx: number) => ({ group, name, widthPx, isMargin: true });

@@ -1,4 +1,4 @@
-/** A worker that finds the failing run of a wrong program, and checks the debugger on it. */
+/** A worker that finds the failing run of a wrong program, and checks the debugger and the board on it. */
 import "@/sandbox/inner/lockdown.ts";
 import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
@@ -6,6 +6,7 @@ import { HIDDEN_SUITE_SEED as seed } from "@/server/submissions/grader/grader.ts
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { openProgram } from "@/tools/check/load_program.ts";
 import { describeCatch, findCatchingPlan } from "@/tools/gate/find_catching_plan.ts";
+import { checkBoard } from "./check_board.ts";
 import { checkDebugger, type Failure } from "./check_debugger.ts";
 
 export async function findFailure(program: TestProgram): Promise<Failure> {
@@ -36,5 +37,7 @@ async function findPublicFailure(program: TestProgram): Promise<Failure | undefi
 
 self.onmessage = async ({ data }) => {
   const failure = await (data.fails ? findFailure : findPublicFailure)(data);
-  self.postMessage(failure ? checkDebugger(failure) : null);
+  const findings = failure && checkDebugger(failure);
+  if (failure) checkBoard(failure).forEach((complaint) => findings.complaints.add(complaint));
+  self.postMessage(findings ?? null);
 };

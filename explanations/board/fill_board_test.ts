@@ -1,0 +1,119 @@
+import assert from "node:assert/strict";
+import { changesBetween } from "@/engine/world/to_json.ts";
+import { createTestCounterexample, createTestEvent } from "../story/create_test_events.ts";
+import { fillBoard } from "./fill_board.ts";
+import { fitBoard } from "./fit_board.ts";
+import { planBoard } from "./plan_board.ts";
+
+/** Lays out the board of a run in which n1 has these fields, and n2 keeps the first ones. */
+function layOut([first, ...steps], { widthPx = 730, hasLog = false } = {}) {
+  const events = steps.map(({ fields, ...event }, place) =>
+    createTestEvent(place + 1, {
+      ...event,
+      changes: fields
+        ? changesBetween(event.kind === "restart" ? {} : steps[place - 1]?.fields ?? first, fields)
+        : [],
+    })
+  );
+  const start = ["n1", "n2"].map((node) => ({ node, fields: first, timers: [] }));
+  const run = createTestCounterexample(events, { start });
+  return fitBoard(planBoard({ ...run, trace: { ...run.trace, hasLog } }), widthPx);
+}
+
+/** Returns a row's cells by their headers. A star marks a change, and "!" a warning. */
+function readRow(layout, step, place = 0) {
+  const [{ headers, rows }] = fillBoard(layout, step).tables;
+  const format = ({ text, term, isApplied, change, before, warning }) =>
+    [
+      text,
+      term && `/${term}`,
+      isApplied && " applied",
+      change && "*",
+      before && ` was ${before}`,
+      warning && "!",
+    ]
+      .filter(Boolean).join("");
+  return Object.fromEntries(rows[place].cells.flatMap(({ values, moreCount }, column) => {
+    const { group, name } = headers[column];
+    const text = [...moreCount ? [`+${moreCount}`] : [], ...values.map(format)].join(" ");
+    return text === "" ? [] : [[`${group} ${name}`.trim(), text]];
+  }));
+}
+
+Deno.test("records and small maps become columns, and a constant goes to the footnote", () => {
+  const layout = layOut([
+    { a: 0, b: null, c: {}, d: [], limit: 3 },
+    { fields: { a: 1, b: { x: 2, y: "Ana" }, c: { n2: 5 }, d: ["n2"], limit: 3 } },
+  ]);
+
+  assert.deepEqual(readRow(layout, 1), {
+    a: "1* was 0",
+    "b x": "2*",
+    "b y": "Ana*",
+    "c n2": "5*",
+    d: "n2*",
+  });
+  assert.deepEqual(layout.groups[0].constants, [{ name: "limit", text: "3" }]);
+});
+
+Deno.test("a queue shows the item that left, and a click finds the step that added one", () => {
+  const layout = layOut([{ q: [] }, ...[["a"], ["a", "b"], ["b"]].map((q) => ({ fields: { q } }))]);
+  const [gone, kept] = fillBoard(layout, 3).tables[0].rows[0].cells[0].values;
+
+  assert.deepEqual([gone.text, gone.change, kept.text, kept.change], [
+    "a",
+    "removed",
+    "b",
+    undefined,
+  ]);
+  assert.deepEqual(kept.findOrigin(), { node: "n1", step: 2, place: "field", path: ["q", "1"] });
+});
+
+Deno.test("a disk stands below the field with its value, and shows what a crash would lose", () => {
+  const layout = layOut([
+    { count: 0 },
+    { fields: { count: 1 }, effects: [{ kind: "save", name: "k", payload: 1 }] },
+    { fields: { count: 2 } },
+    { kind: "crash" },
+    { kind: "restart", fields: { count: 1 } },
+  ]);
+
+  assert.deepEqual([1, 3, 4].map((step) => readRow(layout, step, 1).count), ["1*", "1!", "1"]);
+  assert.deepEqual([3, 4].map((step) => readRow(layout, step).count), ["2", "1* was 2"]);
+});
+
+Deno.test("a log shows what is applied and what was overwritten, but only if it is declared", () => {
+  const [x, y] = [{ term: 1, command: "x" }, { term: 2, command: "y" }];
+  const APPEND = { type: "AppendEntries", term: 2, prevLogIndex: 0, prevLogTerm: 0 };
+  const steps = [
+    { list: [] },
+    { fields: { list: [x] }, effects: [{ kind: "apply", name: "1", payload: "x" }] },
+    { fields: { list: [y] }, kind: "deliver", from: "n2", payload: { ...APPEND, entries: [y] } },
+    { fields: { list: [y] } },
+  ];
+  const layout = layOut(steps, { hasLog: true });
+
+  assert.deepEqual([1, 2, 3].map((step) => readRow(layout, step)["list 1"]), [
+    "x/1 applied*",
+    "y/2* was x",
+    "y/2 was x",
+  ]);
+  assert.deepEqual(readRow(layOut(steps), 3), { list: "2 y" });
+});
+
+Deno.test("a narrow board counts the columns and items that it leaves out", () => {
+  const fill = (count) => ({
+    items: Array.from({ length: count * 20 }, (_, place) => `item ${place}`),
+    ...Object.fromEntries(
+      [..."abcdefghijkl"].map((name, place) => [`field ${name}`, count * (place + 1)]),
+    ),
+  });
+  const board = fillBoard(layOut([fill(0), { fields: fill(1) }], { widthPx: 390 }), 1);
+  const items =
+    readRow(layOut([{ items: [] }, { fields: { items: fill(1).items } }], { widthPx: 390 }), 1)
+      .items;
+
+  assert.equal(board.tables[0].headers.length + board.hiddenCount, 13);
+  assert.ok(board.hiddenCount > 0 && board.hasHiddenChange);
+  assert.equal(Number(/^\+(\d+)/.exec(items)[1]) + items.match(/item/g).length, 20);
+});
