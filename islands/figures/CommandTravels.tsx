@@ -214,7 +214,7 @@ export default function CommandTravels() {
   const scene = useScene(SCENE_SETUP);
   const { world } = scene.simulation;
   return (
-    <SceneFrame id="figure-command-travels" about={about} scene={scene} height={305}>
+    <SceneFrame id="figure-command-travels" about={about} scene={scene} height={313}>
       <Links scene={scene} pairs={[[0, 1], [1, 2], [1, 3], [2, 3]]} />
       <NodeDisk scene={scene} node={0} state="sends commands" isSquare action={null} />
       {SERVERS.map((id, index) => {
@@ -232,8 +232,11 @@ export default function CommandTravels() {
             <Log
               scene={scene}
               name={id}
-              at={index === 0 ? { x: x + 105, y } : { x, y: y + 52 }}
+              at={index === 0 ? { x: x + 105, y } : { x, y: y + 60 }}
               entries={entries}
+              size={3}
+              cellWidth={42}
+              hasIndices
             />
           </g>
         );

@@ -138,6 +138,7 @@ export default function LogRepair() {
             entries={readLogEntries(world, id)}
             at={{ x: LOG_X + LOG_LENGTH * LOG_CELL_WIDTH / 2, y: places[node].y }}
             size={LOG_LENGTH}
+            hasIndices
           />
         </g>
       ))}

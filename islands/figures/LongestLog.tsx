@@ -100,7 +100,7 @@ export default function LongestLog() {
   const scene = useScene(SCENE_SETUP);
   const { simulation: { world, goalIndex }, places, act } = scene;
   return (
-    <SceneFrame id="figure-longest-log" about={about} scene={scene} height={285}>
+    <SceneFrame id="figure-longest-log" about={about} scene={scene} height={293}>
       <Links scene={scene} />
       {world.nodes.map((id, node) => {
         const { x, y } = places[node];
@@ -122,14 +122,15 @@ export default function LongestLog() {
               scene={scene}
               name={id}
               entries={readLogEntries(world, id)}
-              at={node === 0 ? { x: x + 120, y } : { x, y: y + 52 }}
+              at={node === 0 ? { x: x + 120, y } : { x, y: y + 60 }}
               size={5}
+              hasIndices
             />
           </g>
         );
       })}
       <g aria-hidden="true">
-        {["each number: the entry's term", "dashed: not committed"].map((text, line) => (
+        {["in each cell: the entry's term", "solid: committed"].map((text, line) => (
           <text key={text} class="scene-aside text-[11px]" x={243} y={92 + 15 * line}>{text}</text>
         ))}
       </g>

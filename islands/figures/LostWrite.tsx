@@ -139,7 +139,7 @@ export default function LostWrite() {
   const scene = useScene(SCENE_SETUP);
   const { simulation: { world }, places, act } = scene;
   return (
-    <SceneFrame id="figure-lost-write" about={about} scene={scene} height={285}>
+    <SceneFrame id="figure-lost-write" about={about} scene={scene} height={293}>
       <Links scene={scene} canCut />
       {world.nodes.map((id, node) => {
         const isLeader = findLeaders(world).includes(node);
@@ -158,7 +158,8 @@ export default function LostWrite() {
               scene={scene}
               name={id}
               entries={readLogEntries(world, id)}
-              at={node === 0 ? { x: x + 105, y } : { x, y: y + 52 }}
+              at={node === 0 ? { x: x + 105, y } : { x, y: y + 60 }}
+              hasIndices
             />
           </g>
         );

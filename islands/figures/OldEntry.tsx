@@ -69,7 +69,7 @@ function describeScene(world: World): string {
 export default function OldEntry() {
   const scene = useScene(SCENE_SETUP);
   return (
-    <SceneFrame id="figure-old-entry" about={about} scene={scene} height={294}>
+    <SceneFrame id="figure-old-entry" about={about} scene={scene} height={302}>
       <ServersWithLogs scene={scene} logSize={1} />
     </SceneFrame>
   );

@@ -64,7 +64,7 @@ function describeScene(world: World): string {
 export default function OwnEntry() {
   const scene = useScene(SCENE_SETUP);
   return (
-    <SceneFrame id="figure-own-entry" about={about} scene={scene} height={294}>
+    <SceneFrame id="figure-own-entry" about={about} scene={scene} height={302}>
       <ServersWithLogs scene={scene} logSize={2} />
     </SceneFrame>
   );

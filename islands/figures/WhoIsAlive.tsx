@@ -47,9 +47,8 @@ function Member({ scene, node }: { scene: Scene; node: number }) {
         entries={list.map(([member, { status, incarnation }]) =>
           status === "dead"
             ? { text: `${member}×`, isCommitted: false, isWrong: true }
-            : { text: member, term: incarnation, isCommitted: status === "alive" }
+            : { text: member, subscript: incarnation, isCommitted: status === "alive" }
         )}
-        hasTerms
         at={{ x, y: y + side * 45 }}
         label={`${id}'s list: ${words.join(", ") || "empty"}`}
       />

@@ -5,7 +5,8 @@ import { readLogEntries } from "../figures/kit/scene/raft_cluster.ts";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 
 const ROW_HEIGHT = 31;
-/** Maximum number of entries to show of each log. A longer log shows its last ones. */
+const INDEX_ROW_HEIGHT = 8;
+/** Number of indices to show. They are the last ones of the longest log. */
 const ENTRIES_SHOWN_MAX = 8;
 const LOGS_WIDTH = 340;
 
@@ -17,15 +18,17 @@ export function ServerLogs({ scene, ignoresWrites }: { scene: Scene; ignoresWrit
   const { world, setup } = scene.simulation;
   // A recording of a program leaves out its disks.
   const isRecorded = setup.knownUntilMs !== undefined;
+  const logs = world.nodes.map((id) => readLogEntries(world, id));
+  const skipped = Math.max(0, ...logs.map(({ length }) => length - ENTRIES_SHOWN_MAX));
   return (
     <div class="lab-logs">
       <svg
-        viewBox={`0 0 ${LOGS_WIDTH} ${world.nodes.length * ROW_HEIGHT}`}
+        viewBox={`0 0 ${LOGS_WIDTH} ${INDEX_ROW_HEIGHT + logs.length * ROW_HEIGHT}`}
         role="group"
         aria-label="Logs"
       >
         {world.nodes.map((id, node) => {
-          const y = (node + 0.5) * ROW_HEIGHT;
+          const y = INDEX_ROW_HEIGHT + (node + 0.5) * ROW_HEIGHT;
           const isLeader = readRaftState(world, id)?.role === "leader";
           return (
             <g key={id}>
@@ -33,10 +36,11 @@ export function ServerLogs({ scene, ignoresWrites }: { scene: Scene; ignoresWrit
               <Log
                 scene={scene}
                 name={id}
-                entries={readLogEntries(world, id)}
+                entries={logs[node]}
                 at={{ x: 34 + ENTRIES_SHOWN_MAX * 15, y }}
                 size={ENTRIES_SHOWN_MAX}
-                hasTerms
+                skipped={skipped}
+                hasIndices={node === 0}
               />
               {isLeader && !ignoresWrites && (
                 <Pill
@@ -54,8 +58,7 @@ export function ServerLogs({ scene, ignoresWrites }: { scene: Scene; ignoresWrit
         })}
       </svg>
       <p>
-        An entry is green once its server knows that it is committed, and dashed until
-        then.{isRecorded &&
+        Color and number show the term. Solid: the server knows it's committed.{isRecorded &&
           " The lab can't show the log of a crashed server that runs this program."}
       </p>
     </div>

@@ -45,7 +45,7 @@ export const BUG_GOALS: Readonly<Record<Exclude<ProgramName, "raft">, readonly G
     "Commit an old entry, and let a server without it win. In “Commit rule”, just start n5.",
   ),
   "drops-uncommitted": createBreakGoals(
-    "Write. While the entry is dashed in a follower's log, cut it from the leader. Let it lead.",
+    "Write. Before the entry is solid in a follower's log, cut it from the leader. Let it lead.",
   ),
   "skips-check": createBreakGoals(
     "Cut a follower from the leader, and write. Let a third server lead, and write to it.",

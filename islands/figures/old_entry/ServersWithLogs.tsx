@@ -43,7 +43,7 @@ export function ServersWithLogs({ scene, logSize }: {
                 ? `translate(${
                   x + 44 + LOG_SCALE * LOG_CELL_WIDTH * logSize / 2
                 } ${y}) scale(${LOG_SCALE})`
-                : `translate(${x} ${y + 56}) scale(${LOG_SCALE})`}
+                : `translate(${x} ${y + 66}) scale(${LOG_SCALE})`}
             >
               <Log
                 scene={scene}
@@ -51,7 +51,7 @@ export function ServersWithLogs({ scene, logSize }: {
                 entries={readLogEntries(world, id)}
                 at={{ x: 0, y: 0 }}
                 size={logSize}
-                hasTerms
+                hasIndices
               />
             </g>
           </g>

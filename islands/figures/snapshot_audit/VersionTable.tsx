@@ -1,8 +1,11 @@
+import { SvgLogCell } from "@/components/log/SvgLogCell.tsx";
 import type { World } from "@/engine/world/world.ts";
+import { LogSlot } from "../kit/scene/Log.tsx";
 import { readAuditor, readBank, readReplica, REPLICAS, TOTAL, VERSIONS_MAX } from "./audit.ts";
 
 const HOLDERS = ["Ana", "Ben"];
 const COLUMN_WIDTH = 31;
+const CELL_WIDTH = 28;
 const ROW_HEIGHT = 25;
 /** Center of the first column. */
 const LEFT = 118;
@@ -28,7 +31,11 @@ export function VersionTable({ world, y }: { world: World; y: number }) {
         </text>
       ))}
       {REPLICAS.map((id, row) => (
-        <g key={id} class="scene-log" transform={`translate(0 ${18 + row * ROW_HEIGHT})`}>
+        <g
+          key={id}
+          class="scene-log text-[11px]"
+          transform={`translate(0 ${18 + row * ROW_HEIGHT})`}
+        >
           <text x={52} y={4}>{HOLDERS[row]}, in {id}</text>
           {timestamps.map((timestamp, column) => (
             <Cell
@@ -36,7 +43,8 @@ export function VersionTable({ world, y }: { world: World; y: number }) {
               x={LEFT + column * COLUMN_WIDTH}
               balance={readReplica(world, id).versions
                 .find((version) => version.timestamp === timestamp)?.balance}
-              look={answers[row].timestamp !== timestamp ? "" : isWrong ? "wrong" : "committed"}
+              isRead={answers[row].timestamp === timestamp}
+              isWrong={isWrong}
             />
           ))}
         </g>
@@ -47,13 +55,23 @@ export function VersionTable({ world, y }: { world: World; y: number }) {
   );
 }
 
-/** A version, or a dotted outline if it has not arrived yet. `look` is a class of a log's cells. */
-function Cell({ x, balance, look }: { x: number; balance: number | undefined; look: string }) {
-  const isMissing = balance === undefined;
+/** A version, or a dashed outline if it has not arrived yet. */
+function Cell({ x, balance, isRead, isWrong }: {
+  x: number;
+  balance: number | undefined;
+  isRead: boolean;
+  isWrong: boolean;
+}) {
+  if (balance === undefined) return <SvgLogCell x={x} width={CELL_WIDTH} label="" />;
+  if (isRead) {
+    return (
+      <SvgLogCell x={x} width={CELL_WIDTH} label={String(balance)} isSolid isWrong={isWrong} />
+    );
+  }
   return (
-    <g class={isMissing ? "cell" : look} transform={`translate(${x} 0)`}>
-      <rect class={isMissing ? "" : "slot"} x={-14} y={-10.5} width={28} height={21} rx={4} />
-      <text y={4}>{balance}</text>
-    </g>
+    <>
+      <LogSlot x={x} width={CELL_WIDTH} />
+      <text x={x} y={4}>{balance}</text>
+    </>
   );
 }

@@ -36,7 +36,10 @@ export function Shops({ scene, lampAt }: { scene: Scene; lampAt: Place }) {
             <Log
               scene={scene}
               name={id}
-              entries={readLogEntries(world, id).slice(0, 1)}
+              entries={readLogEntries(world, id).slice(0, 1).map((entry) => ({
+                ...entry,
+                term: undefined,
+              }))}
               at={{ x: x + (x < 180 ? -52 : 52), y }}
               size={1}
             />

@@ -1,11 +1,15 @@
 import { useRef } from "preact/hooks";
+import { SVG_CELL_HEIGHT, SvgLogCell } from "@/components/log/SvgLogCell.tsx";
 import { roundCoordinate } from "./places.ts";
 import type { Place, Scene } from "./use_scene.ts";
 
 export interface LogEntry {
   /** Abbreviated command. */
   readonly text: string;
+  /** Gives the cell its color. Only the entries of a Raft log have one. */
   readonly term?: number;
+  /** A small number after the text, in place of a term. */
+  readonly subscript?: number;
   readonly isCommitted: boolean;
   /** True if the node knew before a crash that the entry is committed. It then looks committed. */
   readonly wasCommitted?: boolean;
@@ -14,68 +18,77 @@ export interface LogEntry {
 }
 
 export const LOG_CELL_WIDTH = 30;
-const CELL_HEIGHT = 21;
+const CELL_GAP = 3;
 
-/** A log as a row of cells: outlined if the entry may still change, filled if it is committed. */
-export function Log({ scene, name, entries, at, size = 4, hasTerms = false, label }: {
-  scene: Scene;
+interface LogProps {
+  readonly scene: Scene;
   /** Name of the log's node. */
-  name: string;
-  entries: readonly LogEntry[];
+  readonly name: string;
+  readonly entries: readonly LogEntry[];
   /** Center of the row. */
-  at: Place;
-  /** Maximum number of cells; a longer log shows its last entries. */
-  size?: number;
-  /** True to show the term of each entry. */
-  hasTerms?: boolean;
+  readonly at: Place;
+  /** Number of cells. Default: 4. */
+  readonly size?: number;
+  /** Number of entries before the first cell. Default: a long log shows its last entries. */
+  readonly skipped?: number;
+  /** Default: `LOG_CELL_WIDTH`. */
+  readonly cellWidth?: number;
+  /** True to show the indices above the cells. */
+  readonly hasIndices?: boolean;
   /** Description for screen readers. Default: which entries are committed. */
-  label?: string;
-}) {
-  const firstIndex = Math.max(0, entries.length - size);
-  const removedEntries = useRemovedEntries(scene, entries);
+  readonly label?: string;
+}
+
+/** A log as a row of cells: outlined if the entry may still change, solid if it is committed. */
+export function Log(props: LogProps) {
+  const { scene, name, entries, at, size = 4, cellWidth = LOG_CELL_WIDTH, label } = props;
+  const { skipped = Math.max(0, entries.length - size), hasIndices = false } = props;
+  const removedEntries = useRemovedEntries(scene, entries).filter(({ index }) => index >= skipped);
+  const width = cellWidth - CELL_GAP;
+  const centers = Array.from({ length: size }, (_, slot) => (slot + 0.5) * cellWidth);
   return (
     <g
       class="scene-log"
-      transform={`translate(${at.x - size * LOG_CELL_WIDTH / 2} ${at.y - CELL_HEIGHT / 2})`}
+      transform={`translate(${at.x - size * cellWidth / 2} ${at.y})`}
       role="img"
-      aria-label={label ?? describeLog(name, entries.slice(firstIndex))}
+      aria-label={label ?? describeLog(name, entries.slice(-size))}
     >
-      {Array.from({ length: size }, (_, slot) => (
-        <rect
-          key={slot}
-          class="slot"
-          x={slot * LOG_CELL_WIDTH + 1.5}
-          y={0}
-          width={LOG_CELL_WIDTH - 3}
-          height={CELL_HEIGHT}
-          rx={4}
+      {centers.map((x) => <LogSlot key={x} x={x} width={width} />)}
+      {hasIndices &&
+        centers.map((x, slot) => (
+          <text key={x} class="scene-aside text-[9px]" x={x} y={-14}>
+            {skipped + slot + 1}
+          </text>
+        ))}
+      {entries.slice(skipped, skipped + size).map((entry, slot) => (
+        <SvgLogCell
+          key={skipped + slot + entry.text}
+          x={centers[slot]}
+          width={width}
+          label={entry.text}
+          term={entry.term}
+          subscript={entry.subscript}
+          isSolid={looksCommitted(entry)}
+          isWrong={entry.isWrong}
         />
       ))}
-      {entries.slice(firstIndex).map((entry, slot) => (
-        <g
-          key={firstIndex + slot + entry.text}
-          class={`cell ${entry.isWrong ? "wrong" : looksCommitted(entry) ? "committed" : ""}`}
-          transform={`translate(${(slot + 0.5) * LOG_CELL_WIDTH} ${CELL_HEIGHT / 2})`}
-        >
-          <rect
-            x={1.5 - LOG_CELL_WIDTH / 2}
-            y={-CELL_HEIGHT / 2}
-            width={LOG_CELL_WIDTH - 3}
-            height={CELL_HEIGHT}
-            rx={4}
-          />
-          <text y={4}>
-            {entry.text}
-            {hasTerms && <tspan class="term" dx={1.5} dy={1.5}>{entry.term}</tspan>}
-          </text>
-        </g>
-      ))}
       {removedEntries.map(({ index, progress }) => (
-        <g key={index} transform={`translate(${(index - firstIndex) * LOG_CELL_WIDTH} 0)`}>
+        <g
+          key={index}
+          transform={`translate(${(index - skipped) * cellWidth} ${-SVG_CELL_HEIGHT / 2})`}
+        >
           <DissolvingCell progress={progress} />
         </g>
       ))}
     </g>
+  );
+}
+
+/** The place for a cell, with its center at (x, 0). */
+export function LogSlot({ x, width }: { x: number; width: number }) {
+  const height = SVG_CELL_HEIGHT;
+  return (
+    <rect class="slot" x={x - width / 2} y={-height / 2} width={width} height={height} rx={4} />
   );
 }
 
