@@ -3,11 +3,12 @@ import type { DataTypes, Trace } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { CUT, toJson } from "@/engine/world/to_json.ts";
 import type { NodeView } from "./cluster_state.ts";
-import { formatBriefly } from "./format_briefly.ts";
+import { formatBriefly, isCommand } from "./format_briefly.ts";
 import {
   collectEvidence,
   isWholeNumber,
   type LogEvent,
+  type LogEvidence,
   nameCommand,
   NO_COMMAND,
 } from "./log_evidence.ts";
@@ -69,14 +70,16 @@ export function findLog(
   const evidence = collectEvidence(events);
   const recorded = new Set(histories.flat().map(({ fields }) => fields));
   const layout = findLayout([...recorded], evidence);
-  const base = layout && findBase(histories, layout);
+  const base = layout && findBase(histories, layout, evidence);
   if (layout === undefined || base === undefined) return undefined;
   const clues = histories.flatMap((history) =>
     listOffsetClues(history, { events, evidence, layout, base })
   );
   // Keys tell the indices even if no field tells where the snapshot ends.
   const hasKeys = clues.every(({ fields }) => isKeyed(readPath(fields, layout.path), layout));
-  const offsetFields = findOffsetFields(clues, evidence, layout.path) ?? (hasKeys ? [] : undefined);
+  const placeholderPath = base === 0 && !hasKeys ? [...layout.path, "0"] : undefined;
+  const offsetFields = findOffsetFields(clues, evidence, placeholderPath) ??
+    (hasKeys ? [] : undefined);
   if (offsetFields === undefined) return undefined;
   return {
     path: layout.path,
@@ -102,8 +105,10 @@ export function isApplied(
   { index, command }: LogEntry,
   { applied }: Pick<NodeView, "applied">,
 ): boolean {
-  return command !== CUT && applied.has(index) &&
-    nameCommand(applied.get(index)) === nameCommand(command);
+  const other = applied.get(index);
+  const hasIds = isCommand(command) && isCommand(other);
+  if (hasIds && readPath(command, ["id"]) !== readPath(other, ["id"])) return false;
+  return command !== CUT && applied.has(index) && nameCommand(other) === nameCommand(command);
 }
 
 /**
@@ -113,17 +118,31 @@ export function isApplied(
 function findBase(
   histories: readonly (readonly LogState[])[],
   layout: LogLayout,
+  evidence: LogEvidence,
 ): number | undefined {
-  const bases = new Set<number>();
-  for (const history of histories) {
-    const first = history.map(({ fields }) => readPath(fields, layout.path))
-      .find((collection) => isContainer(collection) && Object.keys(collection).length > 0);
-    const [slot] = first ? listSlots(first, layout) : [];
-    if (slot === undefined) continue;
-    if (slot.place === 0) bases.add(nameItem(slot.item, layout) === undefined ? 0 : 1);
-    else if (slot.place === 1 && isKeyed(first, layout)) bases.add(0);
+  const bases = new Set(histories.flatMap((history) => suggestBases(history, layout, evidence)));
+  return bases.size === 1 ? [0, 1].find((base) => bases.has(base)) : undefined;
+}
+
+function suggestBases(
+  history: readonly LogState[],
+  layout: LogLayout,
+  evidence: LogEvidence,
+): number[] {
+  const values = history.map(({ fields }) => readPath(fields, layout.path));
+  const collections = [...new Set(values)].filter(isContainer);
+  const first = collections.find((collection) => Object.keys(collection).length > 0);
+  const [slot] = first ? listSlots(first, layout) : [];
+  if (slot === undefined) return [];
+  const name = nameItem(slot.item, layout);
+  if (slot.place > 0 && isKeyed(first, layout)) {
+    const indices = [...evidence.entries.get(name ?? "") ?? []];
+    return slot.place === 1 ? [0] : indices.map((index) => index - slot.place);
   }
-  return bases.size === 1 ? [...bases][0] : undefined;
+  // If the trace has left out the first item, a list that began empty has no placeholder.
+  const isUnknown = slot.place > 0 || readPath(slot.item, layout.termPath) === CUT;
+  if (isUnknown && first !== collections[0]) return [1];
+  return slot.place > 0 ? [] : [name === undefined ? 0 : 1];
 }
 
 function describeSlot(

@@ -1,21 +1,23 @@
 /** What the messages and effects of a run tell about its log, apart from the program's fields. */
 import type { TraceEvent } from "@/engine/types.ts";
-import { listParts, toJson, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
+import { CUT, listParts, toJson, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { isCommand } from "./format_briefly.ts";
 
-export type LogEvent = Pick<TraceEvent, "kind" | "payload" | "effects">;
+export type LogEvent = Pick<TraceEvent, "kind" | "payload" | "effects" | "prevented">;
 
 /** Commands and entries are named by `nameCommand` and `nameEntry`. */
 export interface LogEvidence {
   /** By command: the indices at which it is sent or applied. A wrong program may give it several. */
   readonly commands: Map<string, Set<number>>;
-  /** By entry: the indices at which it is sent. */
+  /** By entry: the indices at which it is sent, or its command is applied. */
   readonly entries: Map<string, Set<number>>;
   readonly terms: Set<unknown>;
   /** The last indices of the snapshots that are sent. */
   readonly snapshotIndices: Set<number>;
   /** By step: the highest index that a snapshot could include. */
   readonly committedIndices: number[];
+  /** True if the trace has left out the content of a message. */
+  isAbridged: boolean;
 }
 
 /** The name of the command of an entry that has none. */
@@ -28,17 +30,38 @@ export function collectEvidence(events: readonly LogEvent[]): LogEvidence {
     terms: new Set(),
     snapshotIndices: new Set(),
     committedIndices: [0],
+    isAbridged: false,
   };
-  for (const { kind, payload, effects } of events) {
+  for (const { kind, payload, effects, prevented = [] } of events) {
     evidence.committedIndices.push(evidence.committedIndices.at(-1)!);
     if (kind === "command") selectIndices(evidence.commands, nameCommand(payload));
     if (kind === "deliver") addMessage(evidence, payload);
-    for (const effect of effects) {
+    // The fields of a node that crashes inside a handler are those after the whole handler.
+    for (const effect of [...effects, ...prevented]) {
       if (effect.kind === "send") addMessage(evidence, effect.payload);
       if (effect.kind === "apply") addApplied(evidence, Number(effect.name), effect.payload);
     }
   }
+  for (const [name, indices] of evidence.entries) {
+    const command = name.slice(name.indexOf(" ") + 1);
+    // Two indices are enough to make an entry useless as a clue.
+    const others = command === NO_COMMAND ? [] : evidence.commands.get(command)!.values().take(2);
+    for (const index of others) indices.add(index);
+  }
   return evidence;
+}
+
+/** Lists the entries in a message, with the names of their commands. */
+export function listSentEntries(
+  message: unknown,
+): { index: number; term: number; command: string }[] {
+  const { prevLogIndex, entries } = Object(message);
+  if (!isWholeNumber(prevLogIndex) || !Array.isArray(entries)) return [];
+  return listParts(entries).flatMap(([place, entry]) => {
+    const { term, command } = Object(entry);
+    const index = prevLogIndex + Number(place) + 1;
+    return isWholeNumber(term) ? [{ index, term, command: nameCommand(command) }] : [];
+  });
 }
 
 /** A program may store a client's whole command and apply only its body, or the reverse. */
@@ -56,19 +79,16 @@ export function isWholeNumber(value: unknown): value is number {
 }
 
 function addMessage(evidence: LogEvidence, message: unknown): void {
-  const { term, prevLogIndex, entries, lastIncludedIndex } = Object(message);
+  const { term, entries, lastIncludedIndex, [CUT]: rest } = Object(message);
+  evidence.isAbridged ||= entries === CUT || rest === CUT;
   evidence.terms.add(term);
   if (isWholeNumber(lastIncludedIndex)) {
     evidence.snapshotIndices.add(lastIncludedIndex);
     raiseCommitted(evidence, lastIncludedIndex);
   }
-  if (!isWholeNumber(prevLogIndex) || !Array.isArray(entries)) return;
-  for (const [place, entry] of listParts<Record<string, unknown> | null>(entries)) {
-    if (!isWholeNumber(entry?.term)) continue;
-    const index = prevLogIndex + Number(place) + 1;
-    const command = nameCommand(entry.command);
+  for (const { index, term, command } of listSentEntries(message)) {
     selectIndices(evidence.commands, command).add(index);
-    selectIndices(evidence.entries, nameEntry(entry.term, command)).add(index);
+    selectIndices(evidence.entries, nameEntry(term, command)).add(index);
   }
 }
 
@@ -76,7 +96,8 @@ function addApplied(evidence: LogEvidence, index: number, command: unknown): voi
   const name = nameCommand(command);
   const indices = selectIndices(evidence.commands, name);
   // A wrong program also applies "no command" past the end of its log.
-  if (!isWholeNumber(index) || name === NO_COMMAND && !indices.has(index)) return;
+  const isMadeUp = name === NO_COMMAND && !indices.has(index) && !evidence.isAbridged;
+  if (isMadeUp || !isWholeNumber(index)) return;
   indices.add(index);
   raiseCommitted(evidence, index);
 }

@@ -1,13 +1,7 @@
 /** Finds the collection that holds a program's log, and the term and command in its items. */
 import { CUT, listParts } from "@/engine/world/to_json.ts";
-import { isCommand, isRecord } from "./format_briefly.ts";
-import {
-  isWholeNumber,
-  type LogEvidence,
-  nameCommand,
-  nameEntry,
-  NO_COMMAND,
-} from "./log_evidence.ts";
+import { isRecord } from "./format_briefly.ts";
+import { isWholeNumber, type LogEvidence, nameCommand, nameEntry } from "./log_evidence.ts";
 
 export type Path = readonly string[];
 
@@ -30,40 +24,32 @@ export interface Slot {
 /** Maximum length of the path to the log or to its offset. */
 export const DEPTH_MAX = 4;
 /** Maximum number of paths that are tried for one purpose. Only a forged link has more. */
-export const PATHS_MAX = 100;
+const PATHS_MAX = 200;
+const RECORD_KEYS_MAX = 32;
 /** Maximum number of a collection's items that show its layout. */
 const SAMPLE_SIZE_MAX = 200;
+/** Maximum number of an entry's parts that are tried as its term and its command. */
+const ENTRY_PARTS_MAX = 6;
 
 /** Returns the layout of the collection that holds the most entries, in all states of all nodes. */
 export function findLayout(
   allFields: readonly unknown[],
   evidence: LogEvidence,
 ): LogLayout | undefined {
-  let best: { layout?: LogLayout; count: number } = { count: 0 };
+  let best: { layout?: LogLayout; score: number } = { score: 0 };
   for (const [path, collections] of groupParts(allFields, DEPTH_MAX, isRecord)) {
     const items = sampleItems(collections);
-    const commandPath = findBestPath(items, (part) => weighCommand(part, evidence));
-    if (commandPath === undefined) continue;
-    const readCommand = (item: unknown) => nameCommand(readPath(item, commandPath));
-    const termPath = findBestPath(items, (part, item) => {
-      if (!isWholeNumber(part) || !evidence.terms.has(part)) return 0;
-      return evidence.entries.has(nameEntry(part, readCommand(item))) ? SAMPLE_SIZE_MAX : 1;
-    });
-    if (termPath === undefined) continue;
-    const layout = { path, termPath, commandPath };
-    const names = new Set(items.flatMap((item) => nameItem(item, layout) ?? []));
-    const sentCount = [...names].filter((name) => evidence.entries.has(name)).length;
-    const count = sentCount * SAMPLE_SIZE_MAX + names.size;
-    if (count > best.count) best = { layout, count };
+    for (const layout of listLayouts(path, items)) {
+      const score = scoreLayout(layout, items, evidence);
+      if (score > best.score) best = { layout, score };
+    }
   }
   return best.layout;
 }
 
 /** Returns whether the program finds entries by a key, and not by their position in a list. */
-export function isKeyed(collection: unknown, { termPath, commandPath }: LogLayout): boolean {
-  if (!Array.isArray(collection)) return true;
-  const isSecondOfPair = termPath[0] === "1" && commandPath[0] === "1";
-  return isSecondOfPair && collection.every((item) => !isRecord(item));
+export function isKeyed(collection: unknown, { termPath }: LogLayout): boolean {
+  return !Array.isArray(collection) || termPath.length > 1;
 }
 
 /** Lists a collection's items by ascending place, without the mark of those that are cut. */
@@ -106,18 +92,25 @@ export function groupParts(
   const groups: [Path, Set<unknown>][] = [[[], new Set(values)]];
   for (const [path, containers] of groups) {
     if (path.length === depth) break;
-    const partsByKey = new Map<string, Set<unknown>>();
-    for (const container of containers) {
-      for (const [key, part] of isOpened(container) ? Object.entries(container!) : []) {
-        // Numbers are the keys of a collection, unless they are the first few, as in a tuple.
-        if (!partsByKey.has(key) && groups.length < PATHS_MAX && !(Number(key) > DEPTH_MAX)) {
-          groups.push([[...path, key], partsByKey.set(key, new Set()).get(key)!]);
-        }
-        partsByKey.get(key)?.add(part);
-      }
+    const parts = [...groupByKey([...containers].filter(isOpened) as object[])];
+    // An object with that many keys is a collection, and has no log or offset in it.
+    if (path.length > 0 && parts.length > RECORD_KEYS_MAX) continue;
+    for (const [key, values] of parts.slice(0, PATHS_MAX - groups.length)) {
+      groups.push([[...path, key], values]);
     }
   }
   return groups.slice(1);
+}
+
+function groupByKey(containers: readonly object[]): Map<string, Set<unknown>> {
+  const groups = new Map<string, Set<unknown>>();
+  for (const container of containers) {
+    for (const key of Object.keys(container)) {
+      if (!groups.has(key)) groups.set(key, new Set());
+      groups.get(key)!.add((container as Record<string, unknown>)[key]);
+    }
+  }
+  return groups;
 }
 
 function sampleItems(collections: ReadonlySet<unknown>): unknown[] {
@@ -131,23 +124,34 @@ function sampleItems(collections: ReadonlySet<unknown>): unknown[] {
   return [...items];
 }
 
-/** Returns the path into the items whose parts weigh the most. An item may be a pair with an entry. */
-function findBestPath(
-  items: readonly unknown[],
-  weigh: (part: unknown, item: unknown) => number,
-): Path | undefined {
-  let best: { path?: Path; weight: number } = { weight: 0 };
-  for (const [path] of groupParts(items, 2, (value) => isContainer(value) && !isCommand(value))) {
-    if (path.length > 1 && path[0] !== "1") continue;
-    const weight = items.reduce<number>((sum, item) => sum + weigh(readPath(item, path), item), 0);
-    if (weight > best.weight) best = { path, weight };
-  }
-  return best.path;
+/** A term and a command are parts of one object: the item, or the second half of a pair. */
+function listLayouts(path: Path, items: readonly unknown[]): LogLayout[] {
+  return [[], ["1"]].flatMap((parent) => {
+    const entries = items.map((item) => readPath(item, parent));
+    const parts = groupParts(entries, 1, isContainer).slice(0, ENTRY_PARTS_MAX);
+    const paths = parts.map(([[key]]) => [...parent, key]);
+    return paths.filter((_, place) => parts[place][1].values().some(isWholeNumber)).flatMap((
+      termPath,
+    ) =>
+      paths.filter((other) => other !== termPath).map((commandPath) => ({
+        path,
+        termPath,
+        commandPath,
+      }))
+    );
+  });
 }
 
-/** Any part may be null, so that counts only if no part is a command. */
-function weighCommand(part: unknown, { commands }: LogEvidence): number {
-  const name = nameCommand(part);
-  if (part === undefined || !commands.has(name)) return 0;
-  return name === NO_COMMAND ? 1 : SAMPLE_SIZE_MAX;
+/** Counts the different entries in the items. One that is sent outweighs all that only look right. */
+function scoreLayout(layout: LogLayout, items: readonly unknown[], evidence: LogEvidence): number {
+  const scores = new Map<string, number>();
+  for (const item of items) {
+    const [term, part] = [readPath(item, layout.termPath), readPath(item, layout.commandPath)];
+    if (!isWholeNumber(term) || part === undefined) continue;
+    const command = nameCommand(part);
+    const name = nameEntry(term, command);
+    if (evidence.entries.has(name)) scores.set(name, SAMPLE_SIZE_MAX);
+    else if (evidence.commands.has(command) && evidence.terms.has(term)) scores.set(name, 1);
+  }
+  return scores.values().reduce((sum, score) => sum + score, 0);
 }

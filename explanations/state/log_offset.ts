@@ -10,7 +10,7 @@ export interface OffsetField {
   readonly zero: number;
 }
 
-/** What one state of a running node tells about its offset. */
+/** What one state of a node tells about its offset. */
 export interface OffsetClue {
   readonly step: number;
   readonly fields: unknown;
@@ -18,6 +18,10 @@ export interface OffsetClue {
   readonly expected?: number;
   /** Number of places by which the entries have moved to the front since the previous clue. */
   readonly shift?: number;
+  /** True if entries that have just arrived are in descending order. */
+  readonly isReversed: boolean;
+  /** True if the node applies a command that is in its log neither before nor after the step. */
+  readonly dropsApplied: boolean;
   readonly isEmpty: boolean;
   /** The highest index that the node has ever applied. */
   readonly appliedIndex: number;
@@ -31,7 +35,7 @@ interface Rating {
   readonly isSteady: boolean;
   /** Number of states whose entries are not at their expected indices. */
   readonly misfitCount: number;
-  /** Number of states whose empty log does not begin where a snapshot ends. */
+  /** Number of states whose log lacks applied entries, or is empty where no snapshot ends. */
   readonly doubtCount: number;
 }
 
@@ -45,16 +49,18 @@ interface Rating {
 export function findOffsetFields(
   clues: readonly OffsetClue[],
   evidence: LogEvidence,
-  logPath: Path,
+  placeholderPath: Path | undefined,
 ): OffsetField[] | undefined {
+  if (clues.some(({ isReversed }) => isReversed)) return undefined;
   const plain = rate(undefined, clues, evidence);
-  const ratings = listCandidates(clues, logPath)
+  const ratings = listCandidates(clues, placeholderPath)
     .map((field) => rate(field, clues, evidence))
     .filter(({ isSteady, misfitCount }) => isSteady && (misfitCount === 0 || !plain.isSteady))
     .filter(({ offsets }) => isPossible(offsets, clues, evidence))
+    .filter((rating) => !plain.isSteady || isBetter(rating, plain, evidence))
     .sort(compareRatings);
   const [best] = ratings;
-  if (best === undefined || plain.isSteady && compareRatings(plain, best) < 0) {
+  if (best === undefined) {
     const hasSnapshot = evidence.snapshotIndices.size > 0 || plain.doubtCount > 0;
     return plain.isSteady && (plain.misfitCount === 0 || !hasSnapshot) ? [] : undefined;
   }
@@ -88,23 +94,24 @@ export function readOffset(
 }
 
 /** Lists the whole numbers in the fields, and in the placeholder that a log may begin with. */
-function listCandidates(clues: readonly OffsetClue[], logPath: Path): OffsetField[] {
+function listCandidates(clues: readonly OffsetClue[], placeholderPath?: Path): OffsetField[] {
   const allFields = clues.map(({ fields }) => fields);
-  const headPath = [...logPath, "0"];
-  const heads = allFields.map((fields) => readPath(fields, headPath));
-  const groups = [
-    ...groupParts(allFields, DEPTH_MAX, (value) => isRecord(value) || isShortTuple(value)),
-    ...groupParts(heads, 1, (value) => isRecord(value) || isShortTuple(value))
-      .map(([path, values]) => [[...headPath, ...path], values] as const),
-  ];
+  const groups = groupParts(allFields, DEPTH_MAX, isRecordOrTuple);
+  if (placeholderPath !== undefined) {
+    const placeholders = allFields.map((fields) => readPath(fields, placeholderPath));
+    for (const [path, values] of groupParts(placeholders, 1, isRecordOrTuple)) {
+      groups.push([[...placeholderPath, ...path], values]);
+    }
+  }
   return groups.filter(([, values]) => [...values].some(isWholeNumber)).flatMap(([path]) => {
-    const first = readPath(allFields[0], path);
+    const first = clues[0].step === 0 ? readPath(allFields[0], path) : undefined;
     return (isWholeNumber(first) ? [first] : [0, 1]).map((zero) => ({ path, zero }));
   });
 }
 
-function isShortTuple(value: unknown): boolean {
-  return Array.isArray(value) && value.length <= DEPTH_MAX && value.some(isWholeNumber);
+function isRecordOrTuple(value: unknown): boolean {
+  return isRecord(value) ||
+    Array.isArray(value) && value.length <= DEPTH_MAX && value.some(isWholeNumber);
 }
 
 function rate(
@@ -112,17 +119,20 @@ function rate(
   clues: readonly OffsetClue[],
   { snapshotIndices }: LogEvidence,
 ): Rating {
-  const offsets = clues.map(({ fields }) => field ? readOffset(fields, field, true) : 0);
+  const offsets: (number | undefined)[] = [];
   const rating = { field, offsets, isSteady: true, misfitCount: 0, doubtCount: 0 };
-  for (const [place, { expected, shift, isEmpty, appliedIndex }] of clues.entries()) {
-    const [before, offset] = [offsets[place - 1], offsets[place]];
+  for (const { fields, expected, shift, isEmpty, appliedIndex, dropsApplied } of clues) {
+    const before = offsets.at(-1);
+    const offset = field ? readOffset(fields, field, true) : 0;
+    offsets.push(offset);
     if (offset === undefined) continue;
     if (shift !== undefined && before !== undefined && offset - before !== shift) {
-      rating.isSteady = false;
+      return { ...rating, isSteady: false };
     }
     if (expected !== undefined && expected !== offset) rating.misfitCount++;
     const isInstalled = offset > appliedIndex && snapshotIndices.has(offset);
-    if (isEmpty && offset !== appliedIndex && !isInstalled) rating.doubtCount++;
+    const isAdrift = isEmpty && offset !== appliedIndex && !isInstalled;
+    if (isAdrift || dropsApplied && offset === 0) rating.doubtCount++;
   }
   return rating;
 }
@@ -137,6 +147,12 @@ function isPossible(
     offsets.every((offset = 0, place) =>
       offset >= 0 && offset <= committedIndices[clues[place].step]
     );
+}
+
+/** If a node has only installed a snapshot, its empty log fits with and without an offset. */
+function isBetter(rating: Rating, plain: Rating, { snapshotIndices }: LogEvidence): boolean {
+  const order = compareRatings(rating, plain);
+  return order < 0 || order === 0 && rating.offsets.some((offset) => snapshotIndices.has(offset!));
 }
 
 function compareRatings(one: Rating, other: Rating): number {

@@ -1,7 +1,7 @@
 /** Compares a log's entries with the indices in messages, and with their places a step earlier. */
-import { countParts } from "@/engine/world/to_json.ts";
+import { countParts, CUT, PARTS_MAX, readCutCount } from "@/engine/world/to_json.ts";
 import type { NodeView } from "./cluster_state.ts";
-import type { LogEvent, LogEvidence } from "./log_evidence.ts";
+import { type LogEvent, type LogEvidence, nameCommand, NO_COMMAND } from "./log_evidence.ts";
 import {
   isContainer,
   isKeyed,
@@ -22,68 +22,111 @@ export interface LogSource {
   readonly base: number;
 }
 
-interface Content extends Pick<OffsetClue, "expected" | "isEmpty"> {
-  /** The places of the entries that have only one index in the run, by their names. */
-  readonly places: ReadonlyMap<string, number>;
+/** An entry that has at most one index in the run's messages. */
+interface KnownEntry {
+  readonly name: string;
+  readonly index?: number;
 }
 
-/** Returns a clue for each step in which a running node changes. */
+interface Content extends Pick<OffsetClue, "expected" | "isEmpty"> {
+  /** The items of a list, from `firstPlace` on. Undefined stands for one that is no known entry. */
+  readonly entries: readonly (KnownEntry | undefined)[];
+  readonly firstPlace: number;
+}
+
+/** Returns a clue for each step in which a node changes. */
 export function listOffsetClues(history: readonly LogState[], source: LogSource): OffsetClue[] {
   const clues: OffsetClue[] = [];
-  const names = new Map<unknown, string | undefined>();
+  const cache = new Map<unknown, KnownEntry | undefined>();
   let previous: { collection: unknown; content: Content } | undefined;
   let appliedIndex = 0;
   for (const [step, state] of history.entries()) {
     if (state === history[step - 1]) continue;
-    for (const { kind, name } of source.events[step - 1]?.effects ?? []) {
-      if (kind === "apply") appliedIndex = Math.max(appliedIndex, Number(name));
-    }
+    const applies = source.events[step - 1]?.effects.filter(({ kind }) => kind === "apply") ?? [];
+    for (const { name } of applies) appliedIndex = Math.max(appliedIndex, Number(name));
     const collection = readPath(state.fields, source.layout.path);
-    if (!state.isRunning || !isContainer(collection)) {
+    if (!isContainer(collection)) {
       previous = undefined;
       continue;
     }
     const content = collection === previous?.collection
       ? previous.content
-      : readContent(collection, source, names);
-    const shift = previous && findShift(previous.content, content);
+      : readContent(collection, source, cache);
     const { expected, isEmpty } = content;
-    clues.push({ step, fields: state.fields, expected, shift, isEmpty, appliedIndex });
-    previous = { collection, content };
+    const movement = previous ? findMovement(previous.content, content) : { isReversed: false };
+    const dropsApplied = applies.length > 0 &&
+      lacksCommand([previous?.collection, collection], applies[0].payload, source.layout);
+    clues.push({
+      step,
+      fields: state.fields,
+      expected,
+      isEmpty,
+      appliedIndex,
+      dropsApplied,
+      ...movement,
+    });
+    previous = state.isRunning ? { collection, content } : undefined;
   }
   return clues;
 }
 
-/** @param names a cache of the items' names, since most items stay from step to step. */
+/** @param cache the entries by their items, most of which stay from step to step. */
 function readContent(
   collection: object,
-  { layout, base, evidence }: LogSource,
-  names: Map<unknown, string | undefined>,
+  source: LogSource,
+  cache: Map<unknown, KnownEntry | undefined>,
 ): Content {
-  const slots = listSlots(collection, layout);
-  const places = new Map<string, number>();
+  const { layout, base } = source;
   if (isKeyed(collection, layout)) {
+    const slots = listSlots(collection, layout);
     const isWhole = slots.length > 0 && slots.length === countParts(collection);
     const expected = isWhole ? Math.max(0, slots[0].place + base - 1) : undefined;
-    return { places, expected, isEmpty: slots.length === 0 };
+    return { entries: [], firstPlace: 0, expected, isEmpty: slots.length === 0 };
   }
-  let expected: number | undefined;
-  for (const { place, item } of slots.filter(({ place }) => place + base > 0)) {
-    if (!names.has(item)) names.set(item, nameItem(item, layout));
-    const name = names.get(item);
-    if (name === undefined) continue;
-    const indices = evidence.entries.get(name);
-    if (indices !== undefined && indices.size > 1) continue;
-    if (!places.has(name)) places.set(name, place);
-    if (indices !== undefined) expected = [...indices][0] - place - base;
-  }
-  return { places, expected, isEmpty: countParts(collection) + base <= 1 };
+  const list = collection as readonly unknown[];
+  const cutCount = readCutCount(list[0]);
+  const skippedCount = cutCount > 0 ? 1 : 1 - base;
+  const firstPlace = cutCount || skippedCount;
+  const entries = list.slice(skippedCount).map((item) => {
+    if (!cache.has(item)) cache.set(item, identify(item, source));
+    return cache.get(item);
+  });
+  const last = entries.findLastIndex((entry) => entry?.index !== undefined);
+  const expected = last < 0 ? undefined : entries[last]!.index! - (firstPlace + last + base);
+  return { entries, firstPlace, expected, isEmpty: entries.length === 0 };
 }
 
-/** Returns how far the first entry that stays has moved to the front. */
-function findShift(before: Content, after: Content): number | undefined {
-  for (const [name, place] of after.places) {
-    if (before.places.has(name)) return before.places.get(name)! - place;
-  }
-  return undefined;
+function identify(item: unknown, { layout, evidence }: LogSource): KnownEntry | undefined {
+  const name = nameItem(item, layout);
+  if (name === undefined) return undefined;
+  const [index, otherIndex] = evidence.entries.get(name) ?? [];
+  return otherIndex === undefined ? { name, index } : undefined;
+}
+
+function lacksCommand(
+  collections: readonly unknown[],
+  command: unknown,
+  layout: LogLayout,
+): boolean {
+  const name = nameCommand(command);
+  const mayHoldIt = (item: unknown) => {
+    const stored = nameCommand(readPath(item, layout.commandPath));
+    return stored === name || stored.includes(CUT) || readCutCount(item) > 0;
+  };
+  return name !== NO_COMMAND &&
+    !collections.filter(isContainer).some((collection) =>
+      Object.values(collection).findLastIndex(mayHoldIt) >= 0
+    );
+}
+
+function findMovement(before: Content, after: Content): Pick<OffsetClue, "shift" | "isReversed"> {
+  const findOldPlace = (entry?: KnownEntry) =>
+    entry ? before.entries.findIndex((old) => old?.name === entry.name) : -1;
+  const [one, next] = after.entries.slice(-2);
+  const isDescending = (one?.index ?? 0) > (next?.index ?? Infinity);
+  const isReversed = isDescending && findOldPlace(one) < 0 && findOldPlace(next) < 0;
+  const place = after.entries.slice(0, PARTS_MAX).findIndex((entry) => findOldPlace(entry) >= 0);
+  if (place < 0) return { isReversed };
+  const oldPlace = before.firstPlace + findOldPlace(after.entries[place]);
+  return { shift: oldPlace - (after.firstPlace + place), isReversed };
 }

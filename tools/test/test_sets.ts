@@ -67,6 +67,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "tests/e2e",
     "tests/exercises/carried_programs_test.ts",
     "tests/exercises/inherited_mutants_test.ts",
+    "tests/exercises/log_numbering/all_programs_test.ts",
     "tests/exercises/mutant_pairs_test.ts",
     "tests/exercises/questions_test.ts",
     "tests/exercises/restyled/large_sample_test.ts",
