@@ -1,9 +1,10 @@
 import { createRaftNode } from "@/engine/raft/create_raft_node.ts";
-import type { Effect, Monitor, Observation } from "@/engine/types.ts";
+import type { Effect, Monitor, NodeId, Observation, TraceEffect } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import { describeNode } from "@/engine/world/recorder.ts";
-import type { Json } from "@/engine/world/to_json.ts";
+import { toJson } from "@/engine/world/to_json.ts";
 import type { World } from "@/engine/world/world.ts";
+import type { LogState } from "@/explanations/state/offset_clues.ts";
 import type { RaftState } from "../figures/kit/raft_state.ts";
 import { createRaftClusterSetup, nameWrite } from "../figures/kit/scene/raft_cluster.ts";
 import {
@@ -11,8 +12,8 @@ import {
   type SimulationSetup,
   type TimedAction,
 } from "../figures/kit/scene/simulation.ts";
-import { LogObserver } from "./log_observer.ts";
-import { type ElectionState, RoleObserver } from "./role_observer.ts";
+import { type LoggedCall, readLogs } from "./read_logs.ts";
+import { type ElectionState, readElectionStates, RoleObserver } from "./role_observer.ts";
 
 /**
  * A run of a Raft cluster in the lab: its number of servers, its seed, and the reader's actions.
@@ -71,36 +72,45 @@ export function simulateCluster(
   });
 }
 
+/** The part of a Raft node's state that the lab shows. */
+type ShownRaftState = Pick<RaftState, "role" | "term" | "votes" | "log" | "commitIndex">;
+
+interface RecordedCall extends Pick<LoggedCall, "node" | "kind" | "payload"> {
+  readonly effects: Effect[];
+  threw?: string;
+}
+
 /**
  * Records what all handlers do. Implements `Monitor` only to observe them, and never reports a
  * violation.
  */
 class CallRecorder implements Monitor {
   world: World | undefined;
-  readonly #calls: { node: string; effects: Effect[]; state?: ShownRaftState; threw?: string }[] =
-    [];
-  /** Number of calls that already have their state. */
-  #stateCount = 0;
+  readonly #calls: RecordedCall[] = [];
+  /** The node's state after each call, and what its messages show of it. */
+  readonly #results: { state: LogState; observed: ElectionState }[] = [];
+  /** By node: its last state. Most calls leave it as it is, and can share it. */
+  readonly #latest = new Map<NodeId, { text: string; state: LogState }>();
   readonly #roles = new RoleObserver();
-  readonly #logs = new LogObserver();
 
   constructor(readonly guest: Guest) {}
 
-  observe({ node }: { readonly node: string }, observation: Observation): undefined {
+  observe({ node }: { readonly node: NodeId }, observation: Observation): undefined {
     this.#record(node, observation);
     this.#roles.observe(node, observation);
-    this.#logs.observe(node, observation);
   }
 
-  #record(node: string, observation: Observation): void {
+  #record(node: NodeId, observation: Observation): void {
     switch (observation.kind) {
       case "start":
       case "deliver":
       case "fire":
-      case "command":
-        this.#addStates();
-        this.#calls.push({ node, effects: [] });
+      case "command": {
+        this.#addResults();
+        const payload = observation.kind === "command" ? toJson(observation.command) : undefined;
+        this.#calls.push({ node, kind: observation.kind, payload, effects: [] });
         return;
+      }
       case "send":
       case "setTimer":
       case "clearTimer":
@@ -113,58 +123,40 @@ class CallRecorder implements Monitor {
   }
 
   calls(): readonly HandlerCall[] {
-    this.#addStates();
-    return this.#calls as readonly HandlerCall[];
+    this.#addResults();
+    const elections = readElectionStates(this.#results);
+    const logs = readLogs(this.#calls.map((call, place) => ({
+      ...call,
+      effects: call.effects.flatMap(toTraceEffects),
+      state: this.#results[place].state,
+    })));
+    return this.#calls.map(({ effects, threw }, place) => ({
+      effects,
+      state: { ...elections[place], ...logs[place] },
+      ...threw !== undefined && { threw },
+    }));
   }
 
-  /**
-   * Adds the nodes' current state to the calls that have none yet. Run this before the next event
-   * changes it.
-   */
-  #addStates(): void {
+  /** Adds the current state for the calls that have none yet, before the next event changes it. */
+  #addResults(): void {
     if (this.world === undefined) return;
-    for (const call of this.#calls.slice(this.#stateCount)) {
-      const index = this.world.indexOf(call.node);
-      const fields = describeNode(this.guest, this.world, index);
-
-      call.state = {
-        ...findElectionState(fields, this.#roles.read(call.node)),
-        ...this.#logs.read(call.node, [fields]),
-      };
+    for (const { node } of this.#calls.slice(this.#results.length)) {
+      const fields = Object(describeNode(this.guest, this.world, this.world.indexOf(node)));
+      const text = JSON.stringify(fields);
+      if (this.#latest.get(node)?.text !== text) {
+        this.#latest.set(node, { text, state: { fields, isRunning: true } });
+      }
+      this.#results.push({
+        state: this.#latest.get(node)!.state,
+        observed: this.#roles.read(node),
+      });
     }
-    this.#stateCount = this.#calls.length;
   }
 }
 
-/** Matches a role, also as the name of an enum's member. */
-const ROLE_PATTERN = /^(?:follower|candidate|leader)$/i;
-
-/** The part of a Raft node's state that the lab shows. */
-type ShownRaftState = Pick<RaftState, "role" | "term" | "votes" | "log" | "commitIndex">;
-
-/**
- * Finds a node's role, term and votes in its fields. Learners may name their fields as they
- * like, so the fields are recognized by their values and by parts of their names.
- *
- * @param observed the state that the node's messages show. It stands in for missing fields.
- */
-function findElectionState(fields: Json, observed: ElectionState): ElectionState {
-  const entries = Object.entries(fields as Readonly<Record<string, Json>>);
-  const find = <Value>(part: RegExp, hasRightType: (value: Json) => boolean) =>
-    entries.find(([name, value]) => part.test(name) && hasRightType(value))?.[1] as
-      | Value
-      | undefined;
-  const isNumber = (value: Json) => typeof value === "number";
-  const votes = find<number | string[]>(
-    /^[_#]*vote(s|rs)/i,
-    (value) => isNumber(value) || Array.isArray(value),
-  );
-  const role = find<string>(/./, (value) => typeof value === "string" && ROLE_PATTERN.test(value));
-  return {
-    role: role?.toLowerCase() as RaftState["role"] | undefined ?? observed.role,
-    term: find<number>(/term/i, isNumber) ?? observed.term,
-    votes: typeof votes === "number"
-      ? Array.from({ length: votes }, () => "")
-      : votes ?? observed.votes,
-  };
+/** Returns the effects that tell about a log, as a trace has them. */
+function toTraceEffects(effect: Effect): TraceEffect[] {
+  if (effect.kind === "send") return [{ kind: "send", payload: toJson(effect.message) }];
+  if (effect.kind !== "apply") return [];
+  return [{ kind: "apply", name: String(effect.index), payload: toJson(effect.command ?? null) }];
 }

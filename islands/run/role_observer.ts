@@ -1,8 +1,44 @@
 import type { Data, NodeId, Observation } from "@/engine/types.ts";
+import { isRecord } from "@/explanations/state/format_briefly.ts";
+import { isWholeNumber } from "@/explanations/state/log_evidence.ts";
+import { DEPTH_MAX, groupParts, readPath } from "@/explanations/state/log_layout.ts";
+import type { LogState } from "@/explanations/state/offset_clues.ts";
 import type { RaftState } from "../figures/kit/raft_state.ts";
 
 /** A node's part in an election. */
 export type ElectionState = Pick<RaftState, "role" | "term" | "votes">;
+
+/** Matches a role, also as the name of an enum's member. */
+const ROLE_PATTERN = /^(?:follower|candidate|leader)$/i;
+/** Minimum share of all states in which a field must have the term of the messages. */
+const AGREEMENT_MIN = 0.8;
+
+/**
+ * Returns the states that the messages show. Messages do not show that a node has forgotten its term,
+ * or has stayed leader. So a field takes precedence if its values prove it to be the term or the role.
+ */
+export function readElectionStates(
+  results: readonly { readonly state: LogState; readonly observed: ElectionState }[],
+): ElectionState[] {
+  const [best] = groupParts(results.map(({ state }) => state.fields), DEPTH_MAX, isRecord)
+    .map(([path]) => ({
+      path,
+      count: results.filter(({ state, observed }) => readPath(state.fields, path) === observed.term)
+        .length,
+    }))
+    .filter(({ count }) => count >= AGREEMENT_MIN * results.length)
+    .sort((one, other) => other.count - one.count);
+  return results.map(({ state: { fields }, observed }) => {
+    const term = best && readPath(fields, best.path);
+    const role = Object.values(fields).filter((value) => typeof value === "string")
+      .find((text) => ROLE_PATTERN.test(text))?.toLowerCase();
+    return {
+      role: role as RaftState["role"] | undefined ?? observed.role,
+      term: isWholeNumber(term) ? term : observed.term,
+      votes: observed.votes,
+    };
+  });
+}
 
 /**
  * Infers the role, term and votes of Raft nodes from their messages. This works for any program,

@@ -59,3 +59,25 @@ Deno.test("the lab shows applied entries as committed, however a program keeps t
     if (text === grown) assert.ok(calls.some(({ state }) => state.log.length > state.commitIndex));
   }
 });
+
+Deno.test("the lab finds a program's term by its values, and shows that a restart loses it", async () => {
+  const solution = await Deno.readTextFile("solutions/raft-replication/solution.ts");
+  const source = solution.replaceAll(/(this\.|private )term\b/g, "$1epoch")
+    .replace("class RaftNode {", "class RaftNode { longTermPlan = 99; voters = 7;");
+  const actions = [
+    { atMs: 1_000, action: { kind: "crash" as const, node: 0 } },
+    { atMs: 1_999, action: { kind: "restart" as const, node: 0 } },
+  ];
+
+  const calls = recordCluster(createGuest(source, { RaftNode: "class" }), {
+    servers: 3,
+    seed: 1,
+    actions,
+    untilMs: 1_999,
+  });
+
+  assert.match(source, /epoch.*longTermPlan|longTermPlan.*epoch/s);
+  assert.equal(calls.find(({ state }) => state.role === "leader")?.state.term, 1);
+  assert.deepEqual(calls.find(({ state }) => state.role === "candidate")?.state.votes.length, 1);
+  assert.equal(calls.at(-1)!.state.term, 0);
+});
