@@ -1,5 +1,7 @@
 /** Number of colors that terms take in turn. */
 const TERM_COLOR_COUNT = 6;
+/** Screen readers get these words between an entry's command and its term. */
+const TERM_PREFIX = " of term ";
 
 export interface LogCellProps {
   /** The entry's command in short. */
@@ -15,7 +17,7 @@ export function LogCell({ label, term, isApplied = false }: LogCellProps) {
       <span>{label}</span>
       {term !== undefined && (
         <b>
-          <span class="sr-only">{" of term "}</span>
+          <span class="sr-only">{TERM_PREFIX}</span>
           {term}
         </b>
       )}
