@@ -1,44 +1,23 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { CulpritMark } from "@/components/CulpritMark.tsx";
 import { DataLanguage } from "@/components/DataText.tsx";
 import { FailureCause } from "@/components/failure/FailureCause.tsx";
-import {
-  type ExerciseHelp,
-  FailureHelp,
-  FailureHint,
-  QuotedRule,
-} from "@/components/failure/FailureHelp.tsx";
+import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp.tsx";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
-import { SentenceText } from "@/components/story/SentenceText.tsx";
-import type { Counterexample, Output } from "@/engine/types.ts";
-import { planBoard } from "@/explanations/board/plan_board.ts";
-import { chooseTaskRule } from "@/explanations/rules/task_rules.ts";
-import type { Story, StoryRow } from "@/explanations/story/story.ts";
-import { tellStory } from "@/explanations/story/tell_story.ts";
+import type { Counterexample } from "@/engine/types.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import { Board } from "./board/Board.tsx";
-import { AnswerPanel, AnswerShortcut } from "./debugger/AnswerPanel.tsx";
+import { AnswerPanel } from "./debugger/AnswerPanel.tsx";
 import type { CodeDisplay } from "./debugger/shown_step.ts";
 import { useDebugger } from "./debugger/use_debugger.ts";
 import { WithProgram } from "./debugger/WithProgram.tsx";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
+import { Branch } from "./trace_viewer/Branch.tsx";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
-import { PlaybackControls } from "./trace_viewer/PlaybackControls.tsx";
-import { RunNotice } from "./trace_viewer/RunNotice.tsx";
-import { RunPanels } from "./trace_viewer/RunPanels.tsx";
-import { fitsBelowRow, SelectableStory } from "./trace_viewer/SelectableStory.tsx";
 import type { SharedRun } from "./trace_viewer/share_link.ts";
-import { DATA_PANEL, OUTPUT_PANEL, RULE_PANEL, usePanels } from "./trace_viewer/use_panels.ts";
-import { type Replayer, useReplayer } from "./trace_viewer/use_replayer.ts";
-import { useRunActions } from "./trace_viewer/use_run_actions.ts";
-import {
-  type RunBranch,
-  type RunBranches,
-  useRunBranches,
-} from "./trace_viewer/use_run_branches.ts";
-import { type ShownRows, useShownRows } from "./trace_viewer/use_shown_rows.ts";
-import { useSteps } from "./trace_viewer/use_steps.ts";
+import { usePanels } from "./trace_viewer/use_panels.ts";
+import { useReplayer } from "./trace_viewer/use_replayer.ts";
+import { useRunBranches } from "./trace_viewer/use_run_branches.ts";
 import type { ReplayProgram } from "./trace_viewer/WhatIf.tsx";
 import { createDrafts } from "./workspace/drafts.ts";
 
@@ -84,7 +63,7 @@ export default function TraceViewer(props: TraceViewerProps) {
   );
 }
 
-interface RunProps extends TraceViewerProps {
+export interface RunProps extends TraceViewerProps {
   readonly display: CodeDisplay;
 }
 
@@ -122,123 +101,6 @@ function Run(props: RunProps) {
       />
     </section>
   );
-}
-
-interface BranchProps extends RunProps {
-  readonly branches: RunBranches;
-  readonly replayer: Replayer;
-  readonly listPrograms: () => readonly ReplayProgram[];
-  readonly isVisible: () => boolean;
-}
-
-/** Shows one run: the original one, or a branch of it. */
-function Branch(props: BranchProps) {
-  const { branches: { run, depth }, replayer, display, help, isExample = false } = props;
-  const { promise, message, counterexample, start, language } = run;
-  const { trace, culprit, operations } = counterexample;
-  const shared = { promise, message, counterexample, language };
-  const failure = { ...props, name: counterexample.check };
-  const { story, steps, shown } = useStory(props);
-  const plan = useMemo(() => planBoard({ ...counterexample, start }), [trace, start]);
-  const rule = help && depth === 0 ? chooseTaskRule(help.taskRules, failure) : undefined;
-  const output = findOtherOutput(run, shown);
-  const panels = usePanels(rule && RULE_PANEL);
-  useEffect(() => output && panels.open(OUTPUT_PANEL, "none"), [output !== undefined]);
-  const debug = useDebugger({ run, replayer, display, steps, panels });
-  const { items, result } = useRunActions(shared, { ...props, canSave: culprit > 0 && !isExample });
-  const menuGroups = [
-    { label: "Steps shown", items: shown.viewItems },
-    { label: "Keep this run", items },
-  ];
-  const notice = <RunNotice result={result} slug={trace.slug} />;
-  const tip = run.source === "" ? "" : "Click a value or a gray line to ask why.";
-  const extras = {
-    ...rule && { [RULE_PANEL]: <QuotedRule rule={rule} /> },
-    ...output && { [OUTPUT_PANEL]: <ProgramOutput output={output} /> },
-  };
-  const openRow = (row: StoryRow) => {
-    if (row.kind === "fold") shown.unfold(row);
-    else if (row.kind === "end") panels.open(DATA_PANEL);
-  };
-  return (
-    <>
-      {depth === 0 && (
-        <FailureCause failure={shared} onStep={(step) => steps.go(step - 1)}>
-          <AnswerShortcut debug={debug} panels={panels} />
-          {help && <FailureHint help={help} failure={failure} />}
-          {props.extraHelp}
-        </FailureCause>
-      )}
-      <StepAnnouncement story={story} step={steps.hasMoved ? debug.step : 0} />
-      <div class="trace-stage">
-        <Board
-          plan={plan}
-          step={debug.step}
-          hasStart={start.length > 0}
-          operations={operations}
-          onOrigin={debug.showOrigin}
-          showAllFields={() => panels.open(DATA_PANEL, "focus")}
-        />
-        <PlaybackControls steps={steps} eventCount={trace.events.length} />
-      </div>
-      <SelectableStory
-        {...{ trace, steps, ...shown, cast: story.cast, logs: run.logs }}
-        isAtStart={debug.step === 0}
-        onPress={openRow}
-      />
-      <RunPanels
-        {...{ ...props, isExample, steps, story, debug, plan, extras }}
-        bar={{ panels, tip, menuGroups, notice }}
-      />
-    </>
-  );
-}
-
-/** Tells screen readers the step that the reader has selected. */
-function StepAnnouncement({ story, step }: { story: Story; step: number }) {
-  return (
-    <p class="sr-only" role="status">
-      {step > 0 && (
-        <>
-          Step {step}: <SentenceText sentence={story.tellStep(step).sentence} />
-        </>
-      )}
-    </p>
-  );
-}
-
-/** Tells the run, and stores its selected step and the rows that are shown. */
-function useStory({ branches: { run, depth, hasReturned }, isOthers, isVisible }: BranchProps) {
-  const { counterexample, message } = run;
-  const { trace: { events }, culprit } = counterexample;
-  const story = useMemo(() => tellStory(counterexample, { message, isOthers, hasBoard: true }), [
-    counterexample,
-  ]);
-  const steps = useSteps({
-    eventCount: events.length,
-    startRow: run.startRow ?? story.startStep - 1,
-    startsPlaying: culprit === 0 && depth === 0 && !hasReturned,
-    isShown: (row) => shown.causes !== undefined || shown.hasRow(row + 1),
-    isVisible,
-  });
-  const shown: ShownRows = useShownRows(story, events, steps.row + 1);
-  return { story, steps, shown };
-}
-
-/** Returns the printed lines that the story does not show below their steps. */
-function findOtherOutput(
-  { counterexample, logs, isLoading }: RunBranch,
-  shown: ShownRows,
-): Output | undefined {
-  const { lines = [], gapAt } = counterexample.output ?? {};
-  const isInStory = (step: number) =>
-    step === 0 ? logs[0]?.length > 0 : shown.hasRow(step) && fitsBelowRow(logs[step]);
-  const others = lines.filter(({ step }) => step === undefined || !(isLoading || isInStory(step)));
-  if (others.length === 0) return undefined;
-  return {
-    lines: others,
-    gapAt: gapAt && others.filter((line) => lines.indexOf(line) < gapAt).length,
-  };
 }
 
 /** Lists the programs with which the reader can continue a run. */

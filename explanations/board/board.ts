@@ -9,8 +9,8 @@ import type { Path } from "./parts.ts";
 export interface Board {
   /** One for each group of nodes with the same fields. */
   readonly tables: readonly BoardTable[];
-  /** Number of columns that change during the run, but do not fit. */
-  readonly hiddenCount: number;
+  /** The fields with a column that changes during the run, but does not fit. */
+  readonly hiddenFields: readonly string[];
   /** True if one of them changes in this step. */
   readonly hasHiddenChange: boolean;
 }
@@ -24,6 +24,8 @@ export interface BoardTable {
 }
 
 export interface Header {
+  /** The node's field that has this column. */
+  readonly field: string;
   /** The field around this one, or whose map this is. */
   readonly group: string;
   readonly name: string;

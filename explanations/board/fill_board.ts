@@ -52,7 +52,7 @@ export function fillBoard({ plan, groups }: BoardLayout, step: number): Board {
       group.shown.length > 0 || rows.some(({ memory }) => memory)
     )
       .map(fillTable),
-    hiddenCount: groups.reduce((count, { hidden }) => count + hidden.length, 0),
+    hiddenFields: [...new Set(groups.flatMap(({ hidden }) => hidden.map(({ path }) => path[0])))],
     hasHiddenChange: tables.some(({ group, rows }) =>
       group.hidden.some((column) => rows.some((row) => changesInStep(row, column)))
     ),
@@ -115,7 +115,10 @@ function fillColumn(column: FittedColumn, table: TableAtStep): FilledColumn {
     if (kind === "value") return { values: [readValue(row, path)] };
     return readItems(row, path, { kind: kind === "nodes" ? "node" : "item", widthPx });
   };
-  return { headers: [{ ...nameColumn(column), widthPx }], read: (row) => [readCell(row)] };
+  return {
+    headers: [{ ...nameColumn(column), field: path[0], widthPx }],
+    read: (row) => [readCell(row)],
+  };
 }
 
 /** A disk has only the fields that are ever saved. */
@@ -127,6 +130,7 @@ function hasColumn({ memory, copies }: RowAtStep, { path }: Column): boolean {
 function fillPeerColumn(column: FittedColumn, table: TableAtStep): FilledColumn {
   const { owner, step } = table;
   const header = {
+    field: column.path[0],
     group: owner ? `${owner.history[step].id}’s` : "",
     name: nameColumn(column).name,
     mark: MARKS[listPeerColumns(table).indexOf(column)],

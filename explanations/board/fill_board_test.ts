@@ -113,7 +113,7 @@ Deno.test("a narrow board counts the columns and items that it leaves out", () =
     readRow(layOut([{ items: [] }, { fields: { items: fill(1).items } }], { widthPx: 390 }), 1)
       .items;
 
-  assert.equal(board.tables[0].headers.length + board.hiddenCount, 13);
-  assert.ok(board.hiddenCount > 0 && board.hasHiddenChange);
+  assert.equal(board.tables[0].headers.length + board.hiddenFields.length, 13);
+  assert.ok(board.hiddenFields.length > 0 && board.hasHiddenChange);
   assert.equal(Number(/^\+(\d+)/.exec(items)[1]) + items.match(/item/g).length, 20);
 });

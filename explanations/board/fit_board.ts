@@ -56,7 +56,7 @@ interface MeasuredColumn extends FittedColumn {
 
 export function fitBoard(plan: BoardPlan, widthPx: number): BoardLayout {
   const nameLength = Math.max(4, ...plan.histories.map(([{ name }]) => name.length + 2));
-  const namesPx = Math.round(Math.min(nameLength * SIZES.char + 20, widthPx / 4));
+  const namesPx = Math.round(Math.min(nameLength * SIZES.char + 15, widthPx / 4));
   const groups = plan.groups.map((group) => fitGroup(group, plan, widthPx - namesPx));
   return { plan, namesPx, groups };
 }

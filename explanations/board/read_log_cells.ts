@@ -51,12 +51,12 @@ function findFocus({ trace, histories, readLog }: BoardPlan, step: number): numb
 }
 
 export function listLogHeaders({ column, indices, isPartial }: LogWindow): Header[] {
-  const group = column.path.join(".");
+  const log = { field: column.path[0], group: column.path.join(".") };
   const roomPx = column.widthPx - SIZES.cell - (isPartial ? 2 * SIZES.more : 0);
   const widthPx = Math.floor(Math.min(roomPx / indices.length, column.slots!.fullPx));
-  const headers = indices.map((index) => ({ group, name: String(index), index, widthPx }));
+  const headers = indices.map((index) => ({ ...log, name: String(index), index, widthPx }));
   const restPx = column.widthPx - indices.length * widthPx;
-  const toMargin = (name: string, widthPx: number) => ({ group, name, widthPx, isMargin: true });
+  const toMargin = (name: string, widthPx: number) => ({ ...log, name, widthPx, isMargin: true });
   if (!isPartial) return [...headers, toMargin("end", restPx)];
   return [toMargin("earlier", SIZES.more), ...headers, toMargin("later", restPx - SIZES.more)];
 }

@@ -93,6 +93,9 @@ export function readTimers(row: RowAtStep, widthPx: number, nowMs: number): Cell
       findOrigin,
     };
   });
+  if (all.length === 0 && !row.memory) {
+    return { values: [{ kind: "absent", text: "", title: "No timer is set" }] };
+  }
   const values = selectFitting(all, widthPx, row.lineCount);
   return { values, moreCount: all.length - values.length };
 }

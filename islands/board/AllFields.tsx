@@ -14,41 +14,79 @@ interface Line {
   format(state: NodeView): string;
 }
 
+interface AllFieldsProps {
+  readonly plan: Pick<BoardPlan, "trace" | "histories">;
+  readonly step: number;
+  /** The fields to list first. */
+  readonly first?: readonly string[];
+}
+
+/** Maximum length of values that stand side by side, for all nodes together. */
+const LINE_CHARS_MAX = 70;
+
 /** Everything that is recorded of the nodes after a step, in full. */
-export function AllFields(
-  { plan, step }: { plan: Pick<BoardPlan, "trace" | "histories">; step: number },
-) {
-  const { trace, histories } = plan;
+export function AllFields({ plan: { trace, histories }, step, first = [] }: AllFieldsProps) {
   const states = histories.map((history) => history[step]);
-  const lines = listLines(states, trace.events[step - 1]?.timeMs ?? 0);
+  const isFirst = ({ name }: Line) => Number(first.includes(name));
+  const lines = listLines(states, trace.events[step - 1]?.timeMs ?? 0)
+    .sort((one, other) => isFirst(other) - isFirst(one));
+  const names = states.map(({ name, isRunning }) => isRunning ? name : `${name} (down)`);
+  const listValues = ({ read, format }: Line): Value[] =>
+    states.map((state, place) => ({
+      text: read(state) === undefined ? "" : format(state),
+      hasChanged: !isSameData(read(state), read(histories[place][Math.max(0, step - 1)])),
+    }));
   if (lines.length === 0) return null;
-  const hasChanged = (line: Line, place: number) =>
-    !isSameData(line.read(states[place]), line.read(histories[place][Math.max(0, step - 1)]));
   return (
     <table class="all-fields">
       <caption class="sr-only">All fields</caption>
       <thead>
         <tr>
           <td />
-          {states.map(({ name, isRunning }) => (
-            <th key={name} scope="col">{isRunning ? name : `${name}, until its crash`}</th>
-          ))}
+          {names.map((name) => <th key={name} scope="col">{name}</th>)}
         </tr>
       </thead>
-      <tbody>
-        {lines.map((line) => (
-          <tr key={line.name}>
-            <th scope="row">{line.name}</th>
-            {states.map((state, place) => (
-              <td key={place} data-change={hasChanged(line, place) ? "set" : undefined}>
-                <DataText text={line.read(state) === undefined ? "" : line.format(state)} />
-                {hasChanged(line, place) && <span class="sr-only">{" (changed)"}</span>}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
+      {lines.map((line) => (
+        <FieldRows key={line.name} name={line.name} nodes={names} values={listValues(line)} />
+      ))}
     </table>
+  );
+}
+
+interface Value {
+  readonly text: string;
+  readonly hasChanged: boolean;
+}
+
+/** Short values stand side by side. Long ones get a row for each node. */
+function FieldRows(
+  { name, nodes, values }: { name: string; nodes: readonly string[]; values: readonly Value[] },
+) {
+  const isShort = values.length === 1 ||
+    values.every(({ text }) => text.length * values.length <= LINE_CHARS_MAX);
+  const renderCell = ({ text, hasChanged }: Value, place: number) => (
+    <td
+      key={place}
+      colSpan={isShort ? 1 : values.length}
+      data-change={hasChanged ? "set" : undefined}
+    >
+      {!isShort && <b>{`${nodes[place]} `}</b>}
+      <DataText text={text} />
+      {hasChanged && <span class="sr-only">{" (changed)"}</span>}
+    </td>
+  );
+  const rows = isShort
+    ? [values.map(renderCell)]
+    : values.map((value, place) => [renderCell(value, place)]);
+  return (
+    <tbody>
+      {rows.map((cells, place) => (
+        <tr key={place}>
+          {place === 0 && <th scope="rowgroup" rowSpan={rows.length}>{name}</th>}
+          {cells}
+        </tr>
+      ))}
+    </tbody>
   );
 }
 

@@ -19,7 +19,8 @@ export interface BoardProps {
   /** A history of reads and writes. Its bars take the place of the tables at first. */
   readonly operations?: readonly ClientOperation[];
   readonly onOrigin: (origin: Origin) => void;
-  readonly showAllFields: () => void;
+  /** Shows all fields in full, beginning with these. */
+  readonly showAllFields: (first: readonly string[]) => void;
 }
 
 /** Width of the board in a laptop's window. The server cannot measure it. */
@@ -69,7 +70,8 @@ export function Board(props: BoardProps) {
 }
 
 function Footnote({ plan, board, hasStart, showAllFields }: BoardProps & { board: FilledBoard }) {
-  const { tables, hiddenCount, hasHiddenChange } = board;
+  const { tables, hiddenFields, hasHiddenChange } = board;
+  const hiddenCount = hiddenFields.length;
   const hasLog = tables.some(({ headers }) => headers.some(({ index }) => index !== undefined));
   const hasSnapshot = useMemo(
     () =>
@@ -111,7 +113,7 @@ function Footnote({ plan, board, hasStart, showAllFields }: BoardProps & { board
         class="why-link"
         data-change={hasHiddenChange ? "set" : undefined}
         title={hasHiddenChange ? "This step changes a field that does not fit" : undefined}
-        onClick={showAllFields}
+        onClick={() => showAllFields(hiddenFields)}
       >
         {hiddenCount > 0 ? `${hiddenCount} more` : "All fields"}
         {hiddenCount > 0 && (

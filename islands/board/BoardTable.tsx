@@ -114,7 +114,7 @@ function NodeRow({ row, headers, isActor, ...actions }: Actions & {
           colSpan={isOneCell ? headers.length + 1 : undefined}
           class={isOneCell ? "" : chooseCellClass(headers[place])}
         >
-          <CellContent cell={cell} {...actions} />
+          <CellContent cell={cell} field={isOneCell ? "" : headers[place].field} {...actions} />
         </td>
       ))}
       {!isOneCell && <td />}
@@ -127,12 +127,19 @@ function chooseCellClass({ index, isMargin }: Header): string {
   return isMargin ? "board-margin" : "";
 }
 
-function CellContent({ cell, onOrigin, showAllFields }: Actions & { cell: Cell }) {
+function CellContent(
+  { cell, field, onOrigin, showAllFields }: Actions & { cell: Cell; field: string },
+) {
   const { values, moreCount = 0, marks } = cell;
   return (
     <div>
       {moreCount > 0 && (
-        <button type="button" class="board-more" title="Show all" onClick={showAllFields}>
+        <button
+          type="button"
+          class="board-more"
+          title="Show all"
+          onClick={() => showAllFields([field])}
+        >
           +{moreCount}
           <span class="sr-only">{" more"}</span>
         </button>

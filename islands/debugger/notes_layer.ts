@@ -4,8 +4,8 @@ import { h, render } from "preact";
 import { LineNotes, measureNotes, measureQuestion } from "./LineNotes.tsx";
 import { valuesField } from "./values_field.ts";
 
-/** The font size of a note, relative to that of the code. See debugger.css. */
-const FONT_SCALE = 12 / 13;
+/** The font size of a note, in rem. See debugger.css. */
+const NOTE_FONT_REM = 0.75;
 /** Space between a line and its notes, in pixels. */
 const GAP = 10;
 /** Width of the arrow before notes that have moved down a line, in characters. */
@@ -81,6 +81,12 @@ function measureSpace(view: EditorView, line: number): Space | undefined {
   return {
     left: right + Math.min(GAP, width / 4),
     middle: (end.top + end.bottom) / 2 - frame.top + scrollDOM.scrollTop,
-    room: Math.floor(width / (view.defaultCharacterWidth * FONT_SCALE)),
+    room: Math.floor(width / measureNoteCharacter(view)),
   };
+}
+
+function measureNoteCharacter({ defaultCharacterWidth, contentDOM }: EditorView): number {
+  const [codePx, remPx] = [contentDOM, document.documentElement]
+    .map((element) => parseFloat(getComputedStyle(element).fontSize));
+  return defaultCharacterWidth * NOTE_FONT_REM * remPx / codePx;
 }

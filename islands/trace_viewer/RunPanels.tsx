@@ -1,10 +1,12 @@
-import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
 import { DataText } from "@/components/DataText.tsx";
+import { QuotedRule } from "@/components/failure/FailureHelp.tsx";
+import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { collectMessages } from "@/components/story/collect_messages.ts";
 import { FinalStates } from "@/components/story/FinalStates.tsx";
 import { StepData } from "@/components/story/StepData.tsx";
+import type { Output } from "@/engine/types.ts";
 import type { BoardPlan } from "@/explanations/board/plan_board.ts";
 import { formatData } from "@/explanations/format_trace_data.ts";
 import { listClusterStates } from "@/explanations/state/cluster_state.ts";
@@ -12,43 +14,48 @@ import type { Story } from "@/explanations/story/story.ts";
 import { AllFields } from "../board/AllFields.tsx";
 import { AnswerPanel } from "../debugger/AnswerPanel.tsx";
 import type { Debugger } from "../debugger/use_debugger.ts";
+import type { BranchProps } from "./Branch.tsx";
 import { CheckStrip } from "./CheckStrip.tsx";
-import { Dock, type DockProps } from "./Dock.tsx";
+import { Dock } from "./Dock.tsx";
 import { RunComparison } from "./RunComparison.tsx";
+import { RunNotice } from "./RunNotice.tsx";
 import { fitsBelowRow } from "./SelectableStory.tsx";
-import { ANSWER_PANEL, DATA_PANEL } from "./use_panels.ts";
-import type { Replayer } from "./use_replayer.ts";
-import type { RunBranches } from "./use_run_branches.ts";
+import { ANSWER_PANEL, DATA_PANEL, OUTPUT_PANEL, type Panels, RULE_PANEL } from "./use_panels.ts";
+import { useRunActions } from "./use_run_actions.ts";
+import type { ShownRows } from "./use_shown_rows.ts";
 import type { StepSelection } from "./use_steps.ts";
-import { type ReplayProgram, WhatIf } from "./WhatIf.tsx";
+import { WhatIf } from "./WhatIf.tsx";
 
-export interface RunPanelsProps {
-  readonly bar: Omit<DockProps, "contents">;
-  /** The contents of the panels about the failure, by their labels. */
-  readonly extras: Readonly<Record<string, ComponentChildren>>;
-  readonly plan: BoardPlan;
-  readonly branches: RunBranches;
-  readonly replayer: Replayer;
-  readonly submission?: string;
-  readonly listPrograms: () => readonly ReplayProgram[];
+export interface RunPanelsProps extends BranchProps {
+  readonly panels: Panels;
   readonly steps: StepSelection;
   readonly story: Story;
+  readonly shown: ShownRows;
   readonly debug: Debugger;
-  /** True to leave out the comparison with a correct program. */
-  readonly isExample: boolean;
+  readonly plan: BoardPlan;
+  /** The task's rule that the failure breaks. */
+  readonly rule: string | undefined;
+  /** The printed lines that the story does not show. */
+  readonly output: Output | undefined;
+  /** The fields that the reader wants to see in full. */
+  readonly firstFields: readonly string[];
 }
 
-/** The panels of a run: the selected step's details, the comparison and others. */
+/** The panels of a run, such as the debugger's answer and the selected step's data, and its menu. */
 export function RunPanels(props: RunPanelsProps) {
-  const { branches, replayer, submission, listPrograms, steps, story, bar, isExample } = props;
-  const { counterexample, judgements, isDemo, source } = branches.run;
-  const { culprit, trace: { events } } = counterexample;
-  const canCompare = branches.depth === 0 && culprit !== 0 && !isExample;
+  const { branches, replayer, submission, listPrograms, steps, story, rule, output } = props;
+  const { promise, message, counterexample, language, judgements, isDemo, source } = branches.run;
+  const { culprit, trace: { events, slug } } = counterexample;
+  const canSave = culprit > 0 && !props.isExample;
+  const canCompare = branches.depth === 0 && canSave;
+  const shared = { promise, message, counterexample, language };
+  const { items, result } = useRunActions(shared, { ...props, canSave });
   const contents = {
     ...props.debug.inquiries.length > 0 && {
       [ANSWER_PANEL]: <AnswerPanel debug={props.debug} source={source} />,
     },
-    ...props.extras,
+    ...rule && { [RULE_PANEL]: <QuotedRule rule={rule} /> },
+    ...output && { [OUTPUT_PANEL]: <ProgramOutput output={output} /> },
     [DATA_PANEL]: steps.endRow ? <FinalStates run={counterexample} /> : <StepDetails {...props} />,
     "What if": (
       <WhatIf
@@ -65,11 +72,22 @@ export function RunPanels(props: RunPanelsProps) {
     },
     "Checks": <CheckStrip judgements={judgements} events={events} steps={steps} isDemo={isDemo} />,
   };
-  return <Dock {...bar} contents={contents} />;
+  return (
+    <Dock
+      panels={props.panels}
+      contents={contents}
+      tip={source === "" ? "" : "Click a value or a gray line to ask why."}
+      menuGroups={[
+        { label: "Steps shown", items: props.shown.viewItems },
+        { label: "Keep this run", items },
+      ]}
+      notice={<RunNotice result={result} slug={slug} />}
+    />
+  );
 }
 
 /** The raw data of the selected step, and all that is known about the nodes and the network after it. */
-function StepDetails({ branches, plan, debug: { step } }: RunPanelsProps) {
+function StepDetails({ branches, plan, firstFields, debug: { step } }: RunPanelsProps) {
   const { counterexample, logs } = branches.run;
   const { trace } = counterexample;
   const messages = useMemo(() => collectMessages(trace), [trace]);
@@ -80,7 +98,7 @@ function StepDetails({ branches, plan, debug: { step } }: RunPanelsProps) {
   const cutLinks = [...states[step].cutLinks];
   return (
     <>
-      <AllFields plan={plan} step={step} />
+      <AllFields plan={plan} step={step} first={firstFields} />
       {step > 0 && (
         <div role="group" aria-label="This step">
           <StepData event={trace.events[step - 1]} trace={trace} />

@@ -25,7 +25,7 @@ const theme = EditorView.theme({
     overflow: "auto",
   },
   ".cm-content": { padding: "0.5rem 0", caretColor: color("ink") },
-  ".cm-line": { padding: "0 0.75rem" },
+  ".cm-line": { padding: "0 0.5rem" },
   ".cm-cursor, .cm-dropCursor": { borderLeftColor: color("ink"), borderLeftWidth: "2px" },
   ".cm-gutters": { color: color("muted"), backgroundColor: color("sunken"), border: "none" },
   ".cm-activeLine, .cm-activeLineGutter": { backgroundColor: color("line", "0.35") },

@@ -27,7 +27,7 @@ export const WORKSPACE_TABS = Object.keys(TAB_TITLES) as readonly WorkspaceTab[]
 
 /** The borders that can be moved. Each sets the width of a pane, in percent of the window. */
 export const PANE_EDGES = {
-  code: { label: "Width of the code", start: 46, min: 30, max: 75 },
+  code: { label: "Width of the code", start: 47.5, min: 30, max: 75 },
   task: { label: "Width of the task", start: 21, min: 15, max: 40 },
   result: { label: "Width of the result", start: 42, min: 20, max: 50 },
 } as const;

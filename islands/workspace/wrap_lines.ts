@@ -14,7 +14,7 @@ const theme = EditorView.theme({
   },
   ".cm-lineWrapping .cm-line": {
     "--hang": `min(var(--spaces, 0) * var(--space-width) + 3ch, ${HANGING_INDENT_MAX})`,
-    paddingLeft: "calc(0.75rem + var(--hang))",
+    paddingLeft: "calc(0.5rem + var(--hang))",
     textIndent: "calc(-1 * var(--hang))",
   },
   // Without `pre`, a long first word would leave the indentation on a row of its own.
