@@ -72,7 +72,7 @@ function FieldRows(
     >
       {!isShort && <b>{`${nodes[place]} `}</b>}
       <DataText text={text} />
-      {hasChanged && <span class="sr-only">{" (changed)"}</span>}
+      {hasChanged && <span class="sr-only">, changed</span>}
     </td>
   );
   const rows = isShort

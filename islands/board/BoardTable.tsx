@@ -138,10 +138,10 @@ function CellContent(
           type="button"
           class="board-more"
           title="Show all"
+          aria-label={`+${moreCount} more`}
           onClick={() => showAllFields([field])}
         >
           +{moreCount}
-          <span class="sr-only">{" more"}</span>
         </button>
       )}
       {values.map((value, place) => <BoardValue key={place} value={value} onOrigin={onOrigin} />)}

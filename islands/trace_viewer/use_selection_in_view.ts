@@ -38,7 +38,8 @@ export function useSelectionInView(selection: readonly unknown[]): RefObject<HTM
 /** Brings a row into view below the board, which stays at the top. */
 function scrollPageToRow(story: HTMLElement, row: HTMLElement | null): void {
   const stage = story.parentElement!.querySelector(".trace-stage");
-  const isInUse = stage?.matches(":focus-within") || story.matches(":focus-within");
+  // Safari does not focus a button on a tap.
+  const isInUse = [stage, story].some((part) => part?.matches(":focus-within, :hover"));
   if (!row || !stage || !isInUse || getComputedStyle(story).overflowY !== "clip") return;
   row.style.scrollMarginTop = `${stage.clientHeight}px`;
   row.scrollIntoView({ block: "nearest" });
