@@ -93,7 +93,7 @@ const InstallSnapshotReply = defineMessage({
   noun: ["answer to a snapshot", "answers to snapshots"],
   details: ({ term }) => words`in term ${term}`,
   answers: ["InstallSnapshot"],
-  replies: ({ term }, request) => words`answers${tellOtherTerm(term, request)}`,
+  replies: ({ term }, request) => words`answers it${tellOtherTerm(term, request)}`,
   outcome: () => "answered",
 });
 
