@@ -24,7 +24,7 @@ const CALL_COUNT = /\d+ (?:other |more )?calls/g;
 
 const ARRIVAL_VERBS = /^(gets|hears|misses|loses|duplicates|applies .* from its log)/;
 const SEND_VERBS =
-  /^(sends (?!nothing)|asks|says|accepts|refuses|promises|rejects ballot|tells (?!the client)|votes|grants|releases|returns|confirms (it|index|the commit|the abort|round)|forwards|hands|announces|proposes|answers($| with| in| round))/;
+  /^(sends (?!nothing)|asks|says|accepts|refuses|promises|rejects ballot|tells (?!the client)|votes|grants|releases|returns|confirms (it|index|the commit|the abort|round)|forwards|hands|announces|proposes|answers( it| with| in| round|$))/;
 
 /** Verbs, and the kinds of effects that they can stand for. */
 const EFFECT_VERBS: readonly (readonly [RegExp, ...TraceEffect["kind"][]])[] = [
