@@ -120,12 +120,15 @@ function lacksCommand(
 }
 
 function findMovement(before: Content, after: Content): Pick<OffsetClue, "shift" | "isReversed"> {
-  const findOldPlace = (entry?: KnownEntry) =>
-    entry ? before.entries.findIndex((old) => old?.name === entry.name) : -1;
+  const oldNames = before.entries.map((entry) => entry?.name);
+  const findOldPlace = (entry?: KnownEntry) => entry ? oldNames.indexOf(entry.name) : -1;
+  // Two clients may send the same body.
+  const hasOneOldPlace = (entry?: KnownEntry) =>
+    findOldPlace(entry) >= 0 && findOldPlace(entry) === oldNames.lastIndexOf(entry!.name);
   const [one, next] = after.entries.slice(-2);
   const isDescending = (one?.index ?? 0) > (next?.index ?? Infinity);
   const isReversed = isDescending && findOldPlace(one) < 0 && findOldPlace(next) < 0;
-  const place = after.entries.slice(0, PARTS_MAX).findIndex((entry) => findOldPlace(entry) >= 0);
+  const place = after.entries.slice(0, PARTS_MAX).findIndex(hasOneOldPlace);
   if (place < 0) return { isReversed };
   const oldPlace = before.firstPlace + findOldPlace(after.entries[place]);
   return { shift: oldPlace - (after.firstPlace + place), isReversed };

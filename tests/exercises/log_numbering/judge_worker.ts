@@ -1,5 +1,6 @@
-/** A worker that runs a right program in its exercise's plans, and judges the log of each run. */
+/** A worker that runs a right program in a demo and some of the grader's plans, and judges the log of each run. */
 import "@/sandbox/inner/lockdown.ts";
+import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
@@ -24,7 +25,9 @@ async function recordRuns(program: TestProgram): Promise<RecordedRun[]> {
   const guest = (await openProgram(suite, program))();
   const random = new Random(1, path);
   const plans = random.shuffle([...new Set(suite.checks.flatMap(({ plans }) => plans))]);
-  return plans.slice(0, PLAN_COUNT).map((plan, seed) => {
+  const examples: Suite = (await import(`@/exercises/${slug}/examples.ts`)).suite;
+  const demo = recordDemo({ suite: examples, guest, seed: 1 }, examples.demos!.at(-1)!.plan.name);
+  const runs = plans.slice(0, PLAN_COUNT).map((plan, seed) => {
     const runContext = { guest, seed, slug, stats: { schedules: 0, events: 0, states: 0 } };
     const scenario = scenarioOfRun(plan, seed);
     const actions = (plan as Partial<ScriptedPlan>).record?.(runContext) ??
@@ -34,6 +37,7 @@ async function recordRuns(program: TestProgram): Promise<RecordedRun[]> {
     const { counterexample, start } = replayCounterexample({ suite, guest, seed, claim })!;
     return { ...counterexample, start };
   });
+  return [demo, ...runs];
 }
 
 /** A short run has fewer clues than a long one, and so has a run without its start. */
