@@ -97,7 +97,7 @@ function answer(
     lastStep,
     wants: () => isShort ? "contents" : "identities",
     askedStep: question.kind === "value" || isField ? question.step : undefined,
-    watchedPart: isField && !question.isOnDisk ? question : undefined,
+    watchedPart: isField && (question.place ?? "field") === "field" ? question : undefined,
   });
   const notice = recording.isCut && {
     notice: "This run is too large to record in full. " +

@@ -37,8 +37,8 @@ export interface FieldQuestion {
   readonly step: number;
   /** The keys into the program's fields, as a trace spells them: `["log", "2"]`. */
   readonly path: readonly string[];
-  /** True if the path starts with a key on the disk. */
-  readonly isOnDisk?: boolean;
+  /** "disk": the path starts with a key. "timer": it is a timer's name. Default: "field". */
+  readonly place?: "field" | "disk" | "timer";
 }
 
 export interface DebugReply {

@@ -431,6 +431,8 @@ interface Trace {
 	readonly nodes: readonly NodeId[];
 	/** Absent if all nodes have the same role. Name a node with `nameNode`. */
 	readonly roles?: Roles;
+	/** True if the exercise declares that each node keeps a log. Absent in older traces. */
+	readonly hasLog?: true;
 	/** The nodes that are the exercise's code, by id. Absent if there are none, and in older traces. */
 	readonly provided?: Readonly<Record<NodeId, ProvidedCode>>;
 	readonly events: readonly TraceEvent[];
@@ -822,6 +824,8 @@ export interface DeclaredWorld {
 	readonly nodes: ClusterSizes;
 	/** Roles in the task: `{ n1: "Bank", others: "Shop" }`. Default: runs show only ids. */
 	readonly roles?: Roles;
+	/** True if each node keeps a log as in Raft. Runs then show its entries by index and term. */
+	readonly hasLog?: boolean;
 	/** The faults that may happen. All others never do. */
 	readonly faults: readonly Fault[];
 	/** Maximum duration of one crash, pause or partition. Default: `OUTAGE_MS_MAX`. */

@@ -8079,6 +8079,9 @@ var FAULTS_EXCEPT_CLOCKS = [
 ];
 var OUTAGE_MS_MAX = 3e5;
 var CLOCK_DRIFT_MAX = 0.05;
+function selectTraceFields(world) {
+  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
+}
 
 // engine/suite.ts
 function scenarioOfRun(plan, seed) {
@@ -8262,10 +8265,10 @@ var EFFECT_PLACES = {
   apply: "result",
   note: "result"
 };
-function findFirstNaN(events, readStart) {
+function findFirstNaN(events, start) {
   const event = events.find((each) => findPath(each) !== void 0);
   if (event === void 0 || event.node === null) return void 0;
-  for (const { node: node2, fields } of readStart()) {
+  for (const { node: node2, fields } of start) {
     const path2 = findPath(fields);
     if (path2 !== void 0) return { step: 0, node: node2, place: "field", path: path2.join(".") };
   }
@@ -8463,7 +8466,7 @@ var MessageLog = class extends Recorder {
     this.messages.push(logged);
     this.#sent.push(logged);
   }
-  afterHandler(world) {
+  afterHandler(world, _index) {
     const [received, sent] = [this.#received, this.#sent];
     [this.#received, this.#sent] = [void 0, []];
     if (received?.arrivalStep !== world.step || received.isAnswer) return;
@@ -8916,7 +8919,7 @@ function listen(original, run) {
 var STALL_EVENTS_MAX = 300;
 var START_LENGTH_MAX = 2e4;
 function buildFailureReport(options) {
-  const { runContext, plan, check: check2, seed, roles, exports = {}, run } = options;
+  const { runContext, plan, check: check2, seed, declaredWorld, exports = {}, run } = options;
   const { schedule, violation, world } = run;
   const culprit = violation.steps.at(-1) ?? world.step;
   const events = run.events.slice(0, countEventsToShow(violation, world));
@@ -8941,7 +8944,7 @@ function buildFailureReport(options) {
     ...stallSteps
   };
   const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
-  const firstNaN = findFirstNaN(events, () => start);
+  const firstNaN = findFirstNaN(events, start);
   const counterexample = extendToStall({
     check: check2.name,
     plan: plan.name,
@@ -8969,7 +8972,7 @@ function buildFailureReport(options) {
   const trace = addCalls({
     ...counterexample.trace,
     nodes: listLanes(counterexample, namedNodes),
-    ...roles && { roles },
+    ...selectTraceFields(declaredWorld),
     events: abridgeEvents(counterexample)
   }, { ...repeatable, monitor, exports, violation });
   const lastStep = trace.events.length;
@@ -9384,7 +9387,7 @@ var SuiteRun = class {
         plan,
         check: check2,
         seed: shrunk.seed,
-        roles: this.#suite.world?.roles,
+        declaredWorld: this.#suite.world,
         exports: this.#suite.exports,
         run: shrunk
       });

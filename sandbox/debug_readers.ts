@@ -43,7 +43,7 @@ const QUESTION_READERS: Readonly<Record<DebugQuestion["kind"], Reader<DebugQuest
     node: readText,
     step: readNumber,
     path: listReader(textReader(KEY_LENGTH_MAX), PATH_KEYS_MAX),
-    isOnDisk: optionalField(choiceReader(true, false)),
+    place: optionalField(choiceReader("field", "disk", "timer")),
   }),
 };
 const readQuestionKind = choiceReader(...Object.keys(QUESTION_READERS) as DebugQuestion["kind"][]);

@@ -11,6 +11,7 @@ import {
   type Findings,
   mentionCode,
   mentionFunction,
+  mentionString,
   shorten,
   tidyFacts,
 } from "./fact.ts";
@@ -21,7 +22,9 @@ import { ValueTracer } from "./trace_value.ts";
 /** Returns undefined if the record does not tell the line. */
 export function explainField(history: History, question: FieldQuestion): Findings | undefined {
   const { recording } = history;
-  const { path: [first, ...rest], isOnDisk } = question;
+  const { path: [first, ...rest], place } = question;
+  if (place === "timer") return explainTimer(history, question);
+  const isOnDisk = place === "disk";
   const cause = isOnDisk ? findSave(history, question) : recording.causeOfChange;
   if (cause === undefined) return undefined;
   const { turn } = cause.frame;
@@ -37,6 +40,19 @@ export function explainField(history: History, question: FieldQuestion): Finding
     focus,
     followUps: [],
   };
+}
+
+function explainTimer(
+  history: History,
+  { node, step, path: [timer] }: FieldQuestion,
+): Findings | undefined {
+  const call = history.listTurns({ nodes: [node], from: step, to: step })
+    .flatMap(({ requests }) => requests)
+    .findLast(({ effect }) => effect?.kind === "setTimer" && effect.name === timer)?.call;
+  if (call === undefined) return undefined;
+  const name = words`the timer ${mentionString(timer)}`;
+  const title = words`What set ${name} ${describeTurn(call.frame.turn)}?`;
+  return { title, facts: [factAt(call, words`set ${name}`)], followUps: [] };
 }
 
 function findSave(

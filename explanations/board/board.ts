@@ -4,7 +4,7 @@
  * them their widths, and `fillBoard` reads a step.
  */
 import type { NodeId } from "@/engine/types.ts";
-import type { Path } from "./parts.ts";
+import type { Path } from "../state/parts.ts";
 
 export interface Board {
   /** One for each group of nodes with the same fields. */

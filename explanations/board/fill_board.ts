@@ -3,7 +3,7 @@ import type { ProgramHistory } from "../state/program_history.ts";
 import type { Board, BoardTable, Cell, Header, Row } from "./board.ts";
 import { type BoardLayout, type FittedColumn, type GroupLayout, nameColumn } from "./fit_board.ts";
 import { DISK_ONLY } from "./mirror_disk.ts";
-import { isContainer, isSameData, readPart, startsWith } from "./parts.ts";
+import { isContainer, isSameData, readPart, startsWith } from "../state/parts.ts";
 import type { BoardPlan } from "./plan_board.ts";
 import { listLogHeaders, openLogWindow, readLogCells } from "./read_log_cells.ts";
 import {

@@ -2,7 +2,7 @@
 import type { NodeView } from "../state/cluster_state.ts";
 import { formatBriefly, formatItems } from "../state/format_briefly.ts";
 import { DISK_ONLY } from "./mirror_disk.ts";
-import { isContainer, readPart, startsWith } from "./parts.ts";
+import { isContainer, readPart, startsWith } from "../state/parts.ts";
 import { type BoardPlan, isDiskOnly, listStates, type NodeGroup } from "./plan_board.ts";
 import type { Column } from "./split_fields.ts";
 

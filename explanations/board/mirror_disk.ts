@@ -5,7 +5,14 @@ import { PARTS_MAX } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { isRecord } from "../state/format_briefly.ts";
 import type { ProgramHistory } from "../state/program_history.ts";
-import { isContainer, isSameData, listAllKeys, type Path, readPart, startsWith } from "./parts.ts";
+import {
+  isContainer,
+  isSameData,
+  listAllKeys,
+  type Path,
+  readPart,
+  startsWith,
+} from "../state/parts.ts";
 
 /** A field, and its copy on the disk. The path of the copy starts with its key. */
 export interface Copy {

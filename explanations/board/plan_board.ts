@@ -6,7 +6,7 @@ import { findLog, type Log } from "../state/find_log.ts";
 import { formatBriefly } from "../state/format_briefly.ts";
 import { listProgramHistories, type ProgramHistory } from "../state/program_history.ts";
 import { type Copy, DISK_ONLY, listCopies, mirrorDisk } from "./mirror_disk.ts";
-import { isSameData, type Path, readPart } from "./parts.ts";
+import { isSameData, type Path, readPart } from "../state/parts.ts";
 import { type Column, splitFields } from "./split_fields.ts";
 
 export interface BoardPlan {

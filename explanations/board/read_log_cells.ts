@@ -5,7 +5,7 @@ import type { NodeView } from "../state/cluster_state.ts";
 import { isApplied, type Log, type LogEntry } from "../state/find_log.ts";
 import type { BoardValue, Cell, Header } from "./board.ts";
 import { type FittedColumn, SIZES } from "./fit_board.ts";
-import { isSameData, readPart } from "./parts.ts";
+import { isSameData, readPart } from "../state/parts.ts";
 import type { BoardPlan } from "./plan_board.ts";
 import { readArrivingEntries } from "./read_input.ts";
 import {

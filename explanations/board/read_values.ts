@@ -7,7 +7,7 @@ import { formatBriefly, formatItems } from "../state/format_briefly.ts";
 import type { BoardValue, Cell, Origin } from "./board.ts";
 import { measureItem, measureNode, SIZES } from "./fit_board.ts";
 import { type Copy, DISK_ONLY } from "./mirror_disk.ts";
-import { isContainer, isSameData, type Path, readPart, startsWith } from "./parts.ts";
+import { isContainer, isSameData, type Path, readPart, startsWith } from "../state/parts.ts";
 import type { PlannedRow } from "./plan_board.ts";
 
 export interface RowAtStep extends PlannedRow {

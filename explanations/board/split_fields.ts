@@ -2,7 +2,14 @@
 import type { NodeId } from "@/engine/types.ts";
 import { CUT, PARTS_MAX, readCutCount, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { formatBriefly, isCommand, isRecord } from "../state/format_briefly.ts";
-import { isContainer, isSameData, listAllKeys, type Path, readPart, startsWith } from "./parts.ts";
+import {
+  isContainer,
+  isSameData,
+  listAllKeys,
+  type Path,
+  readPart,
+  startsWith,
+} from "../state/parts.ts";
 
 export interface Column {
   /**

@@ -14,16 +14,15 @@ import {
 } from "./log_evidence.ts";
 import {
   findLayout,
-  isContainer,
   isKeyed,
   listSlots,
   type LogLayout,
   nameItem,
-  readPath,
   type Slot,
 } from "./log_layout.ts";
 import { findOffsetFields, readOffset } from "./log_offset.ts";
 import { listOffsetClues, type LogState } from "./offset_clues.ts";
+import { isContainer, readPart } from "./parts.ts";
 
 /** Where a program keeps its log, and how it numbers the entries. */
 export interface LogField {
@@ -76,7 +75,7 @@ export function findLog(
     listOffsetClues(history, { events, evidence, layout, base })
   );
   // Keys tell the indices even if no field tells where the snapshot ends.
-  const hasKeys = clues.every(({ fields }) => isKeyed(readPath(fields, layout.path), layout));
+  const hasKeys = clues.every(({ fields }) => isKeyed(readPart(fields, layout.path), layout));
   const placeholderPath = base === 0 && !hasKeys ? [...layout.path, "0"] : undefined;
   const offsetFields = findOffsetFields(clues, evidence, placeholderPath) ??
     (hasKeys ? [] : undefined);
@@ -84,7 +83,7 @@ export function findLog(
   return {
     path: layout.path,
     read({ fields, fieldTypes }) {
-      const collection = readPath(fields, layout.path);
+      const collection = readPart(fields, layout.path);
       const offsets = offsetFields.map((field) => readOffset(fields, field, recorded.has(fields)));
       const snapshotIndex = offsets.length === 0 ? 0 : offsets.find(isWholeNumber);
       if (!isContainer(collection) || snapshotIndex === undefined) return undefined;
@@ -107,7 +106,7 @@ export function isApplied(
 ): boolean {
   const other = applied.get(index);
   const hasIds = isCommand(command) && isCommand(other);
-  if (hasIds && readPath(command, ["id"]) !== readPath(other, ["id"])) return false;
+  if (hasIds && readPart(command, ["id"]) !== readPart(other, ["id"])) return false;
   return command !== CUT && applied.has(index) && nameCommand(other) === nameCommand(command);
 }
 
@@ -129,7 +128,7 @@ function suggestBases(
   layout: LogLayout,
   evidence: LogEvidence,
 ): number[] {
-  const values = history.map(({ fields }) => readPath(fields, layout.path));
+  const values = history.map(({ fields }) => readPart(fields, layout.path));
   const collections = [...new Set(values)].filter(isContainer);
   const first = collections.find((collection) => Object.keys(collection).length > 0);
   const [slot] = first ? listSlots(first, layout) : [];
@@ -140,7 +139,7 @@ function suggestBases(
     return slot.place === 1 ? [0] : indices.map((index) => index - slot.place);
   }
   // If the trace has left out the first item, a list that began empty has no placeholder.
-  const isUnknown = slot.place > 0 || readPath(slot.item, layout.termPath) === CUT;
+  const isUnknown = slot.place > 0 || readPart(slot.item, layout.termPath) === CUT;
   if (isUnknown && first !== collections[0]) return [1];
   return slot.place > 0 ? [] : [name === undefined ? 0 : 1];
 }
@@ -150,8 +149,8 @@ function describeSlot(
   layout: LogLayout,
   types: DataTypes | undefined,
 ): Omit<LogEntry, "index"> {
-  const term = readPath(item, layout.termPath);
-  const stored = readPath(item, layout.commandPath);
+  const term = readPart(item, layout.termPath);
+  const stored = readPart(item, layout.commandPath);
   const command = nameCommand(stored) === NO_COMMAND ? null : toJson(stored);
   const label = command === null
     ? NO_COMMAND_LABEL

@@ -2,8 +2,7 @@
 import { CUT, listParts } from "@/engine/world/to_json.ts";
 import { isRecord } from "./format_briefly.ts";
 import { isWholeNumber, type LogEvidence, nameCommand, nameEntry } from "./log_evidence.ts";
-
-export type Path = readonly string[];
+import { isContainer, type Path, readPart } from "./parts.ts";
 
 export interface LogLayout {
   readonly path: Path;
@@ -56,31 +55,17 @@ export function isKeyed(collection: unknown, { termPath }: LogLayout): boolean {
 export function listSlots(collection: object, layout: LogLayout): Slot[] {
   const hasPairs = Array.isArray(collection) && isKeyed(collection, layout);
   return listParts<unknown>(collection)
-    .map(([key, item]) => ({ key, item, place: hasPairs ? readPath(item, ["0"]) : Number(key) }))
+    .map(([key, item]) => ({ key, item, place: hasPairs ? readPart(item, ["0"]) : Number(key) }))
     .filter((slot): slot is Slot => slot.key !== CUT && isWholeNumber(slot.place))
     .sort((one, other) => one.place - other.place);
 }
 
 /** Returns undefined for a placeholder of term 0, and for an entry that the trace has abridged. */
 export function nameItem(item: unknown, { termPath, commandPath }: LogLayout): string | undefined {
-  const term = readPath(item, termPath);
-  if (!isWholeNumber(term) || term <= 0 || readPath(item, [CUT]) !== undefined) return undefined;
-  const command = nameCommand(readPath(item, commandPath));
+  const term = readPart(item, termPath);
+  if (!isWholeNumber(term) || term <= 0 || readPart(item, [CUT]) !== undefined) return undefined;
+  const command = nameCommand(readPart(item, commandPath));
   return command.includes(`"${CUT}"`) ? undefined : nameEntry(term, command);
-}
-
-/** Returns "…" if the trace has left out a value on the way. */
-export function readPath(value: unknown, path: Path): unknown {
-  let part = value;
-  for (const key of path) {
-    if (!isContainer(part)) return part === CUT ? CUT : undefined;
-    part = Object.hasOwn(part, key) ? (part as Record<string, unknown>)[key] : undefined;
-  }
-  return part;
-}
-
-export function isContainer(value: unknown): value is object {
-  return typeof value === "object" && value !== null;
 }
 
 /** Returns each path into some values, short ones first, with the different parts that it leads to. */
@@ -127,7 +112,7 @@ function sampleItems(collections: ReadonlySet<unknown>): unknown[] {
 /** A term and a command are parts of one object: the item, or the second half of a pair. */
 function listLayouts(path: Path, items: readonly unknown[]): LogLayout[] {
   return [[], ["1"]].flatMap((parent) => {
-    const entries = items.map((item) => readPath(item, parent));
+    const entries = items.map((item) => readPart(item, parent));
     const parts = groupParts(entries, 1, isContainer).slice(0, ENTRY_PARTS_MAX);
     const paths = parts.map(([[key]]) => [...parent, key]);
     return paths.filter((_, place) => parts[place][1].values().some(isWholeNumber)).flatMap((
@@ -146,7 +131,7 @@ function listLayouts(path: Path, items: readonly unknown[]): LogLayout[] {
 function scoreLayout(layout: LogLayout, items: readonly unknown[], evidence: LogEvidence): number {
   const scores = new Map<string, number>();
   for (const item of items) {
-    const [term, part] = [readPath(item, layout.termPath), readPath(item, layout.commandPath)];
+    const [term, part] = [readPart(item, layout.termPath), readPart(item, layout.commandPath)];
     if (!isWholeNumber(term) || part === undefined) continue;
     const command = nameCommand(part);
     const name = nameEntry(term, command);

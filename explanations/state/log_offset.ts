@@ -2,7 +2,8 @@
 import { CUT, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
 import { isRecord } from "./format_briefly.ts";
 import { isWholeNumber, type LogEvidence } from "./log_evidence.ts";
-import { DEPTH_MAX, groupParts, type Path, readPath } from "./log_layout.ts";
+import { DEPTH_MAX, groupParts } from "./log_layout.ts";
+import { type Path, readPart } from "./parts.ts";
 
 export interface OffsetField {
   readonly path: Path;
@@ -84,7 +85,7 @@ export function readOffset(
 ): number | undefined {
   let value = fields;
   for (const key of path) {
-    value = readPath(value, [key]);
+    value = readPart(value, [key]);
     if (value === null || value === UNDEFINED_TEXT) return 0;
     if (value === undefined) return isRecorded ? 0 : undefined;
     // A long list has lost its placeholder.
@@ -98,13 +99,13 @@ function listCandidates(clues: readonly OffsetClue[], placeholderPath?: Path): O
   const allFields = clues.map(({ fields }) => fields);
   const groups = groupParts(allFields, DEPTH_MAX, isRecordOrTuple);
   if (placeholderPath !== undefined) {
-    const placeholders = allFields.map((fields) => readPath(fields, placeholderPath));
+    const placeholders = allFields.map((fields) => readPart(fields, placeholderPath));
     for (const [path, values] of groupParts(placeholders, 1, isRecordOrTuple)) {
       groups.push([[...placeholderPath, ...path], values]);
     }
   }
   return groups.filter(([, values]) => [...values].some(isWholeNumber)).flatMap(([path]) => {
-    const first = clues[0].step === 0 ? readPath(allFields[0], path) : undefined;
+    const first = clues[0].step === 0 ? readPart(allFields[0], path) : undefined;
     return (isWholeNumber(first) ? [first] : [0, 1]).map((zero) => ({ path, zero }));
   });
 }

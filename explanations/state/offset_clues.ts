@@ -2,14 +2,8 @@
 import { countParts, CUT, PARTS_MAX, readCutCount } from "@/engine/world/to_json.ts";
 import type { NodeView } from "./cluster_state.ts";
 import { type LogEvent, type LogEvidence, nameCommand, NO_COMMAND } from "./log_evidence.ts";
-import {
-  isContainer,
-  isKeyed,
-  listSlots,
-  type LogLayout,
-  nameItem,
-  readPath,
-} from "./log_layout.ts";
+import { isKeyed, listSlots, type LogLayout, nameItem } from "./log_layout.ts";
+import { isContainer, readPart } from "./parts.ts";
 import type { OffsetClue } from "./log_offset.ts";
 
 export type LogState = Pick<NodeView, "fields" | "isRunning">;
@@ -44,7 +38,7 @@ export function listOffsetClues(history: readonly LogState[], source: LogSource)
     if (state === history[step - 1]) continue;
     const applies = source.events[step - 1]?.effects.filter(({ kind }) => kind === "apply") ?? [];
     for (const { name } of applies) appliedIndex = Math.max(appliedIndex, Number(name));
-    const collection = readPath(state.fields, source.layout.path);
+    const collection = readPart(state.fields, source.layout.path);
     if (!isContainer(collection)) {
       previous = undefined;
       continue;
@@ -110,7 +104,7 @@ function lacksCommand(
 ): boolean {
   const name = nameCommand(command);
   const mayHoldIt = (item: unknown) => {
-    const stored = nameCommand(readPath(item, layout.commandPath));
+    const stored = nameCommand(readPart(item, layout.commandPath));
     return stored === name || stored.includes(CUT) || readCutCount(item) > 0;
   };
   return name !== NO_COMMAND &&

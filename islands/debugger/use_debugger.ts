@@ -52,32 +52,24 @@ interface DebuggerOptions {
 /** Shows the selected step's values in the code, and stores the reader's questions. */
 export function useDebugger({ run, replayer, display, steps, panels }: DebuggerOptions): Debugger {
   const { step, node, target, chosen, choose } = usePlace(run, steps);
-  const [inquiries, setInquiries] = useState<readonly Inquiry[]>([]);
   const recording = useRecording(run, replayer, step);
-  const inquire = async (question: DebugQuestion): Promise<void> => {
-    const asked: Inquiry = { question };
-    setInquiries((all) => [...all.filter(({ reply }) => reply?.answer), asked]);
-    const reply = await recording.request(question);
-    setInquiries((all) => all.map((each) => each === asked ? { question, reply } : each));
-  };
+  const { inquiries, inquire, back, stall } = useInquiries(run, recording);
   const ask = (question: DebugQuestion): void => {
     steps?.pause();
     display.open("result");
     panels.open(ANSWER_PANEL, "focus");
     inquire(question);
   };
-  const showOrigin = ({ node, step, place, path }: Origin): void => {
-    choose({ node, step });
-    if (!canDebug(run) || place === "timer") return;
+  const showOrigin = (origin: Origin): void => {
+    choose({ node: origin.node, step: origin.step });
+    if (!canDebug(run)) return;
     panels.open(ANSWER_PANEL, "none");
-    inquire({ kind: "field", node, step, path, ...place === "disk" && { isOnDisk: true } });
+    inquire({ kind: "field", ...origin });
   };
-  const stall = useStallReply(run, recording);
   useEffect(() => {
-    // Most failures are no stalls, and have no answer. A stall says why it has none.
-    if (!stall?.answer && !(stall?.notice && run.counterexample.stall)) return;
-    setInquiries((all) => [{ question: { kind: "stall" }, reply: stall }, ...all]);
-    if ([undefined, RULE_PANEL].includes(panels.current)) panels.open(ANSWER_PANEL, "none");
+    if (stall && [undefined, RULE_PANEL].includes(panels.current)) {
+      panels.open(ANSWER_PANEL, "none");
+    }
   }, [stall]);
 
   const answer = inquiries.at(-1)?.reply?.answer;
@@ -116,7 +108,7 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
     chosen,
     ask,
     back() {
-      setInquiries(inquiries.slice(0, -1));
+      back();
       panels.open(ANSWER_PANEL, "focus");
     },
     choose(place) {
@@ -126,14 +118,27 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
   };
 }
 
-/** Asks the first question about a failed run. */
-function useStallReply(run: DebuggedRun, recording: Recording): Reply | undefined {
-  const [reply, setReply] = useState<Reply>();
+/** Stores the questions and their replies. It asks the first one about a stall by itself. */
+function useInquiries(run: DebuggedRun, recording: Recording) {
+  const [inquiries, setInquiries] = useState<readonly Inquiry[]>([]);
+  const [stall, setStall] = useState<Reply>();
   useEffect(() => {
     if (run.counterexample.culprit === 0 || !canDebug(run)) return;
-    recording.request({ kind: "stall" }).then(setReply);
+    const question = { kind: "stall" } as const;
+    recording.request(question).then((reply) => {
+      // Most failures are no stalls, and have no answer. A stall says why it has none.
+      if (!reply.answer && !(reply.notice && run.counterexample.stall)) return;
+      setInquiries((all) => [{ question, reply }, ...all]);
+      setStall(reply);
+    });
   }, [canDebug(run)]);
-  return reply;
+  const inquire = async (question: DebugQuestion): Promise<void> => {
+    const asked: Inquiry = { question };
+    setInquiries((all) => [...all.filter(({ reply }) => reply?.answer), asked]);
+    const reply = await recording.request(question);
+    setInquiries((all) => all.map((each) => each === asked ? { question, reply } : each));
+  };
+  return { inquiries, inquire, stall, back: () => setInquiries(inquiries.slice(0, -1)) };
 }
 
 /**

@@ -1,7 +1,8 @@
 import type { Data, NodeId, Observation } from "@/engine/types.ts";
 import { isRecord } from "@/explanations/state/format_briefly.ts";
 import { isWholeNumber } from "@/explanations/state/log_evidence.ts";
-import { DEPTH_MAX, groupParts, readPath } from "@/explanations/state/log_layout.ts";
+import { DEPTH_MAX, groupParts } from "@/explanations/state/log_layout.ts";
+import { readPart } from "@/explanations/state/parts.ts";
 import type { LogState } from "@/explanations/state/offset_clues.ts";
 import type { RaftState } from "../figures/kit/raft_state.ts";
 
@@ -23,13 +24,13 @@ export function readElectionStates(
   const [best] = groupParts(results.map(({ state }) => state.fields), DEPTH_MAX, isRecord)
     .map(([path]) => ({
       path,
-      count: results.filter(({ state, observed }) => readPath(state.fields, path) === observed.term)
+      count: results.filter(({ state, observed }) => readPart(state.fields, path) === observed.term)
         .length,
     }))
     .filter(({ count }) => count >= AGREEMENT_MIN * results.length)
     .sort((one, other) => other.count - one.count);
   return results.map(({ state: { fields }, observed }) => {
-    const term = best && readPath(fields, best.path);
+    const term = best && readPart(fields, best.path);
     const role = Object.values(fields).filter((value) => typeof value === "string")
       .find((text) => ROLE_PATTERN.test(text))?.toLowerCase();
     return {

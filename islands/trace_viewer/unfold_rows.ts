@@ -1,11 +1,29 @@
 import type { FoldRow, Story, StoryRow } from "@/explanations/story/story.ts";
 
-/** Returns a story's rows, with a row of its own for each folded step that `isOpen` accepts. */
-export function unfoldRows(story: Story, isOpen: (step: number) => boolean): StoryRow[] {
-  return story.rows.flatMap((row) => row.kind === "fold" ? splitFold(story, row, isOpen) : [row]);
+/** Returns a story's rows, with a row of its own for each other step that `isOpen` accepts. */
+export function unfoldRows(
+  story: Story,
+  stepCount: number,
+  isOpen: (step: number) => boolean,
+): StoryRow[] {
+  let nextStep = 1;
+  // A story has no row at all for a step that only lets time pass.
+  const tellLeftOut = (lastStep: number) =>
+    listFoldedSteps({ firstStep: nextStep, lastStep }).filter(isOpen).map(story.tellStep);
+  const rows = story.rows.filter((row) => row.kind !== "end").flatMap((row) => {
+    const { firstStep, lastStep } = row.kind === "fold"
+      ? row
+      : { firstStep: row.step, lastStep: row.step };
+    const leftOut = tellLeftOut(firstStep - 1);
+    nextStep = lastStep + 1;
+    return [...leftOut, ...row.kind === "fold" ? splitFold(story, row, isOpen) : [row]];
+  });
+  return [...rows, ...tellLeftOut(stepCount), ...story.rows.filter(({ kind }) => kind === "end")];
 }
 
-export function listFoldedSteps({ firstStep, lastStep }: FoldRow): number[] {
+export function listFoldedSteps(
+  { firstStep, lastStep }: Pick<FoldRow, "firstStep" | "lastStep">,
+): number[] {
   return Array.from({ length: lastStep - firstStep + 1 }, (_, index) => firstStep + index);
 }
 

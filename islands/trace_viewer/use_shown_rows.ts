@@ -39,7 +39,11 @@ export function useShownRows(
   );
   const rows = useMemo(
     () =>
-      unfoldRows(story, (step) => opened.has(step) || causes?.has(step) === true && isNearby(step)),
+      unfoldRows(
+        story,
+        events.length,
+        (step) => opened.has(step) || causes?.has(step) === true && isNearby(step),
+      ),
     [story, causes, opened],
   );
   const hasRow = (step: number) => rows.some((row) => row.kind === "step" && row.step === step);

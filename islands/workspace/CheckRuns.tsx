@@ -11,7 +11,7 @@ import type { RunCheckResult } from "../run/protocol.ts";
 import type { TraceViewerProps } from "../TraceViewer.tsx";
 import { useElementId } from "./id_prefix.ts";
 import { JumpButton } from "./JumpButton.tsx";
-import { formatCheckCounts, formatCheckTitle, isSavedTest } from "./list_checks.ts";
+import { formatCheckCounts, formatCheckTitle, isRecheck, isSavedTest } from "./list_checks.ts";
 import type { Workspace } from "./use_workspace.ts";
 
 export interface CheckRunsProps {
@@ -33,7 +33,9 @@ export interface CheckRunsProps {
 /** All checks of a result. Each failure has a line, and one at a time is open and shows its run. */
 export function CheckRuns({ checks, startsClosed = false, ...rest }: CheckRunsProps) {
   const passed = checks.filter(({ verdict }) => verdict === "passed");
-  const unjudged = checks.filter((check) => check.verdict === "not run" && !isSavedTest(check));
+  const unjudged = checks.filter((check) =>
+    check.verdict === "not run" && !isSavedTest(check) && !isRecheck(check)
+  );
   const others = checks.filter((check) => !passed.includes(check) && !unjudged.includes(check));
   const [open, setOpen] = useState(startsClosed ? undefined : others[0]?.name);
   return (

@@ -215,16 +215,17 @@ for (const [path, line, program] of CHANGES) {
 
 Deno.test("a field leads to its first value after a restart, and a key to its save", async () => {
   const program = typescript(
-    'this.io.save("k", [1]) ¦ this.io.save("k", [1, 2]) ¦ } a = this.b ¦ c = 0 ¦ onStart() { ¦ this.a = this.io.load("k")',
+    'this.io.save("k", [1]) ¦ this.io.save("k", [1, 2]) ¦ } a = this.b ¦ c = 0 ¦ onStart() { ¦ this.a = this.io.load("k") ¦ this.io.setTimer("t", 5)',
   );
   const [crash, restart] = ["crash", "restart"].map((kind) => ({ kind, node: "n1", atMs: 0 }));
   const { tell } = await open(program, [command("c1"), crash, restart]);
-  const ask = (step, path, isOnDisk) => tell({ kind: "field", node: "n1", step, path, isOnDisk });
+  const ask = (step, path, place) => tell({ kind: "field", node: "n1", step, path, place });
   assert.equal(ask(0, ["c"]), "7 set `c` when n1 started.");
   assert.match(ask(3, ["a"]), /^9 set `this.a` when n1 restarted at step 3.\n5 stored `"k"`/);
   assert.equal(ask(3, ["a", "2"]), ask(3, ["a"]));
-  assert.match(ask(1, ["k"], true), /^5 stored/);
-  assert.match(ask(1, ["k", "0"], true), /^4 stored/);
+  assert.match(ask(1, ["k"], "disk"), /^5 stored/);
+  assert.match(ask(1, ["k", "0"], "disk"), /^4 stored/);
+  assert.equal(ask(3, ["t"], "timer"), '10 set the timer `"t"` when n1 restarted at step 3.');
 });
 
 Deno.test("a stall is explained by the round of its own command", async () => {
