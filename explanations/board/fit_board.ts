@@ -33,7 +33,7 @@ export interface FittedColumn extends Column {
 }
 
 /** Sizes in board.css, in pixels. A letter of a header is narrower than a character of a value. */
-export const SIZES = { char: 7.25, letter: 6, cell: 16, item: 14, node: 17, more: 26, entry: 25 };
+export const SIZES = { char: 7.25, letter: 5.9, cell: 16, item: 14, node: 17, more: 26, entry: 25 };
 /** Number of characters to which a value may be cut, before its column is left out. */
 const CHARS_MIN = 10;
 /** Number of characters beyond which a cell does not grow. */
@@ -132,7 +132,8 @@ function measure(
   // The name of a group goes on above its next columns.
   const groupSize = all.filter((other) => nameColumn(other).group === group).length;
   const letters = Math.max(name.length, group.length / (column.alias ? 1 : groupSize));
-  const headerPx = Math.min(letters, CHARS_MIN * 2) * SIZES.letter;
+  // A header has no box around it.
+  const headerPx = Math.min(letters, CHARS_MIN * 2) * SIZES.letter - SIZES.letter;
   const contentPx = measureContent(column, states);
   const leastPx = CHARS_MIN * SIZES.char + (column.kind === "items" ? SIZES.item + SIZES.more : 0);
   return {

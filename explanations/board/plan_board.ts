@@ -58,8 +58,7 @@ function planGroup(
   logPath: Path | undefined,
 ): NodeGroup {
   const states = listStates(histories);
-  const hasPeerRows = logPath !== undefined && histories.length === nodes.length &&
-    nodes.length > 1;
+  const hasPeerRows = logPath !== undefined && histories.length > 1;
   const all = splitFields(states.map(({ fields }) => fields), { nodes, logPath, hasPeerRows });
   const changing = all.filter(({ kind, path, map }) =>
     kind === "log" || histories.some((history) => everChanges(history, map ?? path))

@@ -31,7 +31,8 @@ export function formatBriefly(value: unknown, types?: DataTypes): string {
   }
   const kinds = parts.map(([, part]) => isCommand(part) ? "string" : typeof part);
   const isClear = new Set(kinds).size === kinds.length && kinds.length > 1 &&
-    kinds.every((kind) => kind === "string" || kind === "number");
+    kinds.every((kind) => kind === "string" || kind === "number") &&
+    parts.every((part) => !formatPart(part).includes(" "));
   return isClear
     ? parts.map(formatPart).join(" ")
     : parts.map((part) => `${part[0]}: ${formatPart(part)}`).join(", ");
