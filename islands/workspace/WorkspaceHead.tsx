@@ -57,7 +57,7 @@ export function WorkspaceHead({ workspace, frame, section, children }: {
       </div>
       {children}
       <RunButtons workspace={workspace} />
-      <LazyImageDownload language={workspace.language} class="w-full pb-1.5" />
+      <LazyImageDownload language={workspace.language} class="w-full pb-1.5 pl-3" />
     </header>
   );
 }
