@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { locateStep, locateStory, waitForSelection } from "../locate_story.ts";
+import { assertRunInView, LAPTOP, waitUntilInView } from "./assert_in_view.ts";
 import { createLongRunLink } from "./long_run.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { pasteProgram } from "../edit_program.ts";
@@ -39,7 +41,7 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     await waitForSelection(page, 2);
     await page.keyboard.press("End");
     await waitForSelection(page, "caused by merge");
-    await page.keyboard.press("Enter");
+    await page.getByRole("button", { name: "Data" }).press("Enter");
     await page.getByRole("group", { name: "This step" }).waitFor();
     await assertPartAccessible(page, "main");
     // The focus follows the selection from row to row.
@@ -59,6 +61,27 @@ Deno.test("a counterexample can be replayed step by step with the keyboard", asy
     await otherVisitor.page.getByText("This link is incomplete").waitFor();
     await otherVisitor.close();
     assert.ok(page.url().startsWith(site.url + url));
+    assert.deepEqual(errors, []);
+  } finally {
+    await close();
+  }
+});
+
+Deno.test("a run fits a laptop's window, and a value of its board leads to its step and line", async () => {
+  const { page, errors, close } = await visit(site.browser, LAPTOP);
+  try {
+    const program = writeUpToStage(3).replace(/from;\s+this.save\(\);/, "from;");
+    await page.goto(`${site.url}/exercises/raft-election`);
+    await pasteProgram(page, program);
+    await page.getByRole("radio", { name: /^Stage 3/ }).check();
+    await page.getByRole("button", { name: "Run", exact: true }).click();
+    await assertRunInView(page);
+
+    await locateStep(page, 3).click();
+    await page.locator(".board [data-status=down]").getByRole("button", { name: "n2" }).click();
+    await waitForSelection(page, "gets n2's vote request");
+    const line = program.split("this.votedFor = from;")[0].split("\n").length;
+    await waitUntilInView(page.locator(".cm-linked", { hasText: String(line) }));
     assert.deepEqual(errors, []);
   } finally {
     await close();
