@@ -45,7 +45,7 @@ const SPARE_MAX_PX = 20;
 /** Number of a log's indices that are shown before any other column. */
 const INDICES_MIN = 4;
 /** Number of lines that a board with few rows may fill with items. */
-const LINES_MAX = 4;
+const LINES_MAX = 3;
 /** The least and the greatest number of characters that an entry has room for. */
 const LABEL_CHARS = { least: 4, most: 12 };
 
@@ -102,25 +102,42 @@ function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayo
 
 /** Columns with a lower rank get their room first. */
 function rank({ kind, path, map, isConstant }: Column, { copies, rows }: NodeGroup): number {
-  if (kind === "log") return 0;
+  const isSaved = rows.some(({ memory }) => memory) &&
+    copies.some((copy) => !isDiskOnly(copy) && startsWith(path, copy.field));
+  const isDeep = path.length > 2 || path[0] === DISK_ONLY;
   if (isConstant) return 7;
-  const hasDisk = rows.some(({ memory }) => memory);
-  if (hasDisk && copies.some((copy) => !isDiskOnly(copy) && startsWith(path, copy.field))) return 1;
-  if (kind === "value" && map === undefined && path.length === 1) return 2;
+  if (kind === "log") return 0;
+  if (isSaved && !isDeep) return 1;
+  if (kind === "value" && path.length === 1) return 2;
   if (kind === "timers") return 3;
-  if (kind === "peer" || (map !== undefined && path.length === 2)) return 4;
-  return path.length > 2 || path[0] === DISK_ONLY ? 6 : 5;
+  if (kind === "peer" || isSaved || (map !== undefined && !isDeep)) return 4;
+  return isDeep ? 6 : 5;
 }
 
-/** Shares the room that is left: first among the columns that cut their values, then among all. */
+/** Shares the room that is left: among the columns that cut their values, constants last, then among all. */
 function widen(columns: readonly MeasuredColumn[], roomPx: number): FittedColumn[] {
-  const lackingPx = sum(columns.map(({ widthPx, fullPx }) => fullPx - widthPx));
-  const share = Math.min(1, roomPx / Math.max(1, lackingPx));
-  const sparePx = Math.min(SPARE_MAX_PX, (roomPx - share * lackingPx) / columns.length);
-  return columns.map(({ fullPx, ...column }) => ({
-    ...column,
-    widthPx: Math.floor(column.widthPx + share * (fullPx - column.widthPx) + sparePx),
-  }));
+  const [changingPx, constantPx] = [undefined, true].map((wanted) =>
+    sum(
+      columns.filter(({ isConstant }) => isConstant === wanted).map((each) =>
+        each.fullPx - each.widthPx
+      ),
+    )
+  );
+  const findShare = (lackingPx: number, leftPx: number) =>
+    Math.min(1, Math.max(0, leftPx) / Math.max(1, lackingPx));
+  const sparePx = Math.min(
+    SPARE_MAX_PX,
+    Math.max(0, roomPx - changingPx - constantPx) / columns.length,
+  );
+  return columns.map(({ fullPx, ...column }) => {
+    const share = column.isConstant
+      ? findShare(constantPx, roomPx - changingPx)
+      : findShare(changingPx, roomPx);
+    return {
+      ...column,
+      widthPx: Math.floor(column.widthPx + share * (fullPx - column.widthPx) + sparePx),
+    };
+  });
 }
 
 function measure(
@@ -198,7 +215,7 @@ export function nameColumn(
 ): { group: string; name: string } {
   if (alias !== undefined) return { group: `${path[0]},`, name: alias };
   if (kind === "peer") return { group: "", name: [...path, ...inner].slice(-2).join(".") };
-  return { group: path.slice(0, -1).join("."), name: path.at(-1)! };
+  return { group: path.slice(0, -1).join("."), name: path.at(-1) || '""' };
 }
 
 export function measureItem(text: string): number {

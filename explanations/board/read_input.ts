@@ -1,6 +1,6 @@
 /** Reads what reaches a node in a step: a message, a command, a timer or a call of the program. */
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
-import type { TraceEvent } from "@/engine/types.ts";
+import type { ProvidedCode, Trace, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { CUT, listParts } from "@/engine/world/to_json.ts";
 import { nameCall } from "../calls/describe_calls.ts";
@@ -39,14 +39,11 @@ export interface ArrivingEntries {
 const LOG_FIELDS = ["prevLogIndex", "prevLogTerm", "entries"];
 
 /** Returns undefined if nothing arrives, as in a crash. */
-export function readInput(event: TraceEvent, isLibrary: boolean): Input | undefined {
+export function readInput(event: TraceEvent, trace: Trace): Input | undefined {
   const { kind, node, from } = event;
   const way = kind === "deliver" ? `${from} → ${node}` : String(node);
-  const [call] = event.calls ?? [];
-  if (isLibrary) {
-    const texts = call && nameCall(call).flatMap((part) => Object(part).code ?? []);
-    return texts && { way, type: "", parts: texts.map((text) => ({ name: "", text })) };
-  }
+  const library = findLibrary(trace);
+  if (library !== undefined) return readCall(event, library.isShared ? String(node) : way, library);
   const data = TraceValue.of(event);
   if (kind === "fire") {
     return { way, type: "timer", parts: [{ name: "", text: String(data.data) }] };
@@ -55,6 +52,24 @@ export function readInput(event: TraceEvent, isLibrary: boolean): Input | undefi
   if (kind !== "command") return undefined;
   const { type, parts } = splitData(data.field("body"));
   return { way: `client → ${node}`, type: type || "command", parts };
+}
+
+/** Returns the exercise's code around the program, if that gets calls and no messages. */
+export function findLibrary({ provided = {} }: Trace): ProvidedCode | undefined {
+  return Object.values(provided).find(({ isLibrary }) => isLibrary);
+}
+
+/** A replica gets its input in the first call, and is then read. A monitor's last call is its verdict. */
+function readCall(
+  { calls = [] }: TraceEvent,
+  way: string,
+  { isShared }: ProvidedCode,
+): Input | undefined {
+  const call = calls.at(isShared ? -1 : 0);
+  if (call === undefined) return undefined;
+  const texts = nameCall(call).flatMap((part) => Object(part).code ?? []);
+  const type = isShared && calls.length > 1 ? `last of ${calls.length} calls` : "";
+  return { way, type, parts: texts.map((text) => ({ name: "", text })) };
 }
 
 /** Leaves out a field that only repeats the sender's id. */

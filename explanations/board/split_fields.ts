@@ -104,7 +104,9 @@ function splitMap(maps: readonly object[], path: Path, shapes: Shapes): Column[]
       ? [{ kind: "value", path: [...path, key] }]
       : split(listValues(maps, key), [...path, key], shapes)
   );
-  if (parts.length > MAP_COLUMNS_MAX) return [{ kind: "items", path }];
+  const isTooWide = parts.length > MAP_COLUMNS_MAX ||
+    (keys.length > 2 && parts.some(({ kind }) => kind === "items"));
+  if (isTooWide) return [{ kind: "items", path }];
   return parts.map((part) => ({ ...part, map: path }));
 }
 

@@ -4,6 +4,7 @@ import type { Trace, TraceEvent } from "@/engine/types.ts";
 import type { Header } from "@/explanations/board/board.ts";
 import {
   type ArrivingEntries,
+  findLibrary,
   type InputPart,
   readArrivingEntries,
   readInput,
@@ -18,14 +19,15 @@ export function InputRow({ event, trace, headers }: {
   trace: Trace;
   headers: readonly Header[];
 }) {
-  const isLibrary = Object.values(trace.provided ?? {}).some(({ isLibrary }) => isLibrary);
-  const input = event && readInput(event, isLibrary);
+  const input = event && readInput(event, trace);
   const columnCount = headers.length + 2;
   if (input === undefined) {
     return (
       <tr class="board-input">
         <td colSpan={columnCount}>
-          {isLibrary ? "No call is recorded in this step." : "Nothing arrives in this step."}
+          {findLibrary(trace)
+            ? "No call is recorded in this step."
+            : "Nothing arrives in this step."}
         </td>
       </tr>
     );
