@@ -39,17 +39,37 @@ export function planBoard(run: RecordedRun): BoardPlan {
   const { trace } = run;
   const histories = listProgramHistories(run);
   const logField = findLog(trace, histories);
+  const byFields = Map.groupBy(histories, ([{ fields }]) => Object.keys(fields).sort().join());
+  const groups = [...byFields.values()].map((group) => planGroup(group, trace, logField?.path));
   const logs = new Map<NodeView, Log | undefined>();
-  const groups = Map.groupBy(histories, ([{ fields }]) => Object.keys(fields).sort().join());
-  return {
-    trace,
-    histories,
-    groups: [...groups.values()].map((group) => planGroup(group, trace, logField?.path)),
-    readLog(state) {
-      if (!logs.has(state)) logs.set(state, logField?.read(state));
-      return logs.get(state);
-    },
+  const readLog = (state: NodeView): Log | undefined => {
+    if (!logs.has(state)) logs.set(state, logField?.read(state));
+    return logs.get(state);
   };
+  for (const row of groups.flatMap(({ rows }) => rows)) {
+    for (const disk of listShiftedDisks(row, readLog)) logs.set(disk, undefined);
+  }
+  return { trace, histories, groups, readLog };
+}
+
+/**
+ * A program may save its log and the log's offset apart. In between, the two do not fit, and the entries
+ * on the disk would get other indices than they have in memory.
+ */
+function listShiftedDisks(
+  { history, memory }: PlannedRow,
+  readLog: BoardPlan["readLog"],
+): NodeView[] {
+  if (memory === undefined) return [];
+  return history.filter((disk, step) => {
+    if (step === 0 || disk === history[step - 1]) return false;
+    const held = memory.slice(step - 1, step + 1).flatMap((state) => readLog(state)?.entries ?? []);
+    const saved = readLog(disk)?.entries ?? [];
+    return [saved[0], saved.at(-1)].some((entry) => {
+      const equal = held.filter(({ value }) => isSameData(value, entry?.value));
+      return equal.length > 0 && equal.every(({ index }) => index !== entry!.index);
+    });
+  });
 }
 
 function planGroup(

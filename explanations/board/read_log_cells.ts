@@ -13,7 +13,6 @@ import {
   findChangeStep,
   listStepStates,
   type Locator,
-  readItems,
   type RowAtStep,
 } from "./read_values.ts";
 
@@ -70,10 +69,6 @@ export function readLogCells(row: RowAtStep, window: LogWindow): Cell[] {
   const lastIndex = log?.entries.at(-1)?.index ?? log?.snapshotIndex ?? 0;
   const earlierCount = Math.min(lastIndex, indices[0] - 1);
   const laterCount = Math.max(0, lastIndex - indices.at(-1)!);
-  if (log === undefined) {
-    const { moreCount } = readItems(row, column.path, { kind: "item", widthPx: 0 });
-    return [{ values: [], moreCount }, ...indexed, { values: [] }];
-  }
   return [{ values: [], moreCount: earlierCount }, ...indexed, {
     values: [],
     moreCount: laterCount,
@@ -100,8 +95,8 @@ function readEntry(row: RowAtStep, window: LogWindow, index: number): BoardValue
       ...isNew && { change: "set" },
     }];
   }
-  if (entry === undefined && isUnrecorded(row, window, index)) {
-    return [{ kind: "plain", text: "…", title: `${title}: not recorded` }];
+  if (entry === undefined && isUnknown(row, window, index)) {
+    return [{ kind: "plain", text: "…", title: `${title}: unknown` }];
   }
   const shown = entry ?? old;
   if (shown === undefined) return [{ kind: "absent", text: "", title, warning }];
@@ -125,8 +120,8 @@ function findEntry(log: Log | undefined, index: number): LogEntry | undefined {
   return log?.entries.find((entry) => entry.index === index);
 }
 
-/** A trace has only the last entries of a long log, and none of a log that it has left out. */
-function isUnrecorded(
+/** A trace has only the last entries of a long log, and a state may not tell their indices. */
+function isUnknown(
   { history, step }: RowAtStep,
   { plan, column }: LogWindow,
   index: number,

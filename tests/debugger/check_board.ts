@@ -120,7 +120,9 @@ function checkValue(value, context) {
   if (!isUnderHeader(origin, context)) return `it is not under ${header.group} ${header.name}`;
   if (!showsValue(value, real, origin.path)) return `"${value.text}" is ${JSON.stringify(real)}`;
   const isRestart = context.events[origin.step - 1]?.kind === "restart";
-  if (origin.step === step && step > 0 && !value.change && !isRestart) {
+  // A new key of a map that is cut may have been in the cut part.
+  const wasCut = "…" in Object(read(origin.node, step - 1, origin.path.slice(0, -1)));
+  if (origin.step === step && step > 0 && !value.change && !isRestart && !wasCut) {
     return "its change is not marked";
   }
   if (value.kind === "plain") return checkLastChange(readAt, origin.step, { step, isRestart });
@@ -196,6 +198,6 @@ function showsValue({ text, term, kind }, real, path) {
     );
   return hasTerm && hasCommand &&
     shown.every((word) =>
-      words.some((each) => each === word || each === `${word}n` || CONSTANTS[word]?.test(each))
+      words.some((each) => each === word || each === `${word}n` || CONSTANTS[word]?.test?.(each))
     );
 }
