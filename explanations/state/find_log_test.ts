@@ -166,3 +166,19 @@ Deno.test("findLog() survives the data of a forged link", () => {
       ?.read({ fields });
   }
 });
+
+Deno.test("a compaction keeps the indices, even if the program then sends an entry at a wrong one", () => {
+  const send = {
+    kind: "send" as const,
+    payload: toJson({ term: 1, prevLogIndex: 0, entries: [c] }),
+  };
+  const applies = append(0, [], { 1: "a", 2: "b" }).effects;
+  const compacted = { list: [c], gone: 2 };
+  const log = find({ list: [], gone: 0 }, [
+    [append(0, [a, b, c]), { list: [a, b, c], gone: 0 }],
+    [{ kind: "fire", effects: applies }, compacted],
+    [{ kind: "fire", effects: [send] }, compacted],
+  ], true);
+
+  assert.deepEqual(log?.read({ fields: compacted })?.entries.map(({ index }) => index), [3]);
+});

@@ -19,6 +19,8 @@ export interface OffsetClue {
   readonly expected?: number;
   /** Number of places by which the entries have moved to the front since the previous clue. */
   readonly shift?: number;
+  /** True if the first entry goes, although the node has applied some and gets none in its place. */
+  readonly losesFront: boolean;
   /** True if entries that have just arrived are in descending order. */
   readonly isReversed: boolean;
   /** True if the node applies a command that is in its log neither before nor after the step. */
@@ -122,14 +124,14 @@ function rate(
 ): Rating {
   const offsets: (number | undefined)[] = [];
   const rating = { field, offsets, isSteady: true, misfitCount: 0, doubtCount: 0 };
-  for (const { fields, expected, shift, isEmpty, appliedIndex, dropsApplied } of clues) {
+  for (const clue of clues) {
+    const { fields, expected, shift, isEmpty, appliedIndex, dropsApplied, losesFront } = clue;
     const before = offsets.at(-1);
     const offset = field ? readOffset(fields, field, true) : 0;
     offsets.push(offset);
     if (offset === undefined) continue;
-    if (shift !== undefined && before !== undefined && offset - before !== shift) {
-      return { ...rating, isSteady: false };
-    }
+    const movesWrongly = shift !== undefined && before !== undefined && offset - before !== shift;
+    if (movesWrongly || (losesFront && offset === before)) return { ...rating, isSteady: false };
     if (expected !== undefined && expected !== offset) rating.misfitCount++;
     const isInstalled = offset > appliedIndex && snapshotIndices.has(offset);
     const isAdrift = isEmpty && offset !== appliedIndex && !isInstalled;

@@ -3,7 +3,7 @@ import { countParts, CUT, PARTS_MAX, readCutCount } from "@/engine/world/to_json
 import type { NodeView } from "./cluster_state.ts";
 import { type LogEvent, type LogEvidence, nameCommand, NO_COMMAND } from "./log_evidence.ts";
 import { isKeyed, listSlots, type LogLayout, nameItem } from "./log_layout.ts";
-import { isContainer, readPart } from "./parts.ts";
+import { isContainer, isSameData, readPart } from "./parts.ts";
 import type { OffsetClue } from "./log_offset.ts";
 
 export type LogState = Pick<NodeView, "fields" | "isRunning">;
@@ -26,6 +26,8 @@ interface Content extends Pick<OffsetClue, "expected" | "isEmpty"> {
   /** The items of a list, from `firstPlace` on. Undefined stands for one that is no known entry. */
   readonly entries: readonly (KnownEntry | undefined)[];
   readonly firstPlace: number;
+  /** The first entry of a list that is not cut, known or not. */
+  readonly first?: unknown;
 }
 
 /** Returns a clue for each step in which a node changes. */
@@ -50,7 +52,9 @@ export function listOffsetClues(history: readonly LogState[], source: LogSource)
     const movement = previous ? findMovement(previous.content, content) : { isReversed: false };
     const dropsApplied = applies.length > 0 &&
       lacksCommand([previous?.collection, collection], applies[0].payload, source.layout);
+    const getsEntries = readPart(source.events[step - 1]?.payload, ["entries", "0"]) !== undefined;
     clues.push({
+      losesFront: appliedIndex > 0 && !getsEntries && losesFirst(previous?.content, content),
       step,
       fields: state.fields,
       expected,
@@ -87,7 +91,8 @@ function readContent(
   });
   const last = entries.findLastIndex((entry) => entry?.index !== undefined);
   const expected = last < 0 ? undefined : entries[last]!.index! - (firstPlace + last + base);
-  return { entries, firstPlace, expected, isEmpty: entries.length === 0 };
+  const first = cutCount > 0 ? undefined : list[skippedCount];
+  return { entries, firstPlace, first, expected, isEmpty: entries.length === 0 };
 }
 
 function identify(item: unknown, { layout, evidence }: LogSource): KnownEntry | undefined {
@@ -95,6 +100,11 @@ function identify(item: unknown, { layout, evidence }: LogSource): KnownEntry | 
   if (name === undefined) return undefined;
   const [index, otherIndex] = evidence.entries.get(name) ?? [];
   return otherIndex === undefined ? { name, index } : undefined;
+}
+
+function losesFirst(before: Content | undefined, { first, entries }: Content): boolean {
+  return isContainer(before?.first) && entries.length < before.entries.length &&
+    !isSameData(first, before.first);
 }
 
 function lacksCommand(
