@@ -26,43 +26,31 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
   const spareRoom = room - measureNotes(values, line);
   const onRound = (round: LineNote["note"]) =>
     view.dispatch({ effects: changeValues.of({ line, round }) });
-  if (spareRoom < 0) {
-    const text = notes.map(formatNote).join("; ");
-    const looped = room > 2 * WIDTHS.rounds && notes.find(({ rounds }) => rounds.length > 1);
-    const textRoom = looped ? room - WIDTHS.rounds - WIDTHS.frame : room;
-    return (
-      <>
-        {looped && (
-          <span class="value-note">
-            <Stepper {...looped} onRound={onRound} tabindex={-1} />
-          </span>
-        )}
-        <button
-          type="button"
-          tabindex={-1}
-          class="value-note note-shortened"
-          data-in-answer={notes.some(({ isInAnswer }) => isInAnswer) || undefined}
-          title={`${text}\nClick to see all of it`}
-          onClick={() => view.dispatch({ effects: changeValues.of({ line, isOpen: true }) })}
-        >
-          {text.length < textRoom ? text : shorten(notes, textRoom - WIDTHS.frame)}
-        </button>
-      </>
-    );
-  }
-  const question = line === values.line && findQuestion(values);
+  // Without room for both, the shortened notes lead to the question in the line's box.
+  const hasRoom = notes.length === 0 || room > WIDTHS.question + WIDTHS.more;
+  const question = hasRoom && line === values.line && findQuestion(values);
   const questionText = values.ranLines.includes(line) ? "Why did the rest not run?" : QUESTION;
+  const notesRoom = question ? room - WIDTHS.question : room;
   return (
     <>
-      {notes.map((note) => (
-        <NoteText
-          key={note.note.site}
-          {...note}
-          ask={ask}
-          tabindex={tabindex}
-          onRound={onRound}
-        />
-      ))}
+      {notes.length > 0 && measureNotes(values, line) > notesRoom
+        ? (
+          <ShortenedNotes
+            notes={notes}
+            room={notesRoom}
+            onRound={onRound}
+            open={() => view.dispatch({ effects: changeValues.of({ line, isOpen: true }) })}
+          />
+        )
+        : notes.map((note) => (
+          <NoteText
+            key={note.note.site}
+            {...note}
+            ask={ask}
+            tabindex={tabindex}
+            onRound={onRound}
+          />
+        ))}
       {question && (
         <button
           type="button"
@@ -71,9 +59,40 @@ export function LineNotes({ view, line, room = Infinity }: LineNotesProps) {
           aria-label={questionText}
           onClick={() => ask(question)}
         >
-          {spareRoom >= QUESTION.length ? questionText : "Why?"}
+          {spareRoom >= questionText.length ? questionText : "Why?"}
         </button>
       )}
+    </>
+  );
+}
+
+/** Notes that do not fit, as one button that opens the line's box. */
+function ShortenedNotes({ notes, room, onRound, open }: {
+  notes: readonly LineNote[];
+  room: number;
+  onRound: (round: LineNote["note"]) => void;
+  open: () => void;
+}) {
+  const text = notes.map(formatNote).join("; ");
+  const looped = room > 2 * WIDTHS.rounds && notes.find(({ rounds }) => rounds.length > 1);
+  const textRoom = looped ? room - WIDTHS.rounds - WIDTHS.frame : room;
+  return (
+    <>
+      {looped && (
+        <span class="value-note">
+          <Stepper {...looped} onRound={onRound} tabindex={-1} />
+        </span>
+      )}
+      <button
+        type="button"
+        tabindex={-1}
+        class="value-note note-shortened"
+        data-in-answer={notes.some(({ isInAnswer }) => isInAnswer) || undefined}
+        title={`${text}\nClick to see all of it`}
+        onClick={open}
+      >
+        {text.length < textRoom ? text : shorten(notes, textRoom - WIDTHS.frame)}
+      </button>
     </>
   );
 }
