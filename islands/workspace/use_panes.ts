@@ -117,7 +117,10 @@ export function usePanes(firstTab: WorkspaceTab): Panes {
 
 function useWidths(root: Panes["root"]): Pick<Panes, "widths" | "moveEdge"> {
   const [widths, setWidths] = useState(DEFAULT_WIDTHS);
-  useLayoutEffect(() => setWidths({ ...DEFAULT_WIDTHS, ...readWidths() }), []);
+  useLayoutEffect(() => {
+    const code = parseFloat(getComputedStyle(root.current!).getPropertyValue("--code"));
+    setWidths({ ...DEFAULT_WIDTHS, code: code || DEFAULT_WIDTHS.code, ...readWidths() });
+  }, []);
   useLayoutEffect(() => {
     // Set the widths here, since the Content Security Policy forbids style attributes in HTML.
     for (const [edge, width] of Object.entries(widths)) {
