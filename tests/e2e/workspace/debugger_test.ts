@@ -34,20 +34,20 @@ function test(name: string, body: (page: Page) => Promise<void>, width = 1280): 
 const button = (parent: Page | Locator, name: string | RegExp) =>
   parent.getByRole("button", { name, exact: true });
 const answer = (page: Page) => page.getByRole("region", { name: "Why", exact: true });
-const strip = (page: Page) => page.getByRole("group", { name: "Values", exact: true });
+const label = (page: Page) => page.getByRole("group", { name: "Values", exact: true });
+const lineBox = (page: Page) => page.getByRole("group", { name: /^Values of line/ });
 const nameLine = (code: string) => `Line ${PROGRAM.split(code)[0].split("\n").length}`;
 const notes = (page: Page, code: string) =>
   page.getByRole("group", { name: nameLine(code), exact: true });
 
 async function waitForStall(page: Page): Promise<void> {
   await answer(page).getByText(COMPARISON).waitFor();
-  await page.locator(".values-line", { hasText: COMPARISON }).waitFor({ state: "attached" });
+  await page.locator(".cm-notes", { hasText: COMPARISON }).waitFor({ state: "attached" });
 }
 
 test("a stall opens at its chain, and the mouse leads to further answers", async (page) => {
   await button(page, "Run").click();
   await waitForStall(page);
-  await page.getByRole("note").getByText("Select a step").waitFor();
   await assertPartAccessible(page, ".workspace");
 
   await button(notes(page, "<i>"), /^"heartbeat".*Why this value/).click();
@@ -58,12 +58,8 @@ test("a stall opens at its chain, and the mouse leads to further answers", async
 
   await page.locator(".cm-skipped", { hasText: "this.electionTimeout();" }).click();
   await page.locator(".cm-content:focus").waitFor();
-  await button(strip(page), /not run\?$/).click();
+  await button(notes(page, "this.electionTimeout();"), /not run\?$/).click();
   await answer(page).getByRole("status").getByText(nameLine("this.electionTimeout();")).waitFor();
-
-  await button(page, "Run").click();
-  await waitForStall(page);
-  assert.equal(await page.getByRole("note").count(), 0, "the tip appears once");
 });
 
 test("the keyboard steps through a loop, opens a long value, and asks about one", async (page) => {
@@ -72,13 +68,14 @@ test("the keyboard steps through a loop, opens a long value, and asks about one"
   await button(page, /^Step .*times out/).first().press("Enter");
   await page.locator(".cm-line", { hasText: "for (const peer" }).first().click();
   await page.keyboard.press("F4");
-  await strip(page).getByText("2 of 2").waitFor();
   await page.keyboard.press("F9");
+  await lineBox(page).getByText("2 of 2").waitFor();
+  await assertPartAccessible(page, "#code");
   await page.keyboard.press("Enter");
   await notes(page, "for (const peer").getByText("1 of 2").waitFor();
-  assert.equal(await page.locator(".cm-scroller .note-rounds").count(), 1);
+  assert.equal(await page.locator(".cm-notes .note-rounds").count(), 1);
 
-  await button(strip(page), /^Show all/).press("Enter");
+  await button(lineBox(page), /^Show all/).press("Enter");
   await page.getByRole("dialog").getByText("lastLogTerm: 0").waitFor();
   await page.keyboard.press("Escape");
   await page.keyboard.press("Shift+Tab");
@@ -87,15 +84,16 @@ test("the keyboard steps through a loop, opens a long value, and asks about one"
 });
 
 test("notes never move the code, and go when it changes", async (page) => {
-  const measure = () => page.locator(".cm-line").last().boundingBox();
-  await page.locator(".cm-scroller").evaluate((node) => node.scrollTop = node.scrollHeight);
+  const measure = () => page.locator(".cm-line:has-text('<i>') + .cm-line").boundingBox();
+  await page.locator(".cm-scroller").evaluate((node) => node.scrollTop = 500);
+  await page.locator(".cm-line", { hasText: "<i>" }).click();
   const before = await measure();
   await page.keyboard.press("Control+Enter");
   await waitForStall(page);
   assert.deepEqual(await measure(), before);
 
   await page.keyboard.type(" ");
-  await strip(page).getByText("The code has changed").waitFor();
+  await label(page).getByText("The code has changed").waitFor();
   await page.locator("#code :is(.value-note, .cm-ran, .cm-skipped)").first().waitFor({
     state: "detached",
   });
@@ -107,8 +105,9 @@ test("on a phone, a link leads to the code, and a question to its answer", async
   await answer(page).getByText(`if (name === "<i>")`).last().waitFor();
   await assertPartAccessible(page, "#result");
   await button(answer(page), nameLine("<i>")).last().click();
-  await strip(page).locator(":focus").waitFor();
-  await button(strip(page), /^"heartbeat"/).click();
+  await label(page).and(page.locator(":focus")).waitFor();
+  await notes(page, "onTimer(name").locator(".note-shortened").click();
+  await button(lineBox(page), /^"heartbeat"/).click();
   await answer(page).and(page.locator(":focus")).getByText(`setTimer("heartbeat", 50);`).first()
     .waitFor();
 }, 390);
@@ -121,6 +120,9 @@ test("a submission has values for its author, for staff, and in a link", async (
   await page.getByRole("link", { name: "Watch it step by step" }).first().click();
   await waitForStall(page);
   await assertAccessible(page);
+  await page.setViewportSize({ width: 390, height: 800 });
+  const isCutOff = (frame: Element) => frame.scrollHeight > frame.clientHeight;
+  assert.equal(await page.locator(".program-view").evaluate(isCutOff), false);
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await chooseInMenu(page, "Copy link with program");
   await page.getByText("Copied.").waitFor();

@@ -61,6 +61,8 @@ function listProseLeaks(exercise: Locator): Promise<string[]> {
 Deno.test("raft-election fails with a diagram in its section, and gives a hint", () =>
   onExercise("raft-states", "raft-election", async (exercise, page) => {
     await exercise.getByRole("button", { name: "Run", exact: true }).click();
+    await exercise.locator(".trace-viewer").waitFor();
+    await exercise.getByText("All checks").click();
     await exercise.getByRole("button", { name: /A node refuses requests from a term/ }).click();
     const run = exercise.getByRole("region", { name: "The run, step by step" });
     await run.getByRole("group", { name: /Story of the run/ }).waitFor();

@@ -52,9 +52,10 @@ Deno.test("the verdict leaves the run that the learner reads in its place, at it
     await page.getByText(/^Not yet: /).waitFor();
 
     const titles = page.locator("#result h2 > button");
-    assert.deepEqual((await titles.allInnerTexts()).slice(0, 2), [promises.at(-1), promises[0]]);
     assert.equal(await titles.first().getAttribute("aria-expanded"), "true");
     assert.equal(await firstStep.count(), 1);
+    await page.getByText("All checks").click();
+    assert.deepEqual((await titles.allInnerTexts()).slice(0, 2), [promises.at(-1), promises[0]]);
     assert.deepEqual(errors, []);
   } finally {
     await close();

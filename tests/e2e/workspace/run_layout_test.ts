@@ -1,15 +1,18 @@
 /** The room that a failed run gets, and the menu that makes this room. */
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
-import { waitUntil } from "@/tests/support/wait_until.ts";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
 import { assertPartAccessible } from "../visit.ts";
+import {
+  countInView,
+  listNestedScrollers,
+  waitForStoryRows,
+  waitUntilInView,
+} from "./assert_in_view.ts";
 import { createLongRunLink } from "./long_run.ts";
-
-const ROW_HEIGHT = 29;
 
 const site = await openChapter();
 
@@ -17,46 +20,18 @@ function test(name: string, body: (page: Page) => Promise<void>): void {
   Deno.test(name, () => site.on("/healthz", body, { viewport: { width: 1280, height: 800 } }));
 }
 
-/** Returns how many pixels of an element's height are inside its pane. */
-function measureVisibleHeight(element: Locator): Promise<number> {
-  return element.evaluate((node) => {
-    const box = node.getBoundingClientRect();
-    const pane = node.closest("#result")!.getBoundingClientRect();
-    return Math.round(Math.min(box.bottom, pane.bottom) - Math.max(box.top, pane.top));
-  });
-}
-
-/** Waits until the open check's title is in view, with its story or twelve rows of it. */
-async function waitForRoom(page: Page, when: string): Promise<void> {
-  const story = page.getByRole("group", { name: /Story of the run/ });
-  const title = page.locator("#result h2 [aria-expanded=true]");
-  await waitUntil(`the story has room ${when}`, async () => {
-    const wholeHeight = await story.evaluate((node) => node.scrollHeight);
-    return await measureVisibleHeight(story) >= Math.min(wholeHeight - 1, 12 * ROW_HEIGHT);
-  });
-  await assertInView(title);
-}
-
-/** Asserts that nothing cuts an element off. */
-async function assertInView(element: Locator): Promise<void> {
-  const visibleShare = await element.evaluate((node) =>
-    new Promise<number>((resolve) =>
-      new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(node)
-    )
-  );
-  assert.ok(visibleShare > 0.97, `"${await element.innerText()}" is cut off`);
-}
-
 test("the story has room below the cause, whatever is above it", async (page) => {
   await page.goto(`${site.url}/exercises/raft-election`);
   await page.locator(".cm-content").waitFor();
   const run = page.getByRole("button", { name: "Run", exact: true });
   await run.click();
-  await waitForRoom(page, "in the first check");
+  await waitForStoryRows(page);
   const lastFailure = page.locator("#result h2 [aria-expanded=false]").last();
-  await assertInView(lastFailure);
+  assert.equal(await countInView(lastFailure), 0, "the run has the whole pane");
+  await page.getByText("All checks").click();
   await lastFailure.click();
-  await waitForRoom(page, "below other failed checks");
+  await waitForStoryRows(page);
+  await waitUntilInView(page.locator("#result h2 [aria-expanded=true]:focus"));
 
   const starter = await page.locator("textarea[name=source]").inputValue();
   const head = "onMessage(from: NodeId, message: Message): void {";
@@ -64,7 +39,9 @@ test("the story has room below the cause, whatever is above it", async (page) =>
   await pasteProgram(page, starter.replace(head, `${head} ${error}`));
   await run.click();
   await page.locator(".failure-headline", { hasText: "A long story." }).waitFor();
-  await waitForRoom(page, "below a long sentence");
+  await waitForStoryRows(page);
+  assert.deepEqual(await listNestedScrollers(page), []);
+  await assertPartAccessible(page, "#result");
 });
 
 /** Runs a leader that does nothing when its heartbeat timer fires. */
@@ -79,20 +56,21 @@ async function runStall(page: Page): Promise<void> {
   await page.locator(".why-chain").waitFor();
 }
 
-test("a stall's promise, rule, hint, step and chain are in view together", async (page) => {
+test("a stall's hint, step and chain are in view together, and its rule is a click away", async (page) => {
   await runStall(page);
 
-  await assertInView(page.getByText(/^From the task: Send heartbeats/));
-  await assertInView(page.getByText(/^Hint: /));
-  await assertInView(page.locator("#result [aria-current=step]"));
-  await assertInView(page.locator(".why-chain"));
+  await waitUntilInView(page.getByText(/^Hint: /));
+  await waitUntilInView(page.locator("#result [aria-current=step]"));
+  await waitUntilInView(page.locator(".why-chain"));
+  await page.getByRole("button", { name: "Rule", exact: true }).click();
+  await waitUntilInView(page.getByText(/^From the task: Send heartbeats/));
 });
 
 test("a screen reader hears why Run failed, and which lines ran", async (page) => {
   await runStall(page);
   const summary = await page.locator("#result").getByRole("status").first().innerText();
   assert.ok(summary.includes(await page.locator(".failure-headline").innerText()), summary);
-  await page.getByText(/^Lines that ran: \d+/).waitFor();
+  await page.getByText(/Lines that ran: \d+/).waitFor();
 });
 
 test("a stage's text, the code and a whole double vote are in view together", async (page) => {
@@ -102,9 +80,9 @@ test("a stage's text, the code and a whole double vote are in view together", as
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByRole("checkbox", { name: "Show task" }).check();
 
-  await assertInView(page.getByRole("heading", { name: "Stage 3: Disk" }));
+  await waitUntilInView(page.getByRole("heading", { name: "Stage 3: Disk" }));
   for (const part of [".failure-rule", ".story", ".cm-editor"]) {
-    await assertInView(page.locator(`.workspace ${part}`));
+    await waitUntilInView(page.locator(`.workspace ${part}`));
   }
 });
 
@@ -115,22 +93,21 @@ test("Output shows what a program prints, as text, whether it fails or passes", 
     await pasteProgram(page, `${await Deno.readTextFile(path)}\nconsole.log("<b>${path}</b>");`);
     await page.getByRole("button", { name: "Run", exact: true }).click();
 
-    await output.getByText(`<b>${path}</b>`).waitFor();
-    assert.ok(await measureVisibleHeight(output) > 20);
+    await waitUntilInView(output.getByText(`<b>${path}</b>`));
   }
   await assertPartAccessible(page, "#result");
 });
 
-test("the story stays in view below the output", async (page) => {
+test("the story stays in view beside the output", async (page) => {
   await page.goto(`${site.url}/exercises/judge-election`);
   const starter = await Deno.readTextFile("exercises/judge-election/starter.ts");
   await pasteProgram(page, starter.replace("console.log", "for (const _ of [1, 2]) $&"));
   await page.getByRole("button", { name: "Run", exact: true }).click();
   const output = page.getByRole("group", { name: "Output", exact: true });
-  await output.waitFor();
 
-  await waitForRoom(page, "below the output");
-  assert.ok(await measureVisibleHeight(output) > 20);
+  await waitUntilInView(output.locator("span").nth(1));
+  await waitForStoryRows(page);
+  assert.deepEqual(await listNestedScrollers(page), []);
 });
 
 test("the menu of a run works with the keyboard", async (page) => {
@@ -143,7 +120,7 @@ test("the menu of a run works with the keyboard", async (page) => {
   const item = (name: string) => page.getByRole("menuitem", { name });
   const view = (name: string, checked: boolean) =>
     page.getByRole("menuitemradio", { name, checked });
-  await page.getByRole("button", { name: "Details" }).press("Enter");
+  await page.getByRole("button", { name: "Data" }).press("Enter");
   await press("Tab", closedButton);
 
   await press("Enter", item("What if"));
@@ -158,7 +135,7 @@ test("the menu of a run works with the keyboard", async (page) => {
   await press("Space", closedButton);
   await press("ArrowDown", item("What if"));
   await view("All steps", true).waitFor();
-  await press("Tab", page.getByRole("region", { name: "Details" }));
+  await press("Tab", page.getByRole("region", { name: "Data" }));
   await press("Shift+Tab", closedButton);
 
   await press("Space", item("What if"));

@@ -65,7 +65,7 @@ Deno.test("a long run has a short link; others can save it as a test, until it i
 
     await openFailedRun(owner.page);
     await friend.page.goto(await copyLink(owner.page, /\/t\//, "Copy link with program"));
-    await friend.page.locator(".values-line").first().waitFor();
+    await friend.page.locator(".cm-ran").first().waitFor();
     assert.deepEqual(friend.page.workers(), [], "the program runs on the server");
     // The browser logs the aborted request, and the response with status 404.
     assert.deepEqual(owner.errors.filter((error) => !error.includes("ERR_FAILED")), []);

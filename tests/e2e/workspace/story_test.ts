@@ -1,6 +1,6 @@
-/** The story of a failed run in the workspace: its room, its arrows, and the data behind its rows. */
+/** The story of a failed run in the workspace: its arrows, and the data behind its rows. */
 import assert from "node:assert/strict";
-import type { Locator, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { closeAnswer, locateStep, locateStory } from "../locate_story.ts";
@@ -25,44 +25,23 @@ async function runStall(page: Page): Promise<void> {
   await page.evaluate(async () => void await document.fonts.ready);
 }
 
-/** Returns the share of an element that neither the window nor a scrolling parent cuts off. */
-function measureVisibleShare(element: Locator): Promise<number> {
-  return element.evaluate((node) =>
-    new Promise((resolve) =>
-      new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(node)
-    )
-  );
-}
-
-test("the promise, the rule, the hint and all steps are in view together", async (page) => {
+test("Data shows a step's message and all fields, or the final state of a stall", async (page) => {
   await runStall(page);
-
-  assert.ok(await page.locator(".story-step").count() >= 6);
-  for (const selector of ["#result h2:has([aria-expanded=true])", ".failure-cause", ".story"]) {
-    const share = await measureVisibleShare(page.locator(selector));
-    assert.ok(share > 0.995, `${share} of ${selector} is in view`);
-  }
-  const cause = page.locator(".failure-cause");
-  assert.match(await cause.innerText(), /From the task.*Hint/s);
-  assert.ok(await cause.evaluate((node) => node.scrollHeight <= node.clientHeight));
-});
-
-test("one click shows a step's data and state, or the final state of a stall", async (page) => {
-  await runStall(page);
-  const details = page.getByRole("region", { name: "Details" });
-  assert.equal(await details.count(), 0);
-
+  const data = page.getByRole("region", { name: "Data" });
   await page.getByRole("button", { name: /^Step .*times out/ }).first().click();
-  await details.getByRole("group", { name: "This step" }).getByText(/lastLogTerm: 0/).first()
+  assert.equal(await data.count(), 0);
+
+  await page.getByRole("button", { name: "Data" }).click();
+  await data.getByRole("group", { name: "This step" }).getByText(/lastLogTerm: 0/).first()
     .waitFor();
-  await details.getByRole("group", { name: "n1" }).getByText("timer: election").waitFor();
+  await data.getByRole("rowheader", { name: "timer: election" }).waitFor();
+  await assertPartAccessible(page, "#result");
+  await page.getByRole("button", { name: "Data" }).click();
+  await data.waitFor({ state: "hidden" });
 
   await page.locator(".story-failed").click();
-  await details.getByRole("group", { name: /at the end$/ }).getByText('"leader"').waitFor();
+  await data.getByRole("group", { name: /at the end$/ }).getByText('"leader"').waitFor();
   await assertPartAccessible(page, "#result");
-
-  await page.getByRole("button", { name: "Details" }).click();
-  await details.waitFor({ state: "hidden" });
 });
 
 test("an arrow joins the marks of its two steps, however their sentences wrap", async (page) => {

@@ -1,14 +1,14 @@
 /** The workspace of an exercise: panes, separators, files, and the run beside the code. */
 import assert from "node:assert/strict";
-import type { Locator, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
-import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { closeAnswer, locateStep, locateStory } from "../locate_story.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
 import { assertPartAccessible } from "../visit.ts";
+import { waitUntilInView } from "./assert_in_view.ts";
 
 const SLUG = "raft-election";
 
@@ -44,7 +44,7 @@ async function measureVisibleCode(page: Page): Promise<{ lines: number; columns:
 test("code stands beside the result, and all three panes stand side by side", async (page) => {
   const run = page.getByRole("region", { name: "The run, step by step" });
   const task = page.getByRole("tabpanel", { name: "Task" });
-  for (const [width, height, lines] of [[1280, 900, 34], [1440, 900, 34], [1920, 1080, 43]]) {
+  for (const [width, height, lines] of [[1280, 900, 33], [1440, 900, 33], [1920, 1080, 36]]) {
     await page.setViewportSize({ width, height });
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await run.waitFor();
@@ -65,6 +65,15 @@ test("code stands beside the result, and all three panes stand side by side", as
   }
 });
 
+test("the header stays one row in a narrow window, also beside a result", async (page) => {
+  await page.setViewportSize({ width: 960, height: 700 });
+  const header = page.locator(".workspace-head");
+  const before = await header.boundingBox();
+  await page.getByRole("tab", { name: "Result" }).click();
+  await page.getByRole("checkbox", { name: "Show task" }).waitFor();
+  assert.deepEqual(await header.boundingBox(), before);
+});
+
 test("arrow keys resize a pane, its size is remembered, and a pane can fill the window", async (page) => {
   const code = page.getByRole("region", { name: "Code" });
   const widthOf = async () => (await code.boundingBox())!.width;
@@ -78,12 +87,12 @@ test("arrow keys resize a pane, its size is remembered, and a pane can fill the 
   await page.locator(".cm-content").waitFor();
   assert.equal(await widthOf(), movedWidth);
 
-  await page.getByRole("button", { name: "Maximize this pane" }).first().click();
+  await code.getByRole("button", { name: "Maximize this pane" }).click();
   assert.equal(await widthOf(), 1280);
   await assertPartAccessible(page, ".workspace");
   await page.getByRole("button", { name: "Show all panes" }).click();
   assert.equal(await widthOf(), movedWidth);
-  await page.getByRole("button", { name: "Maximize this pane" }).first().click();
+  await code.getByRole("button", { name: "Maximize this pane" }).click();
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Show all panes" }).waitFor({ state: "detached" });
   assert.equal(await widthOf(), movedWidth);
@@ -120,36 +129,22 @@ test("a later failed check opens with its own rule, and without the hint of the 
   await assertPartAccessible(page, "#result");
 });
 
-/** Returns whether the whole element is inside the window. */
-async function isInView(element: Locator): Promise<boolean> {
-  return await element.evaluate((node) => {
-    const { top, bottom } = node.getBoundingClientRect();
-    return top >= 0 && bottom <= innerHeight;
-  });
-}
-
-/** Waits until the page has drawn the run and scrolled to an element. */
-async function waitUntilInView(element: Locator): Promise<void> {
-  await waitUntil(`${element} is in view`, () => isInView(element));
-}
-
 test("with a hint open in a low window, the run's panels come into view", async (page) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await runElection(page);
   const run = page.getByRole("region", { name: "The run, step by step" });
-  const state = run.getByRole("region", { name: "Details" });
+  const state = run.getByRole("region", { name: "Data" });
   await closeAnswer(page);
 
   await page.locator(".cm-content").click();
   await page.keyboard.press("Alt+Enter");
   await page.keyboard.press("Home");
-  await page.keyboard.press("Enter");
+  await run.getByRole("button", { name: "Data" }).press("Enter");
   await state.getByText("Step 1:").waitFor();
   await waitUntilInView(state);
   await page.keyboard.press("Alt+Enter");
   await page.locator(".cm-editor.cm-focused").waitFor();
 
-  await page.getByRole("tabpanel", { name: "Result" }).evaluate((pane) => pane.scrollTop = 0);
   await chooseInMenu(page, "What if");
   await waitUntilInView(run.getByRole("region", { name: "What if" }));
 });
@@ -187,6 +182,8 @@ test("an event shows what it logs, once", async (page) => {
 /** Opens a run that ends far down in the program. */
 async function runVotes(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Run", exact: true }).click();
+  await locateStory(page).waitFor();
+  await page.locator("#result h2 [aria-expanded=true]").click();
   await page.getByRole("button", { name: /A node refuses requests from a term/ }).click();
   await page.getByText(/Values on \w+ at step/).waitFor({ state: "attached" });
 }
