@@ -107,7 +107,7 @@ function simplifyName(path: Path): string {
 
 function describeShape(value: unknown): string {
   if (isRecord(value)) return Object.keys(value).sort().join();
-  return Array.isArray(value) ? "list" : typeof value;
+  return Array.isArray(value) ? "[]" : value === undefined ? "(absent)" : "(plain)";
 }
 
 /** Returns whether a field could have this value just because it starts with it. */

@@ -34,6 +34,8 @@ export interface PlannedRow {
 
 /** Maximum length of the saved values that get a row even if their node never crashes. */
 const SAVED_CHARS_MAX = 50;
+/** A program with no more columns than this may keep most of its state on the disk. */
+const FEW_COLUMNS_MAX = 3;
 
 export function planBoard(run: RecordedRun): BoardPlan {
   const { trace } = run;
@@ -98,7 +100,7 @@ function planGroup(
   });
   const copies = listCopies(histories);
   const rows = histories.flatMap((history): PlannedRow[] =>
-    needsDiskRow(history, copies)
+    needsDiskRow(history, copies, changing.length)
       ? [{ history }, { history: mirrorDisk(history, copies), memory: history }]
       : [{ history }]
   );
@@ -131,7 +133,11 @@ function everChanges(history: ProgramHistory, path: Path): boolean {
 }
 
 /** The disk matters if the node crashes, or if it has state that no field shows and a row can. */
-function needsDiskRow(history: ProgramHistory, copies: readonly Copy[]): boolean {
+function needsDiskRow(
+  history: ProgramHistory,
+  copies: readonly Copy[],
+  columnCount: number,
+): boolean {
   const crashStep = history.findIndex(({ isRunning }) => !isRunning);
   const restarts = crashStep >= 0 &&
     history.findLastIndex(({ isRunning }) => isRunning) > crashStep;
@@ -139,7 +145,7 @@ function needsDiskRow(history: ProgramHistory, copies: readonly Copy[]): boolean
   if (copies.length === 0) return restarts && history[0].provided === undefined;
   if (crashStep >= 0) return true;
   const saved = [...history.at(-1)!.disk.values()];
-  return copies.every(isDiskOnly) && saved.length > 0 &&
+  return columnCount <= FEW_COLUMNS_MAX && copies.every(isDiskOnly) && saved.length > 0 &&
     saved.every(({ value }) => formatBriefly(value).length <= SAVED_CHARS_MAX);
 }
 

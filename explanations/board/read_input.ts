@@ -2,11 +2,13 @@
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { ProvidedCode, Trace, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { runsProgram } from "@/engine/world/provided_code.ts";
 import { CUT, listParts } from "@/engine/world/to_json.ts";
 import { nameCall } from "../calls/describe_calls.ts";
 import { toEngineName } from "../engine_names.ts";
 import { listShownFields, nameMessageType } from "../format_trace_data.ts";
 import { formatBriefly, formatInner, isRecord } from "../state/format_briefly.ts";
+import { isInstruction } from "../story/indexed_run.ts";
 import { TraceValue } from "../trace_value.ts";
 
 export interface Input {
@@ -49,7 +51,10 @@ export function readInput(event: TraceEvent, trace: Trace): Input | undefined {
     return { way, type: "timer", parts: [{ name: "", text: String(data.data) }] };
   }
   if (kind === "deliver") return { way, ...splitData(data, from) };
-  if (kind !== "command") return undefined;
+  // An instruction only tells a node of the test what to send.
+  if (kind !== "command" || (isInstruction(event) && !runsProgram(trace.provided?.[node!]))) {
+    return undefined;
+  }
   const { type, parts } = splitData(data.field("body"));
   return { way: `client → ${node}`, type: type || "command", parts };
 }

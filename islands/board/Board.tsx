@@ -14,7 +14,7 @@ import { InputRow } from "./InputRow.tsx";
 export interface BoardProps {
   readonly plan: BoardPlan;
   readonly step: number;
-  /** False if the run's first state is unknown. */
+  /** False if the run's first state is unknown, and is not being loaded. */
   readonly hasStart: boolean;
   /** A history of reads and writes. Its bars take the place of the tables at first. */
   readonly operations?: readonly ClientOperation[];

@@ -10,8 +10,8 @@ import {
   readInput,
 } from "@/explanations/board/read_input.ts";
 
-/** Width that a message's type and first field need. */
-const WORDS_MIN_PX = 170;
+/** Widths that a message's type needs with its first field, and with all its fields. */
+const WORDS_PX = { first: 170, all: 380 };
 
 /** The board's last row: what reaches a node in this step. Entries stand below their indices. */
 export function InputRow({ event, trace, headers }: {
@@ -38,8 +38,9 @@ export function InputRow({ event, trace, headers }: {
   const firstSlot = 1 + headers.indexOf(slots[0]);
   const beforePx = headers.slice(0, firstSlot - 1).reduce((sum, { widthPx }) => sum + widthPx, 0);
   // Without room before the log, all words but the sender's name stand after it.
-  const isCramped = arriving !== undefined && beforePx < WORDS_MIN_PX;
-  const countBefore = arriving === undefined ? parts.length : isCramped ? 0 : 1;
+  const isCramped = arriving !== undefined && beforePx < WORDS_PX.first;
+  const hasRoom = arriving === undefined || beforePx >= WORDS_PX.all;
+  const countBefore = hasRoom ? parts.length : Number(!isCramped);
   return (
     <tr class="board-input">
       <td colSpan={arriving ? firstSlot : columnCount}>

@@ -60,12 +60,10 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
     panels.open(ANSWER_PANEL, "focus");
     inquire(question);
   };
-  const showOrigin = (origin: Origin): void => {
-    choose({ node: origin.node, step: origin.step });
-    if (!canDebug(run)) return;
+  const showOrigin = useOrigin(run, { chosen, choose }, (origin) => {
     panels.open(ANSWER_PANEL, "none");
     inquire({ kind: "field", ...origin });
-  };
+  });
   useEffect(() => {
     if (stall && [undefined, RULE_PANEL].includes(panels.current)) {
       panels.open(ANSWER_PANEL, "none");
@@ -115,6 +113,26 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
       choose(place);
       if (place.line !== undefined) display.open("code");
     },
+  };
+}
+
+/**
+ * Returns a function that goes to the step of an origin at once. It asks for the line once the run has
+ * loaded, unless the reader has moved on by then.
+ */
+function useOrigin(
+  run: DebuggedRun,
+  { chosen, choose }: Pick<Debugger, "chosen" | "choose">,
+  askForLine: (origin: Origin) => void,
+): Debugger["showOrigin"] {
+  const [origin, setOrigin] = useState<Origin>();
+  const isDue = origin !== undefined && origin === chosen && canDebug(run);
+  useEffect(() => {
+    if (isDue) askForLine(origin);
+  }, [isDue, origin]);
+  return (next) => {
+    setOrigin(next);
+    choose(next);
   };
 }
 

@@ -67,7 +67,7 @@ export function Branch(props: BranchProps) {
         <Board
           plan={plan}
           step={debug.step}
-          hasStart={start.length > 0}
+          hasStart={start.length > 0 || run.isLoading}
           operations={counterexample.operations}
           onOrigin={debug.showOrigin}
           showAllFields={showAllFields}

@@ -22,7 +22,7 @@ export function ProgramNotes({ workspace }: { workspace: Workspace }) {
       <div
         id={program.notesId}
         data-awaits-language={!program.hasScript || undefined}
-        class="flex min-h-[1.5rem] flex-wrap items-center gap-x-4 border-t border-line bg-panel px-3 text-xs text-muted"
+        class="program-notes flex min-h-[1.5rem] flex-wrap items-center gap-x-4 border-t border-line bg-panel px-3 text-xs text-muted"
       >
         {program.hasEditor
           ? <TypeErrors program={program} />

@@ -1,15 +1,15 @@
 /** Takes the README's picture: the workspace after Run, with the failure in Figure 8 of the Raft paper. */
-import { growRaft } from "@/tests/exercises/grown_raft/grow_raft.ts";
 import { startSite } from "@/tests/server/start_site.ts";
+import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
+import { listTestPrograms } from "@/tools/check/grade_programs.ts";
 import { findTestProgram, TEST_PROGRAMS } from "@/tools/test/test_programs.ts";
 import { chooseLastStage } from "./choose_last_stage.ts";
 import { pasteProgram } from "./edit_program.ts";
 import { openBrowser } from "./open_browser.ts";
 import { visit } from "./visit.ts";
 
-/** A learner's Raft before the stage on old terms, without its comments. */
-const PROGRAM = growRaft("typescript", "raft-replication", 6)
-  .replace(/^( *)\/\/ .*\n */gm, "$1").replace(/\s*\/\/ .*/g, "");
+const PROGRAM = (await readExerciseFolders(["raft-replication"])).flatMap(listTestPrograms)
+  .find(({ path }) => path.endsWith(" commits_earlier_terms")).source;
 
 const chromium = await findTestProgram(TEST_PROGRAMS.chromium);
 if ("advice" in chromium) throw new Error(chromium.advice);
@@ -22,7 +22,7 @@ running.defer(close);
 
 const { page } = await visit(browser, {
   viewport: { width: 1366, height: 650 },
-  deviceScaleFactor: 1.5,
+  deviceScaleFactor: 1.25,
   checksTypes: true,
 });
 await page.goto(`${site.url}/exercises/raft-replication`);
