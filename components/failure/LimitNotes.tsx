@@ -12,7 +12,7 @@ export function LimitNotes({ checks, class: className }: {
       {describeLimits(checks).map((text) => (
         <p
           key={text}
-          class={`limit-note break-words rounded-md bg-warn/10 px-3 py-2 text-sm ${className}`}
+          class={`break-words rounded-md bg-warn/10 px-3 py-2 text-sm ${className}`}
         >
           {text}
         </p>

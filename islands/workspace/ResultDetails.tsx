@@ -142,7 +142,7 @@ function Warnings({ workspace: { status, jump } }: { workspace: Workspace }) {
           line {line}
         </button>
       )}
-      class="program-warnings mx-4 mb-2"
+      class="mx-4 mb-2"
     />
   );
 }

@@ -43,8 +43,9 @@ export async function recheckSubmission(
 async function replayFailures(id: string, options: RecheckOptions): Promise<RunCheckResult[]> {
   const { source, savedTests, isLatest } = options;
   const { read, replay } = options.server ?? { read: readSubmission, replay: replayOnServer };
-  const { verdict } = await read(id);
-  const failures = sortChecks(verdict?.checks ?? []).filter((each) => each.verdict === "failed");
+  const { verdict, firstFailure } = await read(id);
+  const checks = verdict?.checks ?? (firstFailure ? [firstFailure] : []);
+  const failures = sortChecks(checks).filter((each) => each.verdict === "failed");
   const results: RunCheckResult[] = [];
   for (const { promise, message, counterexample } of failures.slice(0, RECHECKS_MAX)) {
     if (!isLatest()) break;

@@ -90,3 +90,15 @@ Deno.test("a failed submission counts until a later one passes in its language",
   assert.equal(find(["passed", "python"], ["not gradable"], ["failed"], ["failed"]), 2);
   assert.equal(find(["failed", "python"], ["passed"], ["failed"]), undefined);
 });
+
+Deno.test("a failure that arrives before its verdict is rechecked too", async () => {
+  const firstFailure = { name: "fails", verdict: "failed", counterexample: createRun("fails") };
+  const server = {
+    read: () => Promise.resolve({ verdict: null, firstFailure }),
+    replay: () => Promise.resolve({ kind: "played", played: REPLAYS.fails() }),
+  };
+  const attempt = { id: "s1", standing: "running", isFailing: true };
+  const failedSubmission = findFailedSubmission([attempt], "typescript");
+
+  assert.match((await recheck([], { server, failedSubmission })).text, /still fails/);
+});

@@ -22,6 +22,11 @@ interface StoredSubmission {
   readonly createdAt: string;
 }
 
+interface Attempt extends AttemptSummary {
+  /** True if a check has failed, and the verdict is still to come. */
+  readonly isFailing?: boolean;
+}
+
 /** Submits programs, and lists the learner's attempts. */
 export function useSubmission(
   { slug, language, attempts: initialAttempts, showsPoints, read, staging }: RunResultOptions,
@@ -50,12 +55,11 @@ export function useSubmission(
 
   /** Follows a submission and shows its progress until it has a verdict. Never rejects. */
   const follow = async (operation: RunOrSubmit, stored: StoredSubmission): Promise<void> => {
-    const { id, url, createdAt } = stored;
+    const { id, url } = stored;
     let firstFailure: GradingStatus["firstFailure"];
     const showProgress = (gradingStatus: GradingStatus) => {
       firstFailure = gradingStatus.firstFailure;
-      const standing = displayedState(gradingStatus.progress.state);
-      const attempt = { id, language, createdAt, standing, score: null, comments: 0 };
+      const attempt = toWaitingAttempt(stored, language, gradingStatus);
       setAttempts((previous) => [attempt, ...previous.filter((other) => other.id !== id)]);
       operation.show({ kind: "grading", id, url, gradingStatus });
     };
@@ -95,12 +99,13 @@ export function useSubmission(
 
 /** Returns the id of the newest failed attempt in a language, unless a later one has passed. */
 export function findFailedSubmission(
-  attempts: readonly AttemptSummary[],
+  attempts: readonly Attempt[],
   language: LanguageName,
 ): string | undefined {
+  const hasFailed = ({ standing, isFailing }: Attempt) => standing === "failed" || isFailing;
   const judged = selectAttempts(attempts, language)
-    .find(({ standing }) => standing === "passed" || standing === "failed");
-  return judged?.standing === "failed" ? judged.id : undefined;
+    .find((attempt) => attempt.standing === "passed" || hasFailed(attempt));
+  return judged && hasFailed(judged) ? judged.id : undefined;
 }
 
 function selectAttempts(
@@ -162,6 +167,16 @@ function showFailure(operation: RunOrSubmit, error: unknown, { url, retry }: {
   operation.show({ kind: "waiting for sign-in", ownership: owner.ownership, url });
   // Do not try again if another Run or Submit has started since.
   owner.waitForOwner().then(() => operation.isLatest() && retry());
+}
+
+function toWaitingAttempt(
+  { id, createdAt }: StoredSubmission,
+  language: LanguageName,
+  { progress, firstFailure }: GradingStatus,
+): Attempt {
+  const standing = displayedState(progress.state);
+  const isFailing = firstFailure !== undefined;
+  return { id, language, createdAt, standing, score: null, comments: 0, isFailing };
 }
 
 function displayedState(state: Submission["state"]): "queued" | "running" {
