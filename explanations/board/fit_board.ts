@@ -68,10 +68,11 @@ function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayo
   const measured = columns.map((column) =>
     column.kind === "log" ? measureLog(column, states, plan) : measure(column, states, columns)
   );
-  const bundles = [
-    ...Map.groupBy(measured, ({ map, path, inner }) => `${map ?? path} ${inner}`).values(),
-  ]
-    .sort(([one], [other]) => rank(one, group) - rank(other, group));
+  // The keys of a map are shown or hidden together.
+  const byMap = Map.groupBy(measured, ({ map, path, inner }) => `${map ?? path} ${inner}`);
+  const bundles = [...byMap.values()].sort(([one], [other]) =>
+    rank(one, group) - rank(other, group)
+  );
   const chosen = new Set<MeasuredColumn>();
   let roomPx = widthPx;
   for (const bundle of bundles) {

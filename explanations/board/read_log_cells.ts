@@ -62,17 +62,18 @@ export function listLogHeaders({ column, indices, isPartial }: LogWindow): Heade
 
 /** Returns a cell for each of the window's headers. */
 export function readLogCells(row: RowAtStep, window: LogWindow): Cell[] {
-  const { plan, column, indices, isPartial } = window;
+  const { plan, indices, isPartial } = window;
   const log = plan.readLog(row.history[row.step]);
   const indexed = indices.map((index): Cell => ({ values: readEntry(row, window, index) }));
   if (!isPartial) return [...indexed, { values: [] }];
   const lastIndex = log?.entries.at(-1)?.index ?? log?.snapshotIndex ?? 0;
   const earlierCount = Math.min(lastIndex, indices[0] - 1);
   const laterCount = Math.max(0, lastIndex - indices.at(-1)!);
-  return [{ values: [], moreCount: earlierCount }, ...indexed, {
+  const [earlier, later] = [earlierCount, laterCount].map((moreCount) => ({
     values: [],
-    moreCount: laterCount,
-  }];
+    moreCount,
+  }));
+  return [earlier, ...indexed, later];
 }
 
 function readEntry(row: RowAtStep, window: LogWindow, index: number): BoardValue[] {

@@ -100,5 +100,7 @@ function describePlace(
 ): InputPart[] {
   const isShown = (at: number) => at === 0 || slots.some(({ index }) => index === at);
   if ([previous, ...entries].every(({ index }) => isShown(index))) return [];
-  return [{ name: "after entry", text: String(previous.index) }];
+  const after = { name: "after entry", text: `${previous.index} of term ${previous.term}` };
+  const last = entries.at(-1);
+  return last === undefined ? [after] : [after, { name: "up to entry", text: String(last.index) }];
 }
