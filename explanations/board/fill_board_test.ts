@@ -82,6 +82,21 @@ Deno.test("a disk stands below the field with its value, and shows what a crash 
   assert.deepEqual([3, 4].map((step) => readRow(layout, step).count), ["2", "1* was 2"]);
 });
 
+Deno.test("a journal on the disk stands below no field", () => {
+  const save = (page) => [{ kind: "save", name: `page ${page}`, payload: { count: page } }];
+  const layout = layOut([
+    { count: 0 },
+    ...[1, 2].map((count) => ({ fields: { count }, effects: save(count) })),
+    { kind: "crash" },
+  ]);
+
+  const [, disk] = fillBoard(layout, 3).tables[0].rows;
+  assert.deepEqual(disk.cells[0].values.map(({ text }) => text), [
+    "page 1: {count: 1}",
+    "page 2: {count: 2}",
+  ]);
+});
+
 Deno.test("a log shows what is applied and what was overwritten, but only if it is declared", () => {
   const [x, y] = [{ term: 1, command: "x" }, { term: 2, command: "y" }];
   const APPEND = { type: "AppendEntries", term: 2, prevLogIndex: 0, prevLogTerm: 0 };

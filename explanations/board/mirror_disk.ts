@@ -44,14 +44,17 @@ export function listCopies(histories: readonly ProgramHistory[]): Copy[] {
     const free = fieldPaths.filter((path) => !copies.some(({ field }) => overlap(field, path)));
     const field = findField(saved, free, compared);
     if (field !== undefined) return void copies.push({ field, saved });
-    const keys = listRecordKeys(writes.map(({ written }) => written), saved);
+    const inner = listRecordKeys(writes.map(({ written }) => written), saved);
     const hasCopy = (key: string) => findField([...saved, key], free, compared) !== undefined;
-    if (keys.some(hasCopy)) return keys.forEach((key) => place([...saved, key]));
+    if (inner.some(hasCopy)) return inner.forEach((key) => place([...saved, key]));
     copies.push({ field: [DISK_ONLY, saved.join(".")], saved });
   };
-  listAllKeys(writes.map(({ written }) => written)).slice(0, PARTS_MAX).forEach((key) =>
-    place([key])
-  );
+  const keys = listAllKeys(writes.map(({ written }) => written)).slice(0, PARTS_MAX);
+  // Numbered keys are the pages of a journal. None of them has the latest value of a field for long.
+  for (const series of Map.groupBy(keys, (key) => key.replace(/\d+/g, "")).values()) {
+    if (series.length === 1) place(series);
+    else copies.push(...series.map((key) => ({ field: [DISK_ONLY, key], saved: [key] })));
+  }
   return copies;
 }
 
