@@ -120,8 +120,11 @@ function checkValue(value, context) {
   if (!isUnderHeader(origin, context)) return `it is not under ${header.group} ${header.name}`;
   if (!showsValue(value, real, origin.path)) return `"${value.text}" is ${JSON.stringify(real)}`;
   const isRestart = context.events[origin.step - 1]?.kind === "restart";
-  // A new key of a map that is cut may have been in the cut part.
-  const wasCut = "…" in Object(read(origin.node, step - 1, origin.path.slice(0, -1)));
+  // The earlier value may be in the cut part of a map, or in a step that a long trace has abridged.
+  const isOmitted = ({ path, after }) => after === "…" && path.endsWith(origin.path.join("."));
+  const wasCut = "…" in Object(read(origin.node, step - 1, origin.path.slice(0, -1))) ||
+    (!value.change && origin.step === step &&
+      context.events.some(({ changes }) => changes.some(isOmitted)));
   if (origin.step === step && step > 0 && !value.change && !isRestart && !wasCut) {
     return "its change is not marked";
   }
