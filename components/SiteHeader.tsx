@@ -83,7 +83,7 @@ function NotificationsLink({ unreadCount }: { unreadCount: number }) {
   return (
     <a
       href="/notifications"
-      class="site-extra touch relative -mr-1.5 inline-flex h-9 w-7 items-center justify-center rounded-full text-ink hover:bg-sunken sm:mr-0 sm:w-9"
+      class="touch relative -mr-1.5 inline-flex h-9 w-7 items-center justify-center rounded-full text-ink hover:bg-sunken sm:mr-0 sm:w-9"
     >
       <svg
         viewBox="0 0 20 20"

@@ -1,13 +1,13 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { getLanguage } from "@/languages/languages.ts";
-import { ProgramCopy } from "../debugger/ProgramCopy.tsx";
 import { RetryNote } from "../run/RetryNote.tsx";
 import { ApiFile } from "./ApiFile.tsx";
 import { getTabClass, PANE_HEAD_CLASS } from "./PaneTabs.tsx";
 import { ProgramFile } from "./ProgramFile.tsx";
 import { ProgramNotes } from "./ProgramNotes.tsx";
 import { ProgramTools, useResetting } from "./ProgramTools.tsx";
+import { useModule } from "./use_module.ts";
 import type { Workspace } from "./use_workspace.ts";
 
 const FILE_NAMES = ["program", "api", "submitted"] as const;
@@ -21,6 +21,7 @@ export function CodePane({ workspace, children }: {
   const { exercise, program, carry, language, files, file } = workspace;
   const [comparedKey, setComparedKey] = useState<string>();
   useEffect(() => setComparedKey(undefined), [language]);
+  const copy = useModule(file.name === "submitted", () => import("../debugger/ProgramCopy.tsx"));
   const resetting = useResetting(program, files);
   // Reset and Compare would show our starter before the learner has chosen it.
   const isChoosing = exercise.earlierPart !== undefined && carry.state === "empty" &&
@@ -46,8 +47,8 @@ export function CodePane({ workspace, children }: {
           {file.name === "api" && (
             <ApiFile language={language} text={files.api} definition={file.definition} />
           )}
-          {file.name === "submitted" && (
-            <ProgramCopy step={workspace.submittedStep} language={language} />
+          {file.name === "submitted" && copy && (
+            <copy.ProgramCopy step={workspace.submittedStep} language={language} />
           )}
           <ProgramFile
             workspace={workspace}

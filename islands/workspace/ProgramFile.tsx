@@ -2,8 +2,9 @@ import { getLanguage } from "@/languages/languages.ts";
 import { describeMoment } from "@/lib/describe_moment.ts";
 import { readAttempt } from "./api_client.ts";
 import { BeginningChoice } from "./BeginningChoice.tsx";
-import { type ComparableProgram, ProgramDiff } from "./ProgramDiff.tsx";
+import type { ComparableProgram } from "./ProgramDiff.tsx";
 import { DraftConflict } from "./DraftConflict.tsx";
+import { useModule } from "./use_module.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -24,6 +25,8 @@ export interface ProgramFileProps {
 export function ProgramFile(props: ProgramFileProps) {
   const { workspace, files, reset, comparedKey, setComparedKey, isHidden } = props;
   const { program, draftSync, language, exercise } = workspace;
+  const diff = useModule(comparedKey !== undefined, () => import("./ProgramDiff.tsx"));
+  const isComparing = comparedKey !== undefined && diff !== undefined;
   // The server does not know the learner's language. Until the script runs, the style sheet decides.
   const isGuess = !program.hasScript && exercise.languages.length > 1;
   return (
@@ -43,8 +46,8 @@ export function ProgramFile(props: ProgramFileProps) {
           reset={reset}
         />
       )}
-      {comparedKey !== undefined && (
-        <ProgramDiff
+      {isComparing && (
+        <diff.ProgramDiff
           key={comparedKey}
           others={listComparablePrograms(workspace, files)}
           language={language}
@@ -55,7 +58,7 @@ export function ProgramFile(props: ProgramFileProps) {
       )}
       <div
         data-for-language={isGuess ? language : undefined}
-        class={`min-h-0 flex-1 flex-col ${comparedKey === undefined ? "flex" : "hidden"}`}
+        class={`min-h-0 flex-1 flex-col ${isComparing ? "hidden" : "flex"}`}
       >
         <textarea
           // The program keeps its text area after a change of the language, to save the last edits.

@@ -1,6 +1,6 @@
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import type { CheckOutcome, ReplayedRun } from "@/engine/counterexamples/replay_request.ts";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { EXCEPTION_CHECK } from "@/lib/check_hints/check_hints.ts";
 import {
   type ReplayOutcome,
   type RunCheckResult,
@@ -18,6 +18,8 @@ const SKIPPED_ACTIONS_MESSAGE = "Its run no longer applies, so submit again. " +
 
 /** A saved test from a submission. Its plan is hidden, so the browser cannot run it. */
 export type HiddenTest = SavedCounterexample & { readonly submission: string };
+
+type Failure = Pick<CheckOutcome, "failedAt" | "message">;
 
 type DoneOutcome = Extract<ClientRunOutcome, { kind: "done" }>;
 
@@ -159,11 +161,11 @@ function toCheckResult(test: HiddenTest, outcome: ReplayOutcome): RunCheckResult
  */
 function findFailure(
   { judgements: [own, ...others], counterexample: { trace } }: ReplayedRun,
-): CheckOutcome | undefined {
+): Failure | undefined {
   // If a class hides the names of checks, only the trace has the exception.
   const { step, threw = "" } = trace.events.find((event) => event.threw !== undefined) ?? {};
-  const thrown = others.find(({ name }) => name === NO_EXCEPTION.name) ??
-    { ...NO_EXCEPTION, failedAt: step, message: threw };
+  const thrown = others.find(({ name }) => name === EXCEPTION_CHECK) ??
+    { failedAt: step, message: threw };
   return [own, thrown].find(({ failedAt }) => failedAt !== undefined);
 }
 
@@ -171,7 +173,7 @@ function findFailure(
 function toShownRun(
   test: HiddenTest,
   { counterexample }: ReplayedRun,
-  { failedAt: culprit = 0 }: CheckOutcome,
+  { failedAt: culprit = 0 }: Failure,
 ) {
   const { trace } = counterexample;
   const events = trace.events.slice(0, Math.max(culprit, EVENTS_SHOWN));
