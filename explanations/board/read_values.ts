@@ -170,7 +170,7 @@ function isChange(old: unknown, value: unknown): boolean {
   return old !== CUT && value !== CUT && !isSameData(old, value);
 }
 
-/** Returns the last step up to the row's that changed a part. A restart sets all fields anew. */
+/** Returns the step that last changed a part. A restart counts as a change of all fields. */
 export function findChangeStep({ history, step }: RowAtStep, locate: Locator): number {
   const value = readLocated(history[step], locate);
   for (let at = step; at > 0; at--) {

@@ -68,7 +68,7 @@ export function listOffsetClues(history: readonly LogState[], source: LogSource)
   return clues;
 }
 
-/** @param cache the entries by their items, most of which stay from step to step. */
+/** @param cache the entries by their items. Most items stay from step to step. */
 function readContent(
   collection: object,
   source: LogSource,
