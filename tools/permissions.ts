@@ -27,6 +27,7 @@ export const SETTINGS_VARIABLES = [
   "DEEP_CHECK",
   "DATABASE_URL",
   "TRUST_PROXY",
+  "MEMBERS_ONLY",
   "OIDC_ISSUER",
   "OIDC_CLIENT_ID",
   "OIDC_CLIENT_SECRET",
@@ -113,15 +114,12 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
   },
 
   async grade() {
-    const sandboxTools = await Promise.all(["bwrap", "prlimit"].map((name) => findOnPath([name])));
     return [
       "--cached-only",
       // The file to grade can be in any folder.
       "--allow-read",
       `--allow-env=${["GRADER_REQUIRE_OS_SANDBOX", "PATH", ...ESBUILD_VARIABLES].join()}`,
-      `--allow-run=${
-        [Deno.execPath(), ...sandboxTools.filter((path) => path !== undefined)].join()
-      }`,
+      `--allow-run=${[Deno.execPath(), ...await findSandboxTools()].join()}`,
     ];
   },
 
@@ -305,7 +303,6 @@ async function createServerPermissions(
 ): Promise<string[]> {
   const { dataDir, databaseUrl, logFile } = settings;
   const deno = Deno.execPath();
-  const sandboxTools = await Promise.all(["bwrap", "prlimit"].map((name) => findOnPath([name])));
   const { hosts: databaseHosts, sockets } = locateDatabase(databaseUrl);
   const hosts = [...otherHosts, ...databaseHosts];
   const readable = [PROJECT_FOLDER, dataDir, deno, ...sockets, ...listDatabaseFiles(databaseUrl)];
@@ -329,8 +326,14 @@ async function createServerPermissions(
     `--allow-read=${readable.join()}`,
     `--allow-write=${writable.join()}`,
     `--allow-env=${env.join()}`,
-    `--allow-run=${[deno, ...sandboxTools.filter((path) => path !== undefined)].join()}`,
+    `--allow-run=${[deno, ...await findSandboxTools()].join()}`,
   ];
+}
+
+/** Returns the programs that start a sandboxed child. Without `prlimit`, as on a Mac, `nice` does. */
+async function findSandboxTools(): Promise<string[]> {
+  const paths = [await findOnPath(["bwrap"]), await findOnPath(["prlimit", "nice"])];
+  return paths.filter((path) => path !== undefined);
 }
 
 function hostWithPort(hostname: string, port: number | string): string {

@@ -27,7 +27,7 @@ export interface TestGroup {
 
 const { bubblewrap, prlimit, pkill, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
 const { openssl, pgbouncer, sh, script } = TEST_PROGRAMS;
-const SANDBOX_TOOLS = [bubblewrap, prlimit];
+const SANDBOX_TOOLS = [bubblewrap, prlimit, TEST_PROGRAMS.limiter];
 
 /** All groups, fastest first. */
 export const TEST_GROUPS: readonly TestGroup[] = [

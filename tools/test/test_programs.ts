@@ -15,6 +15,8 @@ export interface TestProgram {
 export const TEST_PROGRAMS = {
   bubblewrap: { names: ["bwrap"], debianPackages: ["bubblewrap"], isOptional: true },
   prlimit: { names: ["prlimit"], debianPackages: ["util-linux"], isOptional: true },
+  /** Sets the limits of a sandboxed child. */
+  limiter: { names: ["prlimit", "nice"], debianPackages: ["util-linux"], isOptional: true },
   pkill: { names: ["pkill"], debianPackages: ["procps"] },
   node: { names: ["node"], debianPackages: ["nodejs"] },
   sh: { names: ["sh"], debianPackages: ["dash"] },
