@@ -36,7 +36,12 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
 export function describeOsSandbox(osSandbox: OsSandbox): string {
   const active = [...LAYERS_OF_EVERY_MACHINE];
   const inactive = [];
-  for (const [part, name] of Object.entries(LAYER_NAMES) as [OsSandboxPart, string][]) {
+  const names = { ...LAYER_NAMES };
+  if (osSandbox.hasCpuLimit && !osSandbox.hasLimits) {
+    active.push("CPU limit");
+    names.hasLimits = "memory limit";
+  }
+  for (const [part, name] of Object.entries(names) as [OsSandboxPart, string][]) {
     const error = osSandbox.errors?.[part];
     if (osSandbox[part]) active.push(name);
     else inactive.push(error === undefined ? name : `${name} (${error})`);

@@ -8,6 +8,8 @@ import type { ProcessLimits } from "./limits.ts";
 export interface OsSandbox {
   /** Limits on CPU time and memory, and a session with its own priority, by `prlimit` and `setsid`. */
   readonly hasLimits: boolean;
+  /** A limit on CPU time and a lower priority: part of `hasLimits`, or else by `nice` and `sh`. */
+  readonly hasCpuLimit?: boolean;
   /** Namespaces without network, files or other processes, by bubblewrap. */
   readonly hasNamespaces: boolean;
   /** True if the kernel kills all processes in the sandbox when bubblewrap or its parent dies. */
@@ -18,7 +20,7 @@ export interface OsSandbox {
   readonly errors?: Readonly<Partial<Record<OsSandboxPart, string>>>;
 }
 
-export type OsSandboxPart = Exclude<keyof OsSandbox, "errors">;
+export type OsSandboxPart = Exclude<keyof OsSandbox, "errors" | "hasCpuLimit">;
 
 /** Result of trying a tool. A tool that is not installed has no error message. */
 export interface ProbeResult {
@@ -39,15 +41,17 @@ export async function detectOsSandbox(probe: typeof probeTool = probeTool): Prom
     probe(["bwrap", ...sandboxedCommand]),
     probe([...tiedBwrap, ...sandboxedCommand]),
   ]);
+  const hasCpuLimit = limits.works || (await probe([...createNiceArgs(5, 0), "true"])).works;
   if (!namespaces.works) {
     const errors = { hasLimits: limits.error, hasNamespaces: namespaces.error };
-    return { hasLimits: limits.works, hasNamespaces: false, errors };
+    return { hasLimits: limits.works, hasCpuLimit, hasNamespaces: false, errors };
   }
   // Test bubblewrap with the same wrappers that child processes get.
   const bwrap = tied.works ? tiedBwrap : ["bwrap"];
   const sealed = await probe([...bwrap, ...NO_USER_NAMESPACES_ARGS, ...sandboxedCommand]);
   return {
     hasLimits: limits.works,
+    hasCpuLimit,
     hasNamespaces: true,
     diesWithParent: tied.works,
     blocksUserNamespaces: sealed.works,
@@ -207,6 +211,8 @@ export function createChildCommand(
     }
     const limitArgs = ["prlimit", `--data=${dataMb * 1024 * 1024}`, "--core=0"];
     command = [...limitArgs, ...createSessionArgs(cpuSeconds, niceness), ...command];
+  } else if (osSandbox.hasCpuLimit) {
+    command = [...createNiceArgs(limits.cpuSeconds, niceness), ...command];
   }
   return [command[0], command.slice(1)];
 }
@@ -217,13 +223,26 @@ export function createChildCommand(
  */
 function createSessionArgs(cpuSeconds: number, niceness: number): string[] {
   const commands = [
-    // The hard limit ends a process that ignores the signal for the soft one. These fail only if the
-    // inherited limit is lower. That one then stays, and a process that reaches it has "died".
-    `ulimit -S -t ${cpuSeconds} && ulimit -H -t ${cpuSeconds + 1}`,
+    limitCpuTime(cpuSeconds),
     ...niceness > 0 ? [lowerSessionPriority(niceness)] : [],
   ];
   const script = `{ ${commands.join("; ")}; } 2>/dev/null; exec nice -n ${niceness} "$@"`;
   return ["setsid", "sh", "-c", script, "sh"];
+}
+
+/** Like `createSessionArgs`, but without a session, and only with programs that macOS has too. */
+function createNiceArgs(cpuSeconds: number, niceness: number): string[] {
+  const script = `{ ulimit -c 0; ${limitCpuTime(cpuSeconds)}; } 2>/dev/null; exec "$@"`;
+  return ["nice", "-n", String(niceness), "sh", "-c", script, "sh"];
+}
+
+/**
+ * Returns a shell command that limits CPU time. The hard limit ends a process that ignores the signal
+ * for the soft one. The command fails only if the inherited limit is lower. That one then stays, and a
+ * process that reaches it has "died".
+ */
+function limitCpuTime(seconds: number): string {
+  return `ulimit -S -t ${seconds} && ulimit -H -t ${seconds + 1}`;
 }
 
 /**

@@ -50,6 +50,12 @@ Deno.test("the list of layers names each layer that is not active, with the reas
   assert.doesNotMatch(describeOsSandbox(await detectWithFailing("nothing")), /Not active/);
 });
 
+Deno.test("a machine without prlimit has a CPU limit, but no memory limit", async () => {
+  const layers = describeOsSandbox(await detectWithFailing("prlimit"));
+
+  assert.match(layers, /, CPU limit, .*Not active: memory limit/);
+});
+
 Deno.test("macOS is not told to install packages of Linux", async () => {
   const advice = describeMissingSandbox(await detectWithFailing("bwrap"), "darwin");
 
