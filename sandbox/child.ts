@@ -1,6 +1,7 @@
 import type { CheckResult } from "@/engine/types.ts";
 import type { Limit } from "@/engine/world/guest.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
+import { lowerPriority } from "./lower_priority.ts";
 import {
   type ChildLaunch,
   createChildCommand,
@@ -29,8 +30,17 @@ export interface ChildOptions extends ChildLaunch {
   readonly limits?: ProcessLimits;
 }
 
-/** Callbacks that report a child process's progress. */
+/** Signals that make a job give way to others. They may be set before it starts. */
+export interface JobSignals {
+  /** The job goes on at the lowest priority. */
+  readonly lowerPriority: AbortSignal;
+  /** The job ends as "abandoned". */
+  readonly abandon: AbortSignal;
+}
+
+/** The means to follow and control a child process's job. */
 export interface ChildHooks {
+  readonly signals?: JobSignals;
   /** Called when the child process has read its job. */
   readonly onAccepted?: () => void;
   /** Called when a check has failed, and the verdict is not coming soon. */
@@ -43,6 +53,8 @@ export interface ChildHooks {
 const STDERR_BYTES_MAX = 4_000;
 /** Maximum time for a child process to start. Generous, since the machine may be busy. */
 const START_MS_MAX = 300_000;
+/** Extends `wallMs` at the lowest priority, where a process may get only 1.5% of a busy core. */
+const LOW_PRIORITY_WALL_FACTOR = 20;
 
 /**
  * A child process that grades one submission. It can be started in advance, handles one job, and
@@ -51,10 +63,13 @@ const START_MS_MAX = 300_000;
 export class ChildProcess {
   readonly #process: Deno.ChildProcess;
   readonly #limits: ProcessLimits;
+  readonly #osSandbox: OsSandbox;
   readonly #hasCpuLimit: boolean;
   readonly #stderrText: Promise<string>;
   #alarm: ReturnType<typeof setTimeout> | undefined;
   #hasAcceptedJob = false;
+  #wallMs: number;
+  #priorityChange: Promise<void> | undefined;
   /**
    * Why the parent killed the process, if it did: its time was up, or its result was no longer
    * needed.
@@ -63,7 +78,9 @@ export class ChildProcess {
 
   constructor(options: ChildOptions) {
     this.#limits = options.limits ?? DEFAULT_LIMITS;
-    this.#hasCpuLimit = options.osSandbox.hasLimits;
+    this.#wallMs = this.#limits.wallMs;
+    this.#osSandbox = options.osSandbox;
+    this.#hasCpuLimit = options.osSandbox.hasCpuLimit ?? options.osSandbox.hasLimits;
     const [command, args] = createChildCommand(options.osSandbox, this.#limits, options);
     this.#process = new Deno.Command(command, {
       args,
@@ -84,6 +101,9 @@ export class ChildProcess {
   /** Sends the job and reads the results. Never rejects. */
   async run(job: ChildJob, hooks: ChildHooks = {}): Promise<JobOutcome> {
     this.#setAlarm(START_MS_MAX);
+    const signals: AbortSignal[] = Object.values(hooks.signals ?? {});
+    const obey = () => this.#obeySignals(hooks.signals);
+    for (const signal of signals) signal.addEventListener("abort", obey);
     try {
       await this.#sendJob(job);
       const outcome = await this.#readResults(job, hooks);
@@ -94,11 +114,23 @@ export class ChildProcess {
       if ("nonce" in outcome) await this.#process.status;
       return outcome;
     } finally {
+      for (const signal of signals) signal.removeEventListener("abort", obey);
       clearTimeout(this.#alarm);
       this.kill();
       await this.#process.status;
       await this.#stderrText;
+      await this.#priorityChange;
     }
+  }
+
+  /** A process obeys once it has accepted its job. Before that, it may not have its own session. */
+  #obeySignals(signals: JobSignals | undefined): void {
+    if (signals === undefined || !this.#hasAcceptedJob) return;
+    if (signals.abandon.aborted) return this.abandon();
+    if (!signals.lowerPriority.aborted || !this.#hasCpuLimit || this.#priorityChange) return;
+    this.#priorityChange = lowerPriority(this.#process.pid, this.#osSandbox);
+    this.#wallMs *= LOW_PRIORITY_WALL_FACTOR;
+    this.#setAlarm(this.#wallMs);
   }
 
   /** Kills the process after some time, instead of at the time that was set before. */
@@ -182,7 +214,7 @@ export class ChildProcess {
   #handleLine(
     line: string,
     job: ChildJob,
-    { onAccepted, onCheck, onSlow }: ChildHooks,
+    { onAccepted, onCheck, onSlow, signals }: ChildHooks,
   ): JobOutcome | undefined {
     let message: ChildMessage | undefined;
     try {
@@ -198,9 +230,10 @@ export class ChildProcess {
     else if (message?.kind !== "accepted") return message;
     else {
       // Only the first message counts: a program that took over the process could repeat it.
-      if (!this.#hasAcceptedJob) this.#setAlarm(this.#limits.wallMs);
+      if (!this.#hasAcceptedJob) this.#setAlarm(this.#wallMs);
       this.#hasAcceptedJob = true;
       onAccepted?.();
+      this.#obeySignals(signals);
       if (this.#killReason === "abandoned") return { kind: "abandoned" };
     }
     return undefined;
@@ -237,7 +270,7 @@ export class ChildProcess {
    * which is not the program's fault.
    */
   #explainLateness(): JobOutcome {
-    const seconds = this.#limits.wallMs / 1_000;
+    const seconds = this.#wallMs / 1_000;
     if (this.#hasCpuLimit) {
       const reason = `No result after ${seconds} seconds, with CPU time left: ` +
         "the machine may be overloaded";

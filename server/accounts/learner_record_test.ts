@@ -7,13 +7,8 @@ import {
   listLearnerTables,
   readLearnerRecord,
 } from "./learner_record.ts";
-import {
-  leaseSubmission,
-  recordSubmissionCrash,
-  releaseSubmission,
-  renewSubmissionLease,
-  storeVerdict,
-} from "@/server/submissions/queue/queue.ts";
+import { recordCrash, releaseLease, renewLease } from "@/server/submissions/queue/leases.ts";
+import { leaseSubmission, storeVerdict } from "@/server/submissions/queue/queue.ts";
 import type { Database } from "@/server/db/schema.ts";
 
 const VERDICT = {
@@ -138,9 +133,12 @@ Deno.test("a submission that is deleted during grading gets no verdict, and othe
     await deleteLearner(db, "ada");
 
     const { id } = claimed;
-    assert.equal(await renewSubmissionLease(db, id, { workerId: "worker", untilMs: 2_000 }), false);
-    await recordSubmissionCrash(db, id);
-    await releaseSubmission(db, id, "worker");
+    assert.equal(
+      await renewLease(db, "submissions", id, { workerId: "worker", untilMs: 2_000 }),
+      false,
+    );
+    await recordCrash(db, "submissions", id);
+    await releaseLease(db, "submissions", id, "worker");
     assert.equal(await storeVerdict(db, id, "worker", VERDICT as never), false);
     assert.deepEqual(await db.selectFrom("verdicts").selectAll().execute(), []);
     assert.equal(

@@ -48,6 +48,7 @@ import * as sectionAnnouncements from "./migrations/0045_section_announcements.t
 import * as stages from "./migrations/0046_stages.ts";
 import * as solutionOpenings from "./migrations/0047_solution_openings.ts";
 import * as staffInvitations from "./migrations/0048_staff_invitations.ts";
+import * as slowJobs from "./migrations/0049_slow_jobs.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -104,6 +105,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0046_stages": stages,
   "0047_solution_openings": solutionOpenings,
   "0048_staff_invitations": staffInvitations,
+  "0049_slow_jobs": slowJobs,
 };
 
 /**

@@ -178,6 +178,8 @@ export interface SubmissionTable {
   first_failure: Generated<string | null>;
   /** 1 once it has had a first look, and waits for its whole grading: see `first_failures.ts`. */
   is_postponed: Generated<number>;
+  /** 1 once its grading has run long: see `queue/worker.ts`. */
+  is_slow: Generated<number>;
   /**
    * JSON list of the checks that it passed; null if it passed none or all. Updated with the verdict,
    * which is too large to read for this.
@@ -695,6 +697,7 @@ export interface RegradeJobTable {
   lease_owner: string | null;
   lease_until_ms: number | null;
   deaths: number;
+  is_slow: Generated<number>;
   /** Verdict and score of the submission when the dry run began. */
   old_verdict: VerdictKind;
   old_score: number;

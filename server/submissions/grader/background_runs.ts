@@ -6,7 +6,7 @@ import type { SubmissionVerdict } from "./verdict.ts";
 export class BackgroundRuns {
   readonly #languages: readonly LanguageGrader[];
   readonly #workerCount: number;
-  #gradingCount = 0;
+  readonly #gradings = new Set<{ readonly lowerPriority?: AbortSignal }>();
   #sliceCount = 0;
 
   constructor(languages: readonly LanguageGrader[], workerCount: number) {
@@ -14,11 +14,22 @@ export class BackgroundRuns {
     this.#workerCount = workerCount;
   }
 
+  /** Slow gradings do not count, or else they would hold up everybody's hints. */
+  get #areAllGrading(): boolean {
+    const urgent = [...this.#gradings].filter(({ lowerPriority }) => !lowerPriority?.aborted);
+    return urgent.length >= this.#workerCount;
+  }
+
   /** Grades a program, and ends the background jobs that are in its way. */
-  async makeWayFor(grade: () => Promise<SubmissionVerdict>): Promise<SubmissionVerdict> {
+  async makeWayFor(
+    grade: () => Promise<SubmissionVerdict>,
+    lowerPriority?: AbortSignal,
+  ): Promise<SubmissionVerdict> {
+    const grading = { lowerPriority };
+    this.#gradings.add(grading);
     // A low priority frees no memory.
-    if (++this.#gradingCount >= this.#workerCount) this.#abandonJobs();
-    const verdict = await grade().finally(() => this.#gradingCount--);
+    if (this.#areAllGrading) this.#abandonJobs();
+    const verdict = await grade().finally(() => this.#gradings.delete(grading));
     // Its learner waits for the mistake's name next, and a slice can take over a minute.
     if (verdict.verdict === "failed" && this.#sliceCount > 0) this.#abandonJobs();
     return verdict;
@@ -27,9 +38,7 @@ export class BackgroundRuns {
   /** Returns a function that runs jobs unless all workers grade. */
   createRun(language: LanguageGrader): GradingJob["run"] {
     return async (job, hooks) =>
-      this.#gradingCount < this.#workerCount
-        ? await language.run("background", job, hooks)
-        : { kind: "abandoned" };
+      this.#areAllGrading ? { kind: "abandoned" } : await language.run("background", job, hooks);
   }
 
   /** Like `createRun`, for the deep check, whose jobs also give way to naming. */

@@ -34,3 +34,15 @@ Deno.test("only a slice gives way to the naming of a program that has just faile
   assert.equal(await isAbandoned("createSliceRun", grading), true);
   assert.equal(await isAbandoned("createRun", grading), false);
 });
+
+Deno.test("background jobs run again once a grading has moved to the slow lane", async () => {
+  const pools = { background: { abandonJobs() {} } };
+  const language = { run: () => ({ kind: "stage" }), pools } as unknown as LanguageGrader;
+  const runs = new BackgroundRuns([language], 1);
+  const lowerPriority = new AbortController();
+  runs.makeWayFor(() => new Promise(() => {}), lowerPriority.signal);
+
+  assert.equal((await runs.createRun(language)(JOB)).kind, "abandoned");
+  lowerPriority.abort();
+  assert.equal((await runs.createRun(language)(JOB)).kind, "stage");
+});

@@ -9,7 +9,7 @@ import { sha256 } from "@/lib/hash_files.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import type { ChildCounts } from "@/sandbox/child_pool.ts";
-import type { JobOutcome } from "@/sandbox/child.ts";
+import type { JobOutcome, JobSignals } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
 import type { ChildJob, ChildReplay } from "@/sandbox/protocol.ts";
@@ -95,6 +95,8 @@ export interface GradeOptions {
    * by then. A slower language gets more.
    */
   readonly firstLookMs?: number;
+  /** Apply to all child processes of the grading. */
+  readonly signals?: JobSignals;
 }
 
 type SeededReplay = ChildReplay & Pick<GradeOptions, "seed">;
@@ -202,9 +204,8 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     hashesOf: (language) => find(language).hashes,
     grade(slug, source, options = {}) {
       const language = find(options.language);
-      return background.makeWayFor(() =>
-        gradeProgram({ slug, source, language, summaryOf, log }, options)
-      );
+      const grade = () => gradeProgram({ slug, source, language, summaryOf, log }, options);
+      return background.makeWayFor(grade, options.signals?.lowerPriority);
     },
     checkSlice(slug, source, options) {
       const language = find(options.language);
@@ -257,12 +258,12 @@ async function gradeProgram(
   options: GradeOptions,
 ): Promise<SubmissionVerdict> {
   const { seed = HIDDEN_SUITE_SEED, only, judgesAllChecks } = options;
-  const { onProgress, onCpu, onFirstFailure, firstLookMs } = options;
+  const { onProgress, onCpu, onFirstFailure, firstLookMs, signals } = options;
   const startMs = performance.now();
   const header = await createHeader({ slug, source, language });
   const selectedSummary = selectChecks(await summaryOf(slug), only);
   const verifiedOutcome = await gradeAndVerify({
-    run: (job, hooks) => language.run("verdict", job, hooks),
+    run: (job, hooks) => language.run("verdict", job, { ...hooks, signals }),
     job: { slug, source, seed, only, judgesAllChecks },
     firstLookMs: firstLookMs && firstLookMs * getLanguage(language.name).cpuFactor,
     summary: selectedSummary,

@@ -4,6 +4,7 @@ import { translateResult } from "@/languages/translate_result.ts";
 import type { ChildHooks, ChildOptions, JobOutcome } from "@/sandbox/child.ts";
 import { ChildPool } from "@/sandbox/child_pool.ts";
 import { DEFAULT_LIMITS, type ProcessLimits, SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
+import { LOWEST_NICENESS } from "@/sandbox/lower_priority.ts";
 import type { ChildJob } from "@/sandbox/protocol.ts";
 import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders.ts";
 
@@ -12,8 +13,6 @@ import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders
  * priority, and takes none of the processes that were started in advance.
  */
 type PoolName = "verdict" | "replay" | "background";
-
-const BACKGROUND_NICENESS = 19;
 
 /** The part of a grader that differs by language: limits, image, API files and hashes. */
 export interface LanguageGrader {
@@ -58,7 +57,7 @@ export async function openLanguageGrader(
   const pools = {
     verdict: openPool(DEFAULT_LIMITS, warmCount),
     replay: openPool(SHORT_CPU_LIMITS, Math.min(1, warmCount)),
-    background: openPool(DEFAULT_LIMITS, 0, BACKGROUND_NICENESS),
+    background: openPool(DEFAULT_LIMITS, 0, LOWEST_NICENESS),
   };
   const describeMissingImage = (error: unknown): string =>
     `the runtime of ${language.title} cannot be read: run \`deno task build\`. ${error}`;

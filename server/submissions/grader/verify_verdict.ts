@@ -139,7 +139,8 @@ async function keepFailures(
   failures: readonly CheckResult[],
 ): Promise<VerifiedOutcome> {
   if (outcome.kind !== "ran out" || failures.length === 0) return outcome;
-  const { checks } = await confirmFailures(request, failures);
+  const { checks, interruption } = await confirmFailures(request, failures);
+  if (interruption !== undefined) return { ...interruption, times: outcome.times };
   const notJudged = {
     verdict: "not run",
     message: NOT_JUDGED,

@@ -44,10 +44,10 @@ export class NamingWorker {
     this.#options = options;
   }
 
-  /** Names one program, unless a learner waits for a verdict. Returns whether to go on at once. */
+  /** Names one program, unless the fast lane has work. Returns whether to go on at once. */
   async nameNext(nowMs: number): Promise<boolean> {
     const { db, grader } = this.#options;
-    if (await countUngradedSubmissions(db, grader.slugs) > 0) return false;
+    if (await countUngradedSubmissions(db, grader.slugs, { skipsSlow: true }) > 0) return false;
     await this.#loadCatalogs();
     const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
     const job = await leaseNamingJob(db, lease, grader.slugs);

@@ -30,17 +30,20 @@ export async function chooseStage(db: Database, id: string, nowMs: number): Prom
     .select((query) => [
       "created_at",
       "is_postponed",
+      "is_slow",
       query.selectFrom("submissions as other")
         // The literal lets SQLite use the partial index.
         .where("other.state", "<>", sql.lit("done"))
         .where("other.lease_owner", "is", null)
         .where("other.is_postponed", "=", 0)
+        .where("other.is_slow", "=", 0)
         .select("other.id")
         .limit(1)
         .as("waitingId"),
     ])
     .executeTakeFirst();
-  const canWait = row?.is_postponed === 0 && row.created_at > formatOverdueTime(nowMs);
+  const canWait = row?.is_postponed === 0 && row.is_slow === 0 &&
+    row.created_at > formatOverdueTime(nowMs);
   return { isFirstLook: canWait && row.waitingId !== null, needsFirstFailure: row !== undefined };
 }
 

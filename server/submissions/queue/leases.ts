@@ -41,6 +41,11 @@ export async function releaseLease(
     .execute();
 }
 
+/** Marks a job as slow. From then on, only workers in the slow lane can lease it. */
+export async function markSlow(db: Database, table: LeasedTable, id: string): Promise<void> {
+  await db.updateTable(table).set({ is_slow: 1 }).where("id", "=", id).execute();
+}
+
 /**
  * Counts a crash of a grader's child process against the submission. Stored, so that the count
  * survives a restart of the server.

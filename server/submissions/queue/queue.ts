@@ -10,7 +10,6 @@ import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshDeepChecks } from "../deep_checks/refresh_deep_checks.ts";
 import { refreshVerdictCounts } from "../regrades/verdict_counts.ts";
 import { rankPostponed } from "./first_failures.ts";
-import { recordCrash, releaseLease, renewLease } from "./leases.ts";
 
 /**
  * The state "done" as a literal in the SQL text. With a parameter, SQLite would not use the partial
@@ -98,11 +97,10 @@ export interface LeaseOptions extends Lease {
    * submissions that an older grader process cannot grade.
    */
   readonly slugs?: readonly string[];
-  /**
-   * Workers whose learners are skipped. A program can keep a worker busy for minutes, so no learner
-   * may have them all.
-   */
+  /** Workers whose learners are skipped, so that no learner has them all. */
   readonly busyWorkerIds?: readonly string[];
+  /** If true, leases a job that is marked as slow. Default: one that is not. */
+  readonly isSlow?: boolean;
 }
 
 /**
@@ -113,7 +111,7 @@ export async function leaseSubmission(
   db: Database,
   options: LeaseOptions,
 ): Promise<LeasedSubmission | undefined> {
-  const { workerId, nowMs, untilMs, slugs, busyWorkerIds = [] } = options;
+  const { workerId, nowMs, untilMs, slugs, busyWorkerIds = [], isSlow = false } = options;
   const busyLearners = db.selectFrom("submissions")
     .where("state", "<>", DONE_STATE)
     .where("lease_owner", "in", busyWorkerIds)
@@ -137,6 +135,7 @@ export async function leaseSubmission(
               each("waiting.lease_until_ms", "<", nowMs),
             ])
           )
+          .where("waiting.is_slow", "=", Number(isSlow))
           .$if(busyWorkerIds.length > 0, (rows) => rows.where("learner_id", "not in", busyLearners))
           .$if(slugs !== undefined, (rows) => rows.where(UNINDEXED_SLUG, "in", slugs!))
           .orderBy(rankPostponed("waiting", nowMs))
@@ -151,22 +150,18 @@ export async function leaseSubmission(
     .executeTakeFirst();
 }
 
-/** Extends a lease. Returns false if another grader has taken over. */
-export function renewSubmissionLease(
-  db: Database,
-  id: string,
-  lease: { readonly workerId: string; readonly untilMs: number },
-): Promise<boolean> {
-  return renewLease(db, "submissions", id, lease);
-}
-
-/** Puts a submission back into the queue, without a verdict. It keeps its turn. */
-export function releaseSubmission(db: Database, id: string, workerId: string): Promise<void> {
-  return releaseLease(db, "submissions", id, workerId);
-}
-
-export function recordSubmissionCrash(db: Database, id: string): Promise<void> {
-  return recordCrash(db, "submissions", id);
+/** Returns whether another program by a submission's author waits for the fast lane. */
+export async function isAuthorWaiting(db: Database, id: string): Promise<boolean> {
+  const author = db.selectFrom("submissions").where("id", "=", id).select("learner_id");
+  const waiting = await db.selectFrom("submissions")
+    .where("state", "<>", DONE_STATE)
+    .where("lease_owner", "is", null)
+    .where("is_slow", "=", 0)
+    .where("learner_id", "=", author)
+    .select("id")
+    .limit(1)
+    .executeTakeFirst();
+  return waiting !== undefined;
 }
 
 export interface NewVerdict {
@@ -252,6 +247,7 @@ export async function storeFailures(
 
 export interface UngradedSubmission extends Pick<SubmissionTable, "id" | "state"> {
   readonly hasFailingRun?: true;
+  readonly isSlow?: true;
 }
 
 /** Lists submissions that are waiting or being graded, by their position in the queue. */
@@ -263,12 +259,14 @@ export async function listUngradedSubmissions(
     .orderBy(rankPostponed("submissions", Date.now()))
     .orderBy("turn")
     .orderBy("id")
-    .select((each) => ["id", "state", each("first_failure", "is not", null).as("hasFailure")])
+    .select(["id", "state", "is_slow"])
+    .select((each) => each("first_failure", "is not", null).as("hasFailure"))
     .execute();
-  return rows.map(({ id, state, hasFailure }) => ({
+  return rows.map(({ id, state, is_slow, hasFailure }) => ({
     id,
     state,
     ...hasFailure ? { hasFailingRun: true } : {},
+    ...is_slow ? { isSlow: true } : {},
   }));
 }
 
@@ -297,10 +295,12 @@ export async function measureQueue(db: Database): Promise<QueueStats> {
 export async function countUngradedSubmissions(
   db: Database,
   slugs?: readonly string[],
+  { skipsSlow = false } = {},
 ): Promise<number> {
   const { count } = await db.selectFrom("submissions as waiting")
     .where("waiting.state", "<>", DONE_STATE)
     .$if(slugs !== undefined, (rows) => rows.where(UNINDEXED_SLUG, "in", slugs!))
+    .$if(skipsSlow, (rows) => rows.where("is_slow", "=", 0))
     .select((each) => each.fn.countAll().as("count"))
     .executeTakeFirstOrThrow();
   return Number(count);

@@ -3,14 +3,12 @@ import { sql } from "kysely";
 import { explainLastStatement, explainQuery } from "@/tests/support/storage/explain_query.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { recordCrash, releaseLease, renewLease } from "./leases.ts";
 import {
   countUngradedSubmissions,
   enqueueSubmission,
   leaseSubmission,
   measureQueue,
-  recordSubmissionCrash,
-  releaseSubmission,
-  renewSubmissionLease,
   storeVerdict,
 } from "./queue.ts";
 import { findSubmission, listAttempts, listNewestSubmissions } from "../submissions.ts";
@@ -95,16 +93,16 @@ Deno.test("leaseSubmission() returns the older of two submissions with the same 
     assert.deepEqual(await claimAll(db), ["s1", "s2"]);
   }));
 
-Deno.test("renewSubmissionLease(), releaseSubmission(), storeVerdict() and recordSubmissionCrash() change only the given submission", () =>
+Deno.test("renewLease(), releaseLease(), storeVerdict() and recordCrash() change only the given submission", () =>
   withDatabase(async (db) => {
     for (const id of ["s1", "s2", "s3", "s4"]) await submit(db, id, id);
     await claimAll(db);
 
-    await renewSubmissionLease(db, "s1", { workerId: "worker", untilMs: 500 });
-    await releaseSubmission(db, "s1", "another");
-    await releaseSubmission(db, "s2", "worker");
+    await renewLease(db, "submissions", "s1", { workerId: "worker", untilMs: 500 });
+    await releaseLease(db, "submissions", "s1", "another");
+    await releaseLease(db, "submissions", "s2", "worker");
     await storeVerdict(db, "s3", "worker", VERDICT);
-    await recordSubmissionCrash(db, "s4");
+    await recordCrash(db, "submissions", "s4");
 
     const states = await db.selectFrom("submissions").orderBy("id")
       .select(["id", "state", "lease_until_ms as until", "deaths"]).execute();
@@ -143,27 +141,33 @@ Deno.test("leaseSubmission() returns a submission again only after its lease has
       (await leaseSubmission(db, { workerId: "other", nowMs: 101, untilMs: 200 }))?.id,
       "s1",
     );
-    assert.equal(await renewSubmissionLease(db, "s1", { workerId: "dead", untilMs: 300 }), false);
+    assert.equal(
+      await renewLease(db, "submissions", "s1", { workerId: "dead", untilMs: 300 }),
+      false,
+    );
     assert.equal(await storeVerdict(db, "s1", "dead", VERDICT), false);
     assert.equal(await storeVerdict(db, "s1", "other", VERDICT), true);
   }));
 
-Deno.test("renewSubmissionLease() extends the lease, so that nobody else gets the submission", () =>
+Deno.test("renewLease() extends the lease, so that nobody else gets the submission", () =>
   withDatabase(async (db) => {
     await submit(db, "s1");
     await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 100 });
 
-    assert.equal(await renewSubmissionLease(db, "s1", { workerId: "worker", untilMs: 300 }), true);
+    assert.equal(
+      await renewLease(db, "submissions", "s1", { workerId: "worker", untilMs: 300 }),
+      true,
+    );
     assert.deepEqual(await claimAll(db, 200), []);
   }));
 
-Deno.test("releaseSubmission() puts a submission back at its place in the queue", () =>
+Deno.test("releaseLease() puts a submission back at its place in the queue", () =>
   withDatabase(async (db) => {
     await submit(db, "s1");
     await submit(db, "s2");
     await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 100 });
 
-    await releaseSubmission(db, "s1", "worker");
+    await releaseLease(db, "submissions", "s1", "worker");
 
     assert.deepEqual(await claimAll(db), ["s1", "s2"]);
   }));
@@ -183,12 +187,12 @@ Deno.test("storeVerdict() stores only the first verdict", () =>
     assert.deepEqual(await claimAll(db, 1_000), []);
   }));
 
-Deno.test("recordSubmissionCrash() counts the crash, and leaseSubmission() returns the count", () =>
+Deno.test("recordCrash() counts the crash, and leaseSubmission() returns the count", () =>
   withDatabase(async (db) => {
     await submit(db, "s1");
     await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 100 });
-    await recordSubmissionCrash(db, "s1");
-    await releaseSubmission(db, "s1", "worker");
+    await recordCrash(db, "submissions", "s1");
+    await releaseLease(db, "submissions", "s1", "worker");
 
     assert.equal(
       (await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 100 }))?.deaths,
@@ -212,7 +216,7 @@ Deno.test("leaseSubmission() resets the number of crashes if the whole grader ha
   withDatabase(async (db) => {
     await submit(db, "s1");
     await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 100 });
-    await recordSubmissionCrash(db, "s1");
+    await recordCrash(db, "submissions", "s1");
 
     assert.equal(
       (await leaseSubmission(db, { workerId: "other", nowMs: 101, untilMs: 200 }))?.deaths,

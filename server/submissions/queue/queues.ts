@@ -1,27 +1,13 @@
-import {
-  finishRegradeJob,
-  leaseRegradeJob,
-  recordRegradeCrash,
-  releaseRegradeJob,
-  renewRegradeLease,
-} from "../regrades/regrade_queue.ts";
-import {
-  type LeasedSubmission,
-  leaseSubmission,
-  recordSubmissionCrash,
-  releaseSubmission,
-  renewSubmissionLease,
-  storeVerdict,
-} from "./queue.ts";
+import { finishRegradeJob, leaseRegradeJob } from "../regrades/regrade_queue.ts";
+import type { LeasedTable } from "./leases.ts";
+import { type LeasedSubmission, leaseSubmission, storeVerdict } from "./queue.ts";
 
 /** A queue of jobs, each leased to one worker. */
 export interface JobQueue {
   /** Name of the log event for a stored verdict. */
   readonly event: "graded" | "tried";
+  readonly table: LeasedTable;
   readonly claim: typeof leaseSubmission;
-  readonly renew: typeof renewSubmissionLease;
-  readonly release: typeof releaseSubmission;
-  readonly recordCrash: typeof recordSubmissionCrash;
   readonly finish: typeof storeVerdict;
 }
 
@@ -34,19 +20,15 @@ export interface WorkerJob extends LeasedSubmission {
 /** Queue of learners' submissions. `enqueueSubmission` decides in which order they are graded. */
 export const SUBMISSION_QUEUE: JobQueue = {
   event: "graded",
+  table: "submissions",
   claim: leaseSubmission,
-  renew: renewSubmissionLease,
-  release: releaseSubmission,
-  recordCrash: recordSubmissionCrash,
   finish: storeVerdict,
 };
 
 /** Queue of submissions that dry runs of regrades grade again. */
 export const REGRADE_QUEUE: JobQueue = {
   event: "tried",
+  table: "regrade_jobs",
   claim: leaseRegradeJob,
-  renew: renewRegradeLease,
-  release: releaseRegradeJob,
-  recordCrash: recordRegradeCrash,
   finish: finishRegradeJob,
 };

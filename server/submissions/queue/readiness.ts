@@ -1,7 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";
 import { isAnybodyGrading, probeStorage, wasVerdictRejected } from "./heartbeats.ts";
-import { countUngradedSubmissions } from "./queue.ts";
+import { measureQueue } from "./queue.ts";
 
 /** Result of a health check: whether submissions can be stored and graded, and if not, why. */
 export interface Readiness {
@@ -10,8 +10,8 @@ export interface Readiness {
   readonly waiting: number;
   /** The current fault of this process, if any. */
   readonly fault?: "cannot-store" | "cannot-grade";
-  /** A fault of other processes, or a past one. This process should still get requests. */
-  readonly warning?: "no-grader" | "verdict-not-stored";
+  /** A long wait, a past fault, or one of other processes. This process should still get requests. */
+  readonly warning?: "no-grader" | "verdict-not-stored" | "long-wait";
   /** Description of the fault or warning, and how the operator can fix it. */
   readonly reason?: string;
 }
@@ -29,6 +29,7 @@ export interface ReadinessOptions {
 const ANSWER_MS_MAX = 5_000;
 /** Time for which a successful write counts. Anybody can ask, and each write waits for the disk. */
 const PROBE_VALID_MS = 1_000;
+const LONG_WAIT_MS = 120_000;
 
 /** Returns a function that checks whether submissions can be stored and graded. */
 export function createReadinessCheck(
@@ -38,7 +39,8 @@ export function createReadinessCheck(
   const check = async (): Promise<Readiness> => {
     let waiting = 0;
     try {
-      waiting = await countUngradedSubmissions(db);
+      const { queued, running, oldestQueued } = await measureQueue(db);
+      waiting = queued + running;
       if (Math.abs(now() - probedAtMs) >= PROBE_VALID_MS) {
         await probeStorage(db);
         probedAtMs = now();
@@ -48,6 +50,9 @@ export function createReadinessCheck(
       if (verdictFault !== undefined) return describeStorageFault(verdictFault, waiting);
       const isGrading = findChildFault !== undefined || await isAnybodyGrading(db, now());
       if (!isGrading) return { ok: true, waiting, ...NO_GRADER };
+      if (oldestQueued !== null && now() - Date.parse(oldestQueued) > LONG_WAIT_MS) {
+        return { ok: true, waiting, ...LONG_WAIT };
+      }
       return { ok: true, waiting, ...await wasVerdictRejected(db, now()) ? REJECTED_VERDICT : {} };
     } catch (error) {
       return describeStorageFault(findStorageFault(error) ?? "", waiting);
@@ -94,6 +99,12 @@ const REJECTED_VERDICT = {
   reason:
     'The database rejected a verdict in the last 24 hours. Look for "verdict-not-stored" in ' +
     "the graders' log.",
+} as const;
+
+const LONG_WAIT = {
+  warning: "long-wait",
+  reason: `A submission is still in the queue after ${LONG_WAIT_MS / 60_000} minutes. ` +
+    'See "The queue grows" in docs/monitoring.md.',
 } as const;
 
 const NO_GRADER = {

@@ -4,6 +4,7 @@ import { isPostgres } from "@/server/db/in_transaction.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { GRADER_SILENCE_MS_MAX, startGraderHeartbeat } from "./heartbeats.ts";
+import { enqueueSubmission } from "./queue.ts";
 import { createReadinessCheck } from "./readiness.ts";
 
 Deno.test("a process is ready only if the database answers and child processes start", () =>
@@ -52,4 +53,16 @@ Deno.test("a process that only serves pages warns while no other process grades"
     aheadMs = GRADER_SILENCE_MS_MAX;
 
     assert.equal((await check()).warning, "no-grader");
+  }));
+
+Deno.test("a submission that has waited for two minutes causes a warning", () =>
+  withDatabase(async (db) => {
+    const submission = { id: "s1", learnerId: "ada", learnerName: "Ada", slug: "x", source: "" };
+    await enqueueSubmission(db, { ...submission, createdAt: new Date(0).toISOString() });
+    const checkAt = (nowMs: number) =>
+      createReadinessCheck({ db, findChildFault: () => undefined, now: () => nowMs })();
+
+    assert.deepEqual(await checkAt(119_000), { ok: true, waiting: 1 });
+    const { ok, warning } = await checkAt(121_000);
+    assert.deepEqual([ok, warning], [true, "long-wait"]);
   }));

@@ -100,10 +100,10 @@ export class SubmissionProgressHub {
 
   #notify(waiting: readonly UngradedSubmission[]): void {
     const progressById = new Map<string, SubmissionProgress>();
-    let queuePosition = 0;
+    const places = { fast: 0, slow: 0 };
     for (const { id, ...progress } of waiting) {
       const details = progress.state === "queued"
-        ? { place: ++queuePosition }
+        ? { place: ++places[progress.isSlow ? "slow" : "fast"] }
         : this.#progress.get(id);
       progressById.set(id, { ...progress, ...details });
     }

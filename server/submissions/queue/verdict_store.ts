@@ -6,7 +6,7 @@ import type { SubmissionVerdict } from "../grader/verdict.ts";
 import type { GradingCpuMs } from "../grader/verify_verdict.ts";
 import { DebouncedPoller } from "./debounced_poller.ts";
 import { reportRejectedVerdict } from "./heartbeats.ts";
-import { LEASE_MS } from "./leases.ts";
+import { LEASE_MS, renewLease } from "./leases.ts";
 import type { WorkerJob } from "./queues.ts";
 
 const RETRY_MS = 1_000;
@@ -89,7 +89,8 @@ export class VerdictStore {
     for (const [id, entry] of this.#waiting) {
       if (this.#poller.isClosed) return;
       const { queue, workerId } = entry.job;
-      await queue.renew(db, id, { workerId, untilMs: Date.now() + LEASE_MS }).catch(() => {});
+      const lease = { workerId, untilMs: Date.now() + LEASE_MS };
+      await renewLease(db, queue.table, id, lease).catch(() => {});
       if (entry.rejections >= REJECTIONS_MAX) await this.#replaceVerdict(entry);
       if (!await this.#tryToStore(entry)) continue;
       if (this.#waiting.get(id) === entry) this.#waiting.delete(id);

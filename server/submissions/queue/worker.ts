@@ -1,36 +1,31 @@
-import { type Attributes, type Span, SpanStatusCode, trace } from "@opentelemetry/api";
-import type { Database } from "@/server/db/schema.ts";
-import { type GradeOptions, type Grader, GradingAbortedError } from "../grader/grader.ts";
-import {
-  chooseStage,
-  FIRST_LOOK_MS,
-  postponeSubmission,
-  storeFirstFailure,
-} from "./first_failures.ts";
-import { LEASE_MS } from "./leases.ts";
+/**
+ * Decides which programs are graded when. There are two lanes with equally many workers, which
+ * bounds memory. Each job starts in the fast lane. If it runs long, it is marked as slow, and its
+ * worker trades places with an idle one of the slow lane, where it goes on at the lowest priority.
+ * If that lane is full and others wait, the job returns to the queue, to start over in the slow lane.
+ * Nothing interrupts a job there, so each gets its verdict.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { getLanguage } from "@/languages/languages.ts";
+import type { SubmissionVerdict } from "../grader/verdict.ts";
+import { gradeJob, type Grading, type JobOwner, type JobServices } from "./grade_job.ts";
+import { LEASE_MS, markSlow } from "./leases.ts";
+import { isAuthorWaiting } from "./queue.ts";
 import { type JobQueue, REGRADE_QUEUE, SUBMISSION_QUEUE, type WorkerJob } from "./queues.ts";
 import { VerdictStore } from "./verdict_store.ts";
-import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
-import type { SubmissionVerdict } from "../grader/verdict.ts";
-import type { GradingCpuMs } from "../grader/verify_verdict.ts";
-import { repeatDeepCheck } from "../regrades/count_findings.ts";
 
-const HEARTBEAT_MS = 2_000;
-/** Polling interval of an idle worker, for submissions whose lease has expired. */
+/** Polling interval of an idle worker, for slow jobs and those whose lease has expired. */
 const POLL_MS = 1_000;
-/**
- * Maximum number of child processes that a submission may crash. After that, it gets a verdict
- * without grading.
- */
-const CRASHES_MAX = 3;
+/** Time after which a grading is slow. Half of it would catch most correct Rafts in Python. */
+export const SLOW_AFTER_MS = 30_000;
+/** Number of times within that period that a worker checks whether its job should give way. */
+const CHECKS_UNTIL_SLOW = 30;
 
-export interface WorkerOptions {
-  readonly db: Database;
-  readonly grader: Grader;
-  /** Notified when the state of a submission changes. */
-  readonly hub: Pick<SubmissionProgressHub, "report" | "forget" | "reportChange">;
+export interface WorkerOptions extends Omit<JobServices, "verdicts"> {
+  /** Number of workers in each lane. */
   readonly workerCount: number;
-  readonly log: (line: Record<string, unknown>) => void;
+  /** Default: `SLOW_AFTER_MS`. Tests and benchmarks change it. */
+  readonly slowAfterMs?: number;
 }
 
 export interface GradingWorkers {
@@ -44,23 +39,21 @@ export interface GradingWorkers {
 
 /**
  * Starts workers that grade the queue until they are stopped. When no learner is waiting, all but
- * one worker grade dry runs of regrades; that one stays free for the next submission.
+ * one worker in each lane grade dry runs of regrades; that one stays free for the next submission.
  */
 export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
-  const { workerCount, hub } = options;
+  const { workerCount, hub, slowAfterMs = SLOW_AFTER_MS } = options;
   const verdicts = new VerdictStore({ ...options, onStoredLate: () => hub.reportChange() });
-  const team = { verdicts, busyIds: new Set<string>() };
-  const workers = Array.from({ length: workerCount }, (_, index) => {
+  const workers: Worker[] = [];
+  const team = { ...options, slowAfterMs, verdicts, workers };
+  for (let index = 0; index < workerCount; index++) {
     const isForLearners = index === 0 && workerCount > 1;
-    return new Worker(
-      options,
-      team,
-      isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE],
-    );
-  });
+    const queues = isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE];
+    for (const lane of ["fast", "slow"] as const) workers.push(new Worker(team, { lane, queues }));
+  }
   const loops = workers.map((worker) => worker.loop());
   return {
-    wake: () => workers.forEach((worker) => worker.wake()),
+    wake: () => workers.filter(({ lane }) => lane === "fast").forEach((worker) => worker.wake()),
     findVerdictFault: () => verdicts.fault,
     async stop() {
       workers.forEach((worker) => worker.stop());
@@ -72,28 +65,47 @@ export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
 }
 
 /** The state that the workers of one process share. */
-interface WorkerTeam {
-  readonly verdicts: VerdictStore;
-  /** Ids of the workers that are claiming or grading a job. */
-  readonly busyIds: Set<string>;
+interface WorkerTeam extends Required<WorkerOptions>, JobServices {
+  readonly workers: readonly Worker[];
 }
 
-class Worker {
-  readonly #options: WorkerOptions;
-  readonly #verdicts: VerdictStore;
-  readonly #busyIds: Set<string>;
+type Lane = "fast" | "slow";
+
+interface Place {
+  readonly lane: Lane;
   /** Queues in order of priority. */
-  readonly #queues: readonly JobQueue[];
+  readonly queues: readonly JobQueue[];
+}
+
+interface RunningJob {
+  readonly job: WorkerJob;
+  readonly startMs: number;
+  readonly lowerPriority: AbortController;
+  readonly abandon: AbortController;
+  isMarkedSlow: boolean;
+}
+
+class Worker implements JobOwner {
+  readonly #team: WorkerTeam;
   readonly #workerId = crypto.randomUUID();
-  #isStopping = false;
+  #place: Place;
+  /** "overdue": it grades a slow job in the fast lane, and will drop it for any submission. */
+  #state: "idle" | "claiming" | "grading" | "overdue" = "idle";
+  /** The submission for which it has dropped a job. */
+  #nextJob: WorkerJob | undefined;
   #hasWork = false;
   #endWait: () => void = () => {};
+  /** The last error, to log a repeated one only once. */
+  #lastError = "";
+  isStopping = false;
 
-  constructor(options: WorkerOptions, team: WorkerTeam, queues: readonly JobQueue[]) {
-    this.#options = options;
-    this.#verdicts = team.verdicts;
-    this.#busyIds = team.busyIds;
-    this.#queues = queues;
+  constructor(team: WorkerTeam, place: Place) {
+    this.#team = team;
+    this.#place = place;
+  }
+
+  get lane(): Lane {
+    return this.#place.lane;
   }
 
   wake(): void {
@@ -102,51 +114,26 @@ class Worker {
   }
 
   stop(): void {
-    this.#isStopping = true;
+    this.isStopping = true;
     this.wake();
   }
 
   async loop(): Promise<void> {
-    const { log } = this.#options;
-    // The last error, to log a repeated one only once.
-    let lastError = "";
-    while (!this.#isStopping) {
+    while (!this.isStopping) {
       this.#hasWork = false;
       try {
-        const job = await this.#claim();
-        if (job === undefined) await this.#wait();
-        else await this.#grade(job);
-        lastError = "";
+        if (!await this.#gradeNext(this.#place.queues)) await this.wait();
+        this.#lastError = "";
       } catch (error) {
         // The database did not answer. Log it and try again.
-        if (String(error) !== lastError) {
-          lastError = String(error);
-          log({ level: "error", event: "worker-failed", error: lastError });
-        }
-        await this.#wait();
+        this.#logError(error);
+        await this.wait();
       }
     }
   }
 
-  async #claim(queues = this.#queues): Promise<WorkerJob | undefined> {
-    const { db, grader: { slugs }, workerCount } = this.#options;
-    if (this.#verdicts.isFull) return undefined;
-    this.#busyIds.add(this.#workerId);
-    // The last free worker skips the learners that the others are grading, so no learner takes all.
-    const isLastFree = this.#busyIds.size === workerCount;
-    const busyWorkerIds = [...this.#busyIds].filter((id) => isLastFree && id !== this.#workerId);
-    for (const queue of queues) {
-      const nowMs = Date.now();
-      const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
-      const leasedSubmission = await queue.claim(db, { ...lease, slugs, busyWorkerIds });
-      if (leasedSubmission !== undefined) {
-        return { ...leasedSubmission, queue, workerId: this.#workerId };
-      }
-    }
-  }
-
-  async #wait(): Promise<void> {
-    this.#busyIds.delete(this.#workerId);
+  async wait(): Promise<void> {
+    this.#state = "idle";
     if (this.#hasWork) return;
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, POLL_MS);
@@ -157,128 +144,125 @@ class Worker {
     });
   }
 
-  async #grade(claimed: WorkerJob): Promise<void> {
-    const { db, grader, hub, log } = this.#options;
-    hub.reportChange();
-    const heartbeat = setInterval(() => {
-      const lease = { workerId: this.#workerId, untilMs: Date.now() + LEASE_MS };
-      claimed.queue.renew(db, claimed.id, lease).catch((error) =>
-        log({ level: "warn", event: "heartbeat-failed", error: String(error) })
-      );
-    }, HEARTBEAT_MS);
+  async gradeWaitingSubmissions(): Promise<void> {
+    while (!this.isStopping) {
+      if (!await this.#gradeNext([SUBMISSION_QUEUE])) break;
+    }
+    this.#state = "grading";
+  }
+
+  async supervise(job: WorkerJob, grading: Grading): Promise<SubmissionVerdict> {
+    const lowerPriority = new AbortController();
+    const abandon = new AbortController();
+    const ended = new AbortController();
+    const isMarkedSlow = this.lane === "slow";
+    if (isMarkedSlow) lowerPriority.abort();
+    const running = { job, startMs: performance.now(), lowerPriority, abandon, isMarkedSlow };
+    const watching = this.#watch(running, ended.signal);
     try {
-      const attributes = { "truthlab.exercise": claimed.slug, "truthlab.submission": claimed.id };
-      await withSpan("grade", attributes, async (span) => {
-        let cpuMs: GradingCpuMs | undefined;
-        const verdict = await grader.grade(claimed.slug, claimed.source, {
-          language: claimed.language,
-          onProgress: (progress) => hub.report(claimed.id, progress),
-          onCpu: (times) => cpuMs = times,
-          ...await this.#planFirstFailure(claimed),
-        });
-        span.setAttributes(createSpanAttributes(verdict));
-        const finding = claimed.countsDeepCheck && verdict.verdict === "passed"
-          ? await repeatDeepCheck(grader, claimed, () => this.#gradeWaitingSubmissions())
-          : undefined;
-        await this.#verdicts.store(claimed, finding ?? verdict, cpuMs);
-      });
-    } catch (error) {
-      if (!(error instanceof GradingAbortedError)) throw error;
-      await this.#handleAbortedGrading(claimed, error);
+      return await grading({ lowerPriority: lowerPriority.signal, abandon: abandon.signal });
     } finally {
-      clearInterval(heartbeat);
-      hub.forget(claimed.id);
+      ended.abort();
+      await watching;
     }
   }
 
-  async #gradeWaitingSubmissions(): Promise<void> {
-    while (!this.#isStopping) {
-      const job = await this.#claim([SUBMISSION_QUEUE]);
-      if (job === undefined) return;
-      await this.#grade(job);
+  /** Returns false if there was no job. */
+  async #gradeNext(queues: readonly JobQueue[]): Promise<boolean> {
+    this.#state = "claiming";
+    const job = this.#nextJob ?? await this.#claim(queues);
+    this.#nextJob = undefined;
+    if (job === undefined) return false;
+    this.#state = "grading";
+    await gradeJob(this.#team, job, this);
+    return true;
+  }
+
+  async #claim(queues: readonly JobQueue[]): Promise<WorkerJob | undefined> {
+    const { db, grader: { slugs }, verdicts } = this.#team;
+    if (verdicts.isFull) return undefined;
+    const isSlow = this.lane === "slow";
+    // The last free worker skips the learners that the others are grading, so no learner takes all.
+    const others = this.#listOthers("fast");
+    const isLastFree = others.every((other) => ["claiming", "grading"].includes(other.#state));
+    const busyWorkerIds = isLastFree && !isSlow ? others.map((other) => other.#workerId) : [];
+    for (const queue of queues) {
+      const nowMs = Date.now();
+      const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
+      const leased = await queue.claim(db, { ...lease, slugs, busyWorkerIds, isSlow });
+      if (leased !== undefined) return { ...leased, queue, workerId: this.#workerId };
     }
   }
 
-  /** Returns the options that show a learner's first failure early. Nobody waits for a regrade's. */
-  async #planFirstFailure({ id, slug, queue }: WorkerJob): Promise<GradeOptions> {
-    const { db, hub, log } = this.#options;
-    if (queue !== SUBMISSION_QUEUE) return {};
-    const { isFirstLook, needsFirstFailure } = await chooseStage(db, id, Date.now());
-    if (!needsFirstFailure) return {};
-    return {
-      firstLookMs: isFirstLook ? FIRST_LOOK_MS : undefined,
-      onFirstFailure: (failure, cpuMs) =>
-        storeFirstFailure(db, id, this.#workerId, failure).then(
-          () => {
-            hub.reportChange();
-            log({ level: "info", event: "first-failure", submission: id, slug, cpuMs });
-          },
-          (error) => log({ level: "warn", event: "first-failure-lost", error: String(error) }),
-        ),
-    };
+  async #watch(running: RunningJob, signal: AbortSignal): Promise<void> {
+    const intervalMs = this.#team.slowAfterMs / CHECKS_UNTIL_SLOW;
+    while (this.#nextJob === undefined) {
+      await sleep(intervalMs, undefined, { signal }).catch(() => {});
+      if (signal.aborted || this.isStopping) return;
+      await this.#giveWayIfDue(running).catch((error) => this.#logError(error));
+    }
   }
 
-  async #handleAbortedGrading(claimed: WorkerJob, reason: GradingAbortedError): Promise<void> {
-    const { db, grader, log } = this.#options;
-    const { kind, message } = reason;
-    const { queue } = claimed;
-    if (kind === "postponed") return await postponeSubmission(db, claimed.id, this.#workerId);
-    if (this.#isStopping || kind === "abandoned") {
-      return await queue.release(db, claimed.id, this.#workerId);
+  async #giveWayIfDue(running: RunningJob): Promise<void> {
+    const { db, hub, log, slowAfterMs } = this.#team;
+    const { job, startMs, lowerPriority, abandon } = running;
+    const elapsedMs = performance.now() - startMs;
+    if (elapsedMs >= slowAfterMs && !running.isMarkedSlow) {
+      await markSlow(db, job.queue.table, job.id);
+      running.isMarkedSlow = true;
+      hub.reportChange();
+      log({ level: "info", event: "slow", submission: job.id, slug: job.slug });
     }
-    log({ level: "error", event: `child ${kind}`, submission: claimed.id, reason: message });
-    if (kind === "not started") {
-      // Release the submission, which is not at fault. It waits until this machine can start
-      // processes again.
-      await queue.release(db, claimed.id, this.#workerId);
-      return await this.#wait();
-    }
-    await queue.recordCrash(db, claimed.id);
-    if (claimed.deaths + 1 < CRASHES_MAX) {
-      return await queue.release(db, claimed.id, this.#workerId);
-    }
-    const { slug, source, language } = claimed;
-    const verdict = await grader.createUngradedVerdict(slug, source, GAVE_UP_MESSAGE, language);
-    await this.#verdicts.store(claimed, verdict);
+    if (this.lane === "slow") return;
+    if (!running.isMarkedSlow && !await this.#holdsUpAuthor(job)) return;
+    if (this.#moveToSlowLane(job)) return lowerPriority.abort();
+    if (elapsedMs < this.#computeOverdueMs(job)) return;
+    this.#state = "overdue";
+    const mayBeFree = (other: Worker) =>
+      other.#state === "claiming" || other.#state === "idle" && other.lane === "fast";
+    if (this.#team.workers.some(mayBeFree)) return;
+    // Claiming first means that one job is dropped for each that waits, in all processes together.
+    this.#nextJob = await this.#claim([SUBMISSION_QUEUE]);
+    if (this.#nextJob === undefined) return;
+    log({ level: "info", event: "set-aside", submission: job.id, slug: job.slug });
+    abandon.abort();
   }
-}
 
-/** Returns a span's attributes: the outcome, and the duration of each phase in milliseconds. */
-function createSpanAttributes(
-  { verdict, stats }: SubmissionVerdict,
-): Record<string, string | number> {
-  const phaseTimes = Object.entries(stats.times ?? {});
-  return {
-    "truthlab.verdict": verdict,
-    ...Object.fromEntries(phaseTimes.map(([part, ms]) => [`truthlab.${part}_ms`, ms])),
-  };
-}
+  /** Returns whether the last free worker is skipping the author's next program because of this one. */
+  async #holdsUpAuthor({ id, queue }: WorkerJob): Promise<boolean> {
+    const hasIdleWorker = this.#listOthers("fast").some((other) => other.#state === "idle");
+    return hasIdleWorker && queue === SUBMISSION_QUEUE && await isAuthorWaiting(this.#team.db, id);
+  }
 
-/**
- * Reason that learners read after several crashes. If the grader itself fails, they read
- * `GRADER_ERROR_MESSAGE` in `server/submissions/grader/grader.ts`.
- */
-const GAVE_UP_MESSAGE =
-  `The grader crashed ${CRASHES_MAX} times on this program, for an unknown reason. ` +
-  "The instructors can see it.";
+  /** Trades places with an idle worker. Returns false if there is none. */
+  #moveToSlowLane({ queue }: WorkerJob): boolean {
+    const other = this.#listOthers("slow")
+      .find((other) => other.#state === "idle" && other.#place.queues.includes(queue));
+    if (other === undefined) return false;
+    [this.#place, other.#place] = [other.#place, this.#place];
+    other.wake();
+    return true;
+  }
 
-/**
- * Records duration and result of some work as an OpenTelemetry span. Deno exports spans if it runs
- * with OTEL_DENO=true; otherwise this records nothing.
- */
-async function withSpan<Result>(
-  name: string,
-  attributes: Attributes,
-  work: (span: Span) => Promise<Result>,
-): Promise<Result> {
-  return await trace.getTracer("truthlab").startActiveSpan(name, { attributes }, async (span) => {
-    try {
-      return await work(span);
-    } catch (error) {
-      span.setStatus({ code: SpanStatusCode.ERROR, message: String(error) });
-      throw error;
-    } finally {
-      span.end();
+  /**
+   * Returns the time after which a job may be dropped. That wastes its work, so an ordinary program
+   * must not get this far, even in a slow language or with fewer cores than workers.
+   */
+  #computeOverdueMs({ language }: WorkerJob): number {
+    const { slowAfterMs, workerCount } = this.#team;
+    const workersPerCore = Math.max(1, workerCount / navigator.hardwareConcurrency);
+    return slowAfterMs * getLanguage(language).cpuFactor * workersPerCore;
+  }
+
+  #listOthers(lane: Lane): Worker[] {
+    return this.#team.workers.filter((other) => other !== this && other.lane === lane);
+  }
+
+  #logError(cause: unknown): void {
+    const error = String(cause);
+    if (error !== this.#lastError) {
+      this.#team.log({ level: "error", event: "worker-failed", error });
     }
-  });
+    this.#lastError = error;
+  }
 }

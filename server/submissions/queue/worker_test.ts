@@ -3,7 +3,7 @@ import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
 import { rejectRows } from "@/tests/support/storage/reject_rows.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import { enqueueSubmission, leaseSubmission } from "./queue.ts";
+import { enqueueSubmission, leaseSubmission, listUngradedSubmissions } from "./queue.ts";
 import { createReadinessCheck } from "./readiness.ts";
 import { createRegrade } from "../regrades/regrades.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -13,6 +13,8 @@ import type { SubmissionVerdict } from "../grader/verdict.ts";
 import { SubmissionProgressHub } from "./submission_progress_hub.ts";
 import { type GradingWorkers, startGradingWorkers } from "./worker.ts";
 
+const NEVER_MS = 24 * 3_600_000;
+
 type Line = Record<string, unknown>;
 
 /** A queue with a fake grader, and the log of its workers. */
@@ -20,28 +22,34 @@ interface WorkerTest {
   readonly db: Database;
   submit(id: string, learnerId?: string): Promise<void>;
   start(grade: Grader["grade"], count?: number, checkSlice?: Grader["checkSlice"]): GradingWorkers;
+  /** Grades at once, except for programs named "slow…", which stay in `held` until they end. */
+  readonly holdSlow: Grader["grade"];
+  readonly held: Map<string, { finish(): void; end(): void; isLow(): boolean }>;
   /** Resolves with the first log line about an event, or the given number of them. */
   logged(event: string, count?: number): Promise<Line>;
 }
 
-async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promise<void> {
+async function withWorkers(
+  body: (context: WorkerTest) => Promise<void>,
+  slowAfterMs = NEVER_MS,
+): Promise<void> {
   const scratch = await createTestStorage();
   const db = await openDatabase(scratch.dataDir, scratch.url);
   const lines: Line[] = [];
-  let checkLines = () => {};
   let workers: GradingWorkers | undefined;
   const hub = new SubmissionProgressHub({ db, log: () => {} });
   const logged = (event: string, count = 1) =>
-    new Promise<Line>((resolve) => {
-      checkLines = () => {
-        const matching = lines.filter((line) => line.event === event);
-        if (matching.length >= count) resolve(matching[count - 1]);
-      };
-      checkLines();
-    });
-  const log = (line: Line) => {
-    lines.push(line);
-    checkLines();
+    waitUntil(`${event} is logged`, () => lines.filter((line) => line.event === event)[count - 1]);
+  const log = (line: Line) => void lines.push(line);
+  const held: WorkerTest["held"] = new Map();
+  const holdSlow: Grader["grade"] = async (slug, source, { signals } = {}) => {
+    if (!source.startsWith("slow")) return verdictOf(slug, "passed");
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    const end = () => reject(new GradingAbortedError("abandoned", ""));
+    signals!.abandon.onabort = end;
+    held.set(source, { finish: resolve, end, isLow: () => signals!.lowerPriority.aborted });
+    await promise.finally(() => held.delete(source));
+    return verdictOf(slug, "passed");
   };
   const start: WorkerTest["start"] = (
     grade,
@@ -63,9 +71,9 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
       childCounts: () => ({ started: 0, died: 0, notStarted: 0 }),
       findFault: () => Promise.resolve(undefined),
       fault: () => undefined,
-      close: () => Promise.resolve(),
+      close: () => Promise.resolve(held.forEach(({ end }) => end())),
     };
-    return workers = startGradingWorkers({ db, grader, hub, workerCount: count, log });
+    return workers = startGradingWorkers({ db, grader, hub, workerCount: count, slowAfterMs, log });
   };
   const submit = (id: string, learnerId = "ada") =>
     enqueueSubmission(db, {
@@ -77,7 +85,7 @@ async function withWorkers(body: (context: WorkerTest) => Promise<void>): Promis
       createdAt: "",
     });
   try {
-    await body({ db, submit, start, logged });
+    await body({ db, submit, start, logged, held, holdSlow });
   } finally {
     await workers?.stop();
     await db.destroy();
@@ -340,3 +348,75 @@ Deno.test("a learner's slow programs leave a worker for everybody else", () =>
     assert.deepEqual(order, ["a1", "b1", "b2"]);
     await logged("graded", 4);
   }));
+
+const SOON_MS = 150;
+
+function listPriorities({ held }: WorkerTest): string[] {
+  return [...held].map(([id, { isLow }]) => `${id} ${isLow() ? "low" : "normal"}`).sort();
+}
+
+Deno.test("a slow program goes on at a low priority, and the next is set aside only for another", () =>
+  withWorkers(async (context) => {
+    const { db, submit, start, logged, held, holdSlow } = context;
+    for (const id of ["slow1", "slow2"]) await submit(id, id);
+    start(holdSlow);
+    await logged("slow", 2);
+    assert.deepEqual(listPriorities(context), ["slow1 low", "slow2 normal"]);
+
+    await submit("t1", "slow2");
+
+    assert.equal((await logged("graded")).submission, "t1");
+    assert.deepEqual(await listUngradedSubmissions(db), [
+      { id: "slow1", state: "running", isSlow: true },
+      { id: "slow2", state: "queued", isSlow: true },
+    ]);
+    held.get("slow1")!.finish();
+    await waitUntil("the other starts over", () => held.has("slow2"));
+    assert.deepEqual(listPriorities(context), ["slow2 low"]);
+    held.get("slow2")!.finish();
+    await logged("graded", 3);
+  }, SOON_MS));
+
+Deno.test("many slow programs take bounded room, and hold up nobody after a restart", () =>
+  withWorkers(async (context) => {
+    const { submit, start, logged, held, holdSlow } = context;
+    for (let count = 1; count <= 7; count++) await submit(`slow${count}`, `learner${count}`);
+    const workers = start(holdSlow, 2);
+    await logged("slow", 7);
+    assert.equal(held.size, 4);
+    await workers.stop();
+    await submit("t1");
+
+    start(holdSlow, 2);
+
+    await logged("graded");
+    await waitUntil("the slow lane is full", () => held.size >= 2);
+    assert.deepEqual(listPriorities(context), ["slow1 low", "slow2 low"]);
+  }, SOON_MS));
+
+Deno.test("a learner's newer program need not wait until the older one counts as slow", () =>
+  withWorkers(async (context) => {
+    const { db, submit, start, logged, held, holdSlow } = context;
+    await submit("slow1");
+    start(holdSlow, 2);
+    await waitUntil("the first is being graded", () => held.size === 1);
+
+    await submit("t1");
+
+    await logged("graded");
+    assert.deepEqual(listPriorities(context), ["slow1 low"]);
+    assert.deepEqual(await listUngradedSubmissions(db), [{ id: "slow1", state: "running" }]);
+  }, 60_000));
+
+Deno.test("slow dry runs give way to a learner, even with a single worker", () =>
+  withWorkers(async (context) => {
+    const { submit, start, logged, holdSlow } = context;
+    await beginDryRun(context);
+    start((slug, source, options) => holdSlow(slug, source.replace("t", "slow"), options));
+    await logged("slow", 2);
+
+    await submit("s1");
+
+    await logged("graded", 3);
+    assert.deepEqual(listPriorities(context), ["slow1 low"]);
+  }, SOON_MS));

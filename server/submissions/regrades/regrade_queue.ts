@@ -5,7 +5,6 @@
 import { sql } from "kysely";
 import { compareVerdicts } from "@/lib/verdict_change.ts";
 import type { Lease, LeasedSubmission, LeaseOptions, NewVerdict } from "../queue/queue.ts";
-import { recordCrash, releaseLease, renewLease } from "../queue/leases.ts";
 import type { Database, RegradeTable } from "@/server/db/schema.ts";
 import { inTransaction, isPostgres } from "@/server/db/in_transaction.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
@@ -24,7 +23,7 @@ export async function leaseRegradeJob(
   db: Database,
   options: LeaseOptions,
 ): Promise<LeasedSubmission | undefined> {
-  const { workerId, nowMs, untilMs, slugs } = options;
+  const { workerId, nowMs, untilMs, slugs, isSlow = false } = options;
   const job = await db.updateTable("regrade_jobs")
     .set({
       state: "running",
@@ -46,6 +45,7 @@ export async function leaseRegradeJob(
             each("waiting.lease_until_ms", "<", nowMs),
           ])
         )
+        .where("waiting.is_slow", "=", Number(isSlow))
         .orderBy("waiting.regrade_id")
         .orderBy("waiting.id")
         .limit(1)
@@ -77,24 +77,6 @@ export async function hasRegradeJobs(db: Database, slugs: readonly string[]): Pr
   )
     .where("state", "<>", DONE_STATE).select("id").limit(1).executeTakeFirst();
   return job !== undefined;
-}
-
-/** Extends the lease of a running job. Returns false if another grader has taken over. */
-export function renewRegradeLease(
-  db: Database,
-  id: string,
-  lease: { readonly workerId: string; readonly untilMs: number },
-): Promise<boolean> {
-  return renewLease(db, "regrade_jobs", id, lease);
-}
-
-/** Puts a job back into the queue, without a verdict. */
-export function releaseRegradeJob(db: Database, id: string, workerId: string): Promise<void> {
-  return releaseLease(db, "regrade_jobs", id, workerId);
-}
-
-export function recordRegradeCrash(db: Database, id: string): Promise<void> {
-  return recordCrash(db, "regrade_jobs", id);
 }
 
 /**

@@ -11,12 +11,8 @@ import { joinCohort, removeMember } from "@/server/classes/roster/members.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
 import { enqueueSubmission, leaseSubmission, storeVerdict } from "../queue/queue.ts";
-import {
-  finishRegradeJob,
-  leaseRegradeJob,
-  releaseRegradeJob,
-  renewRegradeLease,
-} from "./regrade_queue.ts";
+import { releaseLease, renewLease } from "../queue/leases.ts";
+import { finishRegradeJob, leaseRegradeJob } from "./regrade_queue.ts";
 import {
   cancelRegrade,
   countVerdictChanges,
@@ -204,12 +200,12 @@ Deno.test("a dry run continues after a grader dies, and stops when it is cancell
     const takenJob = (await leaseRegradeJob(db, { workerId: "w", nowMs: 101, untilMs: 200 }))!;
     assert.equal(takenJob.id, lostJob.id);
     assert.equal(
-      await renewRegradeLease(db, lostJob.id, { workerId: "dead", untilMs: 900 }),
+      await renewLease(db, "regrade_jobs", lostJob.id, { workerId: "dead", untilMs: 900 }),
       false,
     );
     const lateVerdict = createVerdict("passed", 100, NOW.graderHash);
     assert.equal(await finishRegradeJob(db, lostJob.id, "dead", lateVerdict), false);
-    await releaseRegradeJob(db, takenJob.id, "w");
+    await releaseLease(db, "regrade_jobs", takenJob.id, "w");
 
     assert.equal(await cancelRegrade(db, id, "eve"), true);
     assert.equal(await leaseRegradeJob(db, LEASE), undefined);
