@@ -24,7 +24,8 @@ const HELP = `Runs the benchmarks of engine, grader and exercises, one at a time
           only check that the server's memory stays constant over N submissions, ten per second
   --against FOLDER
           only compare with another checkout: the CPU time of passing and wrong programs, and the site
-          under load. Names select exercises, and leave out the load
+          under load. Names select exercises, and leave out the load. The name "waits" compares
+          the waits behind slow programs instead
 
 Ratios, counts and sizes have targets. Times and rates are only reported. A benchmark that misses a
 ratio runs once more. One that needs a missing program is skipped, and says what to install.
@@ -124,6 +125,9 @@ async function selectTasks(
     const slugs = (await listExerciseSlugs(Deno.cwd()))
       .filter((slug) => otherSlugs.includes(slug) && startsWithAny(slug, namePrefixes));
     const folder = await Deno.realPath(against);
+    if (namePrefixes.join() === "waits") {
+      return [["waits", ["against", folder, "waits", "gcounter"]]];
+    }
     return COMPARISONS
       .filter((part) => slugs.length > 0 && (part !== "load" || namePrefixes.length === 0))
       .map((part) => [`against-${part}`, ["against", folder, part, ...slugs]]);

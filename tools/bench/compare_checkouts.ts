@@ -3,12 +3,14 @@ import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms } from "../check/grade_programs.ts";
 import { type Benchmark, median } from "./benchmark.ts";
 import type { BenchmarkResult } from "./benchmark_result.ts";
+import { compareWaits } from "./benchmarks/waits.ts";
 import { runProgram } from "./run_program.ts";
 
 /** The parts of a comparison. Each runs in a process of its own. */
 export const COMPARISONS = ["passing", "wrong", "load"] as const;
 
-export type Comparison = (typeof COMPARISONS)[number];
+/** "waits" runs only on request, since it needs a checkout of 1.4.0 or later. */
+export type Comparison = (typeof COMPARISONS)[number] | "waits";
 
 /** The commit that the targets refer to. */
 const BASELINE = "b3987603";
@@ -30,6 +32,7 @@ export async function compareCheckouts(
   // The first command in a checkout builds it and fills Deno's caches.
   const warmUp = ["task", "--quiet", "grade", slugs[0], `solutions/${slugs[0]}/solution.ts`];
   for (const root of [ROOT, otherRoot]) await runProgram([Deno.execPath(), ...warmUp], root);
+  if (comparison === "waits") return await compareWaits(otherRoot);
   const programs = await listPrograms(slugs, comparison);
   const roundCount = Math.ceil(MEASUREMENTS_MIN / programs.length);
   const method = "CPU time of both child processes, here over there. The checkouts take turns; " +
@@ -62,7 +65,7 @@ interface ComparedProgram {
 /** Lists each exercise's solution, or else its middle mutant and a half-finished program. */
 async function listPrograms(
   slugs: readonly string[],
-  comparison: Exclude<Comparison, "load">,
+  comparison: "passing" | "wrong",
 ): Promise<ComparedProgram[]> {
   return (await readExerciseFolders(slugs)).map(listTestPrograms).flatMap((programs) => {
     const { slug, source } = programs.find(({ kind }) => kind === "solution")!;
