@@ -1,7 +1,7 @@
 import { collectOutput, computeTaskPermissions, type TestSite } from "@/tests/server/start_site.ts";
 
 /** A process of `deno task grader`. */
-export interface GraderProcess extends Pick<TestSite, "printed" | "hasEnded" | "signal"> {
+export interface GraderProcess extends Pick<TestSite, "pid" | "printed" | "hasEnded" | "signal"> {
   /** Resolves when the output matches. */
   until(pattern: RegExp): Promise<unknown>;
   /** Stops it gracefully, so that it releases its submissions, and resolves with its exit code. */
@@ -31,6 +31,7 @@ export async function startGrader(
   };
   await output.find(/^Grading\./m);
   return {
+    pid: process.pid,
     until: output.find,
     printed: output.text,
     hasEnded: output.hasEnded,

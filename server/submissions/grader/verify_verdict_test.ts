@@ -280,6 +280,20 @@ Deno.test("gradeAndVerify() keeps the failures of a program that runs out later"
   assert.deepEqual(new Set(verdicts), new Set(["failed true", "not run false"]));
 });
 
+Deno.test("gradeAndVerify() gives no verdict if it is abandoned before it has kept the failures", () =>
+  withPool(async (pool) => {
+    const abandon = new AbortController();
+    const signals = { abandon: abandon.signal, lowerPriority: new AbortController().signal };
+    const run: VerificationRequest["run"] = async (job, hooks) => {
+      const outcome = await pool.run(job, { ...hooks, signals });
+      abandon.abort();
+      return job.confirm ? outcome : { kind: "ran out", limit: "time", reason: "" };
+    };
+
+    const job = { slug: SLUG, source: WRONG, seed: 7 };
+    assert.equal((await gradeAndVerify({ run, job, summary })).kind, "abandoned");
+  }));
+
 Deno.test("gradeAndVerify() reports no first failure that a second child does not confirm", () =>
   withPool(async (pool) => {
     const reported: CheckResult[] = [];

@@ -6,6 +6,7 @@ import { type GradedProgram, storeGraded } from "@/tests/support/storage/store_g
 import { rejectRows } from "@/tests/support/storage/reject_rows.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { GradingAbortedError } from "../grader/grader.ts";
+import { markSlow } from "../queue/leases.ts";
 import { enqueueSubmission } from "../queue/queue.ts";
 import { leaseNamingJob } from "./naming_queue.ts";
 import { NamingWorker } from "./naming_worker.ts";
@@ -120,6 +121,9 @@ Deno.test("NamingWorker starts nothing while a learner waits for a verdict", () 
     await work();
 
     assert.deepEqual(sources, []);
+    await markSlow(db, "submissions", "s");
+    await work();
+    assert.deepEqual(sources, ["forgets"], "a slow program holds up nobody's hint");
   }));
 
 Deno.test("NamingWorker does not wait for a submission to a removed exercise", () =>

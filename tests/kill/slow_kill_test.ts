@@ -1,0 +1,66 @@
+import assert from "node:assert/strict";
+import { openDatabase } from "@/server/db/open_database.ts";
+import { listUngradedSubmissions } from "@/server/submissions/queue/queue.ts";
+import { startGrader } from "@/tests/postgres/start_grader.ts";
+import { startSite } from "@/tests/server/start_site.ts";
+import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
+import { STUCK_LINE } from "@/tests/support/stuck_program.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
+
+const SOLUTION = await Deno.readTextFile("solutions/gcounter/solution.ts");
+
+async function listProcesses() {
+  const args = ["--core=0", "ps", "-e", "-o", "pid=,ppid=,ni=,stat=,comm="];
+  const { stdout } = await new Deno.Command("prlimit", { args }).output();
+  return new TextDecoder().decode(stdout).trim().split("\n").map((line) => {
+    const [pid, parent, niceness, state, name] = line.trim().split(/\s+/);
+    return { pid: Number(pid), parent: Number(parent), niceness: Number(niceness), state, name };
+  }).filter(({ state }) => !state.startsWith("Z"));
+}
+
+async function listDescendants(pids: number[]) {
+  const all = await listProcesses();
+  const listBelow = (pid: number): typeof all =>
+    all.filter(({ parent }) => parent === pid).flatMap((each) => [each, ...listBelow(each.pid)]);
+  return pids.flatMap(listBelow);
+}
+
+Deno.test("gradings that have given way get one verdict each after a kill, and leave no process", async () => {
+  await using cleanup = new AsyncDisposableStack();
+  const { dataDir, url } = cleanup.adopt(await createTestStorage(), (each) => each.remove());
+  const db = cleanup.adopt(await openDatabase(dataDir, url), (db) => db.destroy());
+  const settings = { GRADERS: "1", DATA_DIR: dataDir, ...url && { DATABASE_URL: url } };
+  await using firstLife = new AsyncDisposableStack();
+  const site = firstLife.adopt(await startSite(dataDir, settings), (site) => site.kill());
+  const grader = firstLife.adopt(await startGrader(settings), (grader) => grader.kill());
+  const listVerdicts = async () =>
+    (await db.selectFrom("verdicts").select("verdict").execute()).map(({ verdict }) => verdict);
+  for (const source of [...Array(4).fill(STUCK_LINE + SOLUTION), SOLUTION]) {
+    const response = await fetch(`${site.url}/api/submissions`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify({ slug: "gcounter", source }),
+    });
+    assert.equal(response.status, 201, await response.text());
+  }
+  await waitUntil("the last program has overtaken", async () => (await listVerdicts()).length > 0);
+  const states = (await listUngradedSubmissions(db)).map(({ state }) => state);
+  assert.deepEqual(states.sort(), ["queued", "running", "running", "running"]);
+  const children = await listDescendants([site.pid, grader.pid]);
+  assert.ok(
+    children.filter(({ name, niceness }) => name === "deno" && niceness === 19).length >= 2,
+  );
+
+  await firstLife.disposeAsync();
+
+  const pids = new Set(children.map(({ pid }) => pid));
+  await waitUntil(
+    "all have ended",
+    async () => !(await listProcesses()).some(({ pid }) => pids.has(pid)),
+  );
+  // A stuck program would take eight minutes. A syntax error needs no spare CPU, even in the slow lane.
+  await db.updateTable("submissions").set({ source: "{" }).execute();
+  cleanup.adopt(await startGrader(settings), (grader) => grader.stop());
+  await waitUntil("all is graded", async () => (await listUngradedSubmissions(db)).length === 0);
+  assert.deepEqual((await listVerdicts()).sort(), [...Array(4).fill("not gradable"), "passed"]);
+});
