@@ -33,21 +33,21 @@ export const handler = define.handlers({
   },
 });
 
-export default define.page<typeof handler>(({ data: { stops, failure } }) => (
+export default define.page<typeof handler>(({ data: { stops, failure }, state }) => (
   <>
     <PageHead
       title="Truthlab: how machines agree on what is true"
       isWholeTitle
       about="An interactive course on distributed systems: crash a live cluster, write Raft, a CRDT and a vector clock in TypeScript or Python, and watch a hostile simulator try to break them."
     />
-    <Hero core={stops.filter(isInCore)} />
+    <Hero core={stops.filter(isInCore)} isClosed={state.services.isMembersOnly} />
     <CoreOverview stops={stops} />
     <TrackOverview stops={stops} />
     {failure && <ExampleVerdict failure={failure} />}
   </>
 ));
 
-function Hero({ core }: { core: readonly LearnerStop[] }) {
+function Hero({ core, isClosed }: { core: readonly LearnerStop[]; isClosed?: boolean }) {
   const hours = Math.round(sumMinutes(core) / 30) / 2;
   const election = core.find(({ entranceOf }) => entranceOf === RAFT_TRACK.id)!;
   return (
@@ -73,7 +73,7 @@ function Hero({ core }: { core: readonly LearnerStop[] }) {
         <p>
           The core takes about {hours}{" "}
           hours, code included, all in your browser. You need some TypeScript, JavaScript or Python,
-          and no account.
+          and {isClosed ? "an account to submit programs" : "no account"}.
         </p>
         <div class="mt-3 flex items-center gap-3">
           Write and read code in <ChooseLanguage />

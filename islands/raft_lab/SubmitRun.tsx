@@ -1,9 +1,15 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { fitsTaskRunLimits, TASK_RUN_TOO_LONG_MESSAGE } from "@/lib/task_run_limits.ts";
+import { saveStopDone } from "../chapter/progress.ts";
 import type { Simulation, TimedAction } from "../figures/kit/scene/simulation.ts";
 import { refreshPath } from "../path/use_path.ts";
-import { submitTaskRun, type TaskStanding } from "../workspace/api_client.ts";
+import {
+  ApiError,
+  readTaskSolution,
+  submitTaskRun,
+  type TaskStanding,
+} from "../workspace/api_client.ts";
 import { formatStepCount } from "./describe_steps.ts";
 import { LabResult } from "./LabResult.tsx";
 import { encodeActions } from "./timed_actions.ts";
@@ -31,14 +37,20 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
   const canSave = !isSolution && fitsTaskRunLimits(actions);
   const [isSaving, setIsSaving] = useState(isOwn && canSave);
   const [standing, setStanding] = useState<TaskStanding>();
-  const [failure, setFailure] = useState(canSave || isSolution ? "" : TASK_RUN_TOO_LONG_MESSAGE);
+  const [note, setNote] = useState(canSave || isSolution ? "" : TASK_RUN_TOO_LONG_MESSAGE);
+  const [localWin, setLocalWin] = useState<{ readonly mistake?: string }>();
   const save = async () => {
     setIsSaving(true);
     try {
       setStanding(await submitTaskRun(task, encodeActions(actions)));
       refreshPath();
     } catch (error) {
-      setFailure(`Your run is not saved. ${(error as Error).message}`);
+      // A closed site stores no run of a stranger.
+      if (error instanceof ApiError && error.status === 403) {
+        saveStopDone(`break/${task}`);
+        setLocalWin(await readTaskSolution(task).catch(() => ({})));
+        setNote("This browser remembers your win. Only members of this site can set records.");
+      } else setNote(`Your run is not saved. ${(error as Error).message}`);
     }
     setIsSaving(false);
   };
@@ -46,10 +58,11 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
     if (isSaving) save();
   }, []);
   const stepsText = formatStepCount(actions.length);
-  const status = isSaving ? "Saving your run." : standing ? describeStanding(standing) : failure;
+  const status = isSaving ? "Saving your run." : standing ? describeStanding(standing) : note;
+  const win = standing ?? localWin;
   return (
     <LabResult scrollKey={status}>
-      <div role="status" class={isOwn || standing ? "lab-outcome lab-won" : "lab-outcome"}>
+      <div role="status" class={isOwn || win ? "lab-outcome lab-won" : "lab-outcome"}>
         <h2>
           {isSolution
             ? "That was our run. Start again, and break it yourself."
@@ -57,18 +70,16 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
             ? `You broke it in ${stepsText}!`
             : `This run breaks it in ${stepsText}.`}
         </h2>
-        {standing && (
+        {win?.mistake && (
           <p>
-            <strong>The mistake:</strong> {standing.mistake}
+            <strong>The mistake:</strong> {win.mistake}
           </p>
         )}
         <p>{status}</p>
       </div>
       {!isSaving && (
         <div class="lab-choice">
-          {canSave && !standing
-            ? <button type="button" onClick={save}>Save this run</button>
-            : children}
+          {canSave && !win ? <button type="button" onClick={save}>Save this run</button> : children}
           <a href="/break" class="touch underline underline-offset-4">All tasks</a>
         </div>
       )}

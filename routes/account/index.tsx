@@ -53,6 +53,7 @@ import type { State } from "@/server/site/state.ts";
 import { errorOfField } from "@/server/accounts/PasswordFields.tsx";
 import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
 import { listCohortsWithFirstAccount } from "@/server/classes/roster/match_members.ts";
+import { describeWaysIn } from "@/server/accounts/refuse_stranger.ts";
 
 interface PageData {
   readonly learner: Learner;
@@ -219,7 +220,8 @@ async function loadAccountPage({ state, url }: Context<State>): Promise<PageData
     code: url.searchParams.get("code") ?? "",
     email: password?.email,
     passkeys,
-    provider: provider && { name: provider.name, isLinked: identities > 0 },
+    // A stranger's identities come from providers that the site no longer uses.
+    provider: provider && { name: provider.name, isLinked: identities > 0 && !state.isStranger },
     hasIdentity: identities > 0,
     connection: await readPlatformConnection(db, learner),
     replacedDrafts,
@@ -238,7 +240,7 @@ async function loadAccountPage({ state, url }: Context<State>): Promise<PageData
 const SECTION_CLASS = "mt-12 border-t border-line pt-8";
 const TITLE_CLASS = "text-2xl font-semibold tracking-tight";
 
-export default define.page<typeof handler>(({ data }) => {
+export default define.page<typeof handler>(({ data, state }) => {
   const { learner, email, passkeys, hasIdentity, sessions, replacedDrafts, resetLink } = data;
   const canSignInAgain = email !== undefined || passkeys.length > 0 || hasIdentity;
   return (
@@ -265,6 +267,7 @@ export default define.page<typeof handler>(({ data }) => {
         ? <SignedInByLinkNote />
         : !canSignInAgain && <NoSignInMethodNote {...learner} />}
       {resetLink !== undefined && <UnusedResetLinkNote {...resetLink} />}
+      {state.isStranger && <p class="mt-8 font-medium">{describeWaysIn(state)}</p>}
       <RosterSearchForms {...data} />
       <NameAndClassForms {...data} />
       <SignInMethods {...data} />

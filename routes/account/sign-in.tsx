@@ -49,7 +49,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>((
-  { data: { email, authError, provider, query, returnPath } },
+  { data: { email, authError, provider, query, returnPath }, state },
 ) => (
   <AccountPage title="Sign in">
     <form method="post" class="space-y-5">
@@ -79,7 +79,7 @@ export default define.page<typeof handler>((
       <p>
         New here?{" "}
         <a href={`/account/sign-up${query}`} class="font-semibold text-accent hover:underline">
-          Create account
+          {state.isStranger ? "Create an account with a join code" : "Create account"}
         </a>
         . Your work in this browser moves to it.
       </p>

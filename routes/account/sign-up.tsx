@@ -21,6 +21,7 @@ import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
 import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
+import { refuseStranger } from "@/server/accounts/refuse_stranger.ts";
 
 interface PageData extends SignInPageProps {
   readonly name: string;
@@ -42,6 +43,7 @@ export const handler = define.handlers({
   async POST(ctx) {
     if (ctx.state.learner?.hasAccount) return ctx.redirect(readReturnPath(ctx), 303);
     const form = await readFields(ctx);
+    if (form.code === "") refuseStranger(ctx);
     const { accounts, db, sessions } = ctx.state.services;
     const learner = ctx.state.learner ?? (await sessions.newLearner(ctx.req)).learner;
     const result = await accounts.signUp(learner, form, readClientAddress(ctx));
@@ -81,17 +83,18 @@ async function readFields(ctx: Context<State>) {
   };
 }
 
-export default define.page<typeof handler>(({ data }) => {
+export default define.page<typeof handler>(({ data, state: { isStranger } }) => {
   const { name, joinCode, email, authError, provider, query, returnPath } = data;
   const returnQuery = joinCode === ""
     ? query
     : `?from=${encodeURIComponent(createJoinPath(joinCode))}`;
+  const isJoining = isStranger || joinCode !== "";
   return (
     <AccountPage
-      title={joinCode === "" ? "Create account" : "Join your class"}
-      introduction={joinCode === ""
-        ? "Your work so far is kept, and available in every browser."
-        : "Create an account to see what is assigned. Your work so far is kept."}
+      title={isJoining ? "Join your class" : "Create account"}
+      introduction={isJoining
+        ? "Create an account to see what is assigned. Your work so far is kept."
+        : "Your work so far is kept, and available in every browser."}
     >
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
@@ -116,10 +119,11 @@ export default define.page<typeof handler>(({ data }) => {
         <TextField
           label="Join code"
           name="code"
+          required={isStranger}
           autocomplete="off"
           spellcheck={false}
           value={joinCode}
-          hint="From your instructor, if you are in a class."
+          hint={`From your instructor${isStranger ? "" : ", if you are in a class"}.`}
           error={errorOfField(authError, "code")}
         />
         <NewPasswordField

@@ -12,6 +12,7 @@ import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
+import { describeWaysIn } from "@/server/accounts/refuse_stranger.ts";
 
 interface PageData {
   readonly tokens: readonly AccessToken[];
@@ -33,12 +34,12 @@ export const handler = define.handlers({
   async POST(ctx) {
     const { tokens } = ctx.state.services;
     const form = await readForm(ctx.req);
-    const { learner, headers } = await ensureLearner(ctx);
     if (form.has("revoke")) {
-      await tokens.revoke(learner.id, decodeUtf8(form.get("revoke")));
-      headers.set("Location", "/account/tokens");
-      return new Response(null, { status: 303, headers });
+      const { learner } = ctx.state;
+      if (learner !== undefined) await tokens.revoke(learner.id, decodeUtf8(form.get("revoke")));
+      return ctx.redirect("/account/tokens", 303);
     }
+    const { learner, headers } = await ensureLearner(ctx);
     const name = decodeUtf8(form.get("name"));
     const tokenOrRefusal = await tokens.make(learner, name);
     headers.set("Cache-Control", "no-store");
@@ -78,14 +79,15 @@ export default define.page<typeof handler>((
       A token lets programs on your own machine submit in your name. It works for exercises and
       submissions only. Keep it secret: anyone who has it can submit as you.
     </p>
-    {state.learner?.hasAccount !== true && (
+    {state.isStranger && <p class="mt-4 max-w-[56ch]">{describeWaysIn(state)}</p>}
+    {!state.isStranger && state.learner?.hasAccount !== true && (
       <p class="mt-4 max-w-[56ch] text-[0.9375rem] text-muted">
         You are not signed in. A token that you create now stops working when you sign in or create
         an account.
       </p>
     )}
     {newToken !== undefined && <NewToken {...newToken} origin={origin} />}
-    <form method="post" class="mt-10">
+    <form method="post" class="mt-10" hidden={state.isStranger}>
       <label for="name" class="text-sm font-semibold">Name of the new token</label>
       <div class="mt-2 flex flex-wrap gap-3">
         <input

@@ -23,7 +23,7 @@ export const handler = define.handlers({
       name: task,
       ...BREAK_SOLUTIONS[task],
     });
-    const hasDailyTask = await hasDailyTasks();
+    const hasDailyTask = !ctx.state.isStranger && await hasDailyTasks();
     return page({ task, section, hasDailyTask, ...earlierResults, query: ctx.url.search });
   },
 });

@@ -48,7 +48,7 @@ export const handler = define.handlers({
         ...findResults({ name, ...BREAK_SOLUTIONS[name] }),
       })),
     }));
-    return page({ groups, hasDailyTask: await hasDailyTasks() });
+    return page({ groups, hasDailyTask: !ctx.state.isStranger && await hasDailyTasks() });
   },
 });
 

@@ -3,15 +3,18 @@ import { RequestError } from "@/server/http/request_error.ts";
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { readClientAddress } from "./auth_errors.ts";
 import type { AccountContext } from "./account_context.ts";
+import { refuseStranger } from "./refuse_stranger.ts";
 
 /**
  * Returns the current learner, or creates an anonymous one with its cookie.
  *
- * @throws RequestError if the client's address has created too many.
+ * @throws RequestError for a stranger on a closed site, or if the client's address has created
+ * too many.
  */
 export async function ensureLearner(
   ctx: AccountContext,
 ): Promise<{ learner: Learner; headers: Headers }> {
+  refuseStranger(ctx);
   const headers = new Headers();
   if (ctx.state.learner === undefined) {
     const retryAfterSeconds = await ctx.state.services.anonymousLearnerLimiter.take(

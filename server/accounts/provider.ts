@@ -38,6 +38,8 @@ export interface ProviderIdentity {
  */
 export interface SignInProvider {
   readonly name: string;
+  /** Returns whether an identity with this issuer comes from this provider. */
+  isIssuer(issuer: string): Promise<boolean>;
   /** Returns the URL to redirect the browser to, and values to compare when it returns. */
   beginSignIn(
     redirectUri: string,
@@ -68,6 +70,7 @@ export function createSignInProvider(
   };
   return {
     name: settings.name,
+    isIssuer: (issuer) => isIssuerOf(settings, issuer, loadConfiguration),
     beginSignIn: (redirectUri) =>
       convertLibraryErrors(async () => {
         const config = await loadConfiguration();
@@ -140,6 +143,21 @@ export async function convertProviderErrors<Result>(
     services.log({ level: "error", event: "provider", error: error.message });
     throw new HttpError(400, "Signing in did not work. Try again, or use another method.");
   }
+}
+
+async function isIssuerOf(
+  settings: ProviderSettings,
+  issuer: string,
+  loadConfiguration: () => Promise<client.Configuration>,
+): Promise<boolean> {
+  const [stored, configured] = [URL.parse(issuer), new URL(settings.issuer)];
+  if (stored?.href === configured.href) return true;
+  if (stored?.protocol !== configured.protocol) return false;
+  // The setting may be the address of the discovery document, or an alias at Microsoft Entra ID,
+  // whose issuer for several tenants has a placeholder.
+  const configuration = await loadConfiguration().catch(() => undefined);
+  const [, tenantId] = stored.pathname.split("/");
+  return configuration?.serverMetadata().issuer.replace("{tenantid}", tenantId) === issuer;
 }
 
 function isNonEmptyText(claim: unknown): claim is string {

@@ -35,6 +35,8 @@ export interface RequestState<Services> {
   pageOwnerId?: string;
   /** Set while a staff member sees the site as a student of this cohort. */
   studentView?: { readonly cohortId: string; readonly cohortName: string };
+  /** True if the site is closed, and the visitor is not one of its members. */
+  isStranger?: boolean;
   /** True for assistants, instructors and owners. */
   isStaff: boolean;
   /** True for owners, and for instructors except in the cohorts of others. */

@@ -9,6 +9,7 @@ import { findCourseRole } from "./course_people.ts";
 import { type CourseDescription, type CourseKey, findCourse } from "./courses.ts";
 import { type LtiContext, platformsOf } from "./platform_context.ts";
 import { DEFAULT_COHORT_DRAFT } from "@/server/classes/CohortForm.tsx";
+import { toIdentityIssuer } from "./platforms.ts";
 
 /** A person who came from a learning platform, and the page to open for them. */
 export interface AdmittedPerson {
@@ -114,11 +115,8 @@ async function confirmCourseRole(
 async function findAccount(ctx: LtiContext, launch: LtiLaunch): Promise<SignedInLearner> {
   const { accounts, sessions } = ctx.state.services;
   const { learner } = await sessions.newLearner(ctx.req);
-  // The prefix separates platforms from the OpenID Connect provider, which can have the same
-  // issuer.
-  const issuer = `lti:${launch.platform.issuer}`;
   const learnerOrError = await accounts.signInWithProvider(learner, {
-    issuer,
+    issuer: toIdentityIssuer(launch.platform),
     subject: launch.subject,
     name: launch.name,
   });

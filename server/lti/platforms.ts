@@ -6,6 +6,11 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 
 export type NewPlatform = Omit<PlatformTable, "id" | "added_at">;
 
+/** Returns the issuer of a platform's identities. The prefix separates them from the provider's. */
+export function toIdentityIssuer({ issuer }: Pick<PlatformTable, "issuer">): string {
+  return `lti:${issuer}`;
+}
+
 export async function listPlatforms(db: Database): Promise<PlatformTable[]> {
   return await db.selectFrom("platforms").orderBy("name").orderBy("id").selectAll().execute();
 }

@@ -14,6 +14,7 @@ import { FormConflictError } from "@/server/forms/save_form.ts";
 import { define } from "./define.ts";
 import { isPlatformPage } from "./platform_pages.ts";
 import type { State } from "./state.ts";
+import { MEMBERS_ONLY_CODE } from "@/server/accounts/refuse_stranger.ts";
 
 const TITLES_BY_STATUS: Record<number, string> = {
   400: "Invalid request",
@@ -27,8 +28,10 @@ const TITLES_BY_STATUS: Record<number, string> = {
   503: "Temporarily unavailable",
 };
 
-export const ErrorPage = define.page(({ error, state, url }) => {
+export const ErrorPage = define.page(({ error, req, state, url }) => {
   const status = statusOfError(error);
+  const isClosed = codeOfError(error, status) === MEMBERS_ONLY_CODE;
+  const returnPath = req.method === "GET" ? url.pathname + url.search : "/exercises";
   const title = TITLES_BY_STATUS[status] ??
     (status < 500 ? "Something went wrong" : "Server error");
   return (
@@ -50,7 +53,9 @@ export const ErrorPage = define.page(({ error, state, url }) => {
       </div>
       {!isPlatformPage(url) && (
         <div class="flex flex-wrap gap-3">
-          <ButtonLink href="/">Home</ButtonLink>
+          {isClosed
+            ? <WayInLink state={state} returnPath={returnPath} />
+            : <ButtonLink href="/">Home</ButtonLink>}
           <ButtonLink href="/exercises" kind="secondary">Exercises</ButtonLink>
         </div>
       )}
@@ -88,6 +93,12 @@ export const errorPages: Middleware<State> = async (ctx) => {
     });
   }
 };
+
+function WayInLink({ state, returnPath }: { state: State; returnPath: string }) {
+  if (state.learner?.hasAccount) return <ButtonLink href="/account">Join a class</ButtonLink>;
+  const href = `/account/sign-in?from=${encodeURIComponent(returnPath)}`;
+  return <ButtonLink href={href}>Sign in</ButtonLink>;
+}
 
 /** Illustration: a message that gets lost on its way. */
 function LostMessage() {

@@ -31,7 +31,10 @@ export type RouteAudience =
  */
 type AccessRule = RouteAudience | { readonly read: RouteAudience; readonly write: RouteAudience };
 
-/** Access rules for all routes. A route that is missing here answers 404, and a test reports it. */
+/**
+ * Access rules for all routes. A route that is missing here answers 404, and a test reports it. On a
+ * closed site, `members_only.ts` narrows them.
+ */
 export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/": "anyone",
   "/about/engine": "anyone",

@@ -13,6 +13,7 @@ import { errorPages } from "./ErrorPage.tsx";
 import { GuardedApp } from "./guarded_app.ts";
 import { isPlatformPage } from "./platform_pages.ts";
 import { logRequests } from "./log_requests.ts";
+import { enforceMembersOnly } from "./members_only.ts";
 import { enforceMethods } from "./route_methods.ts";
 import { securityHeaders } from "./security_headers.ts";
 import { limitStudyingStaff } from "@/server/classes/studying_staff.ts";
@@ -24,6 +25,7 @@ export function createApp(services: Services): App<State> {
     .use(reportPageOwner, errorPages, serveBuiltFiles(), csrf({ origin: isAllowedOrigin }))
     .use(trailingSlashes("never"), receiveSubmissionsFirst())
     .use(identifyLearner, rejectPagesOfOtherAccounts, enforceAccess, enforceMethods())
+    .use(enforceMembersOnly)
     .fsRoutes();
 }
 

@@ -47,6 +47,7 @@ export async function openServices(settings: Settings, database?: Database): Pro
     db,
     grading,
     sendsMail: settings.mail !== undefined,
+    isMembersOnly: settings.isMembersOnly,
     operator: settings.operator,
     shares: createShareService(db, limits),
     readRoster: readRosterInChild,

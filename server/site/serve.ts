@@ -79,6 +79,7 @@ export async function serve(
     token,
     database: databaseUrl && removeUrlSecrets(databaseUrl),
     dataDir,
+    isOpenToNetwork: !options.isMembersOnly && (options.trustsProxy || !isLoopback(server)),
   };
   const text = Deno.stdout.isTerminal() ? formatStartForTerminal(facts) : formatStartForLog(facts);
   // Not `console.log`, whose output OpenTelemetry may send elsewhere: the token is only for this
@@ -132,6 +133,10 @@ function listen(
 /** Returns whether the site is reachable as localhost. Browsers reject passkeys at IP addresses. */
 function isReachableAsLocalhost({ addr }: Deno.HttpServer<Deno.NetAddr>): boolean {
   return ["127.0.0.1", "::1", "0.0.0.0", "::"].includes(addr.hostname);
+}
+
+function isLoopback({ addr }: Deno.HttpServer<Deno.NetAddr>): boolean {
+  return addr.hostname === "::1" || addr.hostname.startsWith("127.");
 }
 
 function formatServerUrl(server: Deno.HttpServer<Deno.NetAddr>): string {

@@ -30,6 +30,8 @@ export interface Settings {
   readonly databaseUrl?: string;
   /** True if a trusted proxy sends the client's address and scheme in headers. */
   readonly trustsProxy: boolean;
+  /** True if only members may run programs on the server and store work. */
+  readonly isMembersOnly: boolean;
   /** OpenID Connect provider for signing in. */
   readonly provider?: ProviderSettings;
   /** `HOST:PORT` of each learning platform that may open the site, and of its services. */
@@ -61,6 +63,7 @@ export function readSettings(env: Environment = Deno.env): Settings {
     dataDir,
     requiresOsSandbox: readBooleanSetting("GRADER_REQUIRE_OS_SANDBOX", env),
     trustsProxy: readBooleanSetting("TRUST_PROXY", env),
+    isMembersOnly: readBooleanSetting("MEMBERS_ONLY", env),
     graderCount: readGraders(env.get("GRADERS")),
     hasDeepCheck: !env.get("DEEP_CHECK") || readBooleanSetting("DEEP_CHECK", env),
     databaseUrl: readDatabaseUrl(env.get("DATABASE_URL")),

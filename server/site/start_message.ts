@@ -11,7 +11,12 @@ export interface StartFacts {
   /** URL of the database, without its password. */
   readonly database?: string;
   readonly dataDir: string;
+  /** True if other machines can reach the site, and it is not closed. */
+  readonly isOpenToNetwork?: boolean;
 }
+
+const OPEN_SITE_NOTE = "Anybody who can reach this site can run programs on it. " +
+  "To allow only staff and students, set MEMBERS_ONLY=1.";
 
 type Line = string | false | undefined;
 
@@ -25,6 +30,7 @@ export function formatStartForTerminal(facts: StartFacts): string {
     `To teach, open      ${url}teach/open#${facts.token}  (keep this link: it is shown once)`,
     `Sandbox: ${facts.sandboxLayers}`,
     facts.sandboxAdvice !== undefined && `To do: ${facts.sandboxAdvice}`,
+    facts.isOpenToNetwork && OPEN_SITE_NOTE,
     `The data is in "${facts.database ?? facts.dataDir}". Press Ctrl-C to stop.`,
   ]);
 }
@@ -38,6 +44,7 @@ export function formatStartForLog(facts: StartFacts): string {
     token !== undefined && `  Instructor's token, shown this once: ${token}  (${url}teach)`,
     `  Sandbox: ${facts.sandboxLayers}`,
     sandboxAdvice !== undefined && `  The sandbox is incomplete: ${sandboxAdvice}`,
+    facts.isOpenToNetwork && `  ${OPEN_SITE_NOTE}`,
     database !== undefined && `  Database: ${database}`,
     `  Data: ${facts.dataDir}. Stop with Ctrl-C.`,
   ]);

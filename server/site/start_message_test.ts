@@ -27,3 +27,9 @@ Deno.test("a start message has one line for each open task", () => {
   );
   assert.match(formatStartForLog(facts), /^ {2}The sandbox is incomplete: install .* bubblewrap$/m);
 });
+
+Deno.test("a start that is open to the network names the setting that closes it", () => {
+  for (const format of [formatStartForTerminal, formatStartForLog]) {
+    assert.match(format({ ...FACTS, isOpenToNetwork: true }), /run programs.*MEMBERS_ONLY=1/);
+  }
+});

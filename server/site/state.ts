@@ -21,6 +21,8 @@ export interface Services extends CommonServices, AccountServices, ArchiveServic
   readonly metrics: Metrics;
   /** True if learners can get notifications by e-mail. */
   readonly sendsMail: boolean;
+  /** True on a closed site: see `members_only.ts`. */
+  readonly isMembersOnly?: boolean;
   readonly operator: Operator;
   /** If set, allows reading the metrics without a session. */
   readonly metricsToken?: string;

@@ -2,8 +2,6 @@
 import assert from "node:assert/strict";
 import { COHORT_TABS } from "@/components/CohortHeader.tsx";
 import { STAFF_TABS } from "@/components/StaffNav.tsx";
-import { createCohort } from "@/server/classes/cohorts.ts";
-import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { isAtLeast, type Role, ROLES } from "@/lib/roles.ts";
 import {
   findAudience,
@@ -15,6 +13,7 @@ import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import {
   createRoutePath,
   createVisitorHeaders,
+  makeCohort,
   SITE_ROUTES,
   type Visitor,
   VISITORS,
@@ -92,15 +91,6 @@ async function checkAccess(
       assert.equal(isAway, !isAllowed(as, audience), `${label}: ${response.status}`);
     }
   }
-}
-
-async function makeCohort({ db }: FakeSite, actorId: string): Promise<string> {
-  await insertLearnerIfMissing(db, { id: actorId, name: actorId, createdAt: "" });
-  const settings = {
-    ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: 0 } as const,
-    ...{ hiddenNames: "all", solutionsOpen: "never" } as const,
-  };
-  return await createCohort(db, settings, { actorId, slugs: [] });
 }
 
 Deno.test("every route admits exactly the visitors in the access table", () =>

@@ -8,7 +8,10 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { startSite } from "./start_site.ts";
 
 const platform = await startPlatform("moodle");
-const server = await startSite(undefined, { LTI_HOSTS: new URL(platform.issuer).host });
+const server = await startSite(undefined, {
+  LTI_HOSTS: new URL(platform.issuer).host,
+  MEMBERS_ONLY: "1",
+});
 // Without HTTPS, a launch only finds its cookie if the site has the platform's host name.
 const site = { ...server, url: server.url.replace("127.0.0.1", "localhost") };
 const owner = createBrowser(fetch);
@@ -267,7 +270,9 @@ Deno.test("forged and repeated answers open no account", async () => {
 Deno.test("a platform never opens an account that is not its own", async () => {
   const browser = createBrowser(fetch);
   const email = "local@uni.example";
-  const form = { name: "Local Person", code: "", email, password: "correct horse battery" };
+  const { text: people } = await owner.visit(`${(await open(eve, exerciseList)).url}/people`);
+  const [, code] = people.match(/sign-up\?code=([\w-]+)/)!;
+  const form = { name: "Local Person", code, email, password: "correct horse battery" };
   const signedUp = await post(browser, "/account/sign-up", form);
   assert.equal(signedUp.status, 303, await signedUp.text());
 
@@ -284,6 +289,10 @@ Deno.test("a platform never opens an account that is not its own", async () => {
 });
 
 Deno.test("a platform that was removed opens nothing any more", async () => {
+  const { browser } = await open(ada);
+  await post(owner, `${(await open(eve, exerciseList)).url}/settings`, { deed: "archive" });
+  const makeToken = async () => (await post(browser, "/account/tokens", { name: "laptop" })).text();
+  assert.match(await makeToken(), /Copy it now/, "a closed site admits her without a class");
   const { text: list } = await owner.visit(`${site.url}/teach/platforms`);
   const [, id] = list.match(/name="id" value="(\w+)"/)!;
   const removed = await post(owner, "/teach/platforms", { action: "remove", id });
@@ -293,6 +302,7 @@ Deno.test("a platform that was removed opens nothing any more", async () => {
 
   assert.equal(login.status, 400);
   assert.match(login.text, /not connected/);
+  assert.match(await makeToken(), /only for members/);
 });
 
 Deno.test.afterAll(async () => {

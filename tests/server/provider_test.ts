@@ -8,6 +8,7 @@ import { startSite } from "./start_site.ts";
 const provider = await startProvider();
 const site = await startSite(undefined, {
   GRADERS: "0",
+  MEMBERS_ONLY: "1",
   OIDC_ISSUER: provider.issuer,
   OIDC_CLIENT_ID: provider.clientId,
   OIDC_CLIENT_SECRET: provider.clientSecret,
@@ -43,6 +44,9 @@ Deno.test("a learner from the provider gets an account, and finds it again later
   const to = await follow(first, await signInAtProvider(first, "?from=/exercises"));
   assert.equal(to, `${site.url}/exercises`);
   assert.equal(await nameOf(first), "Grace Hopper");
+  const body = new URLSearchParams({ name: "laptop" });
+  const stored = await first(`${site.url}/account/tokens`, { method: "POST", body });
+  assert.match(await stored.text(), /Copy it now/, "a closed site admits them");
   provider.person = { sub: "1", name: "Another name" };
   await follow(second, await signInAtProvider(second));
   assert.equal(await nameOf(second), "Grace Hopper");
@@ -116,6 +120,16 @@ Deno.test("the provider may require the secret in the form, and send the name in
 
   await secondProvider.stop();
   assert.equal(name, "Grace Hopper");
+});
+
+Deno.test("the provider recognizes only its own issuer, however the setting spells it", async () => {
+  for (const ending of ["/", "/.well-known/openid-configuration"]) {
+    const issuer = provider.issuer + ending;
+    const { isIssuer } = createSignInProvider({ ...provider, issuer, name: "", hosts: [] });
+
+    assert.equal(await isIssuer(provider.issuer), true);
+    assert.equal(await isIssuer(`${provider.issuer}/another-realm`), false);
+  }
 });
 
 /** Returns the network permission that the task computes. */

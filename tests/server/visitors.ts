@@ -3,6 +3,7 @@ import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { type Role, ROLES } from "@/lib/roles.ts";
 import { listRoutes } from "@/server/site/route_methods.ts";
 import { FAKE_EXERCISE, type FakeSite, METRICS_TOKEN } from "./with_fake_site.ts";
+import { createCohort } from "@/server/classes/cohorts.ts";
 
 /** All routes of the site. */
 export const SITE_ROUTES = await listRoutes();
@@ -49,4 +50,13 @@ export async function createVisitorHeaders(
     .set({ role: visitor, account_since: account.createdAt }).execute();
   const who = { learnerId: visitor, role: visitor, means: "password" } as const;
   return { cookie: (await site.sessions.signIn(request, who)).split(";")[0] };
+}
+
+export async function makeCohort({ db }: FakeSite, actorId: string): Promise<string> {
+  await insertLearnerIfMissing(db, { id: actorId, name: actorId, createdAt: "" });
+  const settings = {
+    ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: 0 } as const,
+    ...{ hiddenNames: "all", solutionsOpen: "never" } as const,
+  };
+  return await createCohort(db, settings, { actorId, slugs: [] });
 }

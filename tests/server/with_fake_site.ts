@@ -19,6 +19,7 @@ import { RequestError } from "@/server/http/request_error.ts";
 import { createShareService } from "@/server/submissions/shares/shares.ts";
 import { createTaskRunService } from "@/server/practice/task_runs.ts";
 import { createMetrics } from "@/server/site/metrics.ts";
+import type { Services } from "@/server/site/state.ts";
 
 const HOST = "http://localhost:8000";
 const CONNECTION: Deno.ServeHandlerInfo = {
@@ -117,6 +118,7 @@ export interface FakeSite {
   readonly grading: ReturnType<typeof createFakeGrading>;
   /** A real database, which is empty at first. */
   readonly db: Database;
+  readonly services: Services;
   readonly sessions: SessionService;
   readonly dataDir: string;
   readonly log: Record<string, unknown>[];
@@ -137,7 +139,7 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
     const metrics = createMetrics();
     // The time never advances, so that limits do not depend on the speed of the tests.
     const limits = createRateLimiter({ db, dataDir, now: () => FAKE_TIME_MS });
-    const handler = createApp({
+    const services: Services = {
       db,
       grading,
       sessions,
@@ -169,11 +171,12 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
         metrics.countLogLine(line);
         log.push(line);
       },
-    }).handler();
+    };
+    const handler = createApp(services).handler();
     const get = (path: string, init?: RequestInit) =>
       handler(new Request(HOST + path, init), CONNECTION);
     const post = (path: string, init: RequestInit) => get(path, { method: "POST", ...init });
-    await body({ get, post, grading, db, sessions, dataDir, log });
+    await body({ get, post, grading, db, services, sessions, dataDir, log });
   } finally {
     await db.destroy();
     await scratch.remove();

@@ -8,6 +8,7 @@ import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
+import { refuseStranger } from "@/server/accounts/refuse_stranger.ts";
 
 export const handler = define.handlers({
   /**
@@ -30,6 +31,7 @@ export const handler = define.handlers({
     if (purpose !== "add") throw new HttpError(400, 'The purpose must be "enter" or "add".');
     const learner = await createLearnerIfAnonymous(ctx, typeof name === "string" ? name : "");
     const joinCode = typeof code === "string" ? code.trim() : "";
+    if (joinCode === "" && !learner.hasAccount) refuseStranger(ctx);
     // Limit the attempts at guessing a join code, as on the sign-up page.
     if (joinCode !== "") {
       await limitAttemptOrThrow(

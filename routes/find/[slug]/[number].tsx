@@ -25,6 +25,7 @@ import { parseLineField } from "@/server/practice/CodeChoice.tsx";
 import { MistakeAnswer } from "@/server/practice/MistakeAnswer.tsx";
 import { MistakeForm, type WrongAnswer } from "@/server/practice/MistakeForm.tsx";
 import { getProgram, ProgramVersions } from "@/server/practice/ProgramVersions.tsx";
+import MarkStopDone from "@/islands/MarkStopDone.tsx";
 
 export const handler = define.handlers({
   /** Shows the program, or the answer if the learner has found the mistake. */
@@ -46,9 +47,10 @@ export const handler = define.handlers({
     const openedTask = await openTask(ctx);
     const { group, task } = openedTask;
     const form = await readForm(ctx.req);
-    const { learner, headers } = await ensureLearner(ctx);
+    // A closed site checks a stranger's answer, but does not store it.
+    const visitor = ctx.state.isStranger ? undefined : await ensureLearner(ctx);
     const { taskRuns } = ctx.state.services;
-    await taskRuns.countRequest(learner.id);
+    if (visitor !== undefined) await taskRuns.countRequest(visitor.learner.id);
     const { line, language } = parseLineField(decodeUtf8(form.get("line")));
     const predictedProperty = decodeUtf8(form.get("predicted"));
     const isFound = getProgram(task, language).lines.includes(line);
@@ -56,13 +58,18 @@ export const handler = define.handlers({
       return await showTask(
         ctx,
         { ...openedTask, wrong: { line, language, predictedProperty } },
-        headers,
+        visitor?.headers,
       );
     }
+    const result = isFound ? "found" : "shown";
+    if (visitor === undefined) {
+      return await showTask(ctx, { ...openedTask, result, predictedProperty });
+    }
+    const { learner, headers } = visitor;
     await taskRuns.add(learner, {
       task: mistakeResultName(group, task.mutant),
       steps: 1,
-      actions: isFound ? "found" : "shown",
+      actions: result,
     });
     headers.set(
       "Location",
@@ -113,15 +120,17 @@ async function openTask(
 }
 
 interface ShownTask extends OpenedTask {
-  /** The learner's stored result, if they have finished the task. */
+  /** The learner's result, if they have finished the task. */
   readonly result?: MistakeResult;
+  /** Default: the one in the URL. */
+  readonly predictedProperty?: string;
   readonly wrong?: WrongAnswer;
 }
 
 async function showTask({ url, state }: Context<State>, shown: ShownTask, headers = new Headers()) {
   headers.set("Cache-Control", "no-store");
   const exercise = await state.services.grading.exercise(shown.group.slug);
-  const predictedProperty = url.searchParams.get("predicted") ?? "";
+  const predictedProperty = shown.predictedProperty ?? url.searchParams.get("predicted") ?? "";
   const place = await placeTask(state, shown);
   return page({ ...shown, ...place, apiSource: exercise?.api, predictedProperty }, { headers });
 }
@@ -139,7 +148,7 @@ async function placeTask(state: State, { group: { slug, kind, tasks }, task }: O
   return { stopId, next: planNextStop(stops, stopId), section, isCoreTask };
 }
 
-export default define.page<typeof handler>(({ data }) => {
+export default define.page<typeof handler>(({ data, state }) => {
   const { group, task, nextPath, apiSource, result, wrong, predictedProperty } = data;
   const { stopId, next, section, isCoreTask } = data;
   const { title, about, tasks } = group;
@@ -182,6 +191,7 @@ export default define.page<typeof handler>(({ data }) => {
             nextPath={nextPath}
             isFound={result === "found"}
           >
+            {state.isStranger && group.kind !== "exercise" && <MarkStopDone id={stopId} />}
             <Continue after={stopId} rendered={next} />
           </MistakeAnswer>
         )}

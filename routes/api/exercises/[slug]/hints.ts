@@ -11,7 +11,8 @@ import { renderHints } from "@/server/exercises/render_hints.ts";
 export const handler = define.handlers({
   /**
    * Reveals hint `number` and records it. A stage's hints open in order. JSON clients get all
-   * revealed hints as HTML; a form post redirects to the exercise.
+   * revealed hints as HTML; a form post redirects to the exercise. A closed site records nothing
+   * about a stranger, who gets the stage's hints up to this one.
    */
   async POST(ctx) {
     const { slug } = ctx.params;
@@ -22,6 +23,13 @@ export const handler = define.handlers({
     const isJson = readMediaType(ctx.req) === "application/json";
     const number = await readHintNumber(ctx, isJson);
     const groups = await readHintGroups(ROOT, slug);
+    if (ctx.state.isStranger && isJson) {
+      const group = groups.find((numbers) => numbers.includes(number));
+      if (group === undefined) throw new HttpError(404, "There is no such hint.");
+      const shown = group.filter((each) => each <= number);
+      const hints = await renderHints(slug, shown.map((number) => ({ number, shown_at: "" })));
+      return ctx.json({ ...hints, of: hints.count });
+    }
     const { learner, headers } = await ensureLearner(ctx);
     const openedHints = await recordOpenedHint(ctx.state.services.db, learner, {
       slug,
