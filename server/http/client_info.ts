@@ -1,3 +1,5 @@
+import { isIP } from "node:net";
+
 /** Properties of a client's connection. Behind a proxy, they come from its headers. */
 export interface ClientInfo {
   /** Returns whether the client uses TLS, to this site or to a trusted proxy. */
@@ -31,9 +33,15 @@ export function createClientInfo(
       const forwardedAddress = trustsProxy
         ? readLastHeaderEntry(request, "x-forwarded-for")
         : undefined;
-      return forwardedAddress ?? ("hostname" in peer ? peer.hostname : "");
+      if (forwardedAddress !== undefined) return removePort(forwardedAddress);
+      return "hostname" in peer ? peer.hostname : "";
     },
   };
+}
+
+/** Some proxies add the client's port, which would give each connection a rate limit of its own. */
+function removePort(address: string): string {
+  return isIP(address) ? address : address.replace(/:\d+$/, "").replace(/^\[(.*)\]$/, "$1");
 }
 
 function readLastHeaderEntry(request: Request, name: string): string | undefined {

@@ -43,3 +43,14 @@ Deno.test("createClientInfo() reports ignored proxy headers only once", () => {
 
   assert.deepEqual(reports, [{ trustsProxy: false }]);
 });
+
+Deno.test("createClientInfo() removes the port and brackets of a forwarded address", () => {
+  const read = (text: string) =>
+    createClientInfo(true).readIpAddress(request({ "x-forwarded-for": text }), PEER);
+
+  for (const address of ["192.0.2.8", "2001:db8::8", "::ffff:192.0.2.8"]) {
+    for (const text of [address, `${address}:50001`, `[${address}]`, `[${address}]:443`]) {
+      assert.equal(read(text), address);
+    }
+  }
+});
