@@ -1,5 +1,6 @@
 import { encodeBase64Url } from "hono/utils/encode";
 import { sha256 } from "@/lib/hash_files.ts";
+import { createSecretFile } from "@/server/http/secret_file.ts";
 
 /** Name of the file in the data folder that contains the hash of the instructor token. */
 export const INSTRUCTOR_TOKEN_FILE = "instructor.sha256";
@@ -9,7 +10,10 @@ export const INSTRUCTOR_TOKEN_FILE = "instructor.sha256";
  * the hash is stored. The token has 192 random bits, so a plain hash is enough.
  */
 export async function createInstructorToken(dataDir: string): Promise<string> {
-  const { token, temporaryPath, path } = await writeTemporaryTokenFile(dataDir);
+  const token = generateToken();
+  const path = `${dataDir}/${INSTRUCTOR_TOKEN_FILE}`;
+  const temporaryPath = `${path}.${crypto.randomUUID()}`;
+  await Deno.writeTextFile(temporaryPath, await sha256(token), { mode: 0o600, createNew: true });
   await Deno.rename(temporaryPath, path);
   return token;
 }
@@ -20,26 +24,13 @@ export async function createInstructorToken(dataDir: string): Promise<string> {
  */
 export async function createFirstInstructorToken(dataDir: string): Promise<string | undefined> {
   if (await readInstructorTokenHash(dataDir) !== undefined) return undefined;
-  const { token, temporaryPath, path } = await writeTemporaryTokenFile(dataDir);
-  try {
-    await Deno.link(temporaryPath, path);
-    return token;
-  } catch (error) {
-    if (error instanceof Deno.errors.AlreadyExists) return undefined;
-    throw error;
-  } finally {
-    await Deno.remove(temporaryPath);
-  }
+  const token = generateToken();
+  const hash = new TextEncoder().encode(await sha256(token));
+  return await createSecretFile(`${dataDir}/${INSTRUCTOR_TOKEN_FILE}`, hash) ? token : undefined;
 }
 
-async function writeTemporaryTokenFile(
-  dataDir: string,
-): Promise<{ readonly token: string; readonly temporaryPath: string; readonly path: string }> {
-  const token = `teach-${encodeBase64Url(crypto.getRandomValues(new Uint8Array(24)).buffer)}`;
-  const path = `${dataDir}/${INSTRUCTOR_TOKEN_FILE}`;
-  const temporaryPath = `${path}.${crypto.randomUUID()}`;
-  await Deno.writeTextFile(temporaryPath, await sha256(token), { mode: 0o600, createNew: true });
-  return { token, temporaryPath, path };
+function generateToken(): string {
+  return `teach-${encodeBase64Url(crypto.getRandomValues(new Uint8Array(24)).buffer)}`;
 }
 
 /** Returns the hash of the current instructor token, or undefined if there is none yet. */

@@ -69,3 +69,14 @@ Deno.test("Signer.digest() depends on the text and the key, and is not a signatu
     assert.notEqual(signer.digest("192.0.2.1"), otherSigner.digest("192.0.2.1"));
     assert.equal(await signer.verify(`learner:a.${signer.digest("learner:a")}`), undefined);
   }));
+
+Deno.test("openSigner() agrees on one key in a folder without hard links", () =>
+  inFolder(async (folder) => {
+    const { link } = Deno;
+    Deno.link = () => Promise.reject(new Deno.errors.NotSupported());
+    const signers = await Promise.all([folder, folder, folder].map(openSigner))
+      .finally(() => Deno.link = link);
+
+    assert.equal(new Set(await Promise.all(signers.map((each) => each.sign("text")))).size, 1);
+    assert.deepEqual([...Deno.readDirSync(folder)].map(({ name }) => name), [SIGNING_KEY_FILE]);
+  }));
