@@ -58,7 +58,7 @@ export function readSettings(env: Environment = Deno.env): Settings {
   }
   const dataDir = readPathSetting("DATA_DIR", env) ?? "data";
   return {
-    hostname: env.get("HOST") || "127.0.0.1",
+    hostname: readHostname(env.get("HOST")),
     port: Number(port),
     dataDir,
     requiresOsSandbox: readBooleanSetting("GRADER_REQUIRE_OS_SANDBOX", env),
@@ -83,6 +83,13 @@ export function readBooleanSetting(name: string, env: Environment = Deno.env): b
   const text = env.get(name) || "0";
   if (text === "0" || text === "1") return text === "1";
   throw new StartError(`${name} is "${text}": set it to 1, or to 0`);
+}
+
+/** Conda's compilers set HOST to their target, such as `x86_64-conda-linux-gnu`. */
+const COMPILER_TARGET_PATTERN = /^\w+-(?:conda\w*-linux-gnu|apple-darwin[\d.]*)$/;
+
+function readHostname(text: string | undefined): string {
+  return !text || COMPILER_TARGET_PATTERN.test(text) ? "127.0.0.1" : text;
 }
 
 /** Maximum number of concurrent gradings. */

@@ -63,3 +63,13 @@ Deno.test("SITE_HELP is an e-mail address or a URL", () => {
   assert.equal(readHelpUrl("https://example.org/@course"), "https://example.org/@course");
   assert.equal(readHelpUrl(""), undefined);
 });
+
+Deno.test("readSettings() ignores the HOST that conda's compilers set", () => {
+  const hosts = ["x86_64-conda-linux-gnu", "arm64-apple-darwin20.0.0", "lab-linux-3"];
+
+  assert.deepEqual(hosts.map((HOST) => settingsOf({ HOST }).hostname), [
+    "127.0.0.1",
+    "127.0.0.1",
+    "lab-linux-3",
+  ]);
+});
