@@ -1,3 +1,4 @@
+import { listFolder } from "@/lib/hash_files.ts";
 import { importFile } from "@/lib/import_file.ts";
 import { createRouteSegment, type Route, type RouteSegment } from "./segments.ts";
 import type { Middleware, RouteComponent, RouteConfig, RouteHandler } from "./types.ts";
@@ -23,7 +24,7 @@ export async function loadRoutes<State>(
 ): Promise<FoundRoute<State>[]> {
   const routes: FoundRoute<State>[] = [];
   const visit = async (path: string, segment: RouteSegment<State>): Promise<void> => {
-    const entries = (await Array.fromAsync(Deno.readDir(folder + path)))
+    const entries = listFolder(folder + path)
       .sort((one, other) => one.name < other.name ? -1 : 1);
     for (const { name, isFile } of entries) {
       if (!isFile || !/\.tsx?$/.test(name) || /_test\.tsx?$/.test(name)) continue;

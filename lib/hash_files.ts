@@ -1,7 +1,15 @@
+/** Files that a Mac's Finder and Windows' Explorer leave in any folder that they show or copy. */
+const FILE_MANAGER_FILE = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|.*:Zone\.Identifier)$/;
+
 /** Returns the SHA-256 hash of a text, in lowercase hexadecimal. */
 export async function sha256(text: string): Promise<string> {
   const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(text));
   return Array.from(new Uint8Array(digest), (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+/** Lists the entries of a folder in no particular order, without those of file managers. */
+export function listFolder(folder: string): Deno.DirEntry[] {
+  return [...Deno.readDirSync(folder)].filter(({ name }) => !FILE_MANAGER_FILE.test(name));
 }
 
 /**
@@ -10,7 +18,7 @@ export async function sha256(text: string): Promise<string> {
 export function listFiles(root: string, folders: readonly string[]): Promise<string[]> {
   const paths: string[] = [];
   const visit = (folder: string): void => {
-    for (const entry of Deno.readDirSync(`${root}/${folder}`)) {
+    for (const entry of listFolder(`${root}/${folder}`)) {
       const path = `${folder}/${entry.name}`;
       if (entry.isDirectory) visit(path);
       else if (!/_test\.tsx?$/.test(entry.name)) paths.push(path);

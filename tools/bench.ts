@@ -3,7 +3,7 @@
  * so that they do not influence each other. See `deno task bench --help`.
  */
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
-import { hashFiles } from "@/lib/hash_files.ts";
+import { hashFiles, listFolder } from "@/lib/hash_files.ts";
 import type { Extent } from "./bench/benchmark_exercise.ts";
 import { type BenchmarkResult, hasPassed, mayBeNoise } from "./bench/benchmark_result.ts";
 import { COMPARISONS } from "./bench/compare_checkouts.ts";
@@ -38,8 +38,7 @@ type Task = readonly [name: string, args: readonly string[]];
 
 /** Lists all benchmarks: single files, exercises, and the site under load. */
 async function listBenchmarks(extent: Extent): Promise<Task[]> {
-  const files: string[] = [];
-  for await (const { name } of Deno.readDir("tools/bench/benchmarks")) files.push(name);
+  const files = listFolder("tools/bench/benchmarks").map(({ name }) => name);
   return [
     ...files.sort().map((file): Task => [
       file.replace(/\.ts$/, "").replaceAll("_", "-"),

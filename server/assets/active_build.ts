@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { asset } from "fresh/runtime";
+import { listFolder } from "@/lib/hash_files.ts";
 import { ROOT } from "@/lib/root.ts";
 import { type BuildManifest, type BuiltFile, isIslandScript } from "./build_manifest.ts";
 
@@ -34,7 +35,7 @@ export function readBuild(root: string, buildId: string): ActiveBuild {
   if (!existsSync(`${root}/${folder}`)) return build;
 
   const files = Object.entries(manifest.files).filter(([url]) => !isIslandScript(url));
-  for (const { name } of Deno.readDirSync(`${root}/${folder}`)) {
+  for (const { name } of listFolder(`${root}/${folder}`)) {
     if (!name.endsWith(".js")) continue;
     files.push([`${base}/${name}`, describeScript(`${folder}/${name}`, buildId)]);
   }

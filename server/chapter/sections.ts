@@ -1,6 +1,7 @@
 import type { FunctionComponent } from "preact";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
+import { listFolder } from "@/lib/hash_files.ts";
 import { importFile } from "@/lib/import_file.ts";
 import type { StopId } from "@/lib/path.ts";
 import { ROOT } from "@/lib/root.ts";
@@ -82,7 +83,7 @@ export function compareSections(one: Ordered, other: Ordered): number {
 
 async function loadSections(kind: "chapter" | "print"): Promise<readonly Section[]> {
   const loadedSections: Section[] = [];
-  for (const name of await listModules(`${COMPILED_CONTENT_FOLDER}/${kind}`)) {
+  for (const name of listModules(`${COMPILED_CONTENT_FOLDER}/${kind}`)) {
     const module = await importFile(`${COMPILED_CONTENT_FOLDER}/${kind}/${name}`) as
       & { default: Section["Content"]; frontMatter: FrontMatter }
       & Pick<Section, "headings" | "sources" | "questions" | "terms" | "hasFigure">
@@ -97,7 +98,7 @@ async function loadSections(kind: "chapter" | "print"): Promise<readonly Section
 /** @param path a folder below the compiled exercises, with a slash. */
 async function loadExerciseTexts(path: string, pattern: RegExp): Promise<FunctionComponent[]> {
   const folder = `${COMPILED_CONTENT_FOLDER}/exercises/${path}`;
-  const names = (await listModules(folder)).filter((name) => pattern.test(name))
+  const names = listModules(folder).filter((name) => pattern.test(name))
     .sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
   return await Promise.all(
     names.map(async (name) =>
@@ -106,10 +107,9 @@ async function loadExerciseTexts(path: string, pattern: RegExp): Promise<Functio
   );
 }
 
-async function listModules(folder: string): Promise<string[]> {
+function listModules(folder: string): string[] {
   try {
-    const entries = await Array.fromAsync(Deno.readDir(folder));
-    return entries.map(({ name }) => name).filter((name) => name.endsWith(".js"));
+    return listFolder(folder).map(({ name }) => name).filter((name) => name.endsWith(".js"));
   } catch (error) {
     if (error instanceof Deno.errors.NotFound) return [];
     throw error;

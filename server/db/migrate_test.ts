@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { Kysely, sql } from "kysely";
 import { type Migration, Migrator } from "kysely/migration";
+import { listFolder } from "@/lib/hash_files.ts";
 import { DATABASE_FILE, openDatabase } from "./open_database.ts";
 import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 
 const migrations: Record<string, Migration> = {};
-for (const { name } of Deno.readDirSync("server/db/migrations")) {
+for (const { name } of listFolder("server/db/migrations")) {
   if (name.endsWith("_test.ts")) continue;
   migrations[name.replace(".ts", "")] = await import(`./migrations/${name}`);
 }

@@ -1,6 +1,7 @@
 /** Wrong programs that look unlike our mutants: restyled ones, and slips in learners' programs. */
 import { Random } from "@/engine/world/random.ts";
 import { Changes } from "@/languages/changes.ts";
+import { listFolder } from "@/lib/hash_files.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { growRaft, RAFT_PARTS } from "../exercises/grown_raft/grow_raft.ts";
 import { applyInTurn, writeUpToStage } from "../exercises/stages/write_up_to_stage.ts";
@@ -49,7 +50,7 @@ const GROWN_PROGRAMS = [
   { slug: "raft-kv", language: "python", source: PYTHON_STORE },
   ...RAFT_PARTS.map((slug) => ({ slug, language: "python", source: growRaft("python", slug) })),
   ...await Array.fromAsync(
-    [...Deno.readDirSync("tests/exercises/stages/walkthroughs")].map(({ name }) => name).sort(),
+    listFolder("tests/exercises/stages/walkthroughs").map(({ name }) => name).sort(),
     async (name) => {
       const slug = name.replace(".ts", "").replaceAll("_", "-");
       const { default: stages } = await import(`../exercises/stages/walkthroughs/${name}`);

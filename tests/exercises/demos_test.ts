@@ -1,3 +1,4 @@
+import { listFolder } from "@/lib/hash_files.ts";
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
@@ -5,7 +6,7 @@ import type { Suite } from "@/engine/suite.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
-const SLUGS = [...Deno.readDirSync("exercises")].map(({ name }) => name).sort();
+const SLUGS = listFolder("exercises").map(({ name }) => name).sort();
 
 /** Runs every demo of an exercise with its solution. */
 async function runDemos(slug: string): Promise<Map<string, readonly TraceEvent[]>> {

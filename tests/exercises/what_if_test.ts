@@ -1,3 +1,4 @@
+import { listFolder } from "@/lib/hash_files.ts";
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import {
@@ -8,7 +9,7 @@ import {
 import type { Plan, ScriptedPlan, Suite } from "@/engine/suite.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
-const SLUGS = [...Deno.readDirSync("exercises")].map(({ name }) => name).sort();
+const SLUGS = listFolder("exercises").map(({ name }) => name).sort();
 const SEED = 1;
 /** Number of steps of each run at which a reader chooses something else. */
 const BRANCHES = 3;

@@ -1,3 +1,5 @@
+import { listFolder } from "@/lib/hash_files.ts";
+
 /** A hostile program, and its expected verdicts. */
 export interface HostileProgram {
   /** Folder and file name, such as `escaping/eval_by_name`. */
@@ -14,8 +16,8 @@ export interface HostileProgram {
 /** Reads all programs below a folder, sorted by name. */
 export async function readHostilePrograms(root: string): Promise<HostileProgram[]> {
   const programs: HostileProgram[] = [];
-  for await (const folder of Deno.readDir(root)) {
-    for await (const file of Deno.readDir(`${root}/${folder.name}`)) {
+  for (const folder of listFolder(root)) {
+    for (const file of listFolder(`${root}/${folder.name}`)) {
       const path = `${folder.name}/${file.name}`;
       programs.push(parseProgram(root, path, await Deno.readTextFile(`${root}/${path}`)));
     }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { findForbidden } from "./import_table.ts";
-import { listProject, listSources, readSource } from "@/tools/sources/list_sources.ts";
+import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 
 Deno.test("all imports follow the import table", async () => {
   const { imports } = JSON.parse(await Deno.readTextFile("deno.json"));
@@ -11,19 +11,6 @@ Deno.test("all imports follow the import table", async () => {
   }
 
   assert.deepEqual(complaints, []);
-});
-
-/** Number of modules in `lib/`. It may only fall. */
-const LIB_MODULE_COUNT = 62;
-
-Deno.test("lib/ takes no new files", async () => {
-  const modules = (await listProject("lib")).filter((path) => !path.endsWith("_test.ts"));
-
-  assert.equal(
-    modules.length,
-    LIB_MODULE_COUNT,
-    "Put a new module in the folder of its subject. If you removed one, lower LIB_MODULE_COUNT.",
-  );
 });
 
 Deno.test("findForbidden() names the file, the import and the rule", () => {

@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { listFolder } from "@/lib/hash_files.ts";
 import { lockDatabase } from "@/server/db/lock_database.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";
@@ -29,7 +30,7 @@ export async function restoreBackup(
   { replaces = false }: { readonly replaces?: boolean } = {},
 ): Promise<RestoreResult> {
   await Deno.mkdir(dataDir, { recursive: true, mode: 0o700 });
-  const existingFiles = (await listExistingFiles(dataDir))
+  const existingFiles = listExistingFiles(dataDir)
     .filter((name) => resolve(dataDir, name) !== resolve(path));
   const unlockDatabase = existingFiles.includes(DATABASE_FILE) ? lockDatabase(dataDir) : () => {};
   const temporaryFolder = await Deno.makeTempDir({ dir: dataDir, prefix: ".restore-" });
@@ -56,12 +57,8 @@ export async function restoreBackup(
   }
 }
 
-async function listExistingFiles(dataDir: string): Promise<string[]> {
-  const names: string[] = [];
-  for await (const { name } of Deno.readDir(dataDir)) {
-    if (!IGNORED_FILES.test(name)) names.push(name);
-  }
-  return names;
+function listExistingFiles(dataDir: string): string[] {
+  return listFolder(dataDir).map(({ name }) => name).filter((name) => !IGNORED_FILES.test(name));
 }
 
 async function moveOldFilesAway(dataDir: string, names: readonly string[]): Promise<string> {

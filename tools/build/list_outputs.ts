@@ -1,3 +1,4 @@
+import { listFolder } from "@/lib/hash_files.ts";
 import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { getMimeType } from "hono/utils/mime";
 
@@ -8,7 +9,7 @@ export async function listOutputs(
 ): Promise<Record<string, BuiltFile>> {
   const files: Record<string, BuiltFile> = {};
   const visit = async (folder: string): Promise<void> => {
-    for await (const entry of Deno.readDir(`${root}/_fresh/${options.name}${folder}`)) {
+    for (const entry of listFolder(`${root}/_fresh/${options.name}${folder}`)) {
       const relativePath = `${folder}/${entry.name}`;
       if (entry.isDirectory) {
         await visit(relativePath);

@@ -6,6 +6,7 @@ import {
   type LanguageName,
   locateFiles,
 } from "@/languages/languages.ts";
+import { listProject } from "../sources/list_sources.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 
 /**
@@ -42,7 +43,7 @@ export async function readExerciseFolders(
   const slugs = new Set<string>();
   const files = new Map<string, string>();
   for (const folder of EXERCISE_FOLDERS) {
-    for (const path of await listFilesBelow(folder)) {
+    for (const path of await listProject(folder)) {
       const slug = path.split("/")[1];
       if (only?.includes(slug) === false || findLanguageOfFolder(path) !== language) continue;
       slugs.add(slug);
@@ -72,13 +73,4 @@ async function readCatalog<Program>(
   files: ReadonlyMap<string, string>,
 ): Promise<Readonly<Record<string, Program>>> {
   return files.has(path) ? (await import(`@/${path}`)).default : {};
-}
-
-async function listFilesBelow(folder: string): Promise<string[]> {
-  const paths: string[] = [];
-  for await (const { name, isDirectory } of Deno.readDir(folder)) {
-    const path = `${folder}/${name}`;
-    paths.push(...isDirectory ? await listFilesBelow(path) : [path]);
-  }
-  return paths.sort();
 }

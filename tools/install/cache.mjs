@@ -54,7 +54,8 @@ export function hashContent(folder, names) {
 }
 
 /**
- * Lists the files at or below some entries of a folder, sorted. Paths start at the folder.
+ * Lists the files at or below some entries of a folder, sorted, without the hidden files that
+ * editors and Finder leave. Paths start at the folder.
  *
  * @param {string} folder
  * @param {readonly string[]} names
@@ -65,7 +66,8 @@ export function listFiles(folder, names) {
     // Editors leave links without a target.
     const stats = statSync(join(folder, name), { throwIfNoEntry: false });
     if (!stats?.isDirectory()) return stats?.isFile() ? [name] : [];
-    return listFiles(folder, readdirSync(join(folder, name)).map((entry) => `${name}/${entry}`));
+    const entries = readdirSync(join(folder, name)).filter((entry) => !entry.startsWith("."));
+    return listFiles(folder, entries.map((entry) => `${name}/${entry}`));
   });
 }
 

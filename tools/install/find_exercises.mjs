@@ -48,15 +48,14 @@ export function listSharedFiles(root) {
 }
 
 /**
- * Lists an exercise's files and the shared ones, without the hidden files that editors leave. Paths
- * start at `root`.
+ * Lists an exercise's files and the shared ones. Paths start at `root`.
  *
  * @param {string} root
  * @param {string} slug
  */
 export function listExerciseFiles(root, slug) {
   return listFiles(root, EXERCISE_FOLDERS.map((folder) => `${folder}/${slug}`))
-    .filter((path) => !path.includes("/.")).concat(listSharedFiles(root));
+    .concat(listSharedFiles(root));
 }
 
 /**

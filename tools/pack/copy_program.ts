@@ -1,5 +1,6 @@
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
+import { listFolder } from "@/lib/hash_files.ts";
 import { locateScores } from "@/server/submissions/grader_score/score.ts";
 import { ROOT } from "@/lib/root.ts";
 import { buildChildBundle, listBundleFiles } from "@/sandbox/child_bundle.ts";
@@ -59,7 +60,7 @@ export async function copyPath(path: string, target: string): Promise<void> {
   const source = `${ROOT}/${path}`;
   await Deno.mkdir(`${target}/${path}`.replace(/\/[^/]+$/, ""), { recursive: true });
   if ((await Deno.stat(source)).isFile) return await Deno.copyFile(source, `${target}/${path}`);
-  for await (const { name } of Deno.readDir(source)) {
+  for (const { name } of listFolder(source)) {
     if (!/_test\.tsx?$|\.cache$|^node_modules$/.test(name)) {
       await copyPath(`${path}/${name}`, target);
     }

@@ -1,10 +1,12 @@
+import { listFolder } from "@/lib/hash_files.ts";
+
 /** Folders whose files are generated, or not part of the project. */
 const EXCLUDED_FOLDERS = ["_fresh", "data", "dist", ".git"];
 
 /** Lists all files of the project below a folder, sorted, relative to the project's root. */
 export async function listProject(folder = "."): Promise<string[]> {
   const paths: string[] = [];
-  for await (const { name, isDirectory } of Deno.readDir(folder)) {
+  for (const { name, isDirectory } of listFolder(folder)) {
     const path = folder === "." ? name : `${folder}/${name}`;
     if (name === "node_modules" || EXCLUDED_FOLDERS.includes(path)) continue;
     if (isDirectory) paths.push(...await listProject(path));

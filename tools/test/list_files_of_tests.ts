@@ -1,12 +1,6 @@
-const SKIPPED_FOLDERS = ["node_modules", "_fresh", "data", ".git"];
+import { listProject } from "../sources/list_sources.ts";
 
 /** Lists all `*_test.ts` and `*_test.tsx` files, sorted by path from the root. */
-export async function listFilesOfTests(folder = "."): Promise<string[]> {
-  const paths: string[] = [];
-  for await (const { name, isDirectory } of Deno.readDir(folder)) {
-    const path = folder === "." ? name : `${folder}/${name}`;
-    if (isDirectory && !SKIPPED_FOLDERS.includes(name)) paths.push(...await listFilesOfTests(path));
-    else if (/_test\.tsx?$/.test(name)) paths.push(path);
-  }
-  return paths.sort();
+export async function listFilesOfTests(): Promise<string[]> {
+  return (await listProject()).filter((path) => /_test\.tsx?$/.test(path));
 }

@@ -1,5 +1,6 @@
 import type { BrowserContextOptions, Page } from "playwright-core";
 import assert from "node:assert/strict";
+import { listFolder } from "@/lib/hash_files.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { visit } from "../visit.ts";
 
@@ -32,7 +33,7 @@ export async function openChapter() {
 
 /** Returns the slugs of all sections. */
 export function listSectionSlugs(): string[] {
-  return [...Deno.readDirSync("content")].map(({ name }) => name)
+  return listFolder("content").map(({ name }) => name)
     .filter((name) => name.endsWith(".mdx"))
     .map((name) => name.replace(/\.mdx$/, "").replaceAll("_", "-"))
     .sort();

@@ -1,4 +1,4 @@
-import { hashFiles, sha256 } from "@/lib/hash_files.ts";
+import { hashFiles, listFolder, sha256 } from "@/lib/hash_files.ts";
 
 /** Stores compiled texts, so that a build only compiles those that have changed. */
 export interface CompiledTextCache {
@@ -40,7 +40,7 @@ export async function openCompiledTextCache(root: string): Promise<CompiledTextC
       return await result as Result;
     },
     async deleteUnused() {
-      for await (const { name } of Deno.readDir(folder)) {
+      for (const { name } of listFolder(folder)) {
         if (!resultsByHash.has(name.replace(".json", ""))) await Deno.remove(`${folder}/${name}`);
       }
     },

@@ -1,4 +1,5 @@
 import { Buffer } from "node:buffer";
+import { listFolder } from "@/lib/hash_files.ts";
 import { WORKING_MODULES } from "../../modules.ts";
 import { C_NAMES } from "../c_api.ts";
 import { Machine } from "../machine.ts";
@@ -98,7 +99,7 @@ function createStartScript(root: string): string {
   const folder = `${root}/languages/python/runtime/inside`;
   const read = (name: string) => Deno.readTextFileSync(`${folder}/${name}.py`);
   const archived = ["stand_ins", "probe"].flatMap((part) =>
-    Array.from(Deno.readDirSync(`${folder}/${part}`), ({ name }) => name)
+    listFolder(`${folder}/${part}`).map(({ name }) => name)
       .filter((file) => file.endsWith(".py")).sort().map((file) => file.slice(0, -".py".length))
       .map((name) => [name, read(`${part}/${name}`)])
   );
