@@ -130,7 +130,7 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
       "--allow-net",
       // The program and the token file can be in any folder.
       "--allow-read",
-      "--allow-env=TRUTHLAB_TOKEN,HOME,XDG_CONFIG_HOME",
+      "--allow-env=TRUTHLAB_TOKEN,HOME,USERPROFILE,XDG_CONFIG_HOME",
     ]);
   },
 
@@ -231,10 +231,9 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
   /** Runs other Deno processes, each with the permissions of its group of tests. */
   async test() {
     const programs = await Promise.all(
-      ["apt-get", "setpriv", "git"].map((name) => findOnPath([name])),
+      ["pkill", "setpriv", "git"].map((name) => findOnPath([name])),
     );
-    // The run may install it.
-    programs.push(await findOnPath(["pkill"]) ?? "/usr/bin/pkill", await findEsbuildBinary());
+    programs.push(...await findSandboxTools(), await findEsbuildBinary());
     const postgres = await findPostgresFolder();
     const allowedPrograms = [Deno.execPath(), ...programs.filter((path) => path !== undefined)]
       .concat(postgres === undefined ? [] : [`${postgres}/initdb`, `${postgres}/postgres`]);
@@ -372,9 +371,8 @@ export async function findEsbuildBinary(): Promise<string> {
   const version = imports.esbuild.split("@").at(-1);
   const { os, arch } = Deno.build;
   const cpu = arch === "aarch64" ? "arm64" : "x64";
-  const platform = os === "windows" ? `win32-${cpu}` : `${os}-${cpu}`;
-  const program = os === "windows" ? "esbuild.exe" : "bin/esbuild";
-  return `${locatePackages()}/.deno/@esbuild+${platform}@${version}/node_modules/@esbuild/${platform}/${program}`;
+  const platform = `${os}-${cpu}`;
+  return `${locatePackages()}/.deno/@esbuild+${platform}@${version}/node_modules/@esbuild/${platform}/bin/esbuild`;
 }
 
 /**

@@ -18,7 +18,8 @@ const HELP = `Runs the quick tests: engine, figures, pages, and a submission in 
                they affect it. Changes count from COMMIT, or else from the upstream branch
   PATH         run a folder or a file of tests, slow or not, given from the root of the project
 
-It prints one line for each group of tests, and the details of failures.
+It prints one line for each group of tests, and the details of failures. It installs no system
+package: if one is missing, it says what it could not test.
 The last line is "N passed, M failed, K skipped".
 
 Exit code: 0 nothing failed, 1 something failed, ${EXIT_USAGE} wrong usage.`;

@@ -1,4 +1,5 @@
 import { TEST_PROGRAMS, type TestProgram } from "./test_programs.ts";
+import { isBelow } from "./test_sets.ts";
 
 /** Paths that a group's tests use on this machine. */
 export interface TestPaths {
@@ -12,7 +13,7 @@ export interface TestPaths {
 /** Test files that need the same permissions, run together. */
 export interface TestGroup {
   readonly name: string;
-  /** Folders with the test files of this group. If several groups match, the longest path wins. */
+  /** This group's folders, or single test files. If several groups match, the longest path wins. */
   readonly folders: readonly string[];
   readonly permissions: (paths: TestPaths) => readonly string[];
   /** Programs that the tests run. If one is missing, the tests are reported as skipped. */
@@ -26,8 +27,8 @@ export interface TestGroup {
 }
 
 const { bubblewrap, prlimit, pkill, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
-const { openssl, pgbouncer, sh, script } = TEST_PROGRAMS;
-const SANDBOX_TOOLS = [bubblewrap, prlimit, TEST_PROGRAMS.limiter];
+const { nice, renice, openssl, pgbouncer, sh, script } = TEST_PROGRAMS;
+const SANDBOX_TOOLS = [bubblewrap, prlimit, nice, renice];
 
 /** All groups, fastest first. */
 export const TEST_GROUPS: readonly TestGroup[] = [
@@ -100,6 +101,14 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     folders: ["tests/debugger", "tests/exercises", "tests/python"],
     permissions: createGradingPermissions,
     programs: SANDBOX_TOOLS,
+  },
+  {
+    // The only quick test with a site. It must run on a machine that has nothing but Deno.
+    name: "journey",
+    folders: ["tests/server/journey_test.ts"],
+    permissions: createSitePermissions,
+    programs: SANDBOX_TOOLS,
+    sharesResources: true,
   },
   {
     name: "server",
@@ -177,7 +186,7 @@ function createBrowserPermissions(paths: TestPaths): string[] {
 export function findTestGroup(path: string, groups: readonly TestGroup[] = TEST_GROUPS): TestGroup {
   const matches = groups.flatMap((group) =>
     group.folders
-      .filter((folder) => folder === "" || path.startsWith(`${folder}/`))
+      .filter((folder) => folder === "" || isBelow(path, folder))
       .map((folder) => ({ group, length: folder.length }))
   );
   return matches.sort((one, other) => other.length - one.length)[0].group;

@@ -1,4 +1,6 @@
 import PQueue from "p-queue";
+import { describeMissingSandbox } from "@/sandbox/describe_os_sandbox.ts";
+import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { TEST_GROUPS, type TestGroup } from "./groups.ts";
 import { findReachable, type ImportGraph, readImportGraph } from "./import_graph.ts";
@@ -6,7 +8,7 @@ import type { DenoTestResult } from "./run_deno_test.ts";
 import { type PreparedGroup, runModule } from "./run_module.ts";
 import { findPostgres, type PostgresServer, startPostgres } from "./start_postgres.ts";
 import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test_counts.ts";
-import { findTestProgram } from "./test_programs.ts";
+import { findTestProgram, TEST_PROGRAMS } from "./test_programs.ts";
 import type { TestRun } from "./test_sets.ts";
 
 /**
@@ -20,12 +22,13 @@ const LOCKDOWN_MODULE = "sandbox/inner/lockdown.ts";
 
 /**
  * Runs test files in groups, each with only the permissions that it needs. The groups share the
- * cores. Prints one line for each group, and the details of failures.
+ * cores. Prints one line for each group, the details of failures, and what it could not test.
  */
 export async function runTests(runs: readonly TestRun[]): Promise<TestCounts> {
   const graph = readImportGraph(runs.map(({ file }) => file));
   const queue = new PQueue({ concurrency: JOB_COUNT });
   const running: Promise<TestCounts>[] = [];
+  const gaps = await listSandboxGaps(runs);
   let resultCount = 0;
   const onResult = (): void => showProgressLine(`${++resultCount} done`);
   // Slow groups have priority, so that short modules fill the cores at the end.
@@ -34,7 +37,8 @@ export async function runTests(runs: readonly TestRun[]): Promise<TestCounts> {
     if (groupFiles.length === 0) continue;
     const prepared = await prepareGroup(group);
     if ("advice" in prepared) {
-      running.push(skipGroup(group, groupFiles, prepared.advice));
+      running.push(skipFiles(groupFiles));
+      gaps.push(`the group "${group.name}". ${prepared.advice}`);
       continue;
     }
     const modules = splitIntoModules(groupFiles, graph).map((module) =>
@@ -42,10 +46,21 @@ export async function runTests(runs: readonly TestRun[]): Promise<TestCounts> {
     );
     running.push(reportGroup(group, modules).finally(() => prepared.postgres?.stop()));
   }
-  return (await Promise.all(running)).reduce(addTestCounts, NO_TESTS);
+  const counts = await Promise.all(running);
+  for (const gap of gaps) console.log(`\nNot tested: ${gap}`);
+  return counts.reduce(addTestCounts, NO_TESTS);
 }
 
-/** Finds or installs a group's programs, and starts its database server. */
+/** Says what to do if tests grade programs without the outer sandbox. They pass without it. */
+async function listSandboxGaps(runs: readonly TestRun[]): Promise<string[]> {
+  if (!runs.some(({ group }) => group.programs?.includes(TEST_PROGRAMS.bubblewrap))) return [];
+  const advice = Deno.build.os === "linux"
+    ? describeMissingSandbox(await detectOsSandbox())
+    : "use Linux";
+  return advice === undefined ? [] : [`the outer sandbox. To test it, ${advice}`];
+}
+
+/** Finds a group's programs, and starts its database server. */
 async function prepareGroup(
   group: TestGroup,
 ): Promise<PreparedGroup & { readonly postgres?: PostgresServer } | { readonly advice: string }> {
@@ -76,15 +91,10 @@ async function prepareGroup(
   return { group, programs, postgres, env: { ...env, TEST_POSTGRES_URL: postgres.url } };
 }
 
-/** Counts a group's tests as skipped. In CI, where everything must run, they count as failed. */
-async function skipGroup(
-  { name }: TestGroup,
-  files: readonly string[],
-  advice: string,
-): Promise<TestCounts> {
+/** Counts the files' tests as skipped. In CI, where everything must run, they count as failed. */
+async function skipFiles(files: readonly string[]): Promise<TestCounts> {
   const sources = await Promise.all(files.map((file) => Deno.readTextFile(file)));
   const count = Math.max(sources.join("\n").match(/^\s*Deno\.test\(/gm)?.length ?? 0, files.length);
-  console.log(`${name}: NOT RUN: ${advice}`);
   return { ...NO_TESTS, [Deno.env.get("CI") ? "failed" : "skipped"]: count };
 }
 

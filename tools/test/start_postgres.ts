@@ -1,5 +1,5 @@
+import { existsSync } from "node:fs";
 import { findOnPath } from "./find_on_path.ts";
-import { installDebianPackages } from "./install_debian_packages.ts";
 
 /** A temporary PostgreSQL server on loopback. Stopping it deletes all data. */
 export interface PostgresServer {
@@ -26,16 +26,13 @@ const POSTGRES_VERSION_MIN = 15;
 const NOBODY_ID = 65_534;
 const START_ATTEMPTS_MAX = 5;
 
-/**
- * Finds PostgreSQL's programs, or returns advice on how to get them. On Debian, installs the
- * package if the user is root.
- */
+/** Finds PostgreSQL's programs, or returns advice on how to get them. */
 export async function findPostgres(): Promise<PostgresPrograms | { readonly advice: string }> {
-  const folder = await findPostgresFolder() ??
-    (await installDebianPackages(["postgresql"]) ? await findPostgresFolder() : undefined);
+  const folder = await findPostgresFolder();
   if (folder === undefined) {
     return {
-      advice: `install PostgreSQL ${POSTGRES_VERSION_MIN}: run "sudo apt-get install postgresql"`,
+      advice:
+        `install PostgreSQL ${POSTGRES_VERSION_MIN}: on Debian, run "sudo apt-get install postgresql"`,
     };
   }
   if (Deno.uid() !== 0) return { folder, asUser: [] };
@@ -52,7 +49,10 @@ export async function findPostgres(): Promise<PostgresPrograms | { readonly advi
 export async function findPostgresFolder(): Promise<string | undefined> {
   const versions: number[] = [];
   try {
-    for await (const { name } of Deno.readDir(DEBIAN_POSTGRES_FOLDER)) versions.push(Number(name));
+    for await (const { name } of Deno.readDir(DEBIAN_POSTGRES_FOLDER)) {
+      // The client's package has the same folder.
+      if (existsSync(`${DEBIAN_POSTGRES_FOLDER}/${name}/bin/initdb`)) versions.push(Number(name));
+    }
   } catch {
     // This is not Debian, or PostgreSQL is not installed.
   }

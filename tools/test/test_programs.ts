@@ -1,6 +1,5 @@
 /** The programs that tests need besides Deno, and how to get them. */
 import { findOnPath } from "./find_on_path.ts";
-import { installDebianPackages } from "./install_debian_packages.ts";
 
 export interface TestProgram {
   /** Names on the PATH, best first. */
@@ -15,8 +14,8 @@ export interface TestProgram {
 export const TEST_PROGRAMS = {
   bubblewrap: { names: ["bwrap"], debianPackages: ["bubblewrap"], isOptional: true },
   prlimit: { names: ["prlimit"], debianPackages: ["util-linux"], isOptional: true },
-  /** Sets the limits of a sandboxed child. */
-  limiter: { names: ["prlimit", "nice"], debianPackages: ["util-linux"], isOptional: true },
+  nice: { names: ["nice"], debianPackages: ["coreutils"], isOptional: true },
+  renice: { names: ["renice"], debianPackages: ["bsdutils"], isOptional: true },
   pkill: { names: ["pkill"], debianPackages: ["procps"] },
   node: { names: ["node"], debianPackages: ["nodejs"] },
   sh: { names: ["sh"], debianPackages: ["dash"] },
@@ -51,14 +50,12 @@ export const TEST_PROGRAMS = {
 /** The path of a program, or advice on how to get it. */
 export type PathOrAdvice = { readonly path: string } | { readonly advice: string };
 
-/** Finds a program. Installs Debian's if it is missing and the user is root. */
 export async function findTestProgram(
   { names, debianPackages, variable }: TestProgram,
 ): Promise<PathOrAdvice> {
-  const path = (variable && Deno.env.get(variable)) || await findOnPath(names) ||
-    (await installDebianPackages(debianPackages) ? await findOnPath(names) : undefined);
+  const path = (variable && Deno.env.get(variable)) || await findOnPath(names);
   if (path !== undefined) return { path };
-  const install = `run "sudo apt-get install ${debianPackages.join(" ")}"`;
+  const install = `on Debian, run "sudo apt-get install ${debianPackages.join(" ")}"`;
   const setPath = variable === undefined ? "" : `, or set ${variable} to its path`;
   return { advice: `${names[0]} is missing: ${install}${setPath}` };
 }
