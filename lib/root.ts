@@ -3,6 +3,6 @@
  * _fresh/commands/ or _fresh/site/.
  */
 export const ROOT: string = import.meta.dirname!.replace(
-  /\/(?:lib|_fresh\/(?:commands|site))$/,
+  /[/\\](?:lib|_fresh\/(?:commands|site))$/,
   "",
 );

@@ -1,4 +1,3 @@
-import "./install/refuse_windows.mjs";
 import process from "node:process";
 import { build } from "./build/build.ts";
 import { stopBundler } from "./build/bundle.ts";

@@ -9,15 +9,14 @@
  */
 import { hasPackages, type PackageSet } from "./install/install_packages.ts";
 import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
+import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
 import { listPermissions, locateProgram } from "./permissions.ts";
 
 const TASKS_WITH_ALL_PACKAGES = ["bench", "check", "ok", "pack", "test"];
 const TASKS_WITH_SITE = ["bench", "check", "generate", "grader", "ok", "pack", "test"];
 const TASKS_WITH_GRADER = ["gate", "grade", "replay", "score"];
 
-const FORWARDED_SIGNALS: readonly Deno.Signal[] = Deno.build.os === "windows"
-  ? []
-  : ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
+const FORWARDED_SIGNALS: readonly Deno.Signal[] = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
 
 /**
  * Runs a program with the permissions of a task. If it fails, ends this process with its exit code.
@@ -56,8 +55,11 @@ function choosePackages(task: string, args: readonly string[]): PackageSet {
   return TASKS_WITH_ALL_PACKAGES.includes(task) ? "all" : "site";
 }
 
-ignoreHangUpWithoutTerminal();
 const [task, ...args] = Deno.args;
+// Submitting needs neither a build nor a sandbox.
+if (task !== "submit") refuseWindows();
+refuseOldDeno(Deno.version.deno);
+ignoreHangUpWithoutTerminal();
 const packages = choosePackages(task, args);
 if (!await hasPackages(packages)) {
   await runProgram("install", ["tools/install/install_packages.ts", packages]);

@@ -1,6 +1,5 @@
 #!/usr/bin/env node
 /** The command of the installed package. It runs the others with the Deno that it depends on. */
-import "./install/refuse_windows.mjs";
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -13,6 +12,7 @@ import { AUTHOR_HELP, CHECKOUT_OPTIONS, selectExercises } from "./install/author
 import { findProgram, locateBuild } from "./install/build_program.mjs";
 import { addDependencies, findExercises, listSlugs } from "./install/find_exercises.mjs";
 import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
+import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
 import { showOriginalPaths } from "./install/show_original_paths.mjs";
 import { buildGrader, getDenoOptions, openWorkspace } from "./install/workspace.mjs";
 
@@ -64,10 +64,19 @@ function findDeno() {
   const { platform, arch } = process;
   const name = `@deno/${platform}-${arch}${platform === "linux" ? "-glibc" : ""}`;
   const isMusl = platform === "linux" && !process.report.getReport().header.glibcVersionRuntime;
+  const packaged = isMusl ? undefined : findInPackage(`${name}/deno`);
+  return packaged ?? findDenoOnPath() ?? fail(explainMissingDeno(name, isMusl));
+}
+
+/** Ends this process if that Deno is too old. */
+function findDenoOnPath() {
   const folders = (process.env.PATH ?? "").split(delimiter);
-  const found = (isMusl ? undefined : findInPackage(`${name}/deno`)) ??
-    folders.map((folder) => join(folder, "deno")).find((path) => existsSync(path));
-  return found ?? fail(explainMissingDeno(name, isMusl));
+  const deno = folders.map((folder) => join(folder, "deno")).find((path) => existsSync(path));
+  if (deno === undefined) return undefined;
+  const { stdout } = spawnSync(deno, ["--version"], { encoding: "utf8" });
+  const version = stdout?.match(/^deno (\S+)/)?.[1];
+  if (version !== undefined) refuseOldDeno(version);
+  return deno;
 }
 
 function findInPackage(path) {
@@ -208,4 +217,5 @@ function main([name, ...args]) {
   fail(`unknown command "${name}": see truthlab --help`, EXIT_USAGE);
 }
 
+refuseWindows();
 await main(process.argv.slice(2));

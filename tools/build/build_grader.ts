@@ -2,7 +2,6 @@
  * Builds only the program and the images for the grader's child processes. Tasks that grade but serve no pages run
  * this instead of `deno task build`.
  */
-import "../install/refuse_windows.mjs";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { runCommand } from "../terminal/run_command.ts";
 import { buildImages } from "./build_images.ts";

@@ -1,5 +1,4 @@
 /** Builds the site before a task that needs it. Unlike `deno task build`, it leaves no message. */
-import "../install/refuse_windows.mjs";
 import { existsSync } from "node:fs";
 import process from "node:process";
 import { sha256 } from "@/lib/hash_files.ts";

@@ -13,7 +13,7 @@ const SCRIPT = fileURLToPath(new URL("../launch.sh", import.meta.url));
  * @returns {[string, string[]]}
  */
 export function createLaunchCommand(deno, args) {
-  // Windows has no such shell, and runs only the tasks that need no build.
+  // Windows has no such shell, and runs only `deno task submit`.
   return process.platform === "win32" ? [deno, [...args]] : ["/bin/sh", [SCRIPT, deno, ...args]];
 }
 

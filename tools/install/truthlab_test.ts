@@ -58,11 +58,18 @@ Deno.test("a system without Deno gets a message that says what to do", async () 
   }
 });
 
-Deno.test("a build in a checkout on Windows points to WSL", async () => {
-  const setup = `Object.defineProperty(process, "platform", { value: "win32" })`;
+Deno.test("a task on Windows or an older Deno gets one line of advice, and starts nothing", async () => {
+  const useVersion = (deno: string) =>
+    `Object.defineProperty(globalThis, "Deno", { value: { ...Deno, version: { deno: "${deno}" } } })`;
+  const systems = [
+    [`Object.defineProperty(process, "platform", { value: "win32" })`, /^.*Use WSL.*\n$/],
+    [useVersion("2.8.3"), /^Truthlab needs Deno 2\.9 .* 2\.8\.3.*\n$/],
+    [useVersion("2.10.0"), /Requires (?:--allow-)?run/],
+  ] as const;
+  for (const [setup, message] of systems) {
+    const { code, text } = await run(["tools/task.ts", "start"], setup);
 
-  const { code, text } = await run(["tools/build.ts"], setup);
-
-  assert.match(text, /not run on Windows.*WSL/);
-  assert.equal(code, 1);
+    assert.match(text, message);
+    assert.equal(code, 1);
+  }
 });

@@ -1,3 +1,4 @@
+import process from "node:process";
 import { TOKEN_PREFIX } from "@/server/accounts/new_token.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "./submit_error.ts";
 
@@ -38,7 +39,7 @@ export async function readToken({ env, file }: TokenSources): Promise<string> {
 }
 
 function getDefaultTokenPath(env: TokenSources["env"]): string | undefined {
-  const home = env.get("HOME");
+  const home = env.get("HOME") || env.get("USERPROFILE");
   const folder = env.get("XDG_CONFIG_HOME") || (home && `${home}/.config`);
   return folder && `${folder}/truthlab/token`;
 }
@@ -61,17 +62,24 @@ async function readPrivateFile(path: string): Promise<string | undefined> {
   try {
     using file = await Deno.open(path);
     const { mode } = await file.stat();
-    if (mode !== null && (mode & PERMISSIONS_OF_OTHERS) !== 0) {
+    // Windows has access lists instead, and reports a mode that lets everybody read every file.
+    if (process.platform !== "win32" && ((mode ?? 0) & PERMISSIONS_OF_OTHERS) !== 0) {
       throw createTokenError(
         `Other users can read ${path}: run chmod 600 ${path}, and create a new token if they have read it`,
       );
     }
-    return await new Response(file.readable).text();
+    return decodeText(await new Response(file.readable).bytes());
   } catch (error) {
     if (error instanceof Deno.errors.NotFound) return undefined;
     if (error instanceof SubmitError) throw error;
     throw createTokenError(`Cannot read ${path}: ${(error as Error).message}`);
   }
+}
+
+/** Decodes UTF-8, or the UTF-16 that Windows PowerShell's `>` writes. Drops a byte-order mark. */
+function decodeText(bytes: Uint8Array): string {
+  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
+  return new TextDecoder(isUtf16 ? "utf-16le" : "utf-8").decode(bytes);
 }
 
 function createTokenError(message: string): SubmitError {
