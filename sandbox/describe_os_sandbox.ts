@@ -1,4 +1,4 @@
-import type { OsSandbox, OsSandboxPart } from "./os_sandbox.ts";
+import type { OsSandbox, OsSandboxPart } from "./wrap_command.ts";
 
 const LAYERS_OF_EVERY_MACHINE = [
   "process without permissions",
@@ -12,6 +12,8 @@ const LAYER_NAMES: Readonly<Record<OsSandboxPart, string>> = {
   hasNamespaces: "namespaces",
   blocksUserNamespaces: "no nested namespaces",
   diesWithParent: "cleanup after a crash",
+  filtersSystemCalls: "system call filter",
+  limitsThreads: "thread limit",
 };
 
 /** Steps that allow bubblewrap to work, by the message with which it fails. */
@@ -24,11 +26,15 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     "apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict`",
   ],
   [/Failed to make \/ slave/, "start the container with `--security-opt apparmor=unconfined`"],
+  [
+    /(mount (devpts|tmpfs)|remount).*Permission denied/,
+    "with SELinux, start the container with `--security-opt label=type:container_engine_t`",
+  ],
   [/ENOSPC/, "run as root `sysctl user.max_user_namespaces=15000`"],
   [
     /No permissions to creat/,
-    "start the container with `--security-opt seccomp=unconfined`, or without a container, " +
-    "run as root `sysctl kernel.unprivileged_userns_clone=1`",
+    "start the container with `--security-opt seccomp=deploy/seccomp.json`, " +
+    "or without a container, run as root `sysctl kernel.unprivileged_userns_clone=1`",
   ],
 ];
 
@@ -41,10 +47,12 @@ export function describeOsSandbox(osSandbox: OsSandbox): string {
     active.push("CPU limit");
     names.hasLimits = "memory limit";
   }
+  // The filter refuses new namespaces too, also where bubblewrap cannot, as in a container.
+  const parts = { ...osSandbox, ...osSandbox.filtersSystemCalls && { blocksUserNamespaces: true } };
   for (const [part, name] of Object.entries(names) as [OsSandboxPart, string][]) {
     const error = osSandbox.errors?.[part];
-    if (osSandbox[part]) active.push(name);
-    else inactive.push(error === undefined ? name : `${name} (${error})`);
+    if (parts[part]) active.push(name);
+    else if (part in parts) inactive.push(error === undefined ? name : `${name} (${error})`);
   }
   return active.join(", ") + (inactive.length === 0 ? "" : `. Not active: ${inactive.join(", ")}`);
 }

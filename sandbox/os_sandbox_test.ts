@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { describeMissingSandbox, describeOsSandbox } from "./describe_os_sandbox.ts";
-import { detectOsSandbox, type OsSandbox, probeTool, requireOsSandbox } from "./os_sandbox.ts";
+import { type OsSandbox, requireOsSandbox } from "./os_sandbox.ts";
+import { probeOsSandbox, probeTool } from "./probe_os_sandbox.ts";
 
 /** Detects the sandbox of a machine on which every command with `word` fails with `error`. */
 function detectWithFailing(word: string, error?: string): Promise<OsSandbox> {
-  return detectOsSandbox((command) =>
+  return probeOsSandbox((command) =>
     Promise.resolve(command.includes(word) ? { works: false, error } : { works: true })
   );
 }
@@ -25,7 +26,8 @@ Deno.test("a refused bubblewrap is reported with its message and the step that a
     "bwrap: setting up uid map: Permission denied": "apparmor_parser -r",
     "bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted": "apparmor_parser -r",
     "bwrap: Failed to make / slave: Permission denied": "apparmor=unconfined",
-    "bwrap: No permissions to create a new namespace, likely because": "seccomp=unconfined",
+    "bwrap: No permissions to create a new namespace, likely because": "deploy/seccomp.json",
+    "bwrap: Can't mount devpts on /newroot/dev/pts: Permission denied": "container_engine_t",
     "bwrap: Creating new namespace failed: nesting depth or /proc/sys/user/max_*_namespaces exceeded (ENOSPC)":
       "user.max_user_namespaces",
     "bwrap: pivot_root: Invalid argument": "docs/hosting.md",
@@ -44,10 +46,20 @@ Deno.test("the list of layers names each layer that is not active, with the reas
   const osSandbox = await detectWithFailing("unshare", error);
 
   const [active, inactive] = describeOsSandbox(osSandbox).split(". Not active: ");
-  assert.match(active, /, namespaces, no nested namespaces$/);
+  assert.match(active, /, namespaces, no nested namespaces, system call filter, thread limit$/);
   assert.equal(inactive, `cleanup after a crash (${error})`);
   assert.equal(describeMissingSandbox(osSandbox, "linux"), undefined);
   assert.doesNotMatch(describeOsSandbox(await detectWithFailing("nothing")), /Not active/);
+});
+
+Deno.test("if Deno fails under the filter or the thread limit, the site starts with the other", async () => {
+  const layers = { "--seccomp": "system call filter", "/usr/bin/prlimit": "thread limit" };
+  for (const [word, layer] of Object.entries(layers)) {
+    const osSandbox = await detectWithFailing(word, "refused");
+
+    assert.equal(describeOsSandbox(osSandbox).split("Not active: ")[1], `${layer} (refused)`);
+    assert.doesNotThrow(() => requireOsSandbox(osSandbox, true));
+  }
 });
 
 Deno.test("a machine without prlimit has a CPU limit, but no memory limit", async () => {
