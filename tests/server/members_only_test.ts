@@ -151,11 +151,13 @@ Deno.test("a join code or a role leads into a closed site, and a passkey alone d
     const invitation = await findInvitation(site.db, "cohort_id", cohortId);
     Object.assign(site.services, { isMembersOnly: true });
 
-    await post(site, "/account", { code }, former.headers);
     const staff = await createVisitorHeaders(site, "instructor");
+    const link = await site.services.resetLinks.make(former.learnerId, "instructor");
+    const returning = cookieOf(await post(site, "/account/reset", { code: link!, deed: "enter" }));
+    await post(site, "/account", { code }, returning);
     const view = cookieOf(await post(site, "/student-view", { cohort: cohortId }, staff));
     const members = {
-      former: former.headers,
+      returning,
       student: (await signUp(site, "student", code)).headers,
       assistant: cookieOf(
         await post(site, `/account/invitation?code=${invitation!.code}`, NEWCOMER),
