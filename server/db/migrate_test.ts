@@ -8,7 +8,7 @@ import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 const migrations: Record<string, Migration> = {};
 for (const { name } of listFolder("server/db/migrations")) {
   if (name.endsWith("_test.ts")) continue;
-  migrations[name.replace(".ts", "")] = await import(`./migrations/${name}`);
+  migrations[name.replace(".ts", "")] = await import(`@/server/db/migrations/${name}`);
 }
 
 /** Upgrades a database that has a cohort from a time, and returns that cohort's languages. */

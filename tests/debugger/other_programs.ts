@@ -53,7 +53,7 @@ const GROWN_PROGRAMS = [
     listFolder("tests/exercises/stages/walkthroughs").map(({ name }) => name).sort(),
     async (name) => {
       const slug = name.replace(".ts", "").replaceAll("_", "-");
-      const { default: stages } = await import(`../exercises/stages/walkthroughs/${name}`);
+      const { default: stages } = await import(`@/tests/exercises/stages/walkthroughs/${name}`);
       return { slug, language: "typescript", source: writeUpToStage(Infinity, slug, stages) };
     },
   ),
