@@ -1,6 +1,6 @@
 # The site with PostgreSQL and two graders. From the project's folder:
 #   POSTGRES_PASSWORD=... podman-compose -f deploy/compose.postgres.yaml up --build -d
-# SETTINGS_FILE names a file with settings. docs/deployment.md explains it, and what Docker needs.
+# `docker compose` takes the same arguments. docs/deployment.md explains the variables.
 x-truthlab: &truthlab
   build: { context: .., dockerfile: deploy/Containerfile }
   image: truthlab
@@ -9,8 +9,15 @@ x-truthlab: &truthlab
   volumes: ["data:/data"]
   read_only: true
   cap_drop: [all]
-  # The sandbox creates namespaces, for which the kernel wants to see all of /proc.
-  security_opt: [no-new-privileges, unmask=ALL]
+  security_opt:
+    - no-new-privileges
+    # Docker looks beside this file. podman-compose may not, but it sets this variable.
+    - seccomp=${COMPOSE_PROJECT_DIR:-.}/seccomp.json
+    # The default policies of AppArmor and SELinux forbid the sandbox's mounts.
+    - apparmor=${APPARMOR_PROFILE:-unconfined}
+    - label=type:${SELINUX_TYPE:-container_engine_t}
+  mem_limit: ${MEMORY_LIMIT:-6g}
+  pids_limit: ${PIDS_LIMIT:-4096}
   # Also waits for the database, which starts at the same time.
   restart: unless-stopped
 
@@ -18,6 +25,8 @@ x-environment: &environment
   DATABASE_URL: postgres://truthlab@database:5432/truthlab
   # Not in the URL, where characters such as / and # would have to be escaped.
   PGPASSWORD: ${POSTGRES_PASSWORD}
+  # Under its own name, it would override the settings file even when it is not set.
+  MEMBERS_ONLY_DEFAULT: ${MEMBERS_ONLY:-0}
 
 services:
   database:
@@ -26,6 +35,8 @@ services:
       POSTGRES_USER: truthlab
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD}
     volumes: ["database:/var/lib/postgresql/data"]
+    mem_limit: ${MEMORY_LIMIT:-6g}
+    pids_limit: ${PIDS_LIMIT:-4096}
     restart: unless-stopped
 
   site:

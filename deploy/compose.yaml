@@ -1,18 +1,28 @@
 # The site, with its data in a volume. From the project's folder:
 #   podman-compose -f deploy/compose.yaml up --build -d
-# SETTINGS_FILE names a file with settings. docs/deployment.md explains it, and what Docker needs.
+# `docker compose` takes the same arguments. docs/deployment.md explains the variables.
 services:
   site:
     build: { context: .., dockerfile: deploy/Containerfile }
     image: truthlab
     container_name: truthlab
     env_file: ["${SETTINGS_FILE:-/dev/null}"]
+    environment:
+      # Under its own name, it would override the settings file even when it is not set.
+      MEMBERS_ONLY_DEFAULT: ${MEMBERS_ONLY:-0}
     ports: ["127.0.0.1:8000:8000"]
     volumes: ["data:/data"]
     read_only: true
     cap_drop: [all]
-    # The sandbox creates namespaces, for which the kernel wants to see all of /proc.
-    security_opt: [no-new-privileges, unmask=ALL]
+    security_opt:
+      - no-new-privileges
+      # Docker looks beside this file. podman-compose may not, but it sets this variable.
+      - seccomp=${COMPOSE_PROJECT_DIR:-.}/seccomp.json
+      # The default policies of AppArmor and SELinux forbid the sandbox's mounts.
+      - apparmor=${APPARMOR_PROFILE:-unconfined}
+      - label=type:${SELINUX_TYPE:-container_engine_t}
+    mem_limit: ${MEMORY_LIMIT:-6g}
+    pids_limit: ${PIDS_LIMIT:-4096}
     restart: unless-stopped
     # The image starts tini as process 1. Its health check exists only in Docker's image format.
     healthcheck:

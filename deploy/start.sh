@@ -9,6 +9,8 @@ case "${1:-start}" in
   grader) program=tools/grader.ts ;;
   *) echo "usage: deploy/start.sh [grader]" >&2; exit 64 ;;
 esac
+GRADERS="${GRADERS:-$(deploy/count_graders.sh)}"
+export GRADERS MEMBERS_ONLY="${MEMBERS_ONLY:-${MEMBERS_ONLY_DEFAULT:-0}}"
 flags="$(tools/launch.sh deno run --cached-only --allow-read --allow-env tools/permissions.ts "${1:-start}")"
 # Each line is one flag, whose paths may contain spaces.
 IFS='

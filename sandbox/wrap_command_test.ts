@@ -6,9 +6,9 @@ import { type OsSandbox, THREADS_MAX, wrapCommand } from "./wrap_command.ts";
 const localSandbox = await detectOsSandbox();
 const hasMainLayers = localSandbox.hasLimits && localSandbox.hasNamespaces;
 
-async function run(program: string[], osSandbox: OsSandbox): Promise<string> {
+async function run(program: string[], osSandbox: OsSandbox, niceness = 0): Promise<string> {
   const fileArgs = ["--setenv", "DENO_DIR", "/cache"];
-  const options = { limits: SHORT_CPU_LIMITS, niceness: 19, fileArgs };
+  const options = { limits: SHORT_CPU_LIMITS, niceness, fileArgs };
   const wrapped = wrapCommand(program, osSandbox, options);
   // Where prlimit exists, tests may not start `nice` directly.
   const [command, ...args] = localSandbox.hasLimits ? ["prlimit", "--core=0", ...wrapped] : wrapped;
@@ -83,6 +83,6 @@ Deno.test({
     // On macOS, `nice` does not print the niceness.
     const script = "echo $(ulimit -S -t; ulimit -H -t; nice || ps -o nice= -p $$)";
 
-    assert.equal(await run(["sh", "-c", script], osSandbox), "20 21 19");
+    assert.equal(await run(["sh", "-c", script], osSandbox, 19), "20 21 19");
   },
 });

@@ -1,6 +1,7 @@
 /** The files in `deploy/`, and the examples in the manual for hosts. */
 import assert from "node:assert/strict";
 import { parse } from "yaml";
+import { ALLOWED_SYSTEM_CALLS } from "@/sandbox/allowed_system_calls.ts";
 import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
 import { SIGNING_KEY_FILE } from "@/server/http/signer.ts";
 import { BODY_BYTES_MAX } from "@/server/http/read_body.ts";
@@ -15,6 +16,9 @@ interface ComposeService {
   readonly image: string;
   readonly env_file?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
+  readonly security_opt: readonly string[];
+  readonly mem_limit?: string;
+  readonly pids_limit?: string;
   readonly ports?: readonly string[];
   readonly healthcheck?: { readonly test: string | readonly string[] };
 }
@@ -73,6 +77,42 @@ Deno.test("every Truthlab service of the compose files reads the settings file",
 
     assert.deepEqual(new Set(files), new Set(["${SETTINGS_FILE:-/dev/null}"]), name);
   }
+});
+
+Deno.test("all Truthlab services have limits, and the same options that Docker knows", async () => {
+  const [site] = await readTruthlabServices("compose.yaml");
+
+  const names = site.security_opt.map((option) => option.split("=")[0]);
+  assert.deepEqual(names, ["no-new-privileges", "seccomp", "apparmor", "label"]);
+  for (const service of [site, ...await readTruthlabServices("compose.postgres.yaml")]) {
+    assert.deepEqual(service.security_opt, site.security_opt);
+    assert.ok(service.mem_limit && service.pids_limit);
+  }
+});
+
+Deno.test("the container allows every system call that the sandbox allows", async () => {
+  const { syscalls } = JSON.parse(await Deno.readTextFile("deploy/seccomp.json"));
+  const names = syscalls.flatMap((rule: { names: string[] }) => rule.names);
+
+  assert.deepEqual(Object.keys(ALLOWED_SYSTEM_CALLS).filter((name) => !names.includes(name)), []);
+});
+
+Deno.test("a large host gets only as many graders as fit the limits", async () => {
+  const folder = await Deno.makeTempDir();
+  await Deno.writeTextFile(`${folder}/nproc`, "#!/bin/sh\necho 128", { mode: 0o755 });
+  const count = async (memory: number | "max", threads: number | "max"): Promise<string> => {
+    await Deno.writeTextFile(`${folder}/memory.max`, `${memory}\n`);
+    await Deno.writeTextFile(`${folder}/pids.max`, `${threads}\n`);
+    const args = ["-c", 'PATH="$0:$PATH" deploy/count_graders.sh "$0"', folder];
+    return new TextDecoder().decode((await new Deno.Command("sh", { args }).output()).stdout)
+      .trim();
+  };
+
+  assert.equal(await count(6_144 * MEBIBYTE, 4_096), "4");
+  assert.equal(await count(1_024 * MEBIBYTE, 4_096), "2");
+  assert.equal(await count("max", 4_096), "30");
+  assert.equal(await count("max", "max"), "");
+  await Deno.remove(folder, { recursive: true });
 });
 
 Deno.test("compose passes any password of PostgreSQL, and checks the port only of the site", async () => {
