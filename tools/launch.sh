@@ -2,7 +2,7 @@
 # Runs Deno so that the user's shell does not change how Truthlab behaves. Tasks, the installed
 # command and deploy/start.sh all start their programs through this script:
 #   tools/launch.sh DENO ARGUMENT...
-# It uses only the shell's built-in commands and /usr/bin/env, so any PATH will do.
+# It uses only the shell's built-in commands, /usr/bin/env and the system's uname, so any PATH will do.
 # shellcheck disable=SC3045 # Every shell in use has these options of ulimit.
 
 # In a terminal, Deno would ask for a missing permission. The programs expect a refusal.
@@ -19,6 +19,8 @@ for line in $(/usr/bin/env); do
     # A line of a value that has several.
     *[!A-Za-z0-9_]*) ;;
     [Ll][Dd]_* | [Dd][Yy][Ll][Dd]_*) unset "$name" ;;
+    # tcsh exports this, and the machine's name as HOST. The site would listen on the network, unasked.
+    MACHTYPE) [ "${HOST:-}" != "$(command -p uname -n)" ] || unset HOST ;;
   esac
 done
 

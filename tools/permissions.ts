@@ -103,7 +103,9 @@ const PERMISSIONS: Record<string, () => Promise<string[]>> = {
     const { hostname, port, provider, platformHosts, mail } = settings;
     const mailHosts = mail === undefined ? [] : [hostWithPort(mail.hostname, mail.port)];
     const hosts = [...provider?.hosts ?? [], ...platformHosts, ...mailHosts];
-    return await createServerPermissions(settings, [hostWithPort(hostname, port), ...hosts]);
+    // `launch.sh` may still remove a HOST that the shell has set.
+    const addresses = new Set([hostname, "127.0.0.1"].map((each) => hostWithPort(each, port)));
+    return await createServerPermissions(settings, [...addresses, ...hosts]);
   },
 
   /** Like the site, but may connect only to the database. */

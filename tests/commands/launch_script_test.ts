@@ -36,6 +36,15 @@ Deno.test("launch.sh removes the loader's variables, and keeps proxies away from
   ]);
 });
 
+Deno.test("launch.sh removes the HOST that tcsh sets, and keeps one that the user sets", async () => {
+  const keepsHost = async (variables: string) =>
+    (await run(`env -i ${variables} tools/launch.sh /usr/bin/printenv HOST`)).code === 0;
+
+  assert.equal(await keepsHost("MACHTYPE=x86_64 HOST=$(uname -n)"), false);
+  assert.equal(await keepsHost("MACHTYPE=x86_64 HOST=0.0.0.0"), true);
+  assert.equal(await keepsHost("HOST=$(uname -n)"), true);
+});
+
 Deno.test("launch.sh raises a soft limit, and refuses a low hard one in one line", async () => {
   for (const limit of ["-v 8000000", "-d 300000", "-n 64", "-s 512", "-t 3"]) {
     const [option, value] = limit.split(" ");
