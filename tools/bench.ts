@@ -76,7 +76,6 @@ async function runBenchmark([name, args]: Task): Promise<BenchmarkResult[]> {
     const error = new TextDecoder().decode(stderr).trim().split("\n")[0];
     return [{ ...unmeasured, isMet: false, error }];
   }
-  // A benchmark that installs a program says so before it prints its results.
   const lastLine = new TextDecoder().decode(stdout).trim().split("\n").at(-1)!;
   const answer = JSON.parse(lastLine) as BenchmarkResult[] | { advice: string };
   return "advice" in answer ? [{ ...unmeasured, error: answer.advice }] : answer;

@@ -18,7 +18,9 @@ interface BenchmarkFile {
 
 /** Imports the benchmarks of a file. The name of a single one is derived from the file name. */
 async function importBenchmarks(file: string, extent: Extent): Promise<[string, Benchmark][]> {
-  const { benchmark, measureBenchmarks } = await import(`./benchmarks/${file}`) as BenchmarkFile;
+  const { benchmark, measureBenchmarks } = await import(
+    `@/tools/bench/benchmarks/${file}`
+  ) as BenchmarkFile;
   if (benchmark === undefined) return await measureBenchmarks(extent);
   return [[file.replace(/\.ts$/, "").replaceAll("_", "-"), benchmark]];
 }
