@@ -1,7 +1,6 @@
 import type { CheckResult } from "@/engine/types.ts";
 import type { Limit } from "@/engine/world/guest.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
-import { lowerPriority } from "./lower_priority.ts";
 import {
   type ChildLaunch,
   createChildCommand,
@@ -10,7 +9,9 @@ import {
 } from "./os_sandbox.ts";
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 import { parseChildMessage } from "./parse_child_message.ts";
+import { probeTool } from "./probe_os_sandbox.ts";
 import { ShapeError, TooLongError } from "./shapes.ts";
+import { createLowerPriorityCommand } from "./wrap_command.ts";
 
 /** Outcome of a child process's job: its result, or the reason why there is none. */
 export type JobOutcome =
@@ -69,7 +70,7 @@ export class ChildProcess {
   #alarm: ReturnType<typeof setTimeout> | undefined;
   #hasAcceptedJob = false;
   #wallMs: number;
-  #priorityChange: Promise<void> | undefined;
+  #priorityChange: Promise<unknown> | undefined;
   /**
    * Why the parent killed the process, if it did: its time was up, or its result was no longer
    * needed.
@@ -128,7 +129,10 @@ export class ChildProcess {
     if (signals === undefined || !this.#hasAcceptedJob) return;
     if (signals.abandon.aborted) return this.abandon();
     if (!signals.lowerPriority.aborted || !this.#hasCpuLimit || this.#priorityChange) return;
-    this.#priorityChange = lowerPriority(this.#process.pid, this.#osSandbox);
+    // If this fails, the process gets an equal share of the cores.
+    this.#priorityChange = probeTool(
+      createLowerPriorityCommand(this.#process.pid, this.#osSandbox),
+    );
     this.#wallMs *= LOW_PRIORITY_WALL_FACTOR;
     this.#setAlarm(this.#wallMs);
   }

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { MEMORY_BYTES_MAX } from "@/languages/python/runtime/machine.ts";
+import { listDescendants } from "@/tests/support/list_processes.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import { ChildProcess, type JobOutcome } from "./child.ts";
+import { ChildProcess, type JobOutcome, type JobSignals } from "./child.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
 import {
   createChildCommand,
@@ -30,6 +31,7 @@ async function run(
   script: string,
   osSandbox: OsSandbox,
   customLimits: Partial<ProcessLimits> = {},
+  signals?: JobSignals,
 ): Promise<JobOutcome> {
   const bundle = await Deno.makeTempFile({ suffix: ".js" });
   await Deno.writeTextFile(bundle, ACCEPT_JOB_SCRIPT + script);
@@ -40,7 +42,8 @@ async function run(
       bundle,
       limits: { ...limits, ...customLimits },
     };
-    return await new ChildProcess(options).run({ nonce: "n", slug: "x", source: "", seed: 1 });
+    const job = { nonce: "n", slug: "x", source: "", seed: 1 };
+    return await new ChildProcess(options).run(job, { signals });
   } finally {
     await Deno.remove(bundle);
   }
@@ -499,5 +502,28 @@ Deno.test({
       const [group] = await runShellAsChild("cat /proc/self/autogroup || echo none");
       return group === "none" || group.endsWith(" nice 19");
     });
+  },
+});
+
+Deno.test({
+  name: "a running child process can get the lowest priority, and then has longer to finish",
+  ignore: !localSandbox.hasLimits,
+  async fn() {
+    const forever = "setInterval(() => {}, 1_000);";
+    for (const osSandbox of [localSandbox, { ...noSandbox, hasCpuLimit: true }]) {
+      const abandon = new AbortController();
+      const signals = { lowerPriority: AbortSignal.abort(), abandon: abandon.signal };
+      const late = await run(forever, osSandbox, { wallMs: 10 }, signals);
+      assert.match((late as { reason: string }).reason, /^No result after 0.2 seconds/);
+
+      const outcome = run(forever, osSandbox, { heapMb: 77 }, signals);
+      await waitUntil("all its processes have the lowest priority", async () => {
+        const own = (await listDescendants(Deno.pid)).filter(({ command }) =>
+          command.includes("heap-size=77")
+        );
+        return own.length > 0 && own.every(({ niceness }) => niceness === 19);
+      }).finally(() => abandon.abort());
+      assert.equal((await outcome).kind, "abandoned");
+    }
   },
 });

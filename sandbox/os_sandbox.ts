@@ -3,7 +3,7 @@ import type { ProcessLimits } from "./limits.ts";
 import { probeOsSandbox, probeTool } from "./probe_os_sandbox.ts";
 import { createToolEnv, type OsSandbox, wrapCommand } from "./wrap_command.ts";
 
-export { type OsSandbox, probeTool };
+export type { OsSandbox };
 
 let detection: Promise<OsSandbox> | undefined;
 

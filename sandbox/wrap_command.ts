@@ -79,6 +79,8 @@ export const THREADS_MAX = 128;
 /** Sets that limit inside the sandbox. Set outside, it would count all processes of the user. */
 const INNER_PRLIMIT = "/usr/bin/prlimit";
 
+export const LOWEST_NICENESS = 19;
+
 /** The file descriptor from which bubblewrap reads the filter. */
 const FILTER_FD = 3;
 
@@ -166,12 +168,24 @@ function limitCpuTime(seconds: number): string {
 }
 
 /**
- * Returns a shell command that lowers the priority of its session. With autogroups, Linux compares
- * sessions, and `nice` does nothing. It lets ordinary users make one such change in 100 ms.
+ * Returns a command that gives a running sandbox the lowest priority. It begins with the same program
+ * as the sandbox's own command, so the site needs no further permission.
  */
-function lowerSessionPriority(niceness: number): string {
-  const write = `echo ${niceness} >/proc/self/autogroup`;
-  return `[ -w /proc/self/autogroup ] && for _ in 1 2 3; do ${write} && break; sleep 0.1; done`;
+export function createLowerPriorityCommand(pid: number, { hasLimits }: OsSandbox): string[] {
+  if (!hasLimits) return ["nice", "renice", String(LOWEST_NICENESS), "-p", String(pid)];
+  // Unlike a start, this holds up nobody, so it can try for longer.
+  const session = lowerSessionPriority(LOWEST_NICENESS, { pid: String(pid), attempts: 50 });
+  return ["prlimit", "sh", "-c", `renice ${LOWEST_NICENESS} -g ${pid}; ${session}`];
+}
+
+/**
+ * Returns a shell command that lowers the priority of a process's session. With autogroups, Linux
+ * compares sessions, and `nice` does nothing. It lets ordinary users make one such change in 100 ms.
+ */
+function lowerSessionPriority(niceness: number, { pid = "self", attempts = 3 } = {}): string {
+  const path = `/proc/${pid}/autogroup`;
+  return `n=0; while [ -w ${path} ] && [ $((n += 1)) -le ${attempts} ]; ` +
+    `do echo ${niceness} >${path} && break; sleep 0.1; done`;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { dirname } from "node:path";
 import { collectOutput } from "@/tests/server/start_site.ts";
+import { listDescendants, type ListedProcess } from "@/tests/support/list_processes.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 /**
@@ -13,19 +14,11 @@ export interface Container {
   readonly pid: number;
   readonly printed: () => string;
   /** Lists all processes of the container, including zombies. */
-  processes(): Promise<ContainerProcess[]>;
+  processes(): Promise<ListedProcess[]>;
   /** Lists zombies, and processes whose parent has ended. */
-  leftBehind(): Promise<ContainerProcess[]>;
+  leftBehind(): Promise<ListedProcess[]>;
   /** Stops the site gracefully, and deletes its data. */
   stop(): Promise<void>;
-}
-
-export interface ContainerProcess {
-  readonly pid: number;
-  readonly parent: number;
-  /** State as in `ps`: "Z" is a zombie. */
-  readonly state: string;
-  readonly command: string;
 }
 
 const NAMESPACE = [
@@ -61,7 +54,7 @@ export async function startContainer(
   const [, url] = await output.find(/Truthlab is ready: (\S+)\//).finally(() =>
     clearTimeout(alarm)
   );
-  const processes = () => listBelow(process.pid);
+  const processes = () => listDescendants(process.pid);
   const [{ pid: first }] = await processes();
   const [{ pid }] = (await processes()).filter(({ parent }) => parent === first);
   return {
@@ -90,23 +83,4 @@ export async function startContainer(
 export async function killProcess(pid: number): Promise<void> {
   const args = ["--core=0", "kill", "-KILL", String(pid)];
   await new Deno.Command("prlimit", { args, stdin: "null" }).output();
-}
-
-/** Lists the descendants of a process, parents first. */
-async function listBelow(pid: number): Promise<ContainerProcess[]> {
-  const { stdout } = await new Deno.Command("prlimit", {
-    args: ["--core=0", "ps", "-e", "-o", "pid=,ppid=,stat=,args="],
-    stdin: "null",
-  }).output();
-  const processes = new TextDecoder().decode(stdout).trim().split("\n").map(
-    (line): ContainerProcess => {
-      const [ownPid, parent, state, ...command] = line.trim().split(/\s+/);
-      return { pid: Number(ownPid), parent: Number(parent), state, command: command.join(" ") };
-    },
-  );
-  const descendants = processes.filter(({ parent }) => parent === pid);
-  for (const { pid } of descendants) {
-    descendants.push(...processes.filter(({ parent }) => parent === pid));
-  }
-  return descendants;
 }

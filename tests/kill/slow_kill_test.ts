@@ -3,27 +3,12 @@ import { openDatabase } from "@/server/db/open_database.ts";
 import { listUngradedSubmissions } from "@/server/submissions/queue/queue.ts";
 import { startGrader } from "@/tests/postgres/start_grader.ts";
 import { startSite } from "@/tests/server/start_site.ts";
+import { listDescendants, listProcesses } from "@/tests/support/list_processes.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
 import { STUCK_LINE } from "@/tests/support/stuck_program.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 
 const SOLUTION = await Deno.readTextFile("solutions/gcounter/solution.ts");
-
-async function listProcesses() {
-  const args = ["--core=0", "ps", "-e", "-o", "pid=,ppid=,ni=,stat=,comm="];
-  const { stdout } = await new Deno.Command("prlimit", { args }).output();
-  return new TextDecoder().decode(stdout).trim().split("\n").map((line) => {
-    const [pid, parent, niceness, state, name] = line.trim().split(/\s+/);
-    return { pid: Number(pid), parent: Number(parent), niceness: Number(niceness), state, name };
-  }).filter(({ state }) => !state.startsWith("Z"));
-}
-
-async function listDescendants(pids: number[]) {
-  const all = await listProcesses();
-  const listBelow = (pid: number): typeof all =>
-    all.filter(({ parent }) => parent === pid).flatMap((each) => [each, ...listBelow(each.pid)]);
-  return pids.flatMap(listBelow);
-}
 
 Deno.test("gradings that have given way get one verdict each after a kill, and leave no process", async () => {
   await using cleanup = new AsyncDisposableStack();
@@ -46,17 +31,17 @@ Deno.test("gradings that have given way get one verdict each after a kill, and l
   await waitUntil("the last program has overtaken", async () => (await listVerdicts()).length > 0);
   const states = (await listUngradedSubmissions(db)).map(({ state }) => state);
   assert.deepEqual(states.sort(), ["queued", "running", "running", "running"]);
-  const children = await listDescendants([site.pid, grader.pid]);
-  assert.ok(
-    children.filter(({ name, niceness }) => name === "deno" && niceness === 19).length >= 2,
-  );
+  const children = await listDescendants(site.pid, grader.pid);
+  const denos = children.filter(({ command }) => command.startsWith(Deno.execPath()));
+  assert.ok(denos.filter(({ niceness }) => niceness === 19).length >= 2);
 
   await firstLife.disposeAsync();
 
   const pids = new Set(children.map(({ pid }) => pid));
   await waitUntil(
     "all have ended",
-    async () => !(await listProcesses()).some(({ pid }) => pids.has(pid)),
+    async () =>
+      !(await listProcesses()).some(({ pid, state }) => pids.has(pid) && state[0] !== "Z"),
   );
   // A stuck program would take eight minutes. A syntax error needs no spare CPU, even in the slow lane.
   await db.updateTable("submissions").set({ source: "{" }).execute();

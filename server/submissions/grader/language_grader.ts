@@ -4,8 +4,8 @@ import { translateResult } from "@/languages/translate_result.ts";
 import type { ChildHooks, ChildOptions, JobOutcome } from "@/sandbox/child.ts";
 import { ChildPool } from "@/sandbox/child_pool.ts";
 import { DEFAULT_LIMITS, type ProcessLimits, SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
-import { LOWEST_NICENESS } from "@/sandbox/lower_priority.ts";
 import type { ChildJob } from "@/sandbox/protocol.ts";
+import { LOWEST_NICENESS } from "@/sandbox/wrap_command.ts";
 import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders.ts";
 
 /**
