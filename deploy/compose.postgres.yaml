@@ -25,8 +25,6 @@ x-environment: &environment
   DATABASE_URL: postgres://truthlab@database:5432/truthlab
   # Not in the URL, where characters such as / and # would have to be escaped.
   PGPASSWORD: ${POSTGRES_PASSWORD}
-  # Under its own name, it would override the settings file even when it is not set.
-  MEMBERS_ONLY_DEFAULT: ${MEMBERS_ONLY:-0}
 
 services:
   database:

@@ -7,9 +7,6 @@ services:
     image: truthlab
     container_name: truthlab
     env_file: ["${SETTINGS_FILE:-/dev/null}"]
-    environment:
-      # Under its own name, it would override the settings file even when it is not set.
-      MEMBERS_ONLY_DEFAULT: ${MEMBERS_ONLY:-0}
     ports: ["127.0.0.1:8000:8000"]
     volumes: ["data:/data"]
     read_only: true

@@ -10,7 +10,7 @@ case "${1:-start}" in
   *) echo "usage: deploy/start.sh [grader]" >&2; exit 64 ;;
 esac
 GRADERS="${GRADERS:-$(deploy/count_graders.sh)}"
-export GRADERS MEMBERS_ONLY="${MEMBERS_ONLY:-${MEMBERS_ONLY_DEFAULT:-0}}"
+export GRADERS
 flags="$(tools/launch.sh deno run --cached-only --allow-read --allow-env tools/permissions.ts "${1:-start}")"
 # Each line is one flag, whose paths may contain spaces.
 IFS='
