@@ -40,7 +40,11 @@ Deno.test("only its owner can debug a submission, until they share a run with it
     const shared = await encodeSharedRun({ promise, message, counterexample: counterexample! });
     const body = { shared, program: source, submission: id };
     const link = await owner("shares", body);
-    assert.deepEqual((await visitor(`shares/${link.id}/plays`, request)).reply, reply);
+    const ask = (body: object) => visitor(`shares/${link.id}/plays`, body);
+    const hall = Array.from({ length: 100 }, () => ask(request));
+    const steps = Array.from({ length: 8 }, (_, step) => ask({ turn: { step, isInstead: false } }));
+    for (const answer of await Promise.all(hall)) assert.deepEqual(answer.reply, reply);
+    for (const { status } of await Promise.all(steps)) assert.equal(status, 200);
     assert.equal((await visitor("shares", body)).status, 404);
   } finally {
     await site.stop();

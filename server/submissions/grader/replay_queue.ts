@@ -10,12 +10,16 @@ const CONCURRENT_REPLAYS_MAX = 2;
 const WAITING_LEARNERS_MAX = 50;
 /** Maximum number of one person's requests. A page sends a few at once. */
 const REQUESTS_PER_ASKER_MAX = 5;
+/** Maximum number of different requests of a crowd. */
+const REQUESTS_PER_CROWD_MAX = 50;
 const RETRY_AFTER_SECONDS = 5;
 
 /** A person who waits for a replay or for questions. */
 export interface Asker {
   readonly id: string;
   readonly isStaff?: boolean;
+  /** True for visitors who cannot be told apart. They take turns as one, without a rate limit. */
+  readonly isCrowd?: boolean;
   /** Aborts when they no longer wait, as after a reload. */
   readonly signal?: AbortSignal;
 }
@@ -34,8 +38,9 @@ export function createReplayQueue(): <Result>(
 ) => Promise<Result> {
   const shared = new PQueue({ concurrency: CONCURRENT_REPLAYS_MAX });
   const ownQueues = new KeyedQueues(1);
-  return async ({ id, isStaff, signal }, work) => {
-    if (ownQueues.count(id) >= REQUESTS_PER_ASKER_MAX) throw createReplayError();
+  return async ({ id, isStaff, isCrowd, signal }, work) => {
+    const requestsMax = isCrowd ? REQUESTS_PER_CROWD_MAX : REQUESTS_PER_ASKER_MAX;
+    if (ownQueues.count(id) >= requestsMax) throw createReplayError();
     try {
       return await ownQueues.run(id, async () => {
         if (!isStaff && shared.size >= WAITING_LEARNERS_MAX) throw createReplayError();

@@ -5,6 +5,7 @@ import { EVENTS_MAX } from "@/engine/counterexamples/events_shown.ts";
 import { redactPrivateState } from "@/engine/counterexamples/redact_private_state.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import { getLanguage, locateFiles } from "@/languages/languages.ts";
+import { sha256 } from "@/lib/hash_files.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { readDebugQuestion } from "@/sandbox/debug_readers.ts";
 import { readAction } from "@/sandbox/parse_child_message.ts";
@@ -24,6 +25,7 @@ import { decodeSource } from "../decode_source.ts";
 import { readLanguage } from "../read_language.ts";
 import type { MakeQuestions } from "../questions/question_maker.ts";
 import type { Grader, GraderOptions } from "./grader.ts";
+import { ReplayCache } from "./replay_cache.ts";
 import { type Asker, createReplayError, createReplayQueue } from "./replay_queue.ts";
 
 /** Maximum size of a request, which contains a program and the schedule of a long run. */
@@ -80,6 +82,8 @@ interface ReplayedSubmission
     Pick<Submission, "slug" | "language" | "source" | "verdict" | "firstFailure" | "deepCheck"> {
   /** For a shared program that was never submitted: its run of a public check. */
   readonly publicRun?: CounterexampleRef;
+  /** True for the run of a shared link, whose visitors ask for the same replays. */
+  readonly isShared?: boolean;
 }
 
 export interface ReplayServiceOptions {
@@ -98,6 +102,7 @@ export function createReplayService(
   { root, run, makeQuestions, log, countReplay }: ReplayServiceOptions,
 ): ReplayService & { isReplaying(): boolean } {
   const queue = createReplayQueue();
+  const cache = new ReplayCache<ReplayAnswer>();
   let requestCount = 0;
   const runInQueue: typeof queue = (asker, work) => {
     requestCount++;
@@ -117,10 +122,16 @@ export function createReplayService(
       const programLanguage = source === undefined
         ? submission.language
         : language ?? submission.language;
-      await countReplay(asker.id);
-      return toReplayAnswer(
-        await runInQueue(asker, () => run(submission.slug, program, fullRequest, programLanguage)),
-      );
+      const job = [submission.slug, program, fullRequest, programLanguage] as const;
+      const play = async (): Promise<ReplayAnswer> => toReplayAnswer(await run(...job));
+      if (!submission.isShared) {
+        await countReplay(asker.id);
+        return await runInQueue(asker, play);
+      }
+      const key = await sha256(JSON.stringify(job));
+      if (!asker.isCrowd && !cache.has(key)) await countReplay(asker.id);
+      // Others may still wait for the answer after this asker has left.
+      return await cache.get(key, () => runInQueue({ ...asker, signal: undefined }, play));
     },
     async replaySolution(asker, submission, check) {
       const claim = findCounterexampleRef(submission, check);

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Counterexample } from "@/engine/types.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { openGrader } from "./grader.ts";
+import type { Asker } from "./replay_queue.ts";
 import type { Submission } from "../grading_service.ts";
 import {
   createReplayService,
@@ -118,6 +119,27 @@ Deno.test("replay() rejects unknown cases and invalid requests before it starts 
     await assert.rejects(counted.replay({ id: "ada" }, submission, request), RequestError);
   }
   assert.equal(replayCount, 0);
+});
+
+Deno.test("a hall shares each replay of a link, even if the first to ask has left", async () => {
+  let runCount = 0;
+  const replays = createTestReplays({
+    run(_slug, source) {
+      runCount++;
+      const reply = { statements: [], steps: [], notice: source };
+      return Promise.resolve({ kind: "debugged", nonce: "", reply });
+    },
+    countReplay: () => Promise.reject(new Error("Rate limit")),
+  });
+  const ask = (asker: Asker, source: string) =>
+    replays.replay(asker, { ...submission, source, isShared: true }, { check: CHECK });
+  const crowd = { id: "hall", isCrowd: true, signal: AbortSignal.abort() };
+
+  const answers = await Promise.all(Array.from({ length: 100 }, (_, n) => ask(crowd, `${n % 20}`)));
+
+  assert.deepEqual(await ask({ id: "ada" }, "7"), answers[7]);
+  assert.equal(runCount, 20);
+  await assert.rejects(ask({ id: "ada" }, "another program"), /Rate limit/);
 });
 
 Deno.test("replaySolution() shows how a correct program behaves, but not its code", async () => {

@@ -22,12 +22,10 @@ export const handler = define.handlers({
     const submission = run.submission === undefined
       ? { slug, language, source, verdict: null, publicRun: { check, plan, seed, schedule } }
       : await findSharedSubmission(grading, run.submission, share.learner_id);
-    // Visitors without a cookie share one rate limit, which more links cannot raise.
-    const asker = {
-      ...askerOf(ctx),
-      id: ctx.state.learner?.id ?? `visitors of ${share.learner_id}`,
-    };
-    const answer = await grading.replay(asker, submission, {
+    // Visitors without a cookie share one place in the queue, and more links give them no more.
+    const crowd = { id: `visitors of ${share.learner_id}`, isCrowd: true };
+    const asker = ctx.state.learner ? askerOf(ctx) : crowd;
+    const answer = await grading.replay(asker, { ...submission, isShared: true }, {
       schedule,
       ...await readJsonBody(ctx.req, REPLAY_REQUEST_BYTES_MAX),
       check: resolveCheckName(submission, check),
