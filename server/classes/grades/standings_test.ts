@@ -9,6 +9,7 @@ import {
   leaseSubmission,
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
+import { listFinalPrograms } from "@/server/submissions/similarity/final_programs.ts";
 import { createCohort, findCohort, setCohortExercise } from "../cohorts.ts";
 import { joinCohort } from "../roster/members.ts";
 import { refreshStandings } from "./standings.ts";
@@ -120,6 +121,23 @@ Deno.test("standings change only for the affected cohort, learner and exercise",
       await inTransaction(db, (transaction) => refreshStandings(transaction, scope));
       assert.deepEqual(await describeStandings(db), expected, JSON.stringify(scope));
     }
+  }));
+
+Deno.test("the time of submission counts, however late and in whatever order verdicts arrive", () =>
+  inTwoClasses(async (db) => {
+    const work = { learnerId: "bob", learnerName: "bob", slug: "clocks", source: "" };
+    await enqueueSubmission(db, { ...work, id: "s1", createdAt: EARLY });
+    await leaseSubmission(db, { workerId: "slow", nowMs: 0, untilMs: 1 });
+    await attempt(db, { ...work, id: "s2", score: 100, createdAt: LATE });
+    assert.deepEqual(await describeStandings(db), ["Autumn bob clocks: passed 90 late, 2"]);
+
+    const closing = { late_rule: "refuse", late_refused_since: EARLY } as const;
+    await db.updateTable("cohorts").set(closing).execute();
+    const createdAt = "2026-12-24T12:00:00.000Z";
+    await storeVerdict(db, "s1", "slow", { verdict: "passed", score: 100, json: "{}", createdAt });
+
+    assert.deepEqual(await describeStandings(db), ["Autumn bob clocks: passed 100, 2"]);
+    assert.equal((await listFinalPrograms(db, { slug: "clocks", which: "latest" }))[0].id, "s2");
   }));
 
 Deno.test("refreshStandings() requires a cohort or a learner", () =>
