@@ -1,13 +1,14 @@
 import { useEffect, useState } from "preact/hooks";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
-import { CheckProgressBar } from "./live/CheckProgressBar.tsx";
-import { describeGradingStatus } from "./live/describe_grading_status.ts";
+import { createGradingHeadline } from "./live/create_grading_headline.ts";
 import { followSubmission, type GradingStatus } from "./live/follow_submission.ts";
+import { GradingProgress } from "./live/GradingProgress.tsx";
 import { getPageOwner } from "./owner/page_owner.ts";
 
 /** Shows the progress of a submission, and reloads the page for its first failure and its verdict. */
-export default function LiveSubmission({ id, state, shownFailure }: {
+export default function LiveSubmission({ id, createdAt, state, shownFailure }: {
   id: string;
+  createdAt: string;
   state: "queued" | "running" | "done";
   /** Name of the failed check that the page already shows. */
   shownFailure?: string;
@@ -36,12 +37,7 @@ export default function LiveSubmission({ id, state, shownFailure }: {
     );
     return () => unmounted.abort();
   }, []);
-  return <SubmissionStatus status={status} />;
-}
-
-/** Shows that a submission is queued or being graded. */
-function SubmissionStatus({ status }: { status: GradingStatus }) {
-  const { title, detail, verdict } = describeGradingStatus(status);
+  const { title, detail, verdict } = createGradingHeadline(status);
   return (
     <section aria-label="Progress" class="rounded-xl border border-line bg-panel px-5 py-5">
       <div role="status" class="flex items-start gap-3">
@@ -53,7 +49,7 @@ function SubmissionStatus({ status }: { status: GradingStatus }) {
           <p class="mt-0.5 break-words text-[0.9375rem] text-muted">{detail}</p>
         </div>
       </div>
-      <CheckProgressBar checks={status.progress.checks} />
+      <GradingProgress status={status} createdAt={createdAt} class="mt-3" />
     </section>
   );
 }

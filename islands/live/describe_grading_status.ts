@@ -1,42 +1,22 @@
 import type { GradingStatus } from "./follow_submission.ts";
 
-/** Texts that a page shows until the submission has a verdict. */
-export interface GradingStatusTexts {
-  readonly title: string;
-  readonly detail: string;
-  readonly verdict: "queued" | "running";
-}
+const SLOW_TEXTS = {
+  queued: "Other programs go first, and then your grading will start over.",
+  running: "Grading continues, but other programs go first.",
+};
+const SAME_VERDICT_TEXT = "This won't change your verdict, and a slow program can still pass.";
 
+/** Says how far a submission has got. `detail` is empty unless its grading is slow. */
 export function describeGradingStatus(
-  { progress, isDisconnected, firstFailure }: GradingStatus,
-): GradingStatusTexts {
-  const { state, place, checks, failed } = progress;
-  const disconnectedText = isDisconnected ? CONNECTION_LOST_TEXT : undefined;
-  if (firstFailure !== undefined) {
-    const rest = state === "queued" ? "wait for the grader" : "are still running";
-    const detail = disconnectedText ?? `The other checks ${rest}.`;
-    return { title: "A hidden check failed", detail, verdict: "running" };
+  { progress: { state, place, checks, isSlow } }: GradingStatus,
+): { readonly title: string; readonly detail: string } {
+  const phase = state === "queued" ? state : "running";
+  const detail = isSlow ? `${SLOW_TEXTS[phase]} ${SAME_VERDICT_TEXT}` : "";
+  if (phase === "running") {
+    const count = checks ? `: ${checks.done} of ${checks.all} checks done` : "";
+    return { title: `Grading${count}`, detail };
   }
-  if (state === "queued") {
-    return {
-      title: formatQueueTitle(place),
-      detail: disconnectedText ?? "It is stored.",
-      verdict: "queued",
-    };
-  }
-  const title = checks === undefined
-    ? "Grading"
-    : `Grading: ${checks.done} of ${checks.all} checks done`;
-  const detail = failed === undefined
-    ? "The hidden checks are running."
-    : `Failed: ${failed.promise}`;
-  return { title, detail: disconnectedText ?? detail, verdict: "running" };
+  if (place === undefined) return { title: "Waiting for the grader", detail };
+  const line = isSlow ? "among slow programs" : "for the grader";
+  return { title: `${place === 1 ? "Next" : `Number ${place}`} in line ${line}`, detail };
 }
-
-function formatQueueTitle(place: number | undefined): string {
-  if (place === undefined) return "Waiting for the grader";
-  return place === 1 ? "Next in line for the grader" : `Number ${place} in line for the grader`;
-}
-
-const CONNECTION_LOST_TEXT =
-  "The connection was lost. Your submission is safe, and this page reconnects automatically.";

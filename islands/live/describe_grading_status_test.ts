@@ -1,11 +1,10 @@
 import assert from "node:assert/strict";
+import type { SubmissionProgress } from "@/lib/submission_progress.ts";
+import { createGradingHeadline } from "./create_grading_headline.ts";
 import { describeGradingStatus } from "./describe_grading_status.ts";
 
-const formatWaiting = (
-  progress: Parameters<typeof describeGradingStatus>[0]["progress"],
-  isLost = false,
-) => {
-  const { title, detail } = describeGradingStatus({ progress, isDisconnected: isLost });
+const formatWaiting = (progress: SubmissionProgress) => {
+  const { title, detail } = describeGradingStatus({ progress, isDisconnected: false });
   return `${title} / ${detail}`;
 };
 
@@ -20,16 +19,20 @@ Deno.test("describeGradingStatus() reports the place in line, and then the finis
   );
 });
 
-Deno.test("describeGradingStatus() describes the first failure by its promise", () => {
-  const failed = { name: "merge-commutative", promise: "Merging is commutative." };
-
-  assert.match(formatWaiting({ state: "running", failed }), /Failed: Merging is commutative\.$/);
+Deno.test("describeGradingStatus() explains what happens to a slow program", () => {
+  assert.match(
+    formatWaiting({ state: "queued", place: 2, isSlow: true }),
+    /among slow.*start over/,
+  );
+  assert.match(formatWaiting({ state: "running", isSlow: true }), /continues.*can still pass/);
 });
 
-Deno.test("describeGradingStatus() explains that a lost connection loses no work", () => {
-  assert.match(
-    formatWaiting({ state: "queued", place: 2 }, true),
-    /Number 2 .* connection was lost.*safe/,
-  );
-  assert.match(formatWaiting({ state: "running" }, true), /connection was lost/);
+Deno.test("createGradingHeadline() announces a failure or a lost connection, but no counts", () => {
+  const announce = (progress: SubmissionProgress, isDisconnected = false) =>
+    JSON.stringify(createGradingHeadline({ progress, isDisconnected }));
+  const failed = { name: "merge-commutative", promise: "Merging is commutative." };
+
+  assert.match(announce({ state: "running", failed }), /Failed: Merging is commutative/);
+  assert.match(announce({ state: "queued" }, true), /connection was lost.*safe/);
+  assert.doesNotMatch(announce({ state: "queued", place: 2, checks: { done: 3, all: 9 } }), /\d/);
 });

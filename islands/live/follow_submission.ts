@@ -32,6 +32,7 @@ export async function followSubmission(
   options: FollowOptions = {},
 ): Promise<Submission> {
   const { Source = globalThis.EventSource, signal } = options;
+  signal?.throwIfAborted();
   let status: GradingStatus = { progress: { state: "queued" }, isDisconnected: false };
   const reportStatus = (news: Partial<GradingStatus>) => {
     // Keep the failure that is shown, so that the page does not replay its run again.

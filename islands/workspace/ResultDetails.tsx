@@ -1,4 +1,5 @@
 import { useMemo } from "preact/hooks";
+import { ButtonLink } from "@/components/Button.tsx";
 import { LimitNotes } from "@/components/failure/LimitNotes.tsx";
 import { orderChecks } from "@/components/failure/order_checks.ts";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
@@ -7,7 +8,7 @@ import { describeFailure } from "@/explanations/results/describe_failure.ts";
 import type { CheckResult, Output, SourcePosition } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { describeDeepCheck, describeFindingEffect } from "@/lib/deep_check_state.ts";
-import { CheckProgressBar } from "../live/CheckProgressBar.tsx";
+import { GradingProgress } from "../live/GradingProgress.tsx";
 import MistakeHint from "../MistakeHint.tsx";
 import { Demos } from "../trace_viewer/Demos.tsx";
 import type { Submission } from "./api_client.ts";
@@ -22,6 +23,8 @@ import type { Workspace } from "./use_workspace.ts";
 
 // A learner who returns after a pass sees the note before any result.
 export { PassNote };
+
+const UNSEEN_PASS_TEXT = "One of your submissions has passed in the meantime: see Attempts.";
 
 export interface ResultDetailsProps {
   readonly workspace: Workspace;
@@ -41,15 +44,14 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
     : undefined;
   return (
     <>
+      {status.kind === "refused" && status.isMembersOnly && <WaysIn {...workspace.exercise} />}
+      <div aria-live="polite">
+        {workspace.hasUnseenPass && <p class="px-4 pb-2 text-sm font-medium">{UNSEEN_PASS_TEXT}</p>}
+      </div>
       <Warnings workspace={workspace} />
       <LimitNotes checks={listChecks(status)} class="mx-4 mb-2" />
       {hasPassed && stages?.hasMore && (
         <NextStage workspace={workspace} number={stages.passedCount + 1} />
-      )}
-      {status.kind === "grading" && checks.length === 0 && (
-        <div class="px-4">
-          <CheckProgressBar checks={status.gradingStatus.progress.checks} />
-        </div>
       )}
       {graded && <Finding workspace={workspace} submission={{ ...graded.submission, deepCheck }} />}
       {hasPassed && graded !== undefined && (
@@ -86,7 +88,30 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           display={display}
         />
       )}
+      {status.kind === "grading" && (
+        <GradingProgress
+          status={status.gradingStatus}
+          createdAt={status.createdAt}
+          isBrief={checks.length > 0}
+          class="px-4 py-2"
+        />
+      )}
     </>
+  );
+}
+
+/** Links for a visitor of a closed site. */
+function WaysIn({ slug, hasAccount }: Workspace["exercise"]) {
+  const query = new URLSearchParams({ from: `/exercises/${slug}` });
+  return (
+    <p class="flex flex-wrap gap-2 px-4 py-2">
+      <ButtonLink href={hasAccount ? "/account" : `/account/sign-up?${query}`}>
+        Join a class
+      </ButtonLink>
+      {!hasAccount && (
+        <ButtonLink href={`/account/sign-in?${query}`} kind="secondary">Sign in</ButtonLink>
+      )}
+    </p>
   );
 }
 

@@ -26,6 +26,8 @@ export function RunButtons({ workspace }: { workspace: Workspace }) {
         title="Ctrl Shift Enter"
         class={`${BUTTON_CLASS} ${isSubmitting ? "opacity-50" : ""}`}
         aria-disabled={isSubmitting}
+        // A verdict can arrive between the two clicks of a double click.
+        onClick={(click) => click.detail > 1 && click.preventDefault()}
       >
         Submit
       </Button>

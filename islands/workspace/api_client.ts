@@ -50,7 +50,7 @@ export interface SentProgram {
 /** A failed request to the server, with a message for the learner. */
 export class ApiError extends Error {
   override name = "ApiError";
-  constructor(message: string, readonly status = 0) {
+  constructor(message: string, readonly status = 0, readonly code?: string) {
     super(message);
   }
 }
@@ -345,13 +345,14 @@ async function request(
       throw new ApiError("The server sent an invalid response. Try again.", response.status);
     }
   }
-  throw new ApiError(describeRefusal(response, text), response.status);
+  throw new ApiError(describeRefusal(response, text), response.status, readError(text, "code"));
 }
 
 function describeRefusal(response: Response, body: string): string {
   const { status } = response;
+  const message = readError(body, "message");
   if (status === 401 || status === 403) {
-    return readErrorMessage(body) ??
+    return message ??
       "The server refuses requests from this page. Reload the page: your draft is kept.";
   }
   if (status === 429) {
@@ -362,16 +363,16 @@ function describeRefusal(response: Response, body: string): string {
   }
   // Responses with this header also contain a message for the learner.
   const hasMessage = response.headers.has("retry-after");
-  if (status >= 500 && !(hasMessage && readErrorMessage(body) !== undefined)) {
+  if (status >= 500 && !(hasMessage && message !== undefined)) {
     return "The server has a problem. Your program is safe. Try again in a minute.";
   }
-  return readErrorMessage(body) ?? `The server rejected the request (${status}).`;
+  return message ?? `The server rejected the request (${status}).`;
 }
 
-function readErrorMessage(body: string): string | undefined {
+function readError(body: string, field: "code" | "message"): string | undefined {
   try {
-    const { error } = JSON.parse(body) as { error?: { message?: unknown } };
-    return typeof error?.message === "string" && error.message !== "" ? error.message : undefined;
+    const text: unknown = JSON.parse(body).error[field];
+    return typeof text === "string" && text !== "" ? text : undefined;
   } catch {
     return undefined;
   }

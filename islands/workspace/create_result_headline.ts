@@ -1,7 +1,7 @@
 import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
 import type { CheckResult, Stats } from "@/engine/types.ts";
-import { describeGradingStatus } from "../live/describe_grading_status.ts";
+import { createGradingHeadline } from "../live/create_grading_headline.ts";
 import { isRecheck, isSavedTest } from "./list_checks.ts";
 import type { RunStatus } from "./use_run_result.ts";
 
@@ -38,7 +38,7 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
     case "sending":
       return { title: "Sending", detail: "", verdict: "queued" };
     case "grading":
-      return describeGradingStatus(status.gradingStatus);
+      return createGradingHeadline(status.gradingStatus);
     case "waiting for sign-in":
       return status.url === undefined
         ? {

@@ -28,6 +28,7 @@ export type RunStatus =
     readonly kind: "grading";
     readonly id: string;
     readonly url: string;
+    readonly createdAt: string;
     readonly gradingStatus: GradingStatus;
   }
   | {
@@ -53,7 +54,12 @@ export type RunStatus =
     readonly ownership: Exclude<Ownership, "own">;
     readonly url?: string;
   }
-  | { readonly kind: "refused"; readonly message: string; readonly url?: string };
+  | {
+    readonly kind: "refused";
+    readonly message: string;
+    readonly url?: string;
+    readonly isMembersOnly?: boolean;
+  };
 
 /** A click on Run or Submit. After the next click, its results are ignored. */
 export interface RunOrSubmit {
@@ -65,6 +71,8 @@ export interface RunResultOptions {
   readonly slug: string;
   readonly language: LanguageName;
   readonly attempts: readonly AttemptSummary[];
+  /** Program of the newest of `attempts` in each language. */
+  readonly sourceByLanguage: Partial<Record<LanguageName, string>>;
   readonly showsPoints: boolean;
   readonly staging: LearnerStages;
   /** False until the worker that runs the program should load ahead of the first Run. */
@@ -127,7 +135,12 @@ export function useRunResult(options: RunResultOptions) {
     runner.stop();
     return startOperation();
   });
-  return { status: statuses[language] ?? NO_RESULT, run, stop, clear, ...submission };
+  const status = statuses[language] ?? NO_RESULT;
+  const knowsOfPass = useRef(submission.hasPassed);
+  knowsOfPass.current ||= status.kind === "graded" &&
+    status.submission.verdict?.verdict === "passed";
+  const hasUnseenPass = submission.hasPassed && !knowsOfPass.current;
+  return { status, hasUnseenPass, run, stop, clear, ...submission };
 }
 
 /** Quietly tries a program that has just arrived, so that nobody works on a stage that it passes. */

@@ -30,6 +30,7 @@ export function useShortcuts(actions: ShortcutActions, scope?: RefObject<HTMLEle
       const isCommand = event.ctrlKey || event.metaKey;
       if (key !== "Enter" || altKey === isCommand || shiftKey !== isCommand) return;
       event.preventDefault();
+      if (event.repeat) return;
       if (isCommand) return latestActions.current.submit();
       const result = document.getElementById(resultId)!;
       if (result.contains(target as Node)) return latestActions.current.openProgram();

@@ -1,42 +1,38 @@
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
-import { followSubmission, type GradingStatus } from "../live/follow_submission.ts";
+import type { GradingStatus } from "../live/follow_submission.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { refreshPath } from "../path/use_path.ts";
 import {
   ApiError,
   findSourceError,
   listAttempts,
-  type ListedAttempt,
   readSubmission,
-  type Submission,
   submitProgram,
 } from "./api_client.ts";
+import { type Attempt, isWaiting, toAttempt, useAttempts } from "./use_attempts.ts";
 import type { RunOrSubmit, RunResultOptions } from "./use_run_result.ts";
 
 /** A stored submission. The page is waiting for its verdict. */
 interface StoredSubmission {
   readonly id: string;
-  readonly url: string;
   readonly createdAt: string;
 }
 
-interface Attempt extends AttemptSummary {
-  /** True if a check has failed, and the verdict is still to come. */
-  readonly isFailing?: boolean;
-}
-
 /** Submits programs, and lists the learner's attempts. */
-export function useSubmission(
-  { slug, language, attempts: initialAttempts, showsPoints, read, staging }: RunResultOptions,
-  startOperation: () => RunOrSubmit,
-) {
-  const [attempts, setAttempts] = useState(initialAttempts);
+export function useSubmission(options: RunResultOptions, startOperation: () => RunOrSubmit) {
+  const { slug, language, showsPoints, read } = options;
+  const { attempts, follow } = useFollowedAttempts(options);
   const [isSubmitting, setSubmitting] = useState(false);
   const ownAttempts = selectAttempts(attempts, language);
+  const sourcesById = useRef(new Map<string, string | undefined>()).current;
+  const [loaded] = selectAttempts(options.attempts, language);
+  if (loaded) sourcesById.set(loaded.id, options.sourceByLanguage[language]);
+  usePassEffects(attempts, options);
 
   const send = async () => {
+    if (isSubmitting) return;
     const operation = startOperation();
     const source = read();
     const refusal = findSourceError(source);
@@ -44,42 +40,18 @@ export function useSubmission(
     setSubmitting(true);
     operation.show({ kind: "sending" });
     try {
-      const newSubmission = await submitProgram({ slug, source, language });
-      await follow(operation, { ...newSubmission, createdAt: new Date().toISOString() });
+      const [last] = ownAttempts;
+      if (last && sourcesById.get(last.id) === source && await isNewestAndWaiting(slug, last)) {
+        return void follow(operation, last);
+      }
+      const { id } = await submitProgram({ slug, source, language });
+      sourcesById.set(id, source);
+      follow(operation, { id, createdAt: new Date().toISOString() });
     } catch (error) {
       showFailure(operation, error, { retry: send });
     } finally {
       setSubmitting(false);
     }
-  };
-
-  /** Follows a submission and shows its progress until it has a verdict. Never rejects. */
-  const follow = async (operation: RunOrSubmit, stored: StoredSubmission): Promise<void> => {
-    const { id, url } = stored;
-    let firstFailure: GradingStatus["firstFailure"];
-    const showProgress = (gradingStatus: GradingStatus) => {
-      firstFailure = gradingStatus.firstFailure;
-      const attempt = toWaitingAttempt(stored, language, gradingStatus);
-      setAttempts((previous) => [attempt, ...previous.filter((other) => other.id !== id)]);
-      operation.show({ kind: "grading", id, url, gradingStatus });
-    };
-    showProgress({ progress: { state: "queued" }, isDisconnected: false });
-    try {
-      const submission = await followSubmission(id, showProgress);
-      // The next Run needs the verdict, even if the list below is late.
-      const graded = toAttempt({ ...submission, language, comments: 0 });
-      setAttempts((previous) => previous.map((each) => each.id === id ? graded : each));
-      if (submission.verdict?.verdict === "passed") {
-        refreshPath();
-        if (staging.request !== undefined) staging.record(staging.request.stages.length);
-      }
-      operation.show({ kind: "graded", url, submission, firstFailure, showsPoints });
-    } catch (error) {
-      return showFailure(operation, error, { url, retry: () => follow(operation, stored) });
-    }
-    // Ignore errors of this request: the verdict is already shown.
-    const newAttempts = await listAttempts(slug).catch(() => undefined);
-    if (newAttempts !== undefined) setAttempts(newAttempts.map(toAttempt));
   };
 
   const showAttempt = (id: string, isQuiet = false) =>
@@ -95,6 +67,65 @@ export function useSubmission(
     /** For a learner who returns to the page. Undefined without an attempt in this language. */
     showNewestAttempt: ownAttempts.at(0) && (() => showAttempt(ownAttempts[0].id, true)),
   };
+}
+
+/** Streams the progress of one attempt per language: a browser has only six connections to a site. */
+function useFollowedAttempts({ slug, language, attempts: initial, showsPoints }: RunResultOptions) {
+  const streams = useRef(new Map<LanguageName, { id: string; stop: AbortController }>()).current;
+  const isFollowed = (id: string) => streams.get(language)?.id === id;
+  const { attempts, update, refresh } = useAttempts(slug, initial, isFollowed);
+
+  /** Shows a submission's progress until its verdict, or until another is followed. Never rejects. */
+  const follow = async (operation: RunOrSubmit, stored: StoredSubmission): Promise<void> => {
+    const { id, createdAt } = stored;
+    const url = `/submissions/${id}`;
+    const stop = new AbortController();
+    const attempt = { id, createdAt, language, verdict: null, comments: 0 };
+    let firstFailure: GradingStatus["firstFailure"];
+    const showProgress = (gradingStatus: GradingStatus) => {
+      firstFailure = gradingStatus.firstFailure;
+      const { state } = gradingStatus.progress;
+      update([{ ...toAttempt({ ...attempt, state }), isFailing: firstFailure !== undefined }]);
+      operation.show({ kind: "grading", id, url, createdAt, gradingStatus });
+    };
+    showProgress({ progress: { state: "queued" }, isDisconnected: false });
+    // The learner may have opened another attempt while this one was being sent.
+    if (!operation.isLatest()) return;
+    streams.get(language)?.stop.abort();
+    streams.set(language, { id, stop });
+    try {
+      const { followSubmission } = await import("../live/follow_submission.ts").catch(() => {
+        throw new ApiError("Check your connection and reload the page.");
+      });
+      const submission = await followSubmission(id, showProgress, { signal: stop.signal });
+      update([toAttempt({ ...attempt, ...submission })]);
+      operation.show({ kind: "graded", url, submission, firstFailure, showsPoints });
+      await refresh();
+    } catch (error) {
+      showFailure(operation, error, { url, retry: () => follow(operation, stored) });
+    }
+  };
+  return { attempts, follow };
+}
+
+/** Updates the learner's path after each new pass, and the stages once its language is shown. */
+function usePassEffects(attempts: readonly Attempt[], options: RunResultOptions): void {
+  const { language, staging } = options;
+  const isPass = ({ standing }: Attempt) => standing === "passed";
+  const knownIds = useRef(new Set(attempts.filter(isPass).map(({ id }) => id))).current;
+  const passes = attempts.filter((each) => isPass(each) && !knownIds.has(each.id));
+  useEffect(() => {
+    if (passes.length > 0) refreshPath();
+    for (const { id } of selectAttempts(passes, language)) {
+      knownIds.add(id);
+      if (staging.request !== undefined) staging.record(staging.request.stages.length);
+    }
+  }, [attempts.filter(isPass).length, language]);
+}
+
+/** Returns whether an attempt still waits, and no page has submitted another one since. */
+async function isNewestAndWaiting(slug: string, attempt: Attempt): Promise<boolean> {
+  return isWaiting(attempt) && (await listAttempts(slug).catch(() => [])).at(0)?.id === attempt.id;
 }
 
 /** Returns the id of the newest failed attempt in a language, unless a later one has passed. */
@@ -132,7 +163,7 @@ async function lookUpAttempt(id: string, options: LookUpOptions): Promise<void> 
   if (attempt === undefined) return;
   const url = `/submissions/${id}`;
   const operation = startOperation();
-  if (isWaiting(attempt.standing)) return await follow(operation, { ...attempt, url });
+  if (isWaiting(attempt)) return await follow(operation, attempt);
   try {
     const submission = await readSubmission(id);
     const isSuperseded = attempt !== attempts[0];
@@ -150,10 +181,6 @@ async function lookUpAttempt(id: string, options: LookUpOptions): Promise<void> 
   }
 }
 
-function isWaiting(standing: AttemptSummary["standing"]): boolean {
-  return standing === "queued" || standing === "running";
-}
-
 /** Shows an error. If the learner was signed out, tries again after the next sign-in. */
 function showFailure(operation: RunOrSubmit, error: unknown, { url, retry }: {
   readonly url?: string;
@@ -162,30 +189,10 @@ function showFailure(operation: RunOrSubmit, error: unknown, { url, retry }: {
   const owner = getPageOwner();
   if (owner.ownership === "own") {
     const message = error instanceof ApiError ? error.message : String(error);
-    return operation.show({ kind: "refused", message, url });
+    const isMembersOnly = error instanceof ApiError && error.code === "members-only";
+    return operation.show({ kind: "refused", message, url, isMembersOnly });
   }
   operation.show({ kind: "waiting for sign-in", ownership: owner.ownership, url });
   // Do not try again if another Run or Submit has started since.
   owner.waitForOwner().then(() => operation.isLatest() && retry());
-}
-
-function toWaitingAttempt(
-  { id, createdAt }: StoredSubmission,
-  language: LanguageName,
-  { progress, firstFailure }: GradingStatus,
-): Attempt {
-  const standing = displayedState(progress.state);
-  const isFailing = firstFailure !== undefined;
-  return { id, language, createdAt, standing, score: null, comments: 0, isFailing };
-}
-
-function displayedState(state: Submission["state"]): "queued" | "running" {
-  return state === "queued" ? "queued" : "running";
-}
-
-function toAttempt(
-  { id, language, createdAt, state, verdict, comments }: ListedAttempt,
-): AttemptSummary {
-  const standing = verdict?.verdict ?? displayedState(state);
-  return { id, language, createdAt, standing, score: verdict?.score ?? null, comments };
 }

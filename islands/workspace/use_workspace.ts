@@ -44,6 +44,7 @@ export interface ExerciseWork {
   readonly earlierPart?: EarlierPart;
   readonly afterPass: AfterPass;
   readonly attempts: readonly AttemptSummary[];
+  readonly hasAccount: boolean;
   /** False for learners without a class, who see only checks. */
   readonly showsPoints: boolean;
   /** True if a learner who has passed can get questions about their program. */
@@ -110,7 +111,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     operation();
   };
   const run = (): void => start(result.run);
-  const send = () => result.isSubmitting ? undefined : start(result.send);
+  const send = (): void => start(result.send);
   const openProgram = () => {
     layout.open("code");
     openFile({ name: "program" });

@@ -75,6 +75,7 @@ export default define.page<typeof handler>((
     >
       <LiveSubmission
         id={submission.id}
+        createdAt={submission.createdAt}
         state={submission.state}
         shownFailure={submission.firstFailure?.name}
       />

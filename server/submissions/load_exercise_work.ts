@@ -67,6 +67,7 @@ export async function loadExerciseWork(
     ...await readCheckHints(exercise, languages, hidesChecks === true),
     languages,
     attempts: attempts.map(summarizeAttempt),
+    hasAccount: learner?.hasAccount ?? false,
     showsPoints: await seesPoints({ state }),
     hasQuestions: hasQuestions(exercise),
     withholdsSolution: hasPassed
