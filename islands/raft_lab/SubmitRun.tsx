@@ -46,7 +46,7 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
       refreshPath();
     } catch (error) {
       // A closed site stores no run of a stranger.
-      if (error instanceof ApiError && error.status === 403) {
+      if (error instanceof ApiError && error.code === "members-only") {
         saveStopDone(`break/${task}`);
         setLocalWin(await readTaskSolution(task).catch(() => ({})));
         setNote("This browser remembers your win. Only members of this site can set records.");
