@@ -213,9 +213,11 @@ class Worker implements JobOwner {
       hub.reportChange();
       log({ level: "info", event: "slow", submission: job.id, slug: job.slug });
     }
-    if (this.lane === "slow") return;
-    if (!running.isMarkedSlow && !await this.#holdsUpAuthor(job)) return;
-    if (this.#moveToSlowLane(job)) return lowerPriority.abort();
+    if (this.lane === "fast" && (running.isMarkedSlow || await this.#holdsUpAuthor(job))) {
+      this.#moveToSlowLane(job);
+    }
+    if (!running.isMarkedSlow) return;
+    if (this.lane === "slow") return lowerPriority.abort();
     if (elapsedMs < this.#computeOverdueMs(job)) return;
     this.#state = "overdue";
     const mayBeFree = (other: Worker) =>
@@ -234,14 +236,13 @@ class Worker implements JobOwner {
     return hasIdleWorker && queue === SUBMISSION_QUEUE && await isAuthorWaiting(this.#team.db, id);
   }
 
-  /** Trades places with an idle worker. Returns false if there is none. */
-  #moveToSlowLane({ queue }: WorkerJob): boolean {
+  /** Trades places with an idle worker, if there is one. */
+  #moveToSlowLane({ queue }: WorkerJob): void {
     const other = this.#listOthers("slow")
       .find((other) => other.#state === "idle" && other.#place.queues.includes(queue));
-    if (other === undefined) return false;
+    if (other === undefined) return;
     [this.#place, other.#place] = [other.#place, this.#place];
     other.wake();
-    return true;
   }
 
   /**

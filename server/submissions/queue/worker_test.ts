@@ -404,7 +404,7 @@ Deno.test("a learner's newer program need not wait until the older one counts as
     await submit("t1");
 
     await logged("graded");
-    assert.deepEqual(listPriorities(context), ["slow1 low"]);
+    assert.deepEqual(listPriorities(context), ["slow1 normal"]);
     assert.deepEqual(await listUngradedSubmissions(db), [{ id: "slow1", state: "running" }]);
   }, 60_000));
 
