@@ -11,7 +11,9 @@ import { runInTerminal, type Shell, typeInTerminal } from "./ordinary_user.ts";
 export const SLUG = "judge-payments";
 
 /** The line that a start must print in any shell. */
-export const SANDBOX_LINE = `Sandbox: ${describeOsSandbox(await detectOsSandbox())}\n`;
+export const SANDBOX_LINE = `Sandbox: ${describeOsSandbox(await detectOsSandbox())}`
+  // Only the active layers: unlike root, an ordinary user also gets the thread limit.
+  .replace(/\. Not active: .*/, "");
 
 /** Submits a solution to a site, and checks that it passes. */
 export async function assertGrades(url: string): Promise<void> {

@@ -89,7 +89,7 @@ Deno.test({
 
     await grader.nameMistake(KV, "").finally(() => Deno.Command = Command);
 
-    assert.match(commands.join("\n"), /^.* nice -n 19 .*$/);
+    assert.deepEqual(commands.map((command) => command.includes(" nice -n 19 ")), [true]);
   },
 });
 
