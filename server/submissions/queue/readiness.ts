@@ -50,10 +50,9 @@ export function createReadinessCheck(
       if (verdictFault !== undefined) return describeStorageFault(verdictFault, waiting);
       const isGrading = findChildFault !== undefined || await isAnybodyGrading(db, now());
       if (!isGrading) return { ok: true, waiting, ...NO_GRADER };
-      if (oldestQueued !== null && now() - Date.parse(oldestQueued) > LONG_WAIT_MS) {
-        return { ok: true, waiting, ...LONG_WAIT };
-      }
-      return { ok: true, waiting, ...await wasVerdictRejected(db, now()) ? REJECTED_VERDICT : {} };
+      if (await wasVerdictRejected(db, now())) return { ok: true, waiting, ...REJECTED_VERDICT };
+      const waitedMs = oldestQueued === null ? 0 : now() - Date.parse(oldestQueued);
+      return { ok: true, waiting, ...waitedMs > LONG_WAIT_MS ? LONG_WAIT : {} };
     } catch (error) {
       return describeStorageFault(findStorageFault(error) ?? "", waiting);
     }

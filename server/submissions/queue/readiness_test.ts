@@ -3,7 +3,11 @@ import { sql } from "kysely";
 import { isPostgres } from "@/server/db/in_transaction.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import { GRADER_SILENCE_MS_MAX, startGraderHeartbeat } from "./heartbeats.ts";
+import {
+  GRADER_SILENCE_MS_MAX,
+  reportRejectedVerdict,
+  startGraderHeartbeat,
+} from "./heartbeats.ts";
 import { enqueueSubmission } from "./queue.ts";
 import { createReadinessCheck } from "./readiness.ts";
 
@@ -65,4 +69,6 @@ Deno.test("a submission that has waited for two minutes causes a warning", () =>
     assert.deepEqual(await checkAt(119_000), { ok: true, waiting: 1 });
     const { ok, warning } = await checkAt(121_000);
     assert.deepEqual([ok, warning], [true, "long-wait"]);
+    await reportRejectedVerdict(db);
+    assert.equal((await checkAt(Date.now())).warning, "verdict-not-stored", "it hides no fault");
   }));
