@@ -4,7 +4,7 @@ import { describeGradingStatus } from "./describe_grading_status.ts";
 import type { GradingStatus } from "./follow_submission.ts";
 
 const TICK_MS = 1_000;
-const ADVICE_TEXT = "You can leave this page or submit again. Waiting never makes your work late.";
+const ADVICE_TEXT = "You can leave this page. Grading time never makes a submission late.";
 
 /** How far a submission has got. It changes often, so keep it outside live regions. */
 export function GradingProgress({ status, createdAt, isBrief, class: className }: {

@@ -4,7 +4,7 @@ const SLOW_TEXTS = {
   queued: "Other programs go first, and then your grading will start over.",
   running: "Grading continues, but other programs go first.",
 };
-const SAME_VERDICT_TEXT = "This won't change your verdict, and a slow program can still pass.";
+const SAME_VERDICT_TEXT = "This won't change your verdict.";
 
 /** Says how far a submission has got. `detail` is empty unless its grading is slow. */
 export function describeGradingStatus(

@@ -24,7 +24,10 @@ Deno.test("describeGradingStatus() explains what happens to a slow program", () 
     formatWaiting({ state: "queued", place: 2, isSlow: true }),
     /among slow.*start over/,
   );
-  assert.match(formatWaiting({ state: "running", isSlow: true }), /continues.*can still pass/);
+  assert.match(
+    formatWaiting({ state: "running", isSlow: true }),
+    /continues.*won't change your verdict\.$/,
+  );
 });
 
 Deno.test("createGradingHeadline() announces a failure or a lost connection, but no counts", () => {

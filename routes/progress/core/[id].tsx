@@ -63,7 +63,7 @@ export default define.page<typeof handler>(({ data: { link, tasks } }) => {
         <h2 class="text-2xl tracking-tight">Could you break a cluster?</h2>
         <p class="mt-3 max-w-[56ch] font-serif text-lg">
           Crash servers and cut links until two of them think they lead. Then write code that
-          survives the same treatment. It all works in your browser, without an account.
+          survives the same treatment. It all works in your browser.
         </p>
         <ButtonLink href="/" class="mt-5">Try the course</ButtonLink>
       </section>
