@@ -3,6 +3,7 @@
  * Prints the median largest contentful paint of the slowest ones, in milliseconds, as JSON by slug.
  */
 import type { Browser } from "playwright-core";
+import { listFolder } from "@/lib/hash_files.ts";
 import { openBrowser } from "@/tests/e2e/open_browser.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { median } from "./benchmark.ts";
@@ -35,7 +36,7 @@ const chromium = await openBrowser();
 const load = (slug: string) =>
   measureLargestPaintMs(chromium.browser, `${site.url}/chapter/${slug}`);
 const sections: { slug: string; firstMs: number }[] = [];
-for (const { name } of Deno.readDirSync("content")) {
+for (const { name } of listFolder("content")) {
   if (!name.endsWith(".mdx")) continue;
   const slug = name.replace(/\.mdx$/, "").replaceAll("_", "-");
   sections.push({ slug, firstMs: await load(slug) });

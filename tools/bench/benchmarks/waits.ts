@@ -3,6 +3,7 @@ import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
 import { SLOW_AFTER_MS } from "@/server/submissions/queue/worker.ts";
 import { STUCK_LINE } from "@/tests/support/stuck_program.ts";
 import type { Benchmark } from "../benchmark.ts";
+import { quantile } from "../benchmark_load.ts";
 import type { WaitScenario } from "../print_waits.ts";
 import { runProgram } from "../run_program.ts";
 
@@ -61,5 +62,5 @@ async function measureP95Ms(root: string, scenario: WaitScenario): Promise<numbe
   ];
   const program = [`${ROOT}/tools/bench/print_waits.ts`, JSON.stringify(scenario)];
   const waitsMs: number[] = JSON.parse(await runProgram([...run, ...program], root));
-  return waitsMs.sort((one, other) => one - other)[Math.ceil(0.95 * waitsMs.length) - 1];
+  return quantile(waitsMs, 0.95);
 }
