@@ -45,7 +45,8 @@ jobs:
       - name: Allow user namespaces, which the sandbox needs
         run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
 
-      # docs/deployment.md explains --init and the security options. Chromium needs the shared memory.
+      # Tests of every sandbox layer need more than a site's container allows, and an init process.
+      # Chromium needs the shared memory.
       # The checkout is copied because git refuses a repository that belongs to another user.
       - name: Run .ci/run ${{ env.ALL }} ${{ matrix.part }} as root on Debian
         run: |

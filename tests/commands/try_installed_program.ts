@@ -10,10 +10,13 @@ import { runInTerminal, type Shell, typeInTerminal } from "./ordinary_user.ts";
 /** The exercise that is graded fastest. */
 export const SLUG = "judge-payments";
 
+const osSandbox = await detectOsSandbox();
+/** The tests may run as root, but they start the site as an ordinary user. */
+const limitsThreads = osSandbox.limitsThreads ||
+  /exempts root/.test(osSandbox.errors?.limitsThreads ?? "");
+
 /** The line that a start must print in any shell. */
-export const SANDBOX_LINE = `Sandbox: ${describeOsSandbox(await detectOsSandbox())}`
-  // Only the active layers: unlike root, an ordinary user also gets the thread limit.
-  .replace(/\. Not active: .*/, "");
+export const SANDBOX_LINE = `Sandbox: ${describeOsSandbox({ ...osSandbox, limitsThreads })}\n`;
 
 /** Submits a solution to a site, and checks that it passes. */
 export async function assertGrades(url: string): Promise<void> {
