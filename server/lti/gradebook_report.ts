@@ -123,3 +123,9 @@ function findFailure(
   if (cell.column !== undefined || columns_error === null) return undefined;
   return { ...cell, problem: "no column", error: columns_error };
 }
+
+/** Counts the scores that reach a cohort's gradebooks only if staff act. Fast if there are none. */
+export async function countWaitingScores(db: Database, cohortId: string): Promise<number> {
+  const { questions, failures } = await countGradebookWork(db, cohortId);
+  return questions + failures;
+}
