@@ -1,0 +1,19 @@
+import { isAtLeast, type Role } from "@/lib/roles.ts";
+import { Button } from "./Button.tsx";
+
+/** Marks a page as part of a sample class, and lets its instructor remove the class. */
+export function SampleNotice({ cohortId, role }: { cohortId: string; role: Role }) {
+  return (
+    <div class="mt-2 flex flex-wrap items-center justify-between gap-x-6 gap-y-2 rounded-lg border-l-4 border-warn bg-panel px-4 py-2 text-[0.9375rem]">
+      <p>
+        <strong class="font-semibold">This class and its students are made up.</strong>{" "}
+        The verdicts come from the real grader.
+      </p>
+      {isAtLeast(role, "instructor") && (
+        <form method="post" action={`/teach/cohorts/${cohortId}/remove-sample`}>
+          <Button kind="secondary">Remove sample class</Button>
+        </form>
+      )}
+    </div>
+  );
+}
