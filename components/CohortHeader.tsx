@@ -34,7 +34,7 @@ export const COHORT_TABS: readonly PageTab[] = [
   { href: "/people", label: "People", minimumRole: "assistant" },
   { href: "/exercises", label: "Exercises", minimumRole: "assistant" },
   { href: "/announcements", label: "Announcements", minimumRole: "assistant" },
-  { href: "/exports", label: "Exports", minimumRole: "instructor" },
+  { href: "/exports", label: "Grades", minimumRole: "instructor" },
   { href: "/settings", label: "Settings", minimumRole: "instructor" },
 ];
 

@@ -1,0 +1,210 @@
+import type { ComponentChildren } from "preact";
+import { Button, ButtonLink } from "@/components/Button.tsx";
+import { Chevron } from "@/components/Chevron.tsx";
+import { SelectField } from "@/components/Field.tsx";
+import { matrixUrl } from "@/lib/matrix_view.ts";
+import { joinNames } from "@/server/people/join_names.ts";
+import type { CohortContext } from "../load_cohort.ts";
+import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
+import { findDoubles, findIdentifier, type Person } from "../roster/list_people.ts";
+import { readSectionFilter, SectionField } from "../sections/SectionField.tsx";
+import { chooseMoodleIdentifier } from "./gradebook_csv.ts";
+import { EXERCISES_WITH_DUE_TIME, loadExportScope } from "./load_export_scope.ts";
+
+export async function readDownloads(ctx: CohortContext) {
+  const { cohort, people, exercises, schedule } = await loadExportScope(ctx);
+  const { db } = ctx.state.services;
+  return {
+    cohort,
+    exercises,
+    sectionFilter: await readSectionFilter(db, cohort.id, ctx.url.searchParams),
+    excuses: exercises.map(({ slug, title }) => ({
+      title,
+      people: people.filter((each) => schedule.isExcused(each.member?.id ?? each.entryId!, slug)),
+    })).filter(({ people }) => people.length > 0),
+    moodle: chooseMoodleIdentifier(people),
+    nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
+    unlistedNames: await countUnlistedMembers(db, cohort.id) === 0
+      ? []
+      : people.filter(({ entryId }) => entryId === null).map(({ name }) => name),
+    doubleNames: findDoubles(people).map(({ name }) => name),
+  };
+}
+
+/** The forms that download a cohort's grades, checkoffs, programs and archive. */
+export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
+  const { cohort, exercises, doubleNames } = data;
+  const hasDueTimes = exercises.some(({ due_at }) => due_at !== null);
+  const cohortPath = `/teach/cohorts/${cohort.id}`;
+  const renderFields = (offersDueExercises: boolean) => (
+    <div class="flex basis-full flex-wrap gap-3">
+      <SelectField label="Exercise" name="exercise">
+        {offersDueExercises && <option value={EXERCISES_WITH_DUE_TIME}>All with a due time</option>}
+        <option value="">All</option>
+        {exercises.map(({ slug, title }) => <option key={slug} value={slug}>{title}</option>)}
+      </SelectField>
+      <SectionField {...data.sectionFilter} />
+    </div>
+  );
+  return (
+    <>
+      <section class="mt-10 max-w-3xl">
+        <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
+        <GradebookNotes {...data} cohortId={cohort.id} />
+        <ExcusesNote excuses={data.excuses} />
+        <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
+        <form action={`${cohortPath}/exports/grades`} class="mt-5 flex flex-wrap items-end gap-3">
+          {renderFields(hasDueTimes)}
+          <label class="flex basis-full items-center gap-2 text-[0.9375rem]">
+            <input type="checkbox" name="missing" value="0" checked class="h-4 w-4" />
+            Missing work counts as 0 once it is due. Otherwise its cell stays empty.
+          </label>
+          <Button name="format" value="canvas">Canvas</Button>
+          <Button name="format" value="moodle">Moodle</Button>
+          <Button kind="secondary" name="format" value="table">Other (CSV)</Button>
+        </form>
+      </section>
+      <DetailsSection cohortPath={cohortPath} fields={renderFields(false)} />
+      <ArchiveSection cohortPath={cohortPath} />
+    </>
+  );
+}
+
+function DetailsSection({ cohortPath, fields }: { cohortPath: string; fields: ComponentChildren }) {
+  const path = `${cohortPath}/exports`;
+  return (
+    <section class="mt-14 max-w-3xl">
+      <h2 class="text-2xl font-semibold tracking-tight">Detailed grades, checkoffs and programs</h2>
+      <p class="mt-2 text-[0.9375rem] text-muted">
+        Grades have one line per member and exercise, with state, score, lateness, attempts and
+        times. The ZIP file has a folder for each exercise, with the program that counts for each
+        person who is not excused. The audit log records each download.
+      </p>
+      <form action={`${path}/grades`} class="mt-5 flex flex-wrap items-end gap-3">
+        {fields}
+        <Button kind="secondary" name="format" value="csv">Grades (CSV)</Button>
+        <Button kind="secondary" name="format" value="json">Grades (JSON)</Button>
+        <Button kind="secondary" formaction={`${path}/checkoffs`}>Checkoffs (CSV)</Button>
+        <Button kind="secondary" formaction={`${path}/programs`}>Programs (ZIP)</Button>
+      </form>
+    </section>
+  );
+}
+
+function ExcusesNote({ excuses }: { excuses: readonly { title: string; people: Person[] }[] }) {
+  if (excuses.length === 0) return null;
+  const describe = (person: Person) =>
+    findIdentifier(person) === null ? person.name : `${person.name} (${findIdentifier(person)})`;
+  return (
+    <div role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+      Canvas imports excuses, but Moodle cannot. Its file gives excused people no grade, which may
+      count as 0 there. After the import, mark these grades as &#8220;Excluded&#8221; in Moodle:
+      {excuses.map(({ title, people }) => (
+        <details key={title} open={people.length <= NAMES_SHOWN_MAX} class="group mt-2">
+          <summary class="flex items-center gap-2 font-semibold">
+            {`${title}: ${people.length} excused`}
+            <Chevron />
+          </summary>
+          <ul>{people.map((person, index) => <li key={index}>{describe(person)}</li>)}</ul>
+        </details>
+      ))}
+    </div>
+  );
+}
+
+function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
+  moodle: ReturnType<typeof chooseMoodleIdentifier>;
+  /** Number of people who have neither an e-mail address nor a student number. */
+  nameOnlyCount: number;
+  /** Members who are not on the roster. They are among those who have neither. */
+  unlistedNames: readonly string[];
+  cohortId: string;
+}) {
+  const { identifier, peopleWithoutIt } = moodle;
+  const peopleLink = <a href={matrixUrl(cohortId)} class="underline underline-offset-4">People</a>;
+  const identifierText = identifier === "email" ? "e-mail address" : "student number";
+  return (
+    <>
+      <p class="mt-2 text-[0.9375rem] text-muted">
+        One row per student and one column per exercise, with scores from 0 to 100. Canvas finds
+        students by student number, login or name, Moodle by {identifierText}.
+      </p>
+      <p class="mt-2 text-[0.9375rem]">
+        <strong>Canvas</strong>{" "}
+        does not scale scores: an existing assignment must be worth 100 points. An empty cell clears
+        the grade that Canvas has, even &#8220;excused&#8221;, so check its preview.
+      </p>
+      <p class="mt-2 text-[0.9375rem]">
+        <strong>Moodle</strong>{" "}
+        imports a column only if you map it to &#8220;New grade item&#8221;. Do not map it to a
+        Truthlab activity: later scores would no longer show there.
+      </p>
+      {peopleWithoutIt.length > 0 && (
+        <p class="mt-2 text-[0.9375rem]">
+          Moodle&#8217;s file leaves out{" "}
+          {peopleWithoutIt.length === 1 ? "1 person" : `${peopleWithoutIt.length} people`} without
+          {" "}
+          {identifier === "email" ? "an" : "a"} {identifierText}.
+          {peopleWithoutIt.length > unlistedNames.length && <>{" "}Add it under {peopleLink}.</>}
+        </p>
+      )}
+      {nameOnlyCount > 0 && (
+        <p class="mt-2 text-[0.9375rem]">
+          {`Canvas can find ${
+            nameOnlyCount === 1 ? "1 person" : `${nameOnlyCount} people`
+          } only by name, and may give the scores to a namesake. `}
+          {nameOnlyCount > unlistedNames.length && (
+            <>Add a student number or an address under {peopleLink}.</>
+          )}
+        </p>
+      )}
+      {unlistedNames.length > 0 && (
+        <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+          Joined, but not on the roster:{" "}
+          <bdi>{joinNames(unlistedNames)}</bdi>. If it lists them under another name, that row is
+          exported without their work.{" "}
+          <a
+            href={matrixUrl(cohortId, { progress: "not on roster" })}
+            class="underline underline-offset-4"
+          >
+            Merge them first
+          </a>.
+        </p>
+      )}
+    </>
+  );
+}
+
+const NAMES_SHOWN_MAX = 10;
+
+function DoublesWarning({ names, cohortPath }: { names: readonly string[]; cohortPath: string }) {
+  if (names.length === 0) return null;
+  const others = names.length > NAMES_SHOWN_MAX ? " and others" : "";
+  return (
+    <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+      An address or student number is listed twice:{" "}
+      <bdi>{names.slice(0, NAMES_SHOWN_MAX).join("; ")}</bdi>
+      {others}. A gradebook takes only one of the rows, which may be the empty one. First merge or
+      correct them under{" "}
+      <a href={`${cohortPath}/people`} class="underline underline-offset-4">People</a>.
+    </p>
+  );
+}
+
+function ArchiveSection({ cohortPath }: { cohortPath: string }) {
+  return (
+    <section class="mt-14 max-w-3xl">
+      <h2 class="text-2xl font-semibold tracking-tight">The whole class</h2>
+      <p class="mt-2 text-[0.9375rem] text-muted">
+        Settings, members, submissions, verdicts, comments, manual grades and checkoffs in one file.
+        Another Truthlab site can import it as a new class. It contains the addresses on the roster
+        and those given when joining, but no passwords and no join code.
+      </p>
+      <div class="mt-5">
+        <ButtonLink href={`${cohortPath}/exports/archive`} kind="secondary">
+          Download the archive
+        </ButtonLink>
+      </div>
+    </section>
+  );
+}
