@@ -49,6 +49,8 @@ import * as stages from "./migrations/0046_stages.ts";
 import * as solutionOpenings from "./migrations/0047_solution_openings.ts";
 import * as staffInvitations from "./migrations/0048_staff_invitations.ts";
 import * as slowJobs from "./migrations/0049_slow_jobs.ts";
+import * as finalGradesAndReasons from "./migrations/0050_final_grades_and_reasons.ts";
+import * as sampleClasses from "./migrations/0051_sample_classes.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -106,6 +108,8 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0047_solution_openings": solutionOpenings,
   "0048_staff_invitations": staffInvitations,
   "0049_slow_jobs": slowJobs,
+  "0050_final_grades_and_reasons": finalGradesAndReasons,
+  "0051_sample_classes": sampleClasses,
 };
 
 /**

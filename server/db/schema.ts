@@ -294,6 +294,13 @@ export interface CohortTable {
   created_at: string;
   /** Time of archiving. Nobody can join an archived cohort, and its rules no longer apply. */
   archived_at: string | null;
+  /**
+   * Later submissions do not count. Set while the cohort is archived: to that time, or to the time
+   * of the upgrade if an older release archived it.
+   */
+  counts_until: Generated<string | null>;
+  /** 1 for a made-up cohort that shows an instructor the dashboards. */
+  is_sample: Generated<number>;
   late_rule: LateRule;
   /** Percentage deducted per started late day, if the late rule is "percent". */
   late_percent: number;
@@ -385,8 +392,9 @@ export interface ExtensionTable {
   due_at: string | null;
   /** 1 if the person is excused from the exercise. An excuse always has a slug. */
   is_excuse?: number;
-  /** The instructor's reason, shown to the learner. */
   reason: string;
+  /** 1 if the member got it by claiming a roster entry: see `toShownReason`. */
+  hides_reason?: number;
   author_id: string;
   created_at: string;
 }
@@ -535,6 +543,8 @@ export interface ManualGradeTable {
   /** Has at most two decimals. */
   score: number;
   reason: string;
+  /** 1 if the member got it by claiming a roster entry: see `toShownReason`. */
+  hides_reason?: number;
   author_id: string;
   created_at: string;
   withdrawn_at: string | null;
