@@ -87,8 +87,8 @@ export async function closeGradebooks(term: Term): Promise<void> {
     await resume(term, linked);
     await term.settle(STEP_MS);
     let wrong = await sendEverything(term, linked);
-    // The site asks again if it finds an entry that the page did not show.
-    if (wrong?.grade.isByHand) {
+    // The site asks again about an entry that the page did not show, or a score it has forgotten.
+    if (wrong?.grade.isByHand || wrong?.history.isUnknown) {
       await term.settle();
       wrong = await sendEverything(term, linked);
     }
