@@ -18,6 +18,12 @@ export async function readHintGroups(root: string, slug: string): Promise<number
   return groups.map((hints) => hints.map(() => ++number));
 }
 
+/** Returns the code blocks and inline code of an exercise's hints, in all languages. */
+export async function readHintCode(root: string, slug: string): Promise<string[]> {
+  const hints = await readIfPresent(`${root}/exercises/${slug}/hints.md`);
+  return Array.from(hints.matchAll(/```\w*([^]*?)```|`([^`]+)`/g), (code) => code[1] ?? code[2]);
+}
+
 function readIfPresent(path: string): Promise<string> {
   return Deno.readTextFile(path).catch((error) => {
     if (error instanceof Deno.errors.NotFound) return "";

@@ -83,6 +83,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "due_times/schedule.ts",
     "due_times/transfer_roster_extensions.ts",
     "grades/class_scores.ts",
+    "grades/grades.ts",
     "grades/lowered_scores.ts",
     "grades/manual_grades.ts",
     "grades/uncounted_submissions.ts",

@@ -2,7 +2,12 @@ import { page } from "fresh";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { SIMILARITY_MIN, sortPairs } from "@/server/submissions/similarity/find_similar_pairs.ts";
+import { CONTAINED_MIN } from "@/server/submissions/similarity/find_our_matches.ts";
+import {
+  SIMILARITY_MIN,
+  type SimilarPair,
+  sortPairs,
+} from "@/server/submissions/similarity/find_similar_pairs.ts";
 import { GUARANTEE_THRESHOLD, NOISE_THRESHOLD } from "@/server/submissions/similarity/winnow.ts";
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import {
@@ -26,10 +31,11 @@ const PAIRS_SHOWN_MAX = 100;
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { query, exercises, cohorts, mayCompareAll, programs, untouchedCount, comparisons } =
-      await findSimilarPrograms(ctx);
-    const pairs = [...comparisons.values()].flatMap(({ pairs }) => pairs);
-    const unreadable = [...comparisons.values()].flatMap(({ unreadable }) => unreadable);
+    const report = await findSimilarPrograms(ctx);
+    const { query, exercises, cohorts, mayCompareAll, programs, ours, solutionAccess } = report;
+    const comparisons = [...report.comparisons.values()];
+    const pairs = comparisons.flatMap(({ pairs }) => pairs);
+    const unreadable = comparisons.flatMap(({ unreadable }) => unreadable);
     const compared = programs.size - unreadable.length;
     const similarPairs = sortPairs(pairs.filter(({ similarity }) => similarity >= SIMILARITY_MIN));
     const { db } = ctx.state.services;
@@ -48,52 +54,76 @@ export const handler = define.handlers({
     };
     // One learner of a pair is enough, since people also copy from other sections.
     const foundPairs = similarPairs.filter(({ one, other }) => isFound(one) || isFound(other));
-    const rows = foundPairs.slice(0, PAIRS_SHOWN_MAX).map((pair) => ({
-      ...pair,
-      oneName: programs.get(pair.one)!.learnerName,
-      otherName: programs.get(pair.other)!.learnerName,
-    }));
+    const matches = comparisons.flatMap(({ ourMatches }) => ourMatches);
+    const nameOf = (id: string) => ours.get(id)?.title ?? programs.get(id)!.learnerName;
+    const toRow = ({ one, other, shared, similarity }: SimilarPair): PairRow => ({
+      label: `${nameOf(one)} and ${nameOf(other)}`,
+      href: ours.has(other) && !solutionAccess.isOpen
+        ? undefined
+        : createListUrl("/teach/similar/pair", { ...query, section, one, other }),
+      shared,
+      similarity,
+    });
     const counts = {
       pairs: similarPairs.length,
       found: foundPairs.length,
       compared,
       unreadable: unreadable.length,
-      untouched: untouchedCount,
+      untouched: report.untouchedCount,
+      matches: matches.length,
     };
     const form = { query, exercises, cohorts, mayCompareAll, sectionFilter };
-    return page({ cohort, form, query: { ...query, section }, search, rows, counts });
+    return page({
+      cohort,
+      form,
+      query: { ...query, section },
+      search,
+      counts,
+      rows: foundPairs.slice(0, PAIRS_SHOWN_MAX).map(toRow),
+      ourRows: sortPairs(matches.filter(({ one }) => isFound(one))).map(toRow),
+      isTooSmall: comparisons.some(({ isTooSmall }) => isTooSmall),
+    });
   },
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, query, search, rows, counts } = data;
+  const { cohort, query, search, rows, ourRows, counts, isTooSmall } = data;
   return (
     <Page title="Similar programs">
       <WorkHeader cohort={cohort} title="Similar programs" path="/teach/similar" state={state} />
       <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
-        A match is a hint, not a proof. Small exercises have similar solutions. Read both programs
-        and talk to both learners before you draw a conclusion.
+        A match is a hint, not a proof. Read both programs and talk to the learners before you draw
+        a conclusion.
       </p>
       <SimilarityFilterForm {...data.form} />
-      <p class="mt-8 text-[0.9375rem]">
-        {`${counts.compared.toLocaleString("en")} programs compared, ${
+      {isTooSmall && (
+        <p class="mt-6 max-w-[64ch] border-l-4 border-warn pl-4 text-[0.9375rem]">
+          <strong>This exercise is too small for likeness to mean anything.</strong>{" "}
+          Its solution adds little to the starter and hints, so learners who work alone can write
+          nearly the same code. Use a checkoff instead.
+        </p>
+      )}
+      <p class="mt-6 text-[0.9375rem]">
+        {`${formatCount(counts.compared, "program")} compared, ${
           counts.pairs === 1
             ? "one pair shares"
             : `${counts.pairs.toLocaleString("en")} pairs share`
         } ${SIMILARITY_MIN * 100} % or more.`}
+        {` Close to one of ours: ${formatCount(counts.matches, "program")}.`}
         {counts.unreadable > 0 &&
           ` ${counts.unreadable} could not be read because of syntax errors.`}
         {counts.untouched > 0 &&
           ` Left out: ${
             formatCount(counts.untouched, "program")
           } unchanged from the previous part.`}
-        {search !== "" && ` Your search finds ${formatCount(counts.found, "pair")}.`}
+        {search !== "" && ` Your search finds ${formatCount(counts.found, "pair")} of learners.`}
         {search === "" && query.section !== "" &&
-          ` Somebody from ${query.section} is in ${formatCount(counts.found, "pair")}.`}
-        {counts.found > rows.length && ` The first ${rows.length} are shown.`}
+          ` Somebody from ${query.section} is in ${formatCount(counts.found, "pair")} of learners.`}
+        {counts.found > rows.length && ` The first ${rows.length} pairs are shown.`}
       </p>
-      {counts.pairs > 0 && <PersonSearchForm value={search} kept={{ ...query }} />}
-      {rows.length > 0 && <SimilarPairs query={query} rows={rows} />}
+      {counts.pairs + counts.matches > 0 && <PersonSearchForm value={search} kept={{ ...query }} />}
+      <SimilarPairs title="Close to one of our programs" rows={ourRows} />
+      <SimilarPairs title="Close to each other" rows={rows} />
       <MethodExplanation />
     </Page>
   );
@@ -126,32 +156,26 @@ function SimilarityFilterForm(
             ))}
           </SelectField>
         )}
-      <SelectField label="Submission" name="which">
-        <option value="latest" selected={query.which === "latest"}>The latest</option>
-        <option value="best" selected={query.which === "best"}>The best</option>
-      </SelectField>
       <Button kind="secondary">Compare</Button>
     </form>
   );
 }
 
 interface PairRow {
-  readonly one: string;
-  readonly other: string;
-  readonly oneName: string;
-  readonly otherName: string;
+  readonly label: string;
+  /** Undefined if the comparison would show a solution that the user may not read. */
+  readonly href: string | undefined;
   readonly shared: number;
   readonly similarity: number;
 }
 
-function SimilarPairs(
-  { query, rows }: { query: SimilarityReport["query"]; rows: readonly PairRow[] },
-) {
+function SimilarPairs({ title, rows }: { title: string; rows: readonly PairRow[] }) {
+  if (rows.length === 0) return null;
   return (
     <table class="mt-4 w-full max-w-4xl text-left text-[0.9375rem]">
       <thead class="border-b-2 border-ink text-sm">
         <tr>
-          <th scope="col" class="py-2.5 pr-6 font-semibold">Learners</th>
+          <th scope="col" class="py-2.5 pr-6 font-semibold">{title}</th>
           <th scope="col" class="py-2.5 pr-6 text-right font-semibold">Shared</th>
           <th scope="col" class="hidden py-2.5 text-right font-semibold sm:table-cell">
             Fingerprints
@@ -159,17 +183,19 @@ function SimilarPairs(
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ one, other, oneName, otherName, shared, similarity: part }) => (
-          <tr key={`${one} ${other}`} class="border-b border-line hover:bg-sunken">
-            <td class="py-3 pr-6">
-              <a
-                href={createListUrl("/teach/similar/pair", { ...query, one, other })}
-                class="font-medium underline decoration-line underline-offset-4 hover:decoration-accent"
-              >
-                {oneName} and {otherName}
-              </a>
+        {rows.map(({ label, href, shared, similarity }, index) => (
+          <tr key={index} class="border-b border-line hover:bg-sunken">
+            <td class="py-3 pr-6 [overflow-wrap:anywhere]">
+              {href === undefined ? `${label} (closed to you)` : (
+                <a
+                  href={href}
+                  class="font-medium underline decoration-line underline-offset-4 hover:decoration-accent"
+                >
+                  {label}
+                </a>
+              )}
             </td>
-            <td class="py-3 pr-6 text-right tabular-nums">{`${Math.round(part * 100)}%`}</td>
+            <td class="py-3 pr-6 text-right tabular-nums">{`${Math.round(similarity * 100)}%`}</td>
             <td class="hidden py-3 text-right tabular-nums text-muted sm:table-cell">{shared}</td>
           </tr>
         ))}
@@ -183,14 +209,21 @@ function MethodExplanation() {
     <section class="mt-14 max-w-[64ch]">
       <h2 class="text-2xl font-semibold tracking-tight">How they are compared</h2>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        The comparison ignores types, comments, layout, names and literals, so renaming does not
-        hide a copy. It uses winnowing (Schleimer, Wilkerson and Aiken, 2003): shared passages of
-        {" "}
-        {GUARANTEE_THRESHOLD} tokens are always found, passages of fewer than {NOISE_THRESHOLD}{" "}
-        never. Code from the starter, or from those of earlier parts, does not count. If ten or more
-        programs in one language are compared, neither does code that more than half of them share.
-        The percentage refers to the shorter program. A program is only compared with programs in
-        the same language.
+        In a class, the comparison takes the program that counts for each learner's grade.
+        Otherwise, it takes their first with the best score. It ignores types, comments, layout,
+        names and literals, so renaming does not hide a copy. It uses winnowing (Schleimer,
+        Wilkerson and Aiken, 2003): shared passages of {GUARANTEE_THRESHOLD}{" "}
+        tokens are always found, passages of fewer than {NOISE_THRESHOLD}{" "}
+        never. Code from the starter and hints, or from those of earlier parts, does not count. A
+        program is only compared with programs in the same language.
+      </p>
+      <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
+        Between learners, the percentage refers to the shorter program. With ten or more programs in
+        one language, code that more than half of them share does not count. It does count in the
+        comparison with our solution, its variants and the starters of later parts. There, a program
+        is listed if it contains {CONTAINED_MIN.usual * 100}% of one of ours, or{" "}
+        {CONTAINED_MIN.small * 100}% of a small one. If ours is little more than the starter and
+        hints, only a word-for-word copy is listed.
       </p>
     </section>
   );

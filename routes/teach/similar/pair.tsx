@@ -1,7 +1,9 @@
 import { HttpError, page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { SourceWithMatches } from "@/components/SourceWithMatches.tsx";
-import type { FinalProgram } from "@/server/submissions/similarity/final_programs.ts";
+import { withRosterNames } from "@/server/people/roster_names.ts";
+import type { OurProgram } from "@/server/submissions/similarity/our_programs.ts";
+import { type FinalProgram, findPrograms } from "@/server/submissions/similarity/final_programs.ts";
 import {
   findSharedLines,
   type SharedLines,
@@ -15,37 +17,55 @@ import { findSimilarPrograms } from "@/server/submissions/similarity/read_simila
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { query, title, programs, comparisons } = await findSimilarPrograms(ctx);
-    const findProgram = (name: string) => programs.get(ctx.url.searchParams.get(name) ?? "");
-    const [one, other] = [findProgram("one"), findProgram("other")];
+    const { query, scope, title, ours, solutionAccess, comparisons } = await findSimilarPrograms(
+      ctx,
+    );
+    const { db } = ctx.state.services;
+    const [oneId, otherId] = ["one", "other"].map((name) => ctx.url.searchParams.get(name) ?? "");
+    if (ours.has(otherId) && !solutionAccess.isOpen) {
+      throw new HttpError(403, `The solution is closed. ${solutionAccess.reason}`);
+    }
+    // A saved link keeps working when another submission counts by now.
+    const found = await findPrograms(db, scope, [oneId, otherId]);
+    const programs = await withRosterNames(db, found, scope.cohortId);
+    const one = programs.find(({ id }) => id === oneId);
+    const other = ours.get(otherId) ?? programs.find(({ id }) => id === otherId);
     if (one === undefined || other === undefined || one.language !== other.language) {
       throw new HttpError(404, "These two programs cannot be compared.");
     }
     const { language } = one;
-    const common = comparisons.get(language)!.commonHashes;
+    const { givenHashes, commonHashes, isTooSmall } = comparisons.get(language)!;
+    const common = ours.has(otherId) ? givenHashes : commonHashes;
     const shared = findSharedLines(one.source, other.source, { common, language });
     const section = ctx.url.searchParams.get("section") ?? "";
     const listUrl = createListUrl("/teach/similar", { ...query, section });
-    return page({ cohort: await enterCohort(ctx), listUrl, query, title, one, other, shared });
+    const cohort = await enterCohort(ctx);
+    const data = { cohort, listUrl, query, title, one, other, shared, isTooSmall };
+    return page(data, { headers: { "Cache-Control": "no-store" } });
   },
 });
 
 export default define.page<typeof handler>((
-  { data: { cohort, listUrl, query, title, one, other, shared }, state },
+  { data: { cohort, listUrl, query, title, one, other, shared, isTooSmall }, state },
 ) => (
-  <Page title={`${one.learnerName} and ${other.learnerName}`} width="max-w-[100rem]">
+  <Page title={`${one.learnerName} and ${nameOf(other)}`} width="max-w-[100rem]">
     <WorkHeader
       cohort={cohort}
-      title={`${one.learnerName} and ${other.learnerName}`}
+      title={`${one.learnerName} and ${nameOf(other)}`}
       path="/teach/similar"
       state={state}
     />
     <p class="mt-6 text-[0.9375rem] text-muted">
       {`${title}. The marked passages are equal except for names and literals. This is a hint, not a proof. `}
+      {isTooSmall && "This exercise is too small for likeness to mean anything. "}
       <a href={listUrl} class="font-medium text-accent underline">All similar pairs</a>
     </p>
     {shared.length === 0
-      ? <p class="mt-6 text-[0.9375rem]">They share only code that most programs have.</p>
+      ? (
+        <p class="mt-6 text-[0.9375rem]">
+          They share no code, apart from what was given or most programs have.
+        </p>
+      )
       : <SharedPassages shared={shared} />}
     <div class="mt-8 grid grid-cols-[minmax(0,1fr)] gap-6 lg:grid-cols-[minmax(0,1fr)_minmax(0,1fr)]">
       <ProgramColumn side="one" program={one} query={query} shared={shared} />
@@ -53,6 +73,10 @@ export default define.page<typeof handler>((
     </div>
   </Page>
 ));
+
+function nameOf(program: FinalProgram | OurProgram): string {
+  return "title" in program ? program.title : program.learnerName;
+}
 
 function SharedPassages({ shared }: { shared: readonly SharedLines[] }) {
   const formatLineRange = ([from, to]: SharedLines["one"]) =>
@@ -76,34 +100,37 @@ function SharedPassages({ shared }: { shared: readonly SharedLines[] }) {
 function ProgramColumn({ side, program, query: { slug, cohort }, shared }: {
   query: { readonly slug: string; readonly cohort: string };
   side: "one" | "other";
-  program: FinalProgram;
+  program: FinalProgram | OurProgram;
   shared: readonly SharedLines[];
 }) {
-  const { id, learnerName, score, source } = program;
+  const { id, source } = program;
+  const name = nameOf(program);
   const ranges = shared.map((passage, index) => {
     const [from, to] = passage[side];
     return { passage: index + 1, from, to };
   });
   return (
-    <section aria-label={learnerName} class="min-w-0">
+    <section aria-label={name} class="min-w-0">
       <h2 class="mb-3 flex flex-wrap items-baseline justify-between gap-x-4 text-lg font-semibold">
-        {learnerName}
-        <a
-          href={createListUrl(`/teach/submissions/${id}`, { cohort })}
-          class="text-[0.9375rem] font-medium text-accent hover:underline"
-        >
-          {`${score} of 100 points`}
-        </a>
+        <span class={"title" in program ? "first-letter:uppercase" : undefined}>{name}</span>
+        {"score" in program && (
+          <a
+            href={createListUrl(`/teach/submissions/${id}`, { cohort })}
+            class="text-[0.9375rem] font-medium text-accent hover:underline"
+          >
+            {`${program.score} of 100 points`}
+          </a>
+        )}
       </h2>
       <ProgramButtons
-        author={toFileName(learnerName)}
+        author={toFileName(name)}
         source={source}
         slug={slug}
         language={program.language}
       />
       <SourceWithMatches
         source={source}
-        label={`The program of ${learnerName}`}
+        label={`The program of ${name}`}
         idPrefix={side}
         ranges={ranges}
       />

@@ -1,9 +1,12 @@
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
+import { findOurMatches, isSmall } from "./find_our_matches.ts";
 import {
+  findGivenHashes,
   findSimilarPairs,
   type FingerprintedProgram,
   fingerprintProgram,
   type SimilarityComparison,
+  type SimilarPair,
 } from "./find_similar_pairs.ts";
 import { matchPassages } from "./match_passages.ts";
 import type { SourceToken } from "./source_token.ts";
@@ -22,8 +25,11 @@ export interface ComparedProgram {
 }
 
 export interface ProgramComparison extends SimilarityComparison {
-  /** Number of programs that were compared. */
-  readonly compared: number;
+  /** Pairs of a learner's program and one of ours, in that order. */
+  readonly ourMatches: readonly SimilarPair[];
+  readonly givenHashes: ReadonlySet<number>;
+  /** True if our solution is too small for likeness to mean anything. */
+  readonly isTooSmall: boolean;
   /** Programs that cannot be compared, since they have syntax errors. */
   readonly unreadable: readonly string[];
 }
@@ -35,13 +41,17 @@ const cachedPrograms = new Map<string, FingerprintedProgram | undefined>();
 const UNINTERRUPTED_MS_MAX = 20;
 
 /**
- * Compares programs in one language with each other, ignoring code from the given texts.
+ * Compares programs in one language with each other and with ours, ignoring the given code.
  * `server/submissions/similarity/read_similarity.ts` chooses the programs.
  */
 export async function comparePrograms(
   programs: readonly ComparedProgram[],
-  ignoredTexts: readonly string[],
-  language: LanguageName = DEFAULT_LANGUAGE.name,
+  givenTexts: readonly string[],
+  { language = DEFAULT_LANGUAGE.name, ours = [] }: {
+    readonly language?: LanguageName;
+    /** Our solution comes first. */
+    readonly ours?: readonly ComparedProgram[];
+  } = {},
 ): Promise<ProgramComparison> {
   const fingerprintedPrograms: FingerprintedProgram[] = [];
   const unreadable: string[] = [];
@@ -55,9 +65,17 @@ export async function comparePrograms(
     await new Promise((resolve) => setTimeout(resolve, 0));
     lastPauseMs = performance.now();
   }
-  const ignoredKinds = ignoredTexts.map((text) => readTokenKinds(text, language) ?? []);
-  const comparison = findSimilarPairs(fingerprintedPrograms, ignoredKinds);
-  return { ...comparison, compared: fingerprintedPrograms.length, unreadable };
+  const references = ours.flatMap((program) => fingerprintWithCache(program, language) ?? []);
+  const givenKinds = givenTexts.map((text) => readTokenKinds(text, language) ?? []);
+  const givenHashes = findGivenHashes(givenKinds, references);
+  const sources = new Map([...programs, ...ours].map(({ id, source }) => [id, source]));
+  return {
+    ...findSimilarPairs(fingerprintedPrograms, givenHashes),
+    ourMatches: findOurMatches(fingerprintedPrograms, references, { given: givenHashes, sources }),
+    givenHashes,
+    isTooSmall: references.length > 0 && isSmall(references[0], givenHashes),
+    unreadable,
+  };
 }
 
 /**

@@ -1,9 +1,8 @@
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
-
-/** Choice of the submission to compare for each learner. */
-export type SubmissionChoice = "latest" | "best";
+import { selectCountedSubmission } from "@/server/classes/grades/grades.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 
 export interface FinalProgram {
   readonly id: string;
@@ -15,57 +14,46 @@ export interface FinalProgram {
   readonly source: string;
 }
 
-/** Returns one graded submission per learner, for all learners or for the members of a cohort. */
-export async function listFinalPrograms(
-  db: Database,
-  selection: {
-    readonly slug: string;
-    readonly which: SubmissionChoice;
-    readonly cohortId?: string;
-    /** Leaves out the programs that are withheld from this person. */
-    readonly studyingStaffId?: string;
-  },
-): Promise<FinalProgram[]> {
-  const { slug, which, cohortId } = selection;
-  const rows = await db.selectFrom("submissions")
-    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
-    .where("submissions.slug", "=", slug)
-    .where(isNotWithheldFrom(db, selection.studyingStaffId))
-    .$if(
-      cohortId !== undefined,
-      (query) =>
-        query.where(
-          "submissions.learner_id",
-          "in",
-          (each) =>
-            each.selectFrom("memberships").where("cohort_id", "=", cohortId!).select("learner_id"),
-        ),
-    )
-    .orderBy("submissions.learner_id")
-    .$if(which === "best", (query) => query.orderBy("verdicts.score", "desc"))
-    .orderBy("submissions.id", "desc")
-    .select(["submissions.id", "submissions.learner_id"])
-    .execute();
-  const seenLearners = new Set<string>();
-  const ids = rows.filter(({ learner_id }) =>
-    !seenLearners.has(learner_id) && seenLearners.add(learner_id)
-  )
-    .map(({ id }) => id);
-  return await findPrograms(db, ids);
+export interface ProgramScope {
+  readonly slug: string;
+  /** Default: all learners. */
+  readonly cohortId?: string;
+  /** Leaves out the programs that are withheld from this person. */
+  readonly studyingStaffId?: string;
 }
 
-/** Number of ids in one query, since databases limit the number of parameters. */
-const IDS_PER_QUERY = 500;
+/**
+ * Returns the submission that counts for each member of a cohort. Without a cohort, that is each
+ * learner's first one with their best score.
+ */
+export async function listFinalPrograms(
+  db: Database,
+  scope: ProgramScope,
+): Promise<FinalProgram[]> {
+  const { slug, cohortId } = scope;
+  const rows = cohortId === undefined
+    ? await selectGraded(db, scope).orderBy("verdicts.score", "desc").orderBy("submissions.id")
+      .select(["submissions.learner_id", "submissions.id"]).execute()
+    : await db.selectFrom("standings").where("cohort_id", "=", cohortId).where("slug", "=", slug)
+      .select(["learner_id", selectCountedSubmission(cohortId).select("submissions.id").as("id")])
+      .execute();
+  const ids = [...Map.groupBy(rows, (row) => row.learner_id).values()]
+    .flatMap(([first]) => first.id ?? []);
+  return await findPrograms(db, scope, ids);
+}
 
-/** Finds submissions by their ids. Omits ids that do not exist. */
-async function findPrograms(db: Database, ids: readonly string[]): Promise<FinalProgram[]> {
+/** Finds graded submissions by their ids. Omits those outside the scope. */
+export async function findPrograms(
+  db: Database,
+  scope: ProgramScope,
+  ids: readonly string[],
+): Promise<FinalProgram[]> {
   const programs: FinalProgram[] = [];
-  for (let start = 0; start < ids.length; start += IDS_PER_QUERY) {
+  for (const batch of splitIntoBatches(ids)) {
     programs.push(
-      ...await db.selectFrom("submissions")
+      ...await selectGraded(db, scope)
         .innerJoin("learners", "learners.id", "submissions.learner_id")
-        .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
-        .where("submissions.id", "in", ids.slice(start, start + IDS_PER_QUERY))
+        .where("submissions.id", "in", batch)
         .orderBy("submissions.id")
         .select([
           "submissions.id",
@@ -80,4 +68,14 @@ async function findPrograms(db: Database, ids: readonly string[]): Promise<Final
     );
   }
   return programs;
+}
+
+function selectGraded(db: Database, { slug, cohortId, studyingStaffId }: ProgramScope) {
+  const graded = db.selectFrom("submissions")
+    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .where("submissions.slug", "=", slug)
+    .where(isNotWithheldFrom(db, studyingStaffId));
+  if (cohortId === undefined) return graded;
+  const members = db.selectFrom("memberships").where("cohort_id", "=", cohortId);
+  return graded.where("submissions.learner_id", "in", members.select("learner_id"));
 }

@@ -1,4 +1,4 @@
-import { hashTokenRuns, winnow } from "./winnow.ts";
+import { hashTokenRuns, NOISE_THRESHOLD, winnow } from "./winnow.ts";
 
 /** A program with its tokens and fingerprints. */
 export interface FingerprintedProgram {
@@ -31,8 +31,8 @@ export interface SimilarityComparison {
   readonly commonHashes: ReadonlySet<number>;
 }
 
-/** Minimum similarity for a pair to be listed: the fraction of shared fingerprints. */
-export const SIMILARITY_MIN = 0.2;
+/** Minimum similarity for a pair to be listed. Independent programs often share 20% to 45%. */
+export const SIMILARITY_MIN = 0.5;
 
 export function fingerprintProgram(id: string, kinds: readonly string[]): FingerprintedProgram {
   const fingerprints = new Set(winnow(kinds).map(({ hash }) => hash));
@@ -56,13 +56,13 @@ const COMMON_FRACTION = 0.5;
 const DISTINCTIVE_FINGERPRINTS_MIN = 4;
 
 /**
- * Compares all programs with each other. Ignores fingerprints of the given texts (the starter, the
- * types), and those in more than half of the programs if there are at least ten. An index from
+ * Compares all programs with each other. Ignores the hashes of `findGivenHashes`, and
+ * those in more than half of the programs if there are at least ten. An index from
  * fingerprint to programs makes this fast, since programs that share nothing are never compared.
  */
 export function findSimilarPairs(
   programs: readonly FingerprintedProgram[],
-  ignoredKinds: readonly (readonly string[])[],
+  given: ReadonlySet<number>,
 ): SimilarityComparison {
   const programIdsByHash = new Map<number, string[]>();
   for (const { id, fingerprints } of programs) {
@@ -72,7 +72,7 @@ export function findSimilarPairs(
       else programIdsByHash.set(hash, [id]);
     }
   }
-  const common = findCommonHashes(programs, ignoredKinds);
+  const common = findCommonHashes(programs, given);
   const fingerprintCounts = new Map(programs.map(({ id, fingerprints }) => [
     id,
     [...fingerprints].filter((hash) => !common.has(hash)).length,
@@ -89,10 +89,30 @@ export function findSimilarPairs(
   return { pairs: sortPairs(pairs), commonHashes: common };
 }
 
+/**
+ * Returns the hashes of the code that learners were given. That includes the runs of our programs
+ * that only join two given passages, as anybody does who pastes a hint into the starter.
+ */
+export function findGivenHashes(
+  givenKinds: readonly (readonly string[])[],
+  ours: readonly FingerprintedProgram[],
+): Set<number> {
+  const given = new Set(givenKinds.flatMap((kinds) => hashTokenRuns(kinds)));
+  const joints = ours.flatMap(({ kinds }) => {
+    const hashes = hashTokenRuns(kinds);
+    const isTokenGiven = kinds.map(() => false);
+    for (const [at, hash] of hashes.entries()) {
+      if (given.has(hash)) isTokenGiven.fill(true, at, at + NOISE_THRESHOLD);
+    }
+    return hashes.filter((_, at) => isTokenGiven.slice(at, at + NOISE_THRESHOLD).every(Boolean));
+  });
+  return given.union(new Set(joints));
+}
+
 /** Sorts pairs by similarity, highest first. */
 export function sortPairs(pairs: readonly SimilarPair[]): SimilarPair[] {
   return pairs.toSorted((a, b) =>
-    b.similarity - a.similarity || b.shared - a.shared || (a.one < b.one ? -1 : 1)
+    b.similarity - a.similarity || b.shared - a.shared || a.one.localeCompare(b.one)
   );
 }
 
@@ -102,9 +122,9 @@ export function sortPairs(pairs: readonly SimilarPair[]): SimilarPair[] {
  */
 function findCommonHashes(
   programs: readonly FingerprintedProgram[],
-  ignoredKinds: readonly (readonly string[])[],
+  given: ReadonlySet<number>,
 ): Set<number> {
-  const common = new Set(ignoredKinds.flatMap((kinds) => hashTokenRuns(kinds)));
+  const common = new Set(given);
   if (programs.length < COMMON_CODE_PROGRAMS_MIN) return common;
   const counts = new Map<number, number>();
   for (const { tokenRunHashes } of programs) {

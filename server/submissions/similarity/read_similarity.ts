@@ -1,17 +1,18 @@
 import { HttpError } from "fresh";
-import type { LanguageName } from "@/languages/languages.ts";
-import { type FinalProgram, listFinalPrograms, type SubmissionChoice } from "./final_programs.ts";
+import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import { type FinalProgram, listFinalPrograms, type ProgramScope } from "./final_programs.ts";
 import { comparePrograms, type ProgramComparison } from "./compare_programs.ts";
 import { isSiteStaff, listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import { listCohortExercises } from "@/server/classes/cohorts.ts";
 import type { Database } from "@/server/db/schema.ts";
-import {
-  type ExerciseCatalog,
-  type ExercisePage,
-  listEarlierParts,
-} from "@/server/exercises/exercises.ts";
+import type { ExerciseEntry, ExercisePage } from "@/server/exercises/exercises.ts";
 import { isUntouchedCarry } from "../carried_programs.ts";
-import { readExerciseIn } from "../read_exercise_in.ts";
+import { type OurProgram, readGivenCode, readOurPrograms } from "./our_programs.ts";
+import {
+  closeIfCostly,
+  readVisitorSolutionAccess,
+  type SolutionAccess,
+} from "../solutions/solution_access.ts";
 import type { SubmissionContext } from "../load_submission.ts";
 import { withRosterNames } from "@/server/people/roster_names.ts";
 import { assertNotWithheld, findStudyingStaffId } from "@/server/classes/studying_staff.ts";
@@ -19,13 +20,13 @@ import { assertNotWithheld, findStudyingStaffId } from "@/server/classes/studyin
 /** The programs to compare with each other, as selected in the URL. */
 export interface SimilarityQuery {
   readonly slug: string;
-  readonly which: SubmissionChoice;
   /** Id of the cohort; empty for all learners. */
   readonly cohort: string;
 }
 
 export interface SimilarityReport {
   readonly query: SimilarityQuery;
+  readonly scope: ProgramScope;
   readonly title: string;
   readonly exercises: readonly { readonly slug: string; readonly title: string }[];
   readonly cohorts: readonly { readonly id: string; readonly name: string }[];
@@ -37,6 +38,9 @@ export interface SimilarityReport {
   readonly untouchedCount: number;
   /** A program is only compared with those in its language. */
   readonly comparisons: ReadonlyMap<LanguageName, ProgramComparison>;
+  /** Our programs, by id. Show their code only if `solutionAccess` allows it. */
+  readonly ours: ReadonlyMap<string, OurProgram>;
+  readonly solutionAccess: SolutionAccess;
 }
 
 /** Compares the programs selected by the URL. Default: those of the first exercise. */
@@ -47,7 +51,8 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
   const mayCompareAll = isSiteStaff(ctx);
   const cohort = params.get("cohort") || (mayCompareAll ? "" : cohorts[0]?.id ?? "");
   const assigned = await listCohortExercises(db, params.get("cohort") ?? "");
-  const exercises = (await grading.exercises()).filter(({ slug }) =>
+  const allExercises = await grading.exercises();
+  const exercises = allExercises.filter(({ slug }) =>
     assigned.length === 0 || slug === params.get("slug") ||
     assigned.some((each) => each.slug === slug)
   );
@@ -58,29 +63,23 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
     throw new HttpError(404, "There is no such exercise, or no such class.");
   }
   if (params.get("slug")) await assertNotWithheld(ctx, { slug });
-  const query = {
-    slug,
-    cohort,
-    which: params.get("which") === "best" ? "best" : "latest",
-  } as const;
   const cohortId = cohort === "" ? undefined : cohort;
-  const finalPrograms = await listFinalPrograms(db, {
-    slug,
-    which: query.which,
-    cohortId,
-    studyingStaffId: findStudyingStaffId(ctx),
-  });
+  const scope = { slug, cohortId, studyingStaffId: findStudyingStaffId(ctx) };
+  const finalPrograms = await listFinalPrograms(db, scope);
   const written = await dropUntouchedCarries(db, finalPrograms, exercise);
   const programs = await withRosterNames(db, written, cohortId);
+  const access = await readVisitorSolutionAccess(ctx.state, slug);
   return {
-    query,
+    query: { slug, cohort },
+    scope,
     title: exercise.title,
     exercises,
     cohorts,
     mayCompareAll,
     programs: new Map(programs.map((program) => [program.id, program])),
     untouchedCount: finalPrograms.length - written.length,
-    comparisons: await compareByLanguage(await loadAllParts(grading, exercise), programs),
+    ...await compareByLanguage(allExercises, exercise, programs),
+    solutionAccess: closeIfCostly(access, "Open it from the exercise's page first."),
   };
 }
 
@@ -97,25 +96,19 @@ async function dropUntouchedCarries(
   return kept;
 }
 
-/** A program may have grown from the starter of any earlier part. */
-async function loadAllParts(
-  catalog: ExerciseCatalog,
-  exercise: ExercisePage,
-): Promise<ExercisePage[]> {
-  const earlier = listEarlierParts(await catalog.exercises(), exercise);
-  const pages = await Promise.all(earlier.map(({ slug }) => catalog.exercise(slug)));
-  return [exercise, ...pages.filter((page) => page !== undefined)];
-}
-
 async function compareByLanguage(
-  parts: readonly ExercisePage[],
+  exercises: readonly ExerciseEntry[],
+  exercise: ExerciseEntry,
   programs: readonly FinalProgram[],
-): Promise<SimilarityReport["comparisons"]> {
+): Promise<Pick<SimilarityReport, "comparisons" | "ours">> {
   const comparisons = new Map<LanguageName, ProgramComparison>();
-  for (const [language, group] of Map.groupBy(programs, ({ language }) => language)) {
-    const editions = await Promise.all(parts.map((part) => readExerciseIn(part, language)));
-    const givenTexts = editions.flatMap(({ starter, api }) => [starter, api]);
-    comparisons.set(language, await comparePrograms(group, givenTexts, language));
+  const oursById = new Map<string, OurProgram>();
+  for (const { name: language } of LANGUAGES) {
+    const group = programs.filter((program) => program.language === language);
+    const given = await readGivenCode(exercises, exercise, language);
+    const ours = await readOurPrograms(exercises, exercise, language);
+    for (const program of ours) oursById.set(program.id, program);
+    comparisons.set(language, await comparePrograms(group, given, { language, ours }));
   }
-  return comparisons;
+  return { comparisons, ours: oursById };
 }

@@ -143,7 +143,7 @@ Deno.test("findSimilarPairs() ranks a renamed copy first, and ignores the given 
     ),
   ];
 
-  const { pairs } = findSimilarPairs(programs, [starter]);
+  const { pairs } = findSimilarPairs(programs, new Set(hashTokenRuns(starter)));
 
   assert.deepEqual([pairs[0].one, pairs[0].other, pairs[0].similarity], ["original", "copy", 1]);
   assert.ok(!pairs.some(({ one, other }) => one === "starter" && other === "starter too"));
@@ -158,10 +158,10 @@ Deno.test("findSimilarPairs() ignores code that most programs share, if there ar
       ...Array.from({ length: 40 }, (_, each) => `${index} ${each}`),
     ]);
 
-  const threePrograms = findSimilarPairs([make(1), make(2), make(3)], []);
+  const threePrograms = findSimilarPairs([make(1), make(2), make(3)], NOTHING);
   const twelvePrograms = findSimilarPairs(
     Array.from({ length: 12 }, (_, index) => make(index)),
-    [],
+    NOTHING,
   );
 
   assert.equal(threePrograms.pairs.length, 3);
@@ -186,9 +186,9 @@ Deno.test("comparePrograms() compares programs that parse, and lists the others"
     { id: "other", source: "export const a = 1;" },
   ];
 
-  const { pairs, compared, unreadable } = await comparePrograms(programs, []);
+  const { pairs, unreadable } = await comparePrograms(programs, []);
 
-  assert.deepEqual([compared, unreadable], [3, ["torn"]]);
+  assert.deepEqual(unreadable, ["torn"]);
   assert.deepEqual(pairs.map(({ one, other, similarity }) => [one, other, similarity]), [[
     "one",
     "two",

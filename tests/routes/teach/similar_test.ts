@@ -7,6 +7,8 @@ import {
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { createVisitorHeaders } from "@/tests/server/visitors.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 
 const SOURCE = await Deno.readTextFile("solutions/vector-clock/solution.ts");
@@ -27,6 +29,11 @@ async function submit({ db }: FakeSite, id: string, learnerId: string, source: s
   await storeVerdict(db, id, "w", { verdict: "passed", score: 100, json, createdAt });
 }
 
+function useRealExercises({ grading }: FakeSite): void {
+  grading.exercises = () => listExercises(Deno.cwd());
+  grading.exercise = (slug) => readExercise(Deno.cwd(), slug);
+}
+
 /** Signs in as an instructor, and returns a function that opens pages. */
 async function openTeaching({ get, post, dataDir }: FakeSite) {
   const body = new URLSearchParams({ token: await createInstructorToken(dataDir) });
@@ -38,8 +45,8 @@ async function openTeaching({ get, post, dataDir }: FakeSite) {
 Deno.test("/teach/similar ranks pairs of programs, and marks the shared parts side by side", () =>
   withFakeSite(async (site) => {
     await submit(site, "s1", "ada", SOURCE);
-    await submit(site, "s2", "bob", "export const unlike = [1, 2, 3];");
-    await submit(site, "s3", "bob", SOURCE.replaceAll("merge", "unite"));
+    await submit(site, "s2", "bob", SOURCE.replaceAll("merge", "unite"));
+    await submit(site, "s3", "bob", "export const unlike = [1, 2, 3];");
     await submit(site, "s4", "eve", "export const broken = (;");
     const openPage = await openTeaching(site);
 
@@ -49,12 +56,13 @@ Deno.test("/teach/similar ranks pairs of programs, and marks the shared parts si
     assert.match(html, /1 could not be read/);
     assert.match(html, /&lt;b>ada and &lt;b>bob/);
     assert.match(html, /a hint, not a proof/);
-    const [, path] = html.match(/href="(\/teach\/similar\/pair[^"]*)"/)!;
+    const [, path] = html.match(/href="(\/teach\/similar\/pair[^"]*other=s2)"/)!;
     const pair = await (await openPage(path.replaceAll("&amp;", "&"))).text();
     assert.match(pair, /id="one-1"/);
     assert.match(pair, /id="other-1"/);
     assert.match(pair, /<mark/);
     assert.match(pair, /unite/);
+    assert.equal((await openPage("/teach/similar/pair?which=latest&one=s1&other=s3")).status, 200);
   }));
 
 Deno.test("/teach/similar answers 404 for unknown exercises, cohorts and pairs", () =>
@@ -86,14 +94,14 @@ Deno.test("/teach/similar compares Python with Python, without its starter", () 
 
     assert.match(html, /6 programs compared, one pair shares/);
     assert.match(html, /&lt;b>ada and &lt;b>bob/);
+    assert.match(html, /ours: 3 programs.*bob and our solution/);
     assert.match(await (await openPage("/teach/similar/pair?one=p1&other=p2")).text(), /<mark/);
     assert.equal((await openPage("/teach/similar/pair?one=p5&other=p6")).status, 404);
   }));
 
 Deno.test("/teach/similar ignores untouched carried programs, and the starters of earlier parts", () =>
   withFakeSite(async (site) => {
-    site.grading.exercises = () => listExercises(Deno.cwd());
-    site.grading.exercise = (slug) => readExercise(Deno.cwd(), slug);
+    useRealExercises(site);
     const slug = "raft-persistence";
     const starter = await Deno.readTextFile("exercises/raft-election/starter.ts");
     for (const learnerId of ["ada", "bob"]) {
@@ -110,4 +118,63 @@ Deno.test("/teach/similar ignores untouched carried programs, and the starters o
     const html = await (await (await openTeaching(site))(`/teach/similar?slug=${slug}`)).text();
 
     assert.match(html, /2 programs compared, 0 pairs share.* Left out: 2 programs unchanged/);
+  }));
+
+Deno.test("/teach/similar finds our programs when most learners copied them, but not given code", () =>
+  withFakeSite(async (site) => {
+    useRealExercises(site);
+    const slug = "raft-replication";
+    const paths = [
+      `exercises/${slug}/starter.ts`,
+      "exercises/raft-snapshots/starter.ts",
+      ...Array(10).fill(`solutions/${slug}/solution.ts`),
+    ];
+    for (const [index, path] of paths.entries()) {
+      const source = await Deno.readTextFile(path);
+      await storeGraded(site.db, { learnerId: `learner${index}`, slug, source });
+    }
+
+    const html = await (await (await openTeaching(site))(`/teach/similar?slug=${slug}`)).text();
+
+    assert.match(html, /ours: 11 programs.*learner1 and the starter of/);
+    assert.doesNotMatch(html, /learner0 and|too small/);
+  }));
+
+Deno.test("/teach/similar lists only exact copies of a solution that the hints spell out", () =>
+  withFakeSite(async (site) => {
+    useRealExercises(site);
+    const slug = "judge-payments";
+    const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
+    await storeGraded(site.db, { learnerId: "ada", slug, source });
+    await storeGraded(site.db, { learnerId: "bob", slug, source: source.replaceAll("order", "o") });
+
+    const html = await (await (await openTeaching(site))(`/teach/similar?slug=${slug}`)).text();
+
+    assert.match(html, /too small for likeness.*ours: 1 program.*ada and our solution/);
+  }));
+
+Deno.test("/teach/similar takes the program that counts, and keeps a closed solution closed", () =>
+  withFakeSite(async (site) => {
+    const { db } = site;
+    const { slug } = FAKE_EXERCISE;
+    const cohort = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+    const id = await storeGraded(db, { learnerId: "ada", slug, source: SOURCE });
+    await db.updateTable("submissions").set({ created_at: "2020-01-01T00:00:00.000Z" }).execute();
+    const languages = { languages: "python", languages_since: "2020-02-01T00:00:00.000Z" } as const;
+    await db.updateTable("cohorts").set(languages).execute();
+    await storeGraded(db, { learnerId: "ada", slug, verdict: "passed" });
+    const headers = await createVisitorHeaders(site, "instructor");
+    const read = async (path: string) => await (await site.get(path, { headers })).text();
+    const pairPath = `/teach/similar/pair?one=${id}&other=${slug}-typescript-0`;
+
+    assert.match(await read(`/teach/similar?cohort=${cohort}`), /ada and our solution</);
+    assert.match(await read(pairPath), /<mark/);
+
+    const { id: learnerId } = await db.selectFrom("learners").where("role", "=", "instructor")
+      .select("id").executeTakeFirstOrThrow();
+    await joinClass(db, learnerId, { slug, solutionsOpen: "never", dueAt: null });
+    await storeGraded(db, { learnerId, slug, verdict: "passed" });
+
+    assert.match(await read(`/teach/similar?cohort=${cohort}`), /solution \(closed to you\)/);
+    assert.match(await read(pairPath), /The solution is closed/);
   }));

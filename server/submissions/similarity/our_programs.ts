@@ -1,0 +1,51 @@
+/** The course's own code for an exercise: what learners are given, and what they could copy. */
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { ROOT } from "@/lib/root.ts";
+import { type ExerciseEntry, listEarlierParts } from "@/server/exercises/exercises.ts";
+import { readLanguageFiles } from "@/server/exercises/language_files.ts";
+import { readHintCode } from "@/server/exercises/read_stages.ts";
+import { readSolutions } from "../solutions/read_solutions.ts";
+import type { ComparedProgram } from "./compare_programs.ts";
+
+export interface OurProgram extends ComparedProgram {
+  /** Such as "our solution". It gives nothing away, unlike the name of a variant. */
+  readonly title: string;
+  readonly language: LanguageName;
+}
+
+/** Returns the starters, types and hints of an exercise, and of the parts that it continues. */
+export async function readGivenCode(
+  exercises: readonly ExerciseEntry[],
+  exercise: ExerciseEntry,
+  language: LanguageName,
+): Promise<string[]> {
+  const texts: string[] = [];
+  for (const { slug } of [exercise, ...listEarlierParts(exercises, exercise)]) {
+    const files = await readLanguageFiles(ROOT, slug, language);
+    if (files === undefined) continue;
+    // A hint may be a method, which TypeScript can only parse inside a class.
+    const hints = (await readHintCode(ROOT, slug)).flatMap((code) => [code, `class A {${code}}`]);
+    texts.push(files.starter, files.api, ...hints);
+  }
+  return texts;
+}
+
+/** Returns an exercise's solution first, then its variants and the starters of later parts. */
+export async function readOurPrograms(
+  exercises: readonly ExerciseEntry[],
+  { slug }: ExerciseEntry,
+  language: LanguageName,
+): Promise<OurProgram[]> {
+  if (await readLanguageFiles(ROOT, slug, language) === undefined) return [];
+  const { solution, variants } = (await readSolutions(slug, getLanguage(language)))!;
+  const programs = [
+    { title: "our solution", source: solution.source },
+    ...variants.map(({ source }) => ({ title: "a variant of our solution", source })),
+  ];
+  for (const later of exercises) {
+    if (!listEarlierParts(exercises, later).some((part) => part.slug === slug)) continue;
+    const files = await readLanguageFiles(ROOT, later.slug, language);
+    if (files) programs.push({ title: `the starter of “${later.title}”`, source: files.starter });
+  }
+  return programs.map((each, index) => ({ ...each, language, id: `${slug}-${language}-${index}` }));
+}
