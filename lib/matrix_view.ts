@@ -2,7 +2,7 @@ import type { VerdictKind } from "./verdict_change.ts";
 
 /**
  * Values for filtering the matrix by progress. Pages call "stuck" "Needs help". "working" is "not
- * passed" without those who need help or are behind. Only the last three match people who have not
+ * passed" without those who need help or are behind. Only the last four match people who have not
  * joined.
  */
 export const PROGRESS = [
@@ -12,7 +12,9 @@ export const PROGRESS = [
   "not begun",
   "stuck",
   "behind",
+  "needs checkoff",
   "not on roster",
+  "no section",
   "excused",
   "extended",
   "not joined",
@@ -108,6 +110,10 @@ export interface MatrixRow {
   readonly ownDueTexts: Readonly<Record<string, string>>;
   /** The person's due time in the filter's exercise; empty if there is none. */
   readonly dueText: string;
+  /** The person's mark, or their need for a first checkoff, by slug. */
+  readonly checkoffs: Readonly<
+    Record<string, { readonly text: string; readonly isNeeded: boolean }>
+  >;
   readonly cells: readonly MatrixCell[];
 }
 

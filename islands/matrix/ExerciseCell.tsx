@@ -16,10 +16,12 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
   const missed = row.missed.includes(slug) && "missed: can no longer earn points";
   const need = missed || (help ? `needs help: ${help}` : behind && `behind: ${behind}`);
   const due = ownDue ? `more time until ${ownDue}` : row.dueText && `due ${row.dueText}`;
-  if (!cell && !isExcused && !need && !due && !isAlone) return <td />;
+  const checkoff = row.checkoffs[slug];
+  if (!cell && !checkoff && !isExcused && !need && !due && !isAlone) return <td />;
   const state = isExcused ? "Excused" : row.hasJoined ? "Not begun" : "";
   const failure = cell?.stuckAt && `fails first at ${cell.stuckAt}`;
-  const description = [cell ? describeResult(cell) : state, need, failure, due].filter(Boolean)
+  const description = [cell ? describeResult(cell) : state, need, failure, checkoff?.text, due]
+    .filter(Boolean)
     .join(", ");
   return (
     <td class="p-1">
@@ -43,6 +45,11 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
           )}
           {isAlone ? <span>{need}</span> : behind && <span class="text-warn">behind</span>}
           {!isAlone && missed && <span class="text-bad">missed</span>}
+          {checkoff && (
+            <span class={`col-span-full ${checkoff.isNeeded ? "text-warn" : "text-muted"}`}>
+              {checkoff.text}
+            </span>
+          )}
         </span>
       </a>
     </td>

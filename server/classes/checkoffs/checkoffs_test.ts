@@ -98,7 +98,7 @@ Deno.test("a checkoff is about the newest passing program, and a grade by hand i
     assert.equal(await findPassingSubmissionId(db, ada), "s2");
     assert.equal(await findPassingSubmissionId(db, bob), undefined);
     const students = await listCheckoffStudents(db, cohortId, slug);
-    assert.deepEqual(students.map(({ hasPassed }) => hasPassed), [true, false]);
+    assert.deepEqual(students.map(({ state }) => state), ["unmarked", undefined]);
   }));
 
 Deno.test("a mark holds in one cohort, rests while its learner is out, and is deleted with them", () =>

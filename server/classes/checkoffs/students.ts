@@ -2,13 +2,13 @@ import type { Database } from "@/server/db/schema.ts";
 import { writeCsv, writeCsvRows } from "@/server/http/csv.ts";
 import { readSchedule } from "../due_times/schedule.ts";
 import { listPeople, type Person } from "../roster/list_people.ts";
+import { type CheckoffState, readCheckoffStates } from "./checkoff_states.ts";
 import { listCheckoffs, type StoredCheckoff } from "./checkoffs.ts";
 
 /** A member of a cohort, and how far they are with the checkoff of one exercise. */
 export interface CheckoffStudent extends Person {
   readonly id: string;
-  /** True if one of their programs passed. A grade set by hand leaves nothing to ask about. */
-  readonly hasPassed: boolean;
+  readonly state: CheckoffState | undefined;
   readonly isExcused: boolean;
   /** The checkoff that counts. */
   readonly checkoff: StoredCheckoff | undefined;
@@ -21,19 +21,17 @@ export async function listCheckoffStudents(
   slug: string,
   section?: string,
 ): Promise<CheckoffStudent[]> {
-  const [schedule, people, checkoffs, passes] = await Promise.all([
+  const [schedule, people, checkoffs] = await Promise.all([
     readSchedule(db, cohortId),
     listPeople(db, cohortId),
     listCheckoffs(db, { cohort_id: cohortId, slug }),
-    db.selectFrom("standings").where("cohort_id", "=", cohortId).where("slug", "=", slug)
-      .where("passed_at", "is not", null).select("learner_id").execute(),
   ]);
   const checkoffsById = Map.groupBy(checkoffs, ({ learner_id }) => learner_id);
-  const passedIds = new Set(passes.map(({ learner_id }) => learner_id));
+  const states = (await readCheckoffStates(db, cohortId, { schedule, slug })).get(slug)!;
   return people.flatMap((person) => {
     if (person.member === null || (section !== undefined && person.section !== section)) return [];
     const { id } = person.member;
-    const progress = { hasPassed: passedIds.has(id), isExcused: schedule.isExcused(id, slug) };
+    const progress = { state: states.get(id), isExcused: schedule.isExcused(id, slug) };
     return { ...person, id, ...progress, checkoff: checkoffsById.get(id)?.[0] };
   });
 }

@@ -56,8 +56,13 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
         <form action={`${cohortPath}/exports/grades`} class="mt-5 flex flex-wrap items-end gap-3">
           {renderFields(hasDueTimes)}
           <label class="flex basis-full items-center gap-2 text-[0.9375rem]">
-            <input type="checkbox" name="missing" value="0" checked class="h-4 w-4" />
+            <input type="checkbox" name="missing" value="0" checked class="h-4 w-4 shrink-0" />
             Missing work counts as 0 once it is due. Otherwise its cell stays empty.
+          </label>
+          <label class="flex basis-full items-center gap-2 text-[0.9375rem]">
+            <input type="checkbox" name="checkoffs" class="h-4 w-4 shrink-0" />
+            Include checkoff marks. Each exercise with marks gets a second column: 100, 50, 0 or
+            empty.
           </label>
           <Button name="format" value="canvas">Canvas</Button>
           <Button name="format" value="moodle">Moodle</Button>

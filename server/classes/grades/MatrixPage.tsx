@@ -11,6 +11,7 @@ import {
   PROGRESS,
   type Progress,
 } from "@/lib/matrix_view.ts";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
 import type { Role } from "@/lib/roles.ts";
 import type { StoredCohort } from "../cohorts.ts";
@@ -76,6 +77,7 @@ export function MatrixPage({ data, state, platform, children }: {
           somebody is new, save their address or student number there instead.
         </p>
       )}
+      {view.asked.progress === "needs checkoff" && <CheckoffNote {...view} />}
       <Matrix view={view} isInstructor={isInstructor} mayAssist={mayAssist} />
       {view.members > 0 && (
         <div class="mt-6 max-w-[75ch] space-y-2 text-sm text-muted">
@@ -90,6 +92,17 @@ export function MatrixPage({ data, state, platform, children }: {
   );
 }
 
+function CheckoffNote({ cohortId, asked: { exercise, section } }: MatrixView) {
+  const url = createListUrl(`/teach/cohorts/${cohortId}/checkoffs`, { exercise, section });
+  return (
+    <p role="note" class="mt-4 text-[0.9375rem] text-muted">
+      Students who have passed and have no mark, or were asked to come back.
+      {exercise === "" && " Until you choose an exercise, only exercises with marks count."}{" "}
+      <a href={url} class="text-accent underline">Hold checkoffs</a>
+    </p>
+  );
+}
+
 const PROGRESS_LABELS: Readonly<Record<Progress, string>> = {
   "passed": "Passed",
   "not passed": "Not passed yet",
@@ -97,7 +110,9 @@ const PROGRESS_LABELS: Readonly<Record<Progress, string>> = {
   "not begun": "Not begun",
   "stuck": "Needs help",
   "behind": "Behind",
+  "needs checkoff": "Needs a checkoff",
   "not on roster": "Not on the roster",
+  "no section": "Without a section",
   "excused": "Excused",
   "extended": "Has more time",
   "not joined": "Not joined",

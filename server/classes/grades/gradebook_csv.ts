@@ -1,5 +1,6 @@
 import type { Person } from "../roster/list_people.ts";
 import type { Grade } from "./grades.ts";
+import type { CheckoffState, CheckoffStates } from "../checkoffs/checkoff_states.ts";
 import { isLate } from "../due_times/due_time.ts";
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import { columnTitleOf } from "@/server/exercises/gradebook_columns.ts";
@@ -21,6 +22,8 @@ export interface GradebookData {
   readonly countsMissingAsZero: boolean;
   /** Grades by learner and exercise: see `gradeKey`. */
   readonly grades: ReadonlyMap<string, Grade>;
+  /** If set, each exercise with marks gets a second column, after all scores. */
+  readonly checkoffs?: CheckoffStates;
 }
 
 /** Writes one row per person and one column per exercise, as the gradebook imports them. */
@@ -73,7 +76,7 @@ const ROW_WRITERS: Readonly<Record<GradebookFormat, (data: GradebookData) => Cel
    */
   canvas: (data) => [
     ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", ...listTitles(data)],
-    ["    Points Possible", "", "", "", "", ...data.exercises.map(() => SCORE_MAX)],
+    ["    Points Possible", "", "", "", "", ...listTitles(data).map(() => SCORE_MAX)],
     ...data.people.map((person) => [
       ...[person.name, "", person.studentNumber, person.email, person.section],
       ...listScores(data, person, "EX"),
@@ -103,13 +106,25 @@ const ROW_WRITERS: Readonly<Record<GradebookFormat, (data: GradebookData) => Cel
   },
 };
 
-function listTitles({ exercises }: GradebookData): string[] {
-  return exercises.map(columnTitleOf);
+const MARK_SCORES: Readonly<Record<CheckoffState, Cell>> = {
+  explained: SCORE_MAX,
+  partly: SCORE_MAX / 2,
+  "come back": 0,
+  unmarked: undefined,
+};
+
+function listMarkedExercises({ exercises, checkoffs }: GradebookData): GradebookData["exercises"] {
+  return exercises.filter(({ slug }) => checkoffs?.has(slug));
+}
+
+function listTitles(data: GradebookData): string[] {
+  const markTitles = listMarkedExercises(data).map((each) => `${columnTitleOf(each)} (checkoff)`);
+  return [...data.exercises.map(columnTitleOf), ...markTitles];
 }
 
 function listScores(data: GradebookData, { member, entryId }: Person, excused: string): Cell[] {
   const personId = member?.id ?? entryId!;
-  return data.exercises.map((exercise) => {
+  const scores = data.exercises.map((exercise) => {
     const grade = data.grades.get(gradeKey(personId, exercise.slug));
     if (grade?.state === "excused") return excused;
     const dueAt = data.schedule.dueTimeOf(personId, exercise.slug);
@@ -117,4 +132,9 @@ function listScores(data: GradebookData, { member, entryId }: Person, excused: s
     const isOverdue = dueAt !== null && isLate(Date.now(), dueAt);
     return isMissing && isOverdue && data.countsMissingAsZero ? 0 : findScoreToReport(grade);
   });
+  const marks = listMarkedExercises(data).map(({ slug }) => {
+    if (data.schedule.isExcused(personId, slug)) return excused;
+    return MARK_SCORES[data.checkoffs?.get(slug)?.get(personId) ?? "unmarked"];
+  });
+  return [...scores, ...marks];
 }

@@ -9,11 +9,17 @@ import {
   URGENCY_SORT,
 } from "@/lib/matrix_view.ts";
 import { formatCount } from "@/lib/format_count.ts";
+import { hasQuestions } from "@/lib/program_question.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { sortByLastName } from "@/server/people/compare_names.ts";
 import { SEARCH_LENGTH_MAX } from "@/server/people/search_text.ts";
+import { needsCheckoff, readCheckoffStates } from "../checkoffs/checkoff_states.ts";
 import { readSchedule, type Schedule } from "../due_times/schedule.ts";
-import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
+import {
+  type CohortContext,
+  type CohortExerciseEntry,
+  listCohortExerciseEntries,
+} from "../load_cohort.ts";
 import { listClassMistakes } from "../mistakes/class_mistakes.ts";
 import { listClassStages } from "../mistakes/class_stages.ts";
 import type { HelpGroup } from "../needs_help/help_rule.ts";
@@ -29,8 +35,14 @@ export interface ListedPerson extends Person {
   readonly urgentSlug?: string;
 }
 
+export interface ListedExercise extends Pick<CohortExerciseEntry, "slug" | "title" | "points"> {
+  readonly unit?: string;
+}
+
 /** Everything that a filter looks at, except the standings. */
 export interface PeopleList extends MatrixScope {
+  /** The exercises that can have checkoffs. */
+  readonly checkoffSlugs: readonly string[];
   /** Sorted by name. */
   readonly everybody: readonly ListedPerson[];
   readonly schedule: Schedule;
@@ -62,9 +74,9 @@ export async function listMatchingPeople(
   cohortId: string,
   params: URLSearchParams,
 ): Promise<ListedPerson[]> {
-  const slugs = (await listCohortExerciseEntries(ctx, cohortId)).map(({ slug }) => slug);
-  const list = await readPeopleList({ db: ctx.state.services.db, cohortId, slugs });
-  return await applyFilter(list, readMatrixFilter(params, slugs));
+  const exercises = await listCohortExerciseEntries(ctx, cohortId);
+  const list = await readPeopleList(ctx.state.services.db, cohortId, exercises);
+  return await applyFilter(list, readMatrixFilter(params, list.slugs));
 }
 
 export async function listEverybody(db: Database, cohortId: string): Promise<ListedPerson[]> {
@@ -74,12 +86,19 @@ export async function listEverybody(db: Database, cohortId: string): Promise<Lis
   }));
 }
 
-export async function readPeopleList(scope: MatrixScope): Promise<PeopleList> {
-  const { db, cohortId, slugs } = scope;
+export async function readPeopleList(
+  db: Database,
+  cohortId: string,
+  exercises: readonly ListedExercise[],
+): Promise<PeopleList> {
+  const slugs = exercises.map(({ slug }) => slug);
+  const checkoffSlugs = exercises.filter(({ unit = "" }) => hasQuestions({ unit })).map((
+    { slug },
+  ) => slug);
   const everybody = await listEverybody(db, cohortId);
   const schedule = await readSchedule(db, cohortId);
   const help = await findHelpGroups(db, cohortId, { slugs, schedule });
-  return { ...scope, everybody, schedule, help };
+  return { db, cohortId, slugs, checkoffSlugs, everybody, schedule, help };
 }
 
 /** Returns the people who match a filter, in its order. */
@@ -87,7 +106,8 @@ export async function applyFilter(list: PeopleList, filter: MatrixFilter): Promi
   const { q, section, exercise, progress } = filter;
   let people = filterPeople(list.everybody, q);
   if (section !== "") people = people.filter((person) => person.section === section);
-  if (progress !== "") {
+  if (progress === "needs checkoff") people = await filterByCheckoff(list, people, exercise);
+  else if (progress !== "") {
     const slugs = exercise === "" ? list.slugs : [exercise];
     people = await filterByProgress({ ...list, slugs }, people, progress);
   }
@@ -135,11 +155,25 @@ export function hasOwnDueTime(schedule: Schedule, id: string, slug: string): boo
     schedule.dueTimeOf(id, slug) !== schedule.sectionDueTime(schedule.sectionOf(id), slug);
 }
 
+async function filterByCheckoff(
+  { db, cohortId, schedule, checkoffSlugs }: PeopleList,
+  people: readonly ListedPerson[],
+  chosenSlug: string,
+): Promise<ListedPerson[]> {
+  const states = await readCheckoffStates(db, cohortId, {
+    schedule,
+    slug: chosenSlug || undefined,
+  });
+  return people.filter(({ id }) =>
+    checkoffSlugs.some((slug) => needsCheckoff(states.get(slug)?.get(id)))
+  );
+}
+
 /** Returns the people who have some progress in any exercise of the list. */
 async function filterByProgress(
   list: PeopleList,
   people: readonly ListedPerson[],
-  progress: Progress,
+  progress: Exclude<Progress, "needs checkoff">,
 ): Promise<ListedPerson[]> {
   const { slugs, schedule, help } = list;
   const countExcuses = (id: string) => slugs.filter((slug) => schedule.isExcused(id, slug)).length;
@@ -150,6 +184,8 @@ async function filterByProgress(
       return people.filter(({ member, accountDeletedAt }) => member === null && !accountDeletedAt);
     case "not on roster":
       return people.filter(({ entryId }) => entryId === null);
+    case "no section":
+      return people.filter(({ section }) => !section);
     case "excused":
       return people.filter(({ id }) => countExcuses(id) > 0);
     case "extended":

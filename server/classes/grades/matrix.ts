@@ -121,7 +121,7 @@ export async function countStandings(
   }));
 }
 
-/** Returns a text that changes with a cohort's results, people, sections, times and excuses. */
+/** Returns a text that changes with a cohort's results, marks, people, sections, times and excuses. */
 export async function readCohortRevision(db: Database, cohortId: string): Promise<string> {
   const newestChange = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
@@ -143,6 +143,7 @@ export async function readCohortRevision(db: Database, cohortId: string): Promis
       from roster ${ofCohort}) as entries,
     (select ${concatenate("slug", "due_at")} from cohort_exercises ${ofCohort}) as times,
     (select ${concatenate("slug", "due_at")} from section_due_times ${ofCohort}) as section_times,
+    (select count(*) from checkoffs ${ofCohort}) as checkoffs,
     (select count(*) || ' ' || max(id) from extensions ${ofCohort}) as extensions`.execute(db);
   return createHash("sha256").update(JSON.stringify([newestChange, rows])).digest("base64url");
 }

@@ -1,14 +1,20 @@
 import type { MatrixCell, MatrixExercise, MatrixRow, MatrixView } from "@/lib/matrix_view.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { createPersonMatcher } from "@/server/people/search_text.ts";
+import {
+  type CheckoffStates,
+  needsCheckoff,
+  readCheckoffStates,
+} from "../checkoffs/checkoff_states.ts";
+import { MARK_LABELS } from "../checkoffs/checkoffs.ts";
 import { isLate } from "../due_times/due_time.ts";
-import type { CohortExerciseEntry } from "../load_cohort.ts";
 import { describeHelpReason, type HelpGroup } from "../needs_help/help_rule.ts";
 import { personKey } from "../roster/list_people.ts";
 import { compareSections } from "../sections/sections.ts";
 import {
   applyFilter,
   hasOwnDueTime,
+  type ListedExercise,
   type ListedPerson,
   type PeopleList,
   readMatrixFilter,
@@ -20,7 +26,7 @@ const PAGE_SIZE = 50;
 const PAGE_NUMBER_MAX = 1_000_000;
 
 export interface MatrixQuery {
-  readonly exercises: readonly Pick<CohortExerciseEntry, "slug" | "title" | "points">[];
+  readonly exercises: readonly ListedExercise[];
   /** The filter, and `page` or the key of the person who was just `saved`. */
   readonly params: URLSearchParams;
   /** For the released JSON, which lists only members, and is empty after its last page. */
@@ -36,7 +42,7 @@ export async function readMatrixView(
   // Read the revision before the rows. If a result changes in between, the page then loads it once
   // more instead of missing it.
   const revision = await readCohortRevision(db, cohortId);
-  const list = await readPeopleList({ db, cohortId, slugs: exercises.map(({ slug }) => slug) });
+  const list = await readPeopleList(db, cohortId, exercises);
   const asked = readMatrixFilter(params, list.slugs);
   const people = (await applyFilter(list, asked)).filter(({ member }) => member || !isMembersOnly);
   const pages = Math.max(1, Math.ceil(people.length / PAGE_SIZE));
@@ -86,8 +92,10 @@ async function readRows(
   exercises: MatrixQuery["exercises"],
   chosenSlug: string,
 ): Promise<MatrixRow[]> {
-  const { slugs, schedule, help } = list;
-  const standingsById = await readStandings(list, people.map(({ id }) => id));
+  const { db, cohortId, slugs, schedule, help } = list;
+  const learnerIds = people.map(({ id }) => id);
+  const standingsById = await readStandings(list, learnerIds);
+  const checkoffs = await readCheckoffStates(db, cohortId, { schedule, learnerIds });
   const weights = new Map(exercises.map(({ slug, points }) => [slug, points]));
   const timeFormat = createTimeFormat(schedule.timeZone);
   const formatTime = (time: string | null) => time ? timeFormat.format(new Date(time)) : "";
@@ -122,9 +130,19 @@ async function readRows(
       missed: person.member === null ? [] : listMissed(list, id, cells),
       ownDueTexts: Object.fromEntries(extendedSlugs.map((slug) => [slug, formatDueTime(slug)])),
       dueText: schedule.isExcused(id, chosenSlug) ? "" : formatDueTime(chosenSlug),
+      checkoffs: describeCheckoffs(checkoffs, id),
       cells,
     };
   });
+}
+
+function describeCheckoffs(checkoffs: CheckoffStates, id: string): MatrixRow["checkoffs"] {
+  return Object.fromEntries([...checkoffs].flatMap(([slug, states]) => {
+    const state = states.get(id);
+    if (state === undefined) return [];
+    const text = state === "unmarked" ? "needs a checkoff" : `checkoff: ${MARK_LABELS[state]}`;
+    return [[slug, { text, isNeeded: needsCheckoff(state) }]];
+  }));
 }
 
 /** A member who can still earn points for overdue work is behind instead. */

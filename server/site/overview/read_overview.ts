@@ -11,7 +11,7 @@ import {
   listLearnersNeedingHelp,
 } from "@/server/classes/needs_help/list_learners_needing_help.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
-import { readSchedule, type Schedule } from "@/server/classes/due_times/schedule.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 import {
   listSharedDueTimes,
   type SharedDueTime,
@@ -64,10 +64,10 @@ export async function readOverview(
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
   const filter = await readSectionFilter(db, cohort.id, ctx.url.searchParams);
   const { section } = filter;
-  const scope = { cohortId: cohort.id, section, exercises };
   const schedule = await readSchedule(db, cohort.id);
+  const scope = { cohortId: cohort.id, section, exercises, schedule };
   const [counted, mistakes, help, waiting] = await Promise.all([
-    countPeople(db, scope, schedule, nowMs),
+    countPeople(db, scope, nowMs),
     listClassMistakes(db, cohort.id, {
       slugs: exercises.map(({ slug }) => slug),
       section,
@@ -91,8 +91,7 @@ export async function readOverview(
 
 async function countPeople(
   db: Database,
-  { cohortId, section, exercises }: OverviewScope,
-  schedule: Schedule,
+  { cohortId, section, exercises, schedule }: OverviewScope,
   nowMs: number,
 ): Promise<OverviewExercise[]> {
   const standings = await countStandings(db, cohortId, section);

@@ -1,10 +1,9 @@
 import { formatCount } from "@/lib/format_count.ts";
 import type { CohortExerciseEntry } from "@/server/classes/load_cohort.ts";
 import { countUnlistedMembers } from "@/server/classes/roster/count_unlisted_members.ts";
-import { selectStaffMemberIds } from "@/server/classes/roster/staff_members.ts";
 import { matrixUrl } from "@/lib/matrix_view.ts";
-import { IS_EXCUSED_STANDING } from "@/server/classes/due_times/excuses.ts";
-import { selectSectionMemberIds } from "@/server/classes/sections/sections.ts";
+import { needsCheckoff, readCheckoffStates } from "@/server/classes/checkoffs/checkoff_states.ts";
+import type { Schedule } from "@/server/classes/due_times/schedule.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { countGradebookWork } from "@/server/lti/gradebook_report.ts";
@@ -25,6 +24,7 @@ export interface OverviewScope {
   readonly cohortId: string;
   readonly section: string | undefined;
   readonly exercises: readonly CohortExerciseEntry[];
+  readonly schedule: Schedule;
 }
 
 /**
@@ -90,17 +90,17 @@ async function listFindings(
   }];
 }
 
-/**
- * Lists one entry for all checkoffs. Only exercises in which somebody has a mark count, since most
- * classes hold checkoffs for few exercises or none.
- */
+/** Lists one entry for the checkoffs of all exercises in which somebody has a mark. */
 async function listWaitingCheckoffs(db: Database, scope: OverviewScope): Promise<WaitingWork[]> {
-  const { cohortId, section = "", exercises } = scope;
-  const marked = await db.selectFrom("checkoffs").where("cohort_id", "=", cohortId)
-    .select("slug").distinct().execute();
-  const held = exercises.filter((each) => marked.some(({ slug }) => slug === each.slug));
-  const counts = await Promise.all(held.map(({ slug }) => countToBeSeen(db, scope, slug)));
-  const waiting = held.filter((_, index) => counts[index] > 0);
+  const { cohortId, section = "", exercises, schedule } = scope;
+  const learnerIds = schedule.personIds.filter((id) =>
+    !section || schedule.sectionOf(id) === section
+  );
+  const states = await readCheckoffStates(db, cohortId, { schedule, learnerIds });
+  const counts = exercises.map(({ slug }) =>
+    [...states.get(slug)?.values() ?? []].filter(needsCheckoff).length
+  );
+  const waiting = exercises.filter((_, index) => counts[index] > 0);
   if (waiting.length === 0) return [];
   const total = formatCount(counts.reduce((sum, count) => sum + count), "checkoff");
   const [first] = waiting;
@@ -110,35 +110,6 @@ async function listWaitingCheckoffs(db: Database, scope: OverviewScope): Promise
       : `${total} to hold, in ${waiting.length} exercises`,
     href: createListUrl(`/teach/cohorts/${cohortId}/checkoffs`, { exercise: first.slug, section }),
   }];
-}
-
-/** Counts the members who have passed, and have no mark yet or were asked to come back. */
-async function countToBeSeen(
-  db: Database,
-  { cohortId, section }: OverviewScope,
-  slug: string,
-): Promise<number> {
-  const { count } = await db.selectFrom("standings")
-    .where("cohort_id", "=", cohortId)
-    .where("slug", "=", slug)
-    .where("passed_at", "is not", null)
-    .where("learner_id", "not in", selectStaffMemberIds(db, cohortId))
-    .where(({ not }) => not(IS_EXCUSED_STANDING))
-    .$if(
-      section !== undefined,
-      (query) => query.where("learner_id", "in", selectSectionMemberIds(db, cohortId, section!)),
-    )
-    .where((each) => {
-      const newestMark = each.selectFrom("checkoffs")
-        .whereRef("checkoffs.learner_id", "=", "standings.learner_id")
-        .whereRef("checkoffs.slug", "=", "standings.slug")
-        .whereRef("checkoffs.cohort_id", "=", "standings.cohort_id")
-        .orderBy("checkoffs.id", "desc").limit(1).select("mark");
-      return each(each.fn.coalesce(newestMark, each.val("come back")), "=", "come back");
-    })
-    .select((each) => each.fn.countAll().as("count"))
-    .executeTakeFirstOrThrow();
-  return Number(count);
 }
 
 async function listUnlistedMembers(db: Database, cohortId: string): Promise<WaitingWork[]> {

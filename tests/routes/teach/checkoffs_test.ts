@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { parse } from "csv-parse/sync";
+import type { MatrixView } from "@/lib/matrix_view.ts";
 import { listAudit } from "@/server/audit/audit.ts";
 import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
@@ -79,6 +81,41 @@ Deno.test("an assistant's marks move learners through the list", () =>
     const lastList = await assistant.read(`${home}/checkoffs`);
     assert.deepEqual(readGroups(lastList), [["learner"], [], ["Bob"]]);
     assert.match(lastList, /Partly<.*, by assistant, \d+ \w+ \d{4}/);
+  }));
+
+Deno.test("People and the gradebook files follow the newest mark, unless a student is excused", () =>
+  withFakeSite(async (site) => {
+    const { home, pathOf } = await makeCohort(site);
+    const { read, send } = await signIn(site, "owner");
+    const readView = async (query = ""): Promise<MatrixView> =>
+      JSON.parse(await read(`${home}/matrix?progress=needs+checkoff&${query}`));
+    const listNeeding = async (query = "") => (await readView(query)).rows.map(({ id }) => id);
+    const readFile = (query: string) => read(`${home}/exports/grades?missing=0&format=${query}`);
+    const readMarks = async (query: string) =>
+      parse<Record<string, string>>(await readFile(`${query}&checkoffs=on`), { columns: true })
+        .map((row) => row["Vector clocks (checkoff)"]);
+    const text = "Name,Email,Section\nBob,b@x.org,A\nCyd,c@x.org,B\nlearner,l@x.org,A";
+    await send(`${home}/people/import`, { deed: "import", text });
+    const [unmarkedFile, { revision }] = [await readFile("table&checkoffs=on"), await readView()];
+    assert.deepEqual(await listNeeding(), []);
+    assert.deepEqual(await listNeeding(`exercise=${slug}`), ["Bob", "learner"]);
+
+    await send(pathOf("Bob"), { mark: "explained" });
+    assert.notEqual((await readView()).revision, revision);
+    assert.deepEqual(await listNeeding(), ["learner"]);
+    assert.deepEqual(await readMarks("moodle"), ["100", "-", "-"]);
+    assert.deepEqual(await readMarks("table&section=B"), [""]);
+    assert.equal(await readFile("table"), unmarkedFile);
+
+    const replaces = readReplacedId(await read(pathOf("Bob")));
+    await send(pathOf("Bob"), { mark: "come back", replaces });
+    await send(pathOf("Cyd"), { mark: "partly" });
+    const excuse = { action: "excuse", deed: "save", [`excuse-${slug}`]: "on", reason: "Ill" };
+    await send(`${home}/people/actions`, { ...excuse, "learner-learner": "on" });
+    assert.deepEqual(await listNeeding(), ["Bob"]);
+    assert.match(await read(`${home}/people`), />checkoff: Come back<.*>checkoff: Partly</);
+    // Canvas's first row has the maximum.
+    assert.deepEqual(await readMarks("canvas"), ["100", "0", "50", "EX"]);
   }));
 
 Deno.test("a checkoff has one learner's program and a form, even if the site is too busy for questions", () =>

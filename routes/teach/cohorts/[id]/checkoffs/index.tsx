@@ -4,6 +4,7 @@ import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import { hasQuestions } from "@/lib/program_question.ts";
+import { needsCheckoff } from "@/server/classes/checkoffs/checkoff_states.ts";
 import { Mark } from "@/server/classes/checkoffs/CheckoffHistory.tsx";
 import { type CheckoffStudent, listCheckoffStudents } from "@/server/classes/checkoffs/students.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
@@ -32,10 +33,10 @@ export const handler = define.handlers({
   },
 });
 
-function groupOf({ hasPassed, isExcused, checkoff }: CheckoffStudent) {
+function groupOf({ isExcused, state }: CheckoffStudent) {
   if (isExcused) return "Excused";
-  if (checkoff === undefined) return hasPassed ? "To be seen" : "Not passed";
-  return checkoff.mark === "come back" ? "Asked to come back" : "Seen";
+  if (needsCheckoff(state)) return state === "unmarked" ? "To be seen" : "Asked to come back";
+  return state === undefined ? "Not passed" : "Seen";
 }
 
 export default define.page<typeof handler>(({ data, state, url: { searchParams } }) => {

@@ -1,5 +1,6 @@
 import { HttpError } from "fresh";
 import { recordAudit } from "@/server/audit/audit.ts";
+import { readCheckoffStates } from "@/server/classes/checkoffs/checkoff_states.ts";
 import { type Grade, listGradePages, writeGradesJson } from "@/server/classes/grades/grades.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import { loadExportScope } from "@/server/classes/grades/load_export_scope.ts";
@@ -20,17 +21,18 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { db } = ctx.state.services;
     const scope = await loadExportScope(ctx);
-    const { cohort, fileSuffix } = scope;
+    const { cohort, schedule, fileSuffix } = scope;
     const format = ctx.url.searchParams.get("format") ?? "csv";
     const gradebook = GRADEBOOK_FORMATS.find((each) => each === format);
     if (gradebook === undefined && format !== "csv" && format !== "json") {
       throw new HttpError(400, `Grades come as ${GRADEBOOK_FORMATS.join(", ")}, csv or json.`);
     }
+    const includesMarks = gradebook !== undefined && ctx.url.searchParams.get("checkoffs") === "on";
     await recordAudit(db, {
       actorId: actorIdOf(ctx),
       action: "grade.export",
       subject: cohort.id,
-      detail: { format, ...scope.detail },
+      detail: { format, ...scope.detail, ...includesMarks && { checkoffs: "included" } },
     });
     const pages = listGradePages(db, cohort.id, scope);
     if (gradebook !== undefined) {
@@ -38,6 +40,9 @@ export const handler = define.handlers({
         ...scope,
         countsMissingAsZero: ctx.url.searchParams.get("missing") === "0",
         grades: await collectGrades(pages),
+        checkoffs: includesMarks
+          ? await readCheckoffStates(db, cohort.id, { schedule })
+          : undefined,
       });
       const name = `grades-${gradebook}${fileSuffix}.csv`;
       return createDownloadResponse(text, { name, type: "text/csv; charset=utf-8" });

@@ -173,7 +173,10 @@ function MarkForm(
         </textarea>
       </label>
       {needsName && <StaffNameField value={draft?.signature} />}
-      <p class="text-sm text-muted">The note is saved with the mark. A mark changes no score.</p>
+      <p class="text-sm text-muted">
+        The note is saved with the mark. A mark changes no score here, but instructors can export it
+        as a grade.
+      </p>
     </form>
   );
 }

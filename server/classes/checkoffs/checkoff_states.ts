@@ -1,0 +1,53 @@
+/** Decides who needs a checkoff and which mark counts, for all pages and exports. */
+import { isAmong } from "@/server/db/is_among.ts";
+import type { CheckoffTable, Database } from "@/server/db/schema.ts";
+import type { Schedule } from "../due_times/schedule.ts";
+
+/**
+ * A student's newest mark, or "unmarked" if they have none and one of their programs passed. A
+ * manual grade leaves nothing to ask about.
+ */
+export type CheckoffState = CheckoffTable["mark"] | "unmarked";
+
+/** States by slug and student. An excused student has no state. */
+export type CheckoffStates = ReadonlyMap<string, ReadonlyMap<string, CheckoffState>>;
+
+export function needsCheckoff(state: CheckoffState | undefined): boolean {
+  return state === "unmarked" || state === "come back";
+}
+
+interface CheckoffQuery {
+  readonly schedule: Schedule;
+  /**
+   * The only exercise to read. Default: those in which anybody in the cohort has a mark, since most
+   * classes hold checkoffs for few exercises or none.
+   */
+  readonly slug?: string;
+  /** Default: every student. */
+  readonly learnerIds?: readonly string[];
+}
+
+export async function readCheckoffStates(
+  db: Database,
+  cohortId: string,
+  { schedule, slug, learnerIds = schedule.personIds }: CheckoffQuery,
+): Promise<CheckoffStates> {
+  const checkoffs = db.selectFrom("checkoffs").where("cohort_id", "=", cohortId);
+  const slugs = slug === undefined
+    ? (await checkoffs.select("slug").distinct().execute()).map((row) => row.slug)
+    : [slug];
+  const states = new Map(slugs.map((each) => [each, new Map<string, CheckoffState>()]));
+  if (slugs.length === 0) return states;
+  const isListed = isAmong(db, "learner_id", learnerIds);
+  const passes = await db.selectFrom("standings").where("cohort_id", "=", cohortId)
+    .where("slug", "in", slugs).where(isListed).where("passed_at", "is not", null)
+    .select(["slug", "learner_id"]).execute();
+  const marksOldestFirst = await checkoffs.where("slug", "in", slugs).where(isListed)
+    .orderBy("id").select(["slug", "learner_id", "mark"]).execute();
+  const setState = ({ slug, learner_id }: (typeof passes)[number], state: CheckoffState): void => {
+    if (!schedule.isExcused(learner_id, slug)) states.get(slug)!.set(learner_id, state);
+  };
+  for (const row of passes) setState(row, "unmarked");
+  for (const row of marksOldestFirst) setState(row, row.mark);
+  return states;
+}
