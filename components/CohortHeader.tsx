@@ -1,13 +1,20 @@
+import { createContext } from "preact";
+import { useContext } from "preact/hooks";
 import type { Role } from "@/lib/roles.ts";
 import { Button } from "./Button.tsx";
 import { Breadcrumbs } from "./Breadcrumbs.tsx";
+import { SampleNotice } from "./SampleNotice.tsx";
 import { type PageTab, PageTabs } from "./StaffNav.tsx";
+
+/** The section that the visitor has picked, and the number of scores that wait for them. */
+export const CohortVisit = createContext({ section: "", waitingScoreCount: 0 });
 
 export interface CohortHeaderProps {
   readonly cohort: {
     readonly id: string;
     readonly name: string;
     readonly archived_at: string | null;
+    readonly is_sample: number;
   };
   /** Title of the page, if it is not the cohort's main page. */
   readonly title?: string;
@@ -43,14 +50,23 @@ export function CohortHeader(
   { cohort, title, currentTab, role, otherInstructorNames }: CohortHeaderProps,
 ) {
   const cohortUrl = `/teach/cohorts/${cohort.id}`;
+  const { section, waitingScoreCount } = useContext(CohortVisit);
+  const query = section && `?${new URLSearchParams({ section })}`;
+  const tabs = COHORT_TABS.map((tab) => ({
+    ...tab,
+    href: cohortUrl + tab.href + query,
+    waitingCount: tab.href === "/exports" ? waitingScoreCount : 0,
+  }));
+  const isSample = cohort.is_sample === 1;
   const trail = [{ href: "/teach", label: "Classes" }];
-  if (title !== undefined) trail.push({ href: cohortUrl, label: cohort.name });
+  if (title !== undefined) trail.push({ href: cohortUrl + query, label: cohort.name });
   return (
     <header class="-mt-5 sm:-mt-9">
       <Breadcrumbs trail={trail} />
       <h1 class="mt-1 break-words text-2xl font-semibold tracking-[-0.03em] sm:text-3xl">
         {title ?? cohort.name}
       </h1>
+      {isSample && <SampleNotice cohortId={cohort.id} role={role} />}
       {cohort.archived_at !== null && (
         <p class="mt-2 font-medium text-warn">This class is archived and cannot be joined.</p>
       )}
@@ -64,11 +80,11 @@ export function CohortHeader(
       <div class="mt-2 flex min-h-[2.5rem] flex-wrap items-center justify-between gap-4">
         <PageTabs
           label={cohort.name}
-          currentPath={cohortUrl + currentTab}
-          tabs={COHORT_TABS.map((each) => ({ ...each, href: cohortUrl + each.href }))}
+          currentPath={cohortUrl + currentTab + query}
+          tabs={tabs}
           role={role}
         />
-        {cohort.archived_at === null && currentTab !== "/people" && (
+        {cohort.archived_at === null && !isSample && currentTab !== "/people" && (
           // Next to a name, this would read as "view as this person".
           <form method="post" action="/student-view">
             <Button kind="secondary" name="cohort" value={cohort.id}>View as student</Button>

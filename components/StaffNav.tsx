@@ -8,6 +8,8 @@ export interface PageTab {
   readonly minimumRole: Role;
   /** True if the role must apply to the whole site, not just to some cohorts. */
   readonly needsSiteRole?: boolean;
+  /** Number of things on the page that wait for the visitor. */
+  readonly waitingCount?: number;
 }
 
 export const STAFF_TABS: readonly PageTab[] = [
@@ -51,6 +53,9 @@ export function PageTabs({ label, tabs, currentPath, role }: {
               class="inline-block border-b-2 border-transparent py-1 text-muted hover:text-ink [&[aria-current]]:border-accent [&[aria-current]]:text-ink"
             >
               {tab.label}
+              {Boolean(tab.waitingCount) && (
+                <span class="font-semibold text-bad">{` (${tab.waitingCount} waiting)`}</span>
+              )}
             </a>
           </li>
         ))}

@@ -27,7 +27,7 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
     <td class="p-1">
       {/* The name leads to the same page, so the Tab key skips the cells. */}
       <a
-        href={learnerUrl && `${learnerUrl}?exercise=${slug}`}
+        href={learnerUrl}
         tabindex={-1}
         title={description}
         class={`block rounded-md px-2 py-1 [&[href]:hover]:bg-sunken ${help ? "bg-warn/10" : ""}`}

@@ -6,6 +6,7 @@ import {
   type MatrixRow,
   matrixUrl,
   type MatrixView,
+  toFilterParams,
   URGENCY_SORT,
 } from "@/lib/matrix_view.ts";
 import { ExerciseCell } from "./ExerciseCell.tsx";
@@ -167,12 +168,19 @@ function sortDirection(
   return filter.order === "asc" ? "ascending" : "descending";
 }
 
+function learnerUrl(
+  { cohortId, asked: { section } }: MatrixView,
+  id: string,
+  exercise = "",
+): string {
+  const query = toFilterParams({ section, exercise }).toString();
+  return `/teach/cohorts/${cohortId}/learners/${encodeURIComponent(id)}${query && `?${query}`}`;
+}
+
 const CELL_CLASS = "whitespace-nowrap px-3 py-1.5 tabular-nums";
 
 function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
   const { id, name, details, section, hasJoined, urgentSlug = "" } = row;
-  const path = `/teach/cohorts/${view.cohortId}`;
-  const learnerUrl = hasJoined ? `${path}/learners/${encodeURIComponent(id)}` : undefined;
   const key = row.entryId ?? id;
   return (
     <tr id={key} class="border-b border-line last:border-0">
@@ -182,7 +190,10 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
           <div class="w-32 break-words sm:w-52">
             {hasJoined
               ? (
-                <a href={learnerUrl} class="font-medium hover:text-accent hover:underline">
+                <a
+                  href={learnerUrl(view, id)}
+                  class="font-medium hover:text-accent hover:underline"
+                >
                   {name}
                 </a>
               )
@@ -220,14 +231,14 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
           key={exercise.slug}
           row={row}
           exercise={exercise}
-          learnerUrl={learnerUrl}
+          learnerUrl={hasJoined ? learnerUrl(view, id, exercise.slug) : undefined}
           isAlone={view.asked.exercise !== ""}
         />
       ))}
       {mayEdit && (
         <td class={EDIT_CELL_CLASS}>
           <a
-            href={`${path}/people/${encodeURIComponent(key)}`}
+            href={`${matrixUrl(view.cohortId)}/${encodeURIComponent(key)}`}
             aria-label={`Edit ${name}`}
             class="touch font-medium text-accent hover:underline"
           >

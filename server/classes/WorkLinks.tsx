@@ -1,13 +1,15 @@
+import { useContext } from "preact/hooks";
+import { CohortVisit } from "@/components/CohortHeader.tsx";
 import { hasQuestions } from "@/lib/program_question.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 
 /** Links to the pages about the work of a cohort, or of one of its exercises or sections. */
-export function WorkLinks({ cohortId: cohort, isInstructor, exercise, section = "" }: {
+export function WorkLinks({ cohortId: cohort, isInstructor, exercise }: {
   cohortId: string;
   isInstructor: boolean;
   exercise?: { readonly slug: string; readonly unit: string };
-  section?: string;
 }) {
+  const { section } = useContext(CohortVisit);
   const slug = exercise?.slug ?? "";
   const filter = { exercise: slug, section };
   const link = (label: string, path: string, params: Record<string, string>) => (
@@ -21,8 +23,12 @@ export function WorkLinks({ cohortId: cohort, isInstructor, exercise, section = 
       {isInstructor && (
         <>
           {link("Similar programs", "/teach/similar", { cohort, slug, section })}
-          {link("Regrade", "/teach/regrade", { cohort })}
-          {link("Download programs", `/teach/cohorts/${cohort}/exports/programs`, filter)}
+          {link("Regrade", "/teach/regrade", { cohort, section })}
+          {link(
+            section ? `Download programs of ${section}` : "Download programs",
+            `/teach/cohorts/${cohort}/exports/programs`,
+            filter,
+          )}
         </>
       )}
     </nav>

@@ -9,13 +9,11 @@ import { listPeople } from "./roster/list_people.ts";
 import { compareSections } from "./sections/sections.ts";
 
 export const TO_EVERYBODY = "";
-const SECTION_PREFIX = "section:";
-const TO_NEEDS_HELP = "needs-help";
-/** @deprecated Use `TO_NEEDS_HELP`. */
-const TO_STUCK = "stuck";
+export const SECTION_PREFIX = "section:";
+/** @deprecated Only saved links and forms use these. Staff write to this group from "People". */
+const TO_NEEDS_HELP = ["needs-help", "stuck"];
 
 export interface Recipients {
-  /** The value of `to`, in its present spelling. */
   readonly to: string;
   readonly audience: AnnouncementAudience;
   /** Undefined for everybody. */
@@ -29,15 +27,14 @@ export interface Recipients {
 /**
  * Returns the members whom an announcement would reach now.
  *
- * @param address `TO_EVERYBODY`, `TO_NEEDS_HELP`, a slug for those who need help with that
- *   exercise, `section:NAME`, or `SLUG/KEY` for those who have a mistake.
+ * @param to `TO_EVERYBODY` or `section:NAME`. Saved links may also have one of `TO_NEEDS_HELP`, a
+ *   slug for those who need help with that exercise, or `SLUG/KEY` for those who have a mistake.
  */
 export async function findRecipients(
   db: Database,
   cohortId: string,
-  address: string,
+  to: string,
 ): Promise<Recipients> {
-  const to = address === TO_STUCK ? TO_NEEDS_HELP : address;
   const audience = toAudience(to);
   if (audience.audience === "all") return { to, audience };
   if (audience.audience === "chosen") {
@@ -68,26 +65,21 @@ async function readSectionMembers(db: Database, cohortId: string): Promise<Map<s
   return new Map(sections.map(([to, all]) => [to, all.flatMap(({ member }) => member?.id ?? [])]));
 }
 
-/** Counts the members of the groups that the form always offers, by the value of `to`. */
+/** Counts the members of the cohort and of each section, by the value of `to`. */
 export async function countRecipients(
   db: Database,
   cohortId: string,
-  slugs: readonly string[],
 ): Promise<Map<string, number>> {
-  const needs = [...(await findHelpNeeds(db, cohortId)).values()];
   return new Map([
     [TO_EVERYBODY, (await listMemberIds(db, cohortId)).length],
     ...[...await readSectionMembers(db, cohortId)].map(([to, ids]) => [to, ids.length] as const),
-    [TO_NEEDS_HELP, needs.length],
-    ...slugs.map((slug) => [slug, needs.filter((reasons) => reasons.has(slug)).length] as const),
   ]);
 }
 
-/** Returns the audience of one of the groups of `countRecipients`. */
 export function toAudience(to: string): AnnouncementAudience {
   if (to === TO_EVERYBODY) return { audience: "all", slug: null };
   if (to.startsWith(SECTION_PREFIX)) {
     return { audience: "chosen", slug: null, section: to.slice(SECTION_PREFIX.length) };
   }
-  return { audience: "stuck", slug: to === TO_NEEDS_HELP ? null : to };
+  return { audience: "stuck", slug: TO_NEEDS_HELP.includes(to) ? null : to };
 }

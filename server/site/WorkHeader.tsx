@@ -26,6 +26,7 @@ export async function enterCohort(
   await applyCohortRole(ctx, id);
   const cohort = await findCohort(ctx.state.services.db, id);
   if (cohort === undefined) throw new HttpError(404, "There is no such class.");
+  ctx.state.enteredCohortId = id;
   return cohort;
 }
 

@@ -34,6 +34,8 @@ export interface State extends RequestState<Services> {
   requestId: string;
   /** Names of the cohort's instructors, if the current user may look at it but is not its staff. */
   otherInstructorNames?: readonly string[];
+  /** The cohort of a page whose path does not name it: see `enterCohort`. */
+  enteredCohortId?: string;
   /** Color scheme that the reader has chosen. Undefined: follow the system. */
   theme: ColorTheme | undefined;
 }

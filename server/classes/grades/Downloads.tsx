@@ -4,16 +4,21 @@ import { Chevron } from "@/components/Chevron.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { matrixUrl } from "@/lib/matrix_view.ts";
 import { joinNames } from "@/server/people/join_names.ts";
-import type { CohortContext } from "../load_cohort.ts";
+import { readSchedule } from "../due_times/schedule.ts";
+import { type CohortContext, listCohortExerciseEntries, loadCohort } from "../load_cohort.ts";
 import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
-import { findDoubles, findIdentifier, type Person } from "../roster/list_people.ts";
+import { findDoubles, findIdentifier, listPeople, type Person } from "../roster/list_people.ts";
 import { readSectionFilter, SectionField } from "../sections/SectionField.tsx";
 import { chooseMoodleIdentifier } from "./gradebook_csv.ts";
-import { EXERCISES_WITH_DUE_TIME, loadExportScope } from "./load_export_scope.ts";
+import { EXERCISES_WITH_DUE_TIME } from "./load_export_scope.ts";
 
+/** The notes cover the whole cohort, since each form can choose any section. */
 export async function readDownloads(ctx: CohortContext) {
-  const { cohort, people, exercises, schedule } = await loadExportScope(ctx);
   const { db } = ctx.state.services;
+  const cohort = await loadCohort(ctx);
+  const people = await listPeople(db, cohort.id);
+  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+  const schedule = await readSchedule(db, cohort.id);
   return {
     cohort,
     exercises,

@@ -1,3 +1,6 @@
+import { useContext } from "preact/hooks";
+import { CohortVisit } from "@/components/CohortHeader.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { Button } from "@/components/Button.tsx";
 import { parseScore } from "@/lib/parse_score.ts";
 import { SelectField, TextField } from "@/components/Field.tsx";
@@ -20,6 +23,7 @@ export function ExerciseTabs({ exercises, standings, isExcused, chosenSlug, page
   chosenSlug: string | undefined;
   pageUrl: string;
 }) {
+  const { section } = useContext(CohortVisit);
   const standingOf = (slug: string) => standings.find((each) => each.slug === slug);
   const folded = exercises.filter(({ slug, opens_at }) =>
     opens_at !== null && Date.parse(opens_at) > Date.now() && !standingOf(slug)
@@ -29,7 +33,7 @@ export function ExerciseTabs({ exercises, standings, isExcused, chosenSlug, page
     return (
       <li key={slug} class="border-b border-line">
         <a
-          href={`${pageUrl}?exercise=${slug}`}
+          href={createListUrl(pageUrl, { exercise: slug, section })}
           aria-current={slug === chosenSlug ? "page" : undefined}
           class="flex items-center gap-3 px-2 py-2.5 hover:bg-sunken [&[aria-current]]:bg-sunken [&[aria-current]]:font-semibold"
         >

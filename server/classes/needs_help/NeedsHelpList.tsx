@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
-import { actionUrl } from "../actions/action_url.ts";
+import { createListUrl } from "@/server/http/list_url.ts";
+import { actionUrl, learnerUrl } from "../actions/action_url.ts";
 import type { LearnersNeedingHelp } from "./list_learners_needing_help.ts";
 
 interface NeedsHelpProps {
@@ -37,7 +38,6 @@ export function NeedsHelpList(props: NeedsHelpProps): JSX.Element {
 function Learners(
   { help: { learners, total }, cohortId, slug, section, mayWrite }: NeedsHelpProps,
 ): JSX.Element {
-  const cohortPath = `/teach/cohorts/${cohortId}`;
   const filter = { progress: "stuck", exercise: slug, section } as const;
   const everyMatch = { all: "on", ...Object.fromEntries(toFilterParams(filter)) };
   return (
@@ -54,9 +54,10 @@ function Learners(
           >
             <span class="min-w-0 break-words">
               <a
-                href={`${cohortPath}/learners/${
-                  encodeURIComponent(learner.id)
-                }?exercise=${learner.slug}`}
+                href={createListUrl(learnerUrl(cohortId, learner.id), {
+                  exercise: learner.slug,
+                  section: section ?? "",
+                })}
                 class="font-medium hover:text-accent"
               >
                 {learner.name}

@@ -1,6 +1,6 @@
 import { type MatrixFilter, matrixUrl } from "@/lib/matrix_view.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
-import { describeSections } from "@/server/classes/due_times/shared_due_times.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
 import { formatLocalTime } from "@/server/classes/due_times/zoned_time.ts";
 import { StageCounts } from "@/server/classes/mistakes/StageCounts.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
@@ -16,9 +16,8 @@ interface ExerciseRowProps {
 /** An exercise on the overview: when it is due, and how far people are. */
 export function ExerciseRow(props: ExerciseRowProps) {
   const { exercise, cohort, overview: { nowMs, filter: { section }, staged } } = props;
-  const { slug, title, opens_at, due_at, dueTimes, begun } = exercise;
+  const { slug, title, opens_at, begun } = exercise;
   const isClosed = opens_at !== null && Date.parse(opens_at) > nowMs && begun === 0;
-  const shownTime = dueTimes.find(({ dueAt }) => dueAt === due_at);
   return (
     <li class="grid items-center gap-x-6 gap-y-1 border-b border-line py-1.5 sm:grid-cols-[minmax(0,1fr)_22rem]">
       <span class="min-w-0 break-words">
@@ -30,13 +29,7 @@ export function ExerciseRow(props: ExerciseRowProps) {
         >
           {title}
         </a>
-        {shownTime && (
-          <span class="block text-sm text-muted">
-            {describeDistance(shownTime.dueAt, nowMs)}
-            {dueTimes.length > 1 && ` for ${describeSections(shownTime)}`}
-            {`: ${formatLocalTime(shownTime.dueAt, cohort.time_zone)}`}
-          </span>
-        )}
+        <span class="block text-sm text-muted">{describeDue(props)}</span>
       </span>
       <span class="text-sm tabular-nums text-muted">
         {isClosed
@@ -50,6 +43,16 @@ export function ExerciseRow(props: ExerciseRowProps) {
       )}
     </li>
   );
+}
+
+/** If the counted sections have different due times, gives the first and the last. */
+function describeDue({ exercise: { dueTimes }, cohort, overview }: ExerciseRowProps): string {
+  if (dueTimes.length === 0) return "";
+  const [first, last] = [dueTimes[0].dueAt, dueTimes.at(-1)!.dueAt];
+  const format = (time: string): string => formatLocalTime(time, cohort.time_zone);
+  if (first === last) return `${describeDistance(first, overview.nowMs)}: ${format(first)}`;
+  const verb = isLate(overview.nowMs, last) ? "were" : "are";
+  return `sections ${verb} due from ${format(first)} to ${format(last)}`;
 }
 
 function Progress({ exercise, cohort, overview: { filter: { section } } }: ExerciseRowProps) {

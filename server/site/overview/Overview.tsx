@@ -25,6 +25,7 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
 }) {
   const { exercises, current, mistakes, help, waiting, filter } = overview;
   const path = `/teach/cohorts/${cohort.id}`;
+  const exercisesUrl = createListUrl(`${path}/exercises`, { section: filter.section ?? "" });
   const exercisesLink = current.kind === "undated" && isInstructor
     ? "Set due times"
     : current.leftOut > 0
@@ -34,7 +35,7 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
     <div class="mt-5 grid gap-x-12 gap-y-6 text-[0.9375rem] lg:grid-cols-[minmax(0,1fr)_24rem]">
       <SectionLinks path={path} filter={filter} />
       <div class="min-w-0 space-y-6">
-        <Part title={CURRENT_TITLES[current.kind]} link={[exercisesLink, `${path}/exercises`]}>
+        <Part title={CURRENT_TITLES[current.kind]} link={[exercisesLink, exercisesUrl]}>
           {current.exercises.length === 0 && <p class="text-muted">This class has no exercises.</p>}
           <ul>
             {current.exercises.map((exercise) => (

@@ -76,7 +76,7 @@ Deno.test("pages for similar programs and exports are accessible", async () => {
     await page.getByLabel("Time zone").fill("UTC");
     await page.getByRole("button", { name: "Create class" }).click();
     await page.getByRole("heading", { name: "Autumn" }).waitFor();
-    await page.getByRole("link", { name: "Exports" }).click();
+    await page.getByRole("link", { name: "Grades" }).click();
     await page.getByRole("heading", { name: "The whole class" }).waitFor();
     await assertAccessible(page);
     await page.getByRole("link", { name: "Settings" }).click();

@@ -98,7 +98,7 @@ Deno.test("submissions, similar programs and regrades stay in their class, and k
 
     for (const path of ["submissions?", "similar?", "similar/pair?one=s1&other=s2&", "regrade?"]) {
       const html = await read(`/teach/${path}cohort=${id}&section=A`);
-      assert.ok(html.includes(`href="${home}/settings"`), path);
+      assert.ok(html.includes(`href="${home}/settings?section=A"`), path);
       assert.doesNotMatch(html, /<select[^>]*name="cohort"/, path);
     }
     await read(`/teach/submissions?cohort=${id}&exercise=other`);

@@ -108,8 +108,28 @@ Deno.test("the overview shows the due time that applies", () =>
     assert.match(await readPart(home, "Due next"), /due in 10 days:/);
     await act({ action: "section", ...everybody, "new-section": "A" });
     await act({ action: "section", "learner-Ada": "on", "new-section": "B" });
-    assert.match(await readPart(home, "Due next"), /due in 10 days for A:/);
+    assert.match(await readPart(home, "Due next"), /sections are due from \d.* to \d/);
     assert.match(await readPart(`${home}?section=B`, "Due next"), /due in 17 days:/);
+  }));
+
+Deno.test("a section stays picked from tab to tab, and People finds those without one", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const { read, send } = await signIn(site, "owner");
+    const move = { action: "section", deed: "save", "new-section": "A+B", "learner-Ada": "on" };
+    await send(`${home}/people/actions`, move);
+
+    let html = await read(home);
+    for (const text of ["A\\+B", "People", "Ada", "Exercises", "Checkoffs", "Announcements"]) {
+      html = await read(html.match(`href="(/teach[^"]*)"[^>]*>${text}<`)![1]);
+    }
+    assert.deepEqual(html.match(/(?<=<option[^>]*>)[^<]+/g), [
+      "Everybody (6)",
+      "Section “A+B” (1)",
+    ]);
+    assert.match(html, /selected>Section/);
+    assert.match(await read(`${home}/exports?section=Gone`), /Grades for a gradebook/);
+    assert.equal(JSON.parse(await read(`${home}/matrix?progress=no+section`)).total, 5);
   }));
 
 Deno.test("checkoffs wait from the first mark until everybody who passed has been seen", () =>

@@ -9,6 +9,7 @@ import {
   countRecipients,
   findRecipients,
   type Recipients,
+  SECTION_PREFIX,
   TO_EVERYBODY,
   toAudience,
 } from "@/server/classes/announcement_recipients.ts";
@@ -34,6 +35,7 @@ import {
   type MessageDraft,
   readMessageDraft,
 } from "@/server/classes/AnnouncementFields.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { joinNames } from "@/server/people/join_names.ts";
 import { hasRandomName, storeStaffName } from "@/server/learners/StaffNameField.tsx";
 import type { State } from "@/server/site/state.ts";
@@ -49,7 +51,9 @@ export const handler = define.handlers({
   /** Shows the announcements. `?to=` selects the recipients: see `findRecipients`. */
   async GET(ctx) {
     const { searchParams } = ctx.url;
-    const draft = { to: searchParams.get("to") ?? TO_EVERYBODY, title: "", text: "" };
+    const section = searchParams.get("section");
+    const to = searchParams.get("to") ?? (section ? SECTION_PREFIX + section : TO_EVERYBODY);
+    const draft = { to, title: "", text: "" };
     return page(await loadAnnouncementsPage(ctx, draft, searchParams.has("sent")));
   },
 
@@ -58,7 +62,8 @@ export const handler = define.handlers({
     const { id } = await loadCohort(ctx);
     const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
-    const announcementsPath = `/teach/cohorts/${id}/announcements`;
+    const section = ctx.url.searchParams.get("section") ?? "";
+    const pageUrl = createListUrl(`/teach/cohorts/${id}/announcements`, { section });
     if (readField("remove") !== "") {
       const removed = (await listAnnouncements(db, id)).find(({ id }) =>
         id === readField("remove")
@@ -67,7 +72,7 @@ export const handler = define.handlers({
         throw new HttpError(403, "Only its author or an instructor can delete an announcement.");
       }
       await removeAnnouncement(db, id, readField("remove"), actorIdOf(ctx));
-      return ctx.redirect(announcementsPath, 303);
+      return ctx.redirect(pageUrl, 303);
     }
     const draft = {
       to: readField("to"),
@@ -85,7 +90,7 @@ export const handler = define.handlers({
       return page(await loadAnnouncementsPage(ctx, { ...draft, error }), { status: 422 });
     }
     await sendAnnouncement(db, id, announcementOrError, actorIdOf(ctx));
-    return ctx.redirect(`${announcementsPath}?sent`, 303);
+    return ctx.redirect(`${pageUrl}${section ? "&" : "?"}sent`, 303);
   },
 });
 
@@ -117,8 +122,10 @@ async function loadAnnouncementsPage(
   const { db, sendsMail } = ctx.state.services;
   const cohort = await loadCohort(ctx);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const counts = await countRecipients(db, cohort.id, exercises.map(({ slug }) => slug));
+  const counts = await countRecipients(db, cohort.id);
   const recipients = await findRecipients(db, cohort.id, draft.to);
+  // A saved link may ask for a group that the form does not offer.
+  if (recipients.learnerIds?.length) counts.set(draft.to, recipients.learnerIds.length);
   const announcements = await listAnnouncements(db, cohort.id);
   return {
     cohort,
@@ -186,7 +193,7 @@ function mayRemove(state: State, { author_id }: StoredAnnouncement): boolean {
   return state.isInstructor || (state.mayAssist && author_id === state.learner!.id);
 }
 
-/** Names the learners who share a mistake, or otherwise offers all groups. */
+/** Names the learners who share a mistake, or otherwise offers the cohort and its sections. */
 function RecipientsField({ cohort, recipients, counts, exercises }: {
   cohort: { readonly id: string };
   recipients: Recipients;

@@ -117,7 +117,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         cohortId={cohort.id}
         isInstructor={state.isInstructor}
         exercise={exercise}
-        section={section}
       />
       <div class="mt-10 grid grid-cols-1 items-start gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
         <div class="space-y-12">
