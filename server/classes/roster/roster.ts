@@ -16,6 +16,11 @@ import {
 } from "./match_people.ts";
 import { matchMembers, type RosterRow, toRosterRow, type UnlistedMember } from "./match_members.ts";
 import { assertSectionCount } from "../sections/change_sections.ts";
+import {
+  carrySectionTimes,
+  findSectionRenames,
+  type SectionChange,
+} from "../sections/renamed_sections.ts";
 import { readSectionsOfPeople } from "../sections/sections.ts";
 import type { MemberKey } from "./members.ts";
 
@@ -39,6 +44,8 @@ export interface PlannedRosterEntry {
   readonly oldEmail?: string;
   /** The section that the person leaves. */
   readonly oldSection?: string;
+  /** Set if the person is in the cohort already, and the file names their section. */
+  readonly sectionChange?: SectionChange;
   /** A contradiction between the file and the roster, which the instructor should check. */
   readonly conflict?: string;
   /** Name of the person on the roster, if the file has another name. */
@@ -84,6 +91,8 @@ export async function importRoster(
   return await inTransaction(db, async (transaction) => {
     const plan = await createImportPlan(transaction, cohortId, entries);
     const { added, updated, joined } = plan;
+    const sectionChanges = plan.entries.flatMap(({ sectionChange }) => sectionChange ?? []);
+    const renames = await findSectionRenames(transaction, cohortId, sectionChanges);
     const addedAt = new Date().toISOString();
     const rows = added.map(({ id, name, email, studentNumber, section }): RosterTable => ({
       id,
@@ -110,6 +119,7 @@ export async function importRoster(
         .set({ learner_id: known.id }).execute();
     }
     await transferEntryHoldings(transaction, cohortId);
+    await carrySectionTimes(transaction, cohortId, renames, actorId);
     if (entries.some(({ section }) => section)) await assertSectionCount(transaction, cohortId);
     const moved = plan.entries.filter(({ oldSection }) => oldSection !== undefined).length;
     const detail = { people: rows.length, ...moved > 0 && { moved } };
@@ -180,8 +190,11 @@ async function createImportPlan(
       const match = joined.get(row.id);
       const oldSection = sections.get(row.learnerId ?? row.id) ??
         sections.get(match?.known.id ?? "");
+      const isKnown = planned.change !== "new" || match !== undefined;
+      const to = planned.entry.section;
       return {
         ...planned,
+        ...isKnown && to && { sectionChange: { from: oldSection ?? null, to } },
         ...oldSection && row.section && oldSection !== row.section && { oldSection },
         ...nameKey(row.name) !== nameKey(planned.entry.name) && { knownName: row.name },
         joined: match && { name: match.known.name, by: match.matchedBy },

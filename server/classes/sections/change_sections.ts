@@ -4,6 +4,7 @@ import { isAmong } from "@/server/db/is_among.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { refreshLateStandings } from "../grades/standings.ts";
 import { type CohortChangeOptions, runCohortChange } from "../run_cohort_change.ts";
+import { carrySectionTimes, findSectionRenames } from "./renamed_sections.ts";
 import { findSectionNameError, SECTIONS_MAX } from "./section_name.ts";
 import { listSections, readSectionsOfPeople } from "./sections.ts";
 
@@ -33,9 +34,12 @@ export async function setSection(
     const entries = await transaction.selectFrom("roster").where("cohort_id", "=", cohortId)
       .where(isAmong(transaction, "id", personIds)).select("learner_id").execute();
     const chosenIds = new Set([...personIds, ...entries.map(({ learner_id }) => learner_id)]);
-    const moved = [...await readSectionsOfPeople(transaction, cohortId)]
-      .filter(([id, before]) => chosenIds.has(id) && before !== section);
+    const people = [...await readSectionsOfPeople(transaction, cohortId)];
+    const moved = people.filter(([id, before]) => chosenIds.has(id) && before !== section);
+    const changes = people.map(([id, from]) => ({ from, to: chosenIds.has(id) ? section : from }));
+    const renames = await findSectionRenames(transaction, cohortId, changes);
     await storeSection(transaction, cohortId, { personIds: moved.map(([id]) => id), section });
+    await carrySectionTimes(transaction, cohortId, renames, actorId);
     if (section !== null) await assertSectionCount(transaction, cohortId);
     await recordAudits(
       transaction,

@@ -26,6 +26,7 @@ import {
   RosterChoicesForm,
 } from "@/server/classes/roster/RosterChoicesForm.tsx";
 import { listImportedValues } from "@/server/classes/roster/replaced_person_values.ts";
+import { describeSectionChanges } from "@/server/classes/sections/describe_section_changes.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { toFieldReader } from "@/server/forms/posted_form.ts";
 import { saveForm, toStoredValues } from "@/server/forms/save_form.ts";
@@ -80,7 +81,17 @@ export const handler = define.handlers({
       lowered = { scores, titles: new Map(exercises.map(({ slug, title }) => [slug, title])) };
     }
     const planned = await planRosterImport(db, cohort.id, roster.entries);
-    const preview = { roster, planned, lowered, packed: await encodeFileAsText(bytes) };
+    const changes = planned.flatMap(({ entry: { name }, sectionChange }) =>
+      sectionChange ? { ...sectionChange, name } : []
+    );
+    const dueTimeNotes = await describeSectionChanges(db, cohort.id, changes);
+    const preview = {
+      roster,
+      planned,
+      dueTimeNotes,
+      lowered,
+      packed: await encodeFileAsText(bytes),
+    };
     return page({ cohort, preview, error: undefined });
   },
 });
@@ -95,6 +106,7 @@ async function readUploadedFile(form: Awaited<ReturnType<typeof readForm>>) {
 interface Preview {
   readonly roster: RosterFile;
   readonly planned: readonly PlannedRosterEntry[];
+  readonly dueTimeNotes: readonly string[];
   /** Scores that the import would lower, and the titles of exercises by slug. */
   readonly lowered?: { scores: readonly ScoreLoss[]; titles: ReadonlyMap<string, string> };
   /**
@@ -191,6 +203,7 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
             'To keep the current sections, choose "Change it" and set "Section" to "None".'}
         </p>
       )}
+      {preview.dueTimeNotes.map((note) => <p key={note} class="mt-2 break-words">{note}</p>)}
       {/* The first button is the one that Enter presses: it updates the preview and imports nothing. */}
       <RosterChoicesForm roster={roster} />
       {preview.lowered && (
