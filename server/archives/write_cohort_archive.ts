@@ -71,7 +71,7 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
   for (const member of members) {
     for (let lastId = "";;) {
       const page = await listSubmissions(db, {
-        cohortId: id,
+        cohort,
         learnerId: member.id,
         afterId: lastId,
       });
@@ -243,11 +243,14 @@ async function listAnnouncements(db: Database, cohortId: string): Promise<Archiv
   }));
 }
 
-/** Lists a member's graded submissions to the cohort's exercises. */
+/**
+ * Lists a member's graded submissions to the cohort's exercises. Leaves out those from after it was
+ * archived, which would count in the imported copy.
+ */
 async function listSubmissions(
   db: Database,
-  { cohortId, learnerId, afterId }: {
-    readonly cohortId: string;
+  { cohort: { id: cohortId, counts_until }, learnerId, afterId }: {
+    readonly cohort: StoredCohort;
     readonly learnerId: string;
     readonly afterId: string;
   },
@@ -262,6 +265,7 @@ async function listSubmissions(
         each.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId).select("slug"),
     )
     .where("submissions.id", ">", afterId)
+    .$if(counts_until !== null, (each) => each.where("submissions.created_at", "<=", counts_until))
     .orderBy("submissions.id")
     .limit(SUBMISSIONS_PER_PAGE)
     .select([

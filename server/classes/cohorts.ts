@@ -213,7 +213,7 @@ function toCohortColumns(settings: CohortSettings) {
   };
 }
 
-/** Archives a cohort or restores it. Nothing is deleted. */
+/** Archives a cohort or restores it. Later work counts only once it is restored. */
 export async function archiveCohort(
   db: Database,
   id: string,
@@ -221,10 +221,12 @@ export async function archiveCohort(
 ): Promise<void> {
   const { isArchived, actorId } = archive;
   await inTransaction(db, async (transaction) => {
-    await transaction.updateTable("cohorts")
-      .set({ archived_at: isArchived ? new Date().toISOString() : null })
-      .where("id", "=", id)
-      .execute();
+    const time = isArchived ? new Date().toISOString() : null;
+    // Archiving again from an old page must not let the work in between count.
+    const update = transaction.updateTable("cohorts").set({ archived_at: time, counts_until: time })
+      .where("id", "=", id).where("archived_at", isArchived ? "is" : "is not", null);
+    if (isArchived) await update.execute();
+    else await refreshAfterRuleChange(transaction, { cohortId: id }, () => update.execute());
     const action = isArchived ? "cohort.archive" : "cohort.unarchive";
     await recordAudit(transaction, { actorId, action, subject: id });
   });

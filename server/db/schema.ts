@@ -431,7 +431,7 @@ export interface NotificationTable {
   id: string;
   learner_id: string;
   kind: "comment" | "grade" | "checkoff" | "due" | "announcement" | "finding" | "gradebook";
-  /** Slug of the exercise; null for announcements and gradebooks. */
+  /** Slug of the exercise; null if it is not about a single one. */
   slug: string | null;
   /** Path of the page that shows what is new. Opening it marks the notification as read. */
   path: string;

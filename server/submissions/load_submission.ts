@@ -14,6 +14,7 @@ import type { RequestContext } from "@/server/learners/request_context.ts";
 import { withRosterNames } from "@/server/people/roster_names.ts";
 import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
 import { describeClassScore, listClassScores } from "@/server/classes/grades/class_scores.ts";
+import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
 
 export type SubmissionContext = RequestContext<{ readonly grading: GradingService }>;
 
@@ -33,12 +34,19 @@ export async function loadSubmissionForDisplay(
 /** Tells a submission's learner which of their cohorts count fewer points than the grader gave. */
 async function readScoreNote(
   { state }: SubmissionContext,
-  { learnerId, slug, verdict }: Submission,
+  { id, learnerId, slug, verdict }: Submission,
 ): Promise<string | undefined> {
   if (verdict === null || learnerId !== state.learner?.id) return undefined;
-  const texts = (await listClassScores(state.services.db, learnerId, slug))
+  const { db } = state.services;
+  const uncounted = (await listUncountedSubmissions(db, learnerId, slug))
+    .filter((each) => each.id === id);
+  const texts = (await listClassScores(db, learnerId, slug))
     .filter(({ score }) => score < verdict.score).map(describeClassScore);
-  return texts.length === 0 ? undefined : `Your work counts ${texts.join(" and ")}.`;
+  const sentences = uncounted.map(({ cohortName, reason }) =>
+    `This submission does not count in ${cohortName}, because it ${reason}.`
+  );
+  if (texts.length > 0) sentences.push(`Your work counts ${texts.join(" and ")}.`);
+  return sentences.join(" ") || undefined;
 }
 
 /**

@@ -73,7 +73,7 @@ export async function refreshLateStandings(
 }
 
 /**
- * Changes a cohort's rule about languages or its opening times, and recomputes the standings with
+ * Changes one of a cohort's rules in `selectBrokenRule`, and recomputes the standings with
  * submissions that did not count before. A new rule spares earlier work, so no other one changes.
  *
  * @param slugs the affected exercises. Default: all.

@@ -1,13 +1,19 @@
 /**
- * The submissions that count for nothing in a cohort: those from after the learner opened the
- * solution, and those that it would have refused. The latter reach a member's account anyway if the
- * learner was signed out, or if another cohort accepted them.
+ * The submissions that count for nothing in a cohort: those from after it was archived or the
+ * learner opened the solution, and those that it would have refused. The latter reach a member's
+ * account anyway if the learner was signed out, or if another cohort accepted them.
  */
 import { type Expression, type RawBuilder, sql } from "kysely";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
+
+const REASONS = {
+  "archived": "was submitted after the class was archived",
+  "opening time": "was submitted before the exercise opened",
+  "solution": "was submitted after opening the solution",
+} as const;
 
 /**
  * Returns SQL for the rule of a cohort that a row of `submissions` breaks; null if the submission
@@ -17,10 +23,13 @@ import { listMemberIds } from "../roster/list_member_ids.ts";
  */
 export function selectBrokenRule(
   cohortId: string | Expression<string>,
-): RawBuilder<"language" | "opening time" | "solution" | null> {
+): RawBuilder<"language" | keyof typeof REASONS | null> {
   const joinedAt = sql`(select joined_at from memberships as own
     where own.cohort_id = ${cohortId} and own.learner_id = submissions.learner_id)`;
   return sql`case
+    when submissions.created_at > (select counts_until from cohorts as ended
+      where ended.id = ${cohortId})
+    then 'archived'
     when exists (select 1 from cohorts as ruling
       where ruling.id = ${cohortId}
         and ruling.languages not in ('all', submissions.language)
@@ -75,9 +84,7 @@ export async function listUncountedSubmissions(
       ? `is in ${getLanguage(row.language).title}, and the class accepts only ${
         getLanguage(languages as LanguageName).title
       }`
-      : rule === "solution"
-      ? "was submitted after opening the solution"
-      : "was submitted before the exercise opened",
+      : REASONS[rule!],
   }));
 }
 

@@ -2,6 +2,7 @@ import { type Context, HttpError, page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
+import { ArchiveForm, listLaterSubmitters } from "@/server/classes/ArchiveForm.tsx";
 import {
   addCohortInstructor,
   isCohortInstructor,
@@ -38,6 +39,7 @@ import {
   moveCoursesToOtherCohort,
   readCourseChoice,
 } from "@/server/lti/CourseSection.tsx";
+import { countWaitingScores } from "@/server/lti/gradebook_report.ts";
 import {
   type CohortDraft,
   CohortFields,
@@ -216,13 +218,16 @@ interface PageState {
 }
 
 async function loadSettingsPage(ctx: Context<State>, cohort: StoredCohort, shown: PageState) {
-  const [staff, exercises, course] = await Promise.all([
+  const { db } = ctx.state.services;
+  const [staff, exercises, course, waitingScoreCount, laterSubmitters] = await Promise.all([
     readCohortStaff(ctx, cohort.id),
     listCohortExerciseEntries(ctx, cohort.id),
     readCourseChoice(ctx, cohort.id),
+    countWaitingScores(db, cohort.id),
+    listLaterSubmitters(db, cohort),
   ]);
   const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
-  return { cohort, staff, titles, course, ...shown };
+  return { cohort, staff, titles, course, waitingScoreCount, laterSubmitters, ...shown };
 }
 
 async function changeInstructors(
@@ -280,7 +285,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         <div class="space-y-12">
           <StaffSection cohort={cohort} staff={staff} />
           <CourseSection choice={course} />
-          <ArchiveForm cohort={cohort} />
+          <ArchiveForm {...data} />
         </div>
       </div>
     </Page>
@@ -337,25 +342,6 @@ function ConfirmRefusal(
           Change nothing
         </ButtonLink>
       </div>
-    </section>
-  );
-}
-
-function ArchiveForm({ cohort: { archived_at } }: { cohort: StoredCohort }) {
-  return (
-    <section>
-      <h2 class="text-xl font-semibold tracking-tight">Archive</h2>
-      <p class="mt-2 max-w-[48ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
-        {archived_at === null
-          ? "An archived class cannot be joined, and its times and rules no longer apply. " +
-            "Nothing is deleted, and you can restore it later."
-          : "This class is archived. If you restore it, its join code, times and rules apply again."}
-      </p>
-      <form method="post" class="mt-4">
-        <Button kind="secondary" name="deed" value={archived_at === null ? "archive" : "unarchive"}>
-          {archived_at === null ? "Archive" : "Restore"}
-        </Button>
-      </form>
     </section>
   );
 }

@@ -1,0 +1,67 @@
+import type { JSX } from "preact";
+import { Button } from "@/components/Button.tsx";
+import { formatCount } from "@/lib/format_count.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { joinNames } from "@/server/people/join_names.ts";
+import type { StoredCohort } from "./cohorts.ts";
+import { listNamedMembers } from "./roster/members.ts";
+
+/** Names the members of an archived cohort who have submitted to its exercises since. */
+export async function listLaterSubmitters(db: Database, cohort: StoredCohort): Promise<string[]> {
+  if (cohort.counts_until === null) return [];
+  const rows = await db.selectFrom("memberships")
+    .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "memberships.cohort_id")
+    .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
+    .whereRef("submissions.slug", "=", "cohort_exercises.slug")
+    .where("memberships.cohort_id", "=", cohort.id)
+    .where("submissions.created_at", ">", cohort.counts_until)
+    .select("memberships.learner_id").distinct().execute();
+  const ids = new Set(rows.map(({ learner_id }) => learner_id));
+  const members = await listNamedMembers(db, cohort.id);
+  return members.filter(({ id }) => ids.has(id)).map(({ name }) => name);
+}
+
+const WARNING_CLASS = "mt-4 break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]";
+
+/** Archives or restores a cohort, and says first what that would do to its grades. */
+export function ArchiveForm({ cohort, waitingScoreCount, laterSubmitters }: {
+  cohort: StoredCohort;
+  waitingScoreCount: number;
+  laterSubmitters: readonly string[];
+}): JSX.Element {
+  const isArchived = cohort.archived_at !== null;
+  return (
+    <section>
+      <h2 class="text-xl font-semibold tracking-tight">Archive</h2>
+      <p class="mt-2 max-w-[48ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
+        {isArchived
+          ? "This class is archived. If you restore it, its join code, times and rules apply again."
+          : "An archived class cannot be joined, counts no new work, and lifts its times and " +
+            "rules. Nothing is deleted, and you can restore it later."}
+      </p>
+      {!isArchived && waitingScoreCount > 0 && (
+        <p class={WARNING_CLASS}>
+          {`Your platform's gradebook is still waiting for ${
+            formatCount(waitingScoreCount, "score")
+          }, and an archived class sends nothing. `}
+          <a href={`/teach/cohorts/${cohort.id}/exports`} class="text-accent underline">
+            Review "Grades"
+          </a>{" "}
+          first.
+        </p>
+      )}
+      {laterSubmitters.length > 0 && (
+        <p class={WARNING_CLASS}>
+          Restoring can change the grades of{" "}
+          <bdi>{joinNames(laterSubmitters)}</bdi>. The work that they submitted while the class was
+          archived would be scored by its rules.
+        </p>
+      )}
+      <form method="post" class="mt-4">
+        <Button kind="secondary" name="deed" value={isArchived ? "unarchive" : "archive"}>
+          {isArchived ? "Restore" : "Archive"}
+        </Button>
+      </form>
+    </section>
+  );
+}
