@@ -1,9 +1,11 @@
 import { Button } from "@/components/Button.tsx";
+import type { RequestContext } from "@/server/learners/request_context.ts";
 import { learnerUrl } from "../actions/action_url.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
 import { findIdentifier } from "../roster/list_people.ts";
 import { compareDueTimes, DueTimeChanges } from "./DueTimeChanges.tsx";
 import { describeExtension } from "./ExtensionForm.tsx";
+import { mayRemoveExtension } from "./extensions.ts";
 import type { ListedExtension } from "./list_extension_page.ts";
 import type { Schedule } from "./schedule.ts";
 import { formatInTimeZone } from "./zoned_time.ts";
@@ -11,7 +13,7 @@ import { formatInTimeZone } from "./zoned_time.ts";
 interface ListProps {
   readonly schedule: Schedule;
   readonly exercises: readonly CohortExerciseEntry[];
-  readonly rights: { readonly isInstructor: boolean; readonly mayAssist: boolean };
+  readonly rights: RequestContext["state"];
   /** Target of "Remove". Default: the current page. */
   readonly removeUrl?: string;
   readonly showsNames: boolean;
@@ -32,7 +34,7 @@ function ExtensionEntry(props: ListProps & ListedExtension) {
   const { person, extension, schedule, exercises, rights, removeUrl, showsNames } = props;
   const { id, cohort_id, slug, reason, is_excuse } = extension;
   const title = exercises.find((each) => each.slug === slug)?.title ?? (slug || "All exercises");
-  const mayRemove = is_excuse ? rights.isInstructor : rights.mayAssist;
+  const mayRemove = mayRemoveExtension(rights, extension);
   const dueAt = schedule.isExcused(person.id, slug) ? null : schedule.dueTimeOf(person.id, slug);
   return (
     <li class="flex items-start gap-4 border-t border-line py-3">

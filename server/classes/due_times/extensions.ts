@@ -9,6 +9,7 @@ import { readSchedule } from "./schedule.ts";
 import { listPeople, type Person } from "../roster/list_people.ts";
 import { removeCopyOfEntry } from "./transfer_roster_extensions.ts";
 import { listCohortExercises } from "../cohorts.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
 
 /** A new extension, which gives some people of a cohort more time for an exercise. */
 export interface NewExtension extends Extension {
@@ -17,7 +18,7 @@ export interface NewExtension extends Extension {
   readonly entryIds?: readonly string[];
   /** 1 to excuse the people instead: see `excuses.ts`. */
   readonly is_excuse?: 1;
-  /** Reason, which the learner can read. */
+  /** Reason, which those who have joined can read. */
   readonly reason: string;
 }
 
@@ -180,7 +181,8 @@ export async function removeExtensionsOfAction(
 ): Promise<void> {
   await runCohortChange(db, cohortId, options, async (transaction) => {
     const action = await transaction.selectFrom("extensions").where("cohort_id", "=", cohortId)
-      .where("id", "=", id).select(["cohort_id", "created_at", "is_excuse"]).executeTakeFirst();
+      .where("id", "=", id).select(["cohort_id", "created_at", "is_excuse", "author_id"])
+      .executeTakeFirst();
     if (action === undefined) return;
     const removed = await transaction.deleteFrom("extensions").where((each) => each.and(action))
       .returningAll().execute();
@@ -216,8 +218,19 @@ async function removeOtherExcuses(transaction: Database, removed: ExtensionTable
   }
 }
 
-export async function isExcuse(db: Database, cohortId: string, id: string): Promise<boolean> {
-  const row = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
-    .where("id", "=", id).select("is_excuse").executeTakeFirst();
-  return row?.is_excuse === 1;
+/** Assistants may take back only the extensions that they gave themselves. */
+export function mayRemoveExtension(
+  { isInstructor, mayAssist, learner }: RequestContext["state"],
+  { is_excuse, author_id }: ExtensionTable,
+): boolean {
+  return isInstructor || (mayAssist && !is_excuse && author_id === learner?.id);
+}
+
+export function findExtension(
+  db: Database,
+  cohortId: string,
+  id: string,
+): Promise<ExtensionTable | undefined> {
+  return db.selectFrom("extensions").where("cohort_id", "=", cohortId).where("id", "=", id)
+    .selectAll().executeTakeFirst();
 }

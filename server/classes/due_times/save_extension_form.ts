@@ -1,8 +1,10 @@
 import type { Database, ExtensionTable } from "@/server/db/schema.ts";
 import { type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
 import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
+import { notifyLearners } from "@/server/notifications/notifications.ts";
 import { joinNames } from "@/server/people/join_names.ts";
 import type { ActionRequest } from "../actions/action_request.ts";
+import { listCohortInstructors } from "../cohort_instructors.ts";
 import { actorIdOf } from "../load_cohort.ts";
 import { describeExtension, type ExplainedExtension } from "./ExtensionForm.tsx";
 import { findLatestCreationTime, giveExtension } from "./extensions.ts";
@@ -28,8 +30,21 @@ export async function saveExtensionForm(
     readField,
     pageUrl: returnUrl,
     list: (transaction) => listUnseenExtensions(transaction, form, extension),
-    save: (transaction) =>
-      giveExtension(transaction, cohort.id, given, { actorId: actorIdOf(ctx) }),
+    async save(transaction) {
+      await giveExtension(transaction, cohort.id, given, { actorId: actorIdOf(ctx) });
+      if (!ctx.state.isInstructor && chosen.length > 1) await notifyInstructors(transaction, form);
+    },
+  });
+}
+
+async function notifyInstructors(db: Database, { cohort, chosen }: ActionRequest): Promise<void> {
+  const instructors = await listCohortInstructors(db, cohort.id);
+  await notifyLearners(db, instructors.map(({ id }) => id), {
+    kind: "due",
+    cohortId: cohort.id,
+    slug: null,
+    path: `/teach/cohorts/${cohort.id}/extensions`,
+    text: `An assistant gave ${chosen.length} people more time`,
   });
 }
 

@@ -33,14 +33,14 @@ Deno.test("an instructor gives a learner more time, and the learner sees it with
     const read = async (path: string, headers: HeadersInit = { cookie }) =>
       await (await site.get(path, { headers })).text();
 
-    const refused = await send({ slug: SLUG, days: "2", percent: "10", reason: "" });
-    assert.equal(refused.status, 422);
-    const html = await refused.text();
-    for (const message of ["Choose at least one learner", "Fill in one", "Give a reason"]) {
-      assert.match(html, new RegExp(message));
-    }
-
     const fields = { [`learner-${ada.learner.id}`]: "on", slug: SLUG, days: "2", reason: "Ill." };
+    const refused = await send({ ...fields, percent: "10", reason: "" });
+    assert.equal(refused.status, 422);
+    assert.match(await refused.text(), /Fill in one of these.*Give a reason/s);
+    assert.match(await (await send({ days: "2" })).text(), /Choose at least one learner/);
+    const oldLink = await site.get(`${page}?learner=${ada.learner.id}`, { headers: { cookie } });
+    assert.match(await read(oldLink.headers.get("location")!), /1 person.*Ada.*Give more time/s);
+
     assert.equal((await send(fields)).status, 303);
 
     assert.match(await read(page), /2 more days, until 2 Feb 2027, 23:59 \(Europe\/Berlin\)/);

@@ -18,8 +18,16 @@ type Fields = Readonly<Record<string, string>>;
 
 const { slug } = FAKE_EXERCISE;
 const CLASS = "/teach/cohorts/:id";
+const EXTEND = `${CLASS}/people/actions?action=extend&learner-ada=on`;
 const GRADE = { exercise: slug, state: "failed", score: "55", reason: "Their reason" };
-const EXTENSION = { "learner-ada": "on", slug, days: "2", reason: "Their reason" };
+const EXTENSION = {
+  action: "extend",
+  deed: "save",
+  "learner-ada": "on",
+  slug,
+  days: "2",
+  reason: "Their reason",
+};
 
 /** Two changes of one thing: a colleague's, and then one from a page that was loaded before. */
 interface Clash {
@@ -51,7 +59,7 @@ const CLASHES: readonly Clash[] = [{
   mine: { ...GRADE, score: "70", reason: "My reason" },
   shows: /55 of 100\nTheir reason.*Changed by Colleague.*70 of 100\nMy reason/s,
 }, {
-  route: `${CLASS}/extensions`,
+  route: EXTEND,
   form: "Give more time",
   theirs: EXTENSION,
   mine: { ...EXTENSION, slug: "", days: "3", reason: "My reason" },
@@ -100,7 +108,8 @@ const TESTED_ELSEWHERE = [
 /** Routes that replace nothing: they add, remove by id, or refuse what has already been decided. */
 const NEVER_REPLACING = [
   ...["/teach", "/teach/open", "/teach/cohorts/new", "/teach/cohorts/import"],
-  ...[`${CLASS}/announcements`, "/teach/submissions/:id", "/teach/regrade", "/teach/regrade/:id"],
+  ...[`${CLASS}/announcements`, `${CLASS}/extensions`],
+  ...["/teach/submissions/:id", "/teach/regrade", "/teach/regrade/:id"],
 ];
 
 /** Buttons of such forms on the other routes. */
@@ -185,7 +194,7 @@ Deno.test("every route under /teach that takes a form is tested here, or replace
 Deno.test("every form on these routes says what its page showed, or replaces nothing", () =>
   withColleagues(async ({ me }) => {
     await me.send(`${CLASS}/learners/:learner`, GRADE);
-    await me.send(`${CLASS}/extensions`, EXTENSION);
+    await me.send(EXTEND, EXTENSION);
     for (const route of new Set(CLASHES.map(({ route }) => route))) {
       const page = await me.read(route);
       for (
@@ -237,7 +246,7 @@ Deno.test("a form that was refused for a mistake still notices a colleague's cha
   withColleagues(async ({ me, colleague }) => {
     const cases = [
       [`${CLASS}/learners/:learner`, "Set grade", GRADE, { score: "x" }],
-      [`${CLASS}/extensions`, "Give more time", EXTENSION, { days: "0" }],
+      [EXTEND, "Give more time", EXTENSION, { days: "0" }],
       [`${CLASS}/checkoffs/:slug/:learner`, "replaces", { mark: "partly" }, { mark: "" }],
     ] as const;
     for (const [route, form, valid, mistake] of cases) {
@@ -265,7 +274,7 @@ Deno.test("an old page withdraws no grade that it has not shown", () =>
 
 Deno.test("an extension for another exercise does not conflict", () =>
   withColleagues(async ({ me, colleague }) => {
-    const route = `${CLASS}/extensions`;
+    const route = EXTEND;
     const loaded = readFormFields(await me.read(route), "Give more time");
     await colleague.send(route, { ...EXTENSION, slug: "gcounter" });
 

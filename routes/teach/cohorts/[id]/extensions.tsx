@@ -3,18 +3,14 @@ import type { JSX } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
-import {
-  findTicked,
-  NOBODY_CHOSEN,
-  readParamsAsFields,
-  readTicks,
-} from "@/server/classes/actions/action_request.ts";
-import { learnerUrl } from "@/server/classes/actions/action_url.ts";
+import { findTicked, NOBODY_CHOSEN, readTicks } from "@/server/classes/actions/action_request.ts";
+import { actionUrl, learnerUrl } from "@/server/classes/actions/action_url.ts";
 import { runExtendAction } from "@/server/classes/actions/ExtendAction.tsx";
 import { PersonChoice } from "@/server/classes/actions/PersonChoice.tsx";
 import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
 import {
-  isExcuse,
+  findExtension,
+  mayRemoveExtension,
   removeExtension,
   removeExtensionsOfAction,
 } from "@/server/classes/due_times/extensions.ts";
@@ -37,22 +33,33 @@ import { filterPeople } from "@/server/classes/roster/list_people.ts";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
 import type { FieldReader } from "@/server/forms/posted_form.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
+import { markNotificationsRead } from "@/server/notifications/notifications.ts";
 import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
 
 export const handler = define.handlers({
-  /** Lists extensions and excuses. `?learner=ID&exercise=SLUG` fills in the form for more time. */
-  GET: (ctx) => respond(ctx, readParamsAsFields(ctx.url.searchParams), "show"),
+  /** Lists extensions and excuses. */
+  async GET(ctx) {
+    const { learner, mayAssist, services: { db } } = ctx.state;
+    if (mayAssist && ctx.url.searchParams.has("learner")) return ctx.redirect(toActionUrl(ctx));
+    await markNotificationsRead(db, learner!.id, ctx.url.pathname);
+    return page(await loadList(ctx));
+  },
 
-  /** Gives an extension, shows its due times without giving it, or removes one or an excuse. */
+  /** Removes an extension or an excuse. */
   async POST(ctx) {
     const readField = await createFieldReader(ctx.req);
-    if (readField("remove") !== "") return await remove(ctx, readField);
-    return await respond(ctx, readField, readField("deed") === "preview" ? "check" : "save");
+    return await (readField("remove") === "" ? give : remove)(ctx, readField);
   },
 });
+
+/** @deprecated `?learner=ID&exercise=SLUG` is an old link: use `actionUrl`. */
+function toActionUrl({ url: { searchParams }, params }: Context<State>): string {
+  const ticks = searchParams.getAll("learner").map((id) => [`learner-${id}`, "on"]);
+  return actionUrl(params.id, "extend", Object.fromEntries([...searchParams, ...ticks]));
+}
 
 /** Returns the URL of this list with its filter, or with `?from=ID` that of the member's page. */
 function findReturnUrl({ url, params }: Context<State>, saved = ""): string {
@@ -69,15 +76,19 @@ async function remove(ctx: Context<State>, readField: FieldReader) {
   const { db } = ctx.state.services;
   const cohort = await loadCohort(ctx);
   const id = readField("remove");
-  if (!ctx.state.isInstructor && await isExcuse(db, cohort.id, id)) {
-    throw new HttpError(403, "Only an instructor of this class can remove an excuse.");
+  const extension = await findExtension(db, cohort.id, id);
+  if (extension !== undefined && !mayRemoveExtension(ctx.state, extension)) {
+    throw new HttpError(
+      403,
+      "You can remove only the extensions that you gave. Ask an instructor.",
+    );
   }
   const options = { actorId: actorIdOf(ctx), ...readConsent(readField) };
   const removeRows = readField("together") === "" ? removeExtension : removeExtensionsOfAction;
   const lowered = await tryCohortChange(() => removeRows(db, cohort.id, id, options));
   if (lowered === undefined) return ctx.redirect(findReturnUrl(ctx, "yes"), 303);
-  const exercises = await listCohortExerciseEntries(ctx, cohort.id);
-  const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
+  const data = await loadList(ctx);
+  const titles = new Map(data.exercises.map(({ slug, title }) => [slug, title]));
   const question = (
     <form method="post">
       <input type="hidden" name="remove" value={id} />
@@ -85,15 +96,29 @@ async function remove(ctx: Context<State>, readField: FieldReader) {
       <ConfirmLoweredScores scores={lowered} titles={titles} cancelUrl={findReturnUrl(ctx)} />
     </form>
   );
-  return await respond(ctx, readField, "show", question);
+  return page({ ...data, question });
 }
 
-async function respond(
-  ctx: Context<State>,
-  readField: FieldReader,
-  asked: "show" | "check" | "save",
-  question?: JSX.Element,
-) {
+/** @deprecated Post the action "extend" to `people/actions`. */
+async function give(ctx: Context<State>, readField: FieldReader) {
+  const data = await loadList(ctx);
+  const { people } = data;
+  const chosen = readField("everybody") === "" ? findTicked(people, readTicks(readField)) : people;
+  if (chosen.length === 0) throw new HttpError(422, NOBODY_CHOSEN);
+  const request = { ...data, ctx, readField, chosen, others: [], returnUrl: findReturnUrl(ctx) };
+  const step = readField("deed") === "preview" ? "check" : "save";
+  const outcome = await runExtendAction({ ...request, step });
+  if (typeof outcome === "number") return ctx.redirect(findReturnUrl(ctx, "yes"), 303);
+  const question = (
+    <form method="post" class="mt-6 grid max-w-2xl grid-cols-1 gap-5">
+      <PersonChoice {...request} error={undefined} />
+      {outcome.fields}
+    </form>
+  );
+  return page({ ...data, question }, { status: outcome.hasErrors ? 422 : 200 });
+}
+
+async function loadList(ctx: Context<State>) {
   const { db } = ctx.state.services;
   const { searchParams } = ctx.url;
   const cohort = await loadCohort(ctx);
@@ -102,28 +127,11 @@ async function respond(
   const filter = await readSectionFilter(db, cohort.id, searchParams);
   const people = filterPeople(await listEverybody(db, cohort.id), search)
     .filter(({ section }) => filter.section === undefined || section === filter.section);
-  const isNew = asked === "show";
-  const ticks = isNew ? new Set(searchParams.getAll("learner")) : readTicks(readField);
-  const chosen = readField("everybody") === "" ? findTicked(people, ticks) : people;
-  const error = !isNew && chosen.length === 0 ? NOBODY_CHOSEN : undefined;
-  const choice = { chosen, others: chosen.length === 0 ? people : [], error };
-  const request = { ctx, cohort, exercises, readField, ...choice, returnUrl: findReturnUrl(ctx) };
-  const outcome = await runExtendAction({ ...request, step: error ? "check" : asked });
-  if (typeof outcome === "number") return ctx.redirect(findReturnUrl(ctx, "yes"), 303);
-  const form = ctx.state.mayAssist && people.length > 0 && (
-    <details open={!isNew || chosen.length > 0} class="mt-6">
-      <summary class="font-medium text-accent hover:underline">New extension</summary>
-      <form method="post" class="mt-4 grid grid-cols-1 gap-5">
-        <PersonChoice {...choice} />
-        {outcome.fields}
-      </form>
-    </details>
-  );
   const list = await listExtensionPage(db, cohort.id, people, Number(searchParams.get("page")));
   const schedule = await readSchedule(db, cohort.id);
   const isSaved = ctx.req.method === "GET" && searchParams.has("saved");
-  const data = { cohort, exercises, search, filter, question, form, list, schedule, isSaved };
-  return page(data, { status: !isNew && (error || outcome.hasErrors) ? 422 : 200 });
+  const question = null as JSX.Element | null;
+  return { cohort, exercises, search, filter, people, question, list, schedule, isSaved };
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
@@ -146,7 +154,9 @@ export default define.page<typeof handler>(({ data, state }) => {
         <Button kind="secondary">Find</Button>
       </form>
       <div class="max-w-3xl">
-        {data.form}
+        {state.mayAssist && (
+          <p class="mt-4 text-muted">To give more time, tick names on "People".</p>
+        )}
         {list.rows.length === 0 && (
           <p class="mt-6 text-muted">
             {`Nobody ${
