@@ -54,8 +54,11 @@ function ClassItem(
       </strong>{" "}
       keeps you on its class list as{" "}
       <bdi>
-        {[name, email, studentNumber, section && `section “${section}”`].filter(Boolean).join(", ")}
-      </bdi>, with a note that you deleted your data.
+        {[name, email, section && `section “${section}”`].filter(Boolean).join(", ")}
+      </bdi>
+      {`, with ${
+        studentNumber ? "your student number and " : ""
+      }a note that you deleted your data.`}
       {grades.length > 0 &&
         ` Grades that staff set by hand stay there with their reasons, and count again if you return: ${
           scores.join(", ")

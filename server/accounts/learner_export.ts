@@ -1,6 +1,7 @@
 import { readLearnerRecord } from "./learner_record.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findHiddenNamesRule } from "@/server/classes/cohort_rules.ts";
+import { hidePrivateDetails } from "@/server/classes/roster/private_details.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import {
   type PublicSubmission,
@@ -12,20 +13,32 @@ export interface ExportSources {
   readonly grading: Pick<GradingService, "submission">;
 }
 
+/** Tables with data that is private to the learner, such as sign-in methods. */
+const TABLES_NOT_FOR_STAFF = [
+  "tokens",
+  "passwords",
+  "passkeys",
+  "identities",
+  "reset_links",
+  "sessions",
+  "audit",
+];
+
 /**
- * Writes everything stored about a learner that they may see. Reads submissions one by one, since
- * they can be many and long.
- *
- * @param except tables to leave out.
+ * Writes everything stored about a learner that the reader may see. Reads submissions one by one,
+ * since they can be many and long.
  */
 export async function writeLearnerExport(
   sources: ExportSources,
   learnerId: string,
-  except: readonly string[] = [],
+  reader: "learner" | "staff" = "learner",
 ): Promise<AsyncIterable<string>> {
-  const { tables, ...rest } = await createExportHead(sources, learnerId);
-  const exportedTables = Object.entries(tables).filter(([name]) => !except.includes(name));
-  const head = JSON.stringify({ ...rest, tables: Object.fromEntries(exportedTables) }, null, 2);
+  const record = await readLearnerRecord(sources.db, learnerId);
+  const tables = reader === "learner" ? hidePrivateDetails(record) : Object.fromEntries(
+    Object.entries(record).filter(([name]) => !TABLES_NOT_FOR_STAFF.includes(name)),
+  );
+  const exportedAt = new Date().toISOString();
+  const head = JSON.stringify({ version: 1, exportedAt, tables }, null, 2);
   return (async function* () {
     yield `${head.replace(/\n\}$/, "")},\n  "submissions": [`;
     let separator = "\n";
@@ -35,11 +48,6 @@ export async function writeLearnerExport(
     }
     yield "\n  ]\n}\n";
   })();
-}
-
-async function createExportHead({ db }: ExportSources, learnerId: string) {
-  const tables = await readLearnerRecord(db, learnerId);
-  return { version: 1, exportedAt: new Date().toISOString(), tables } as const;
 }
 
 async function* listPublicSubmissions(

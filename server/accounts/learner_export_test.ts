@@ -22,11 +22,11 @@ Deno.test("writeLearnerExport() writes one JSON object with all stored data, the
     const sources = { db, grading: { submission } };
 
     const pieces = await Array.fromAsync(await writeLearnerExport(sources, "ada"));
-    const without = await Array.fromAsync(await writeLearnerExport(sources, "ada", ["learners"]));
+    const forStaff = await Array.fromAsync(await writeLearnerExport(sources, "ada", "staff"));
 
     const { version, tables, submissions } = JSON.parse(pieces.join(""));
-    const { learners: _, ...others } = tables;
-    assert.deepEqual(JSON.parse(without.join("")).tables, others);
+    const { learners, passwords } = JSON.parse(forStaff.join("")).tables;
+    assert.deepEqual([learners, passwords, tables.passwords], [tables.learners, undefined, []]);
     assert.equal(version, 1);
     assert.equal(tables.learners[0].id, "ada");
     assert.deepEqual(submissions.map(({ id }: Submission) => id), ["s4", "s1"]);

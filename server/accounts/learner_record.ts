@@ -75,6 +75,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
       "reason",
       "created_at",
       "withdrawn_at",
+      "hides_reason",
     ],
   },
   checkoffs: {
@@ -92,6 +93,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
       "reason",
       "created_at",
       "is_excuse",
+      "hides_reason",
     ],
   },
   notifications: {

@@ -1,7 +1,7 @@
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { listCheckoffs } from "./checkoffs/checkoffs.ts";
 import { type CohortRule, listCohortRules } from "./cohort_rules.ts";
-import { describeExcuse } from "./cohort_notes.ts";
+import { describeExcuse, nameWithSection } from "./cohort_notes.ts";
 import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { listActiveManualGrades } from "./grades/manual_grades.ts";
@@ -106,7 +106,7 @@ export function compareAssignments(one: Assignment, other: Assignment): number {
 }
 
 /**
- * Returns the names of a learner's cohorts that are not archived.
+ * Returns the names of a learner's cohorts that are not archived, with their section in each.
  *
  * @param assignments the learner's own. A test student has them without being a member.
  */
@@ -119,7 +119,7 @@ export async function listCohortNames(
     .innerJoin("cohorts", "cohorts.id", "memberships.cohort_id")
     .where("memberships.learner_id", "=", learnerId)
     .where("cohorts.archived_at", "is", null)
-    .select("cohorts.name as cohortName")
+    .select(["cohorts.name as cohortName", "memberships.section"])
     .execute();
-  return [...new Set([...cohorts, ...assignments].map(({ cohortName }) => cohortName))].toSorted();
+  return [...new Set((cohorts.length > 0 ? cohorts : assignments).map(nameWithSection))].toSorted();
 }

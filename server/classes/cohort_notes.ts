@@ -10,6 +10,7 @@ import {
   type UncountedSubmission,
 } from "./grades/uncounted_submissions.ts";
 import { type ClassScore, listClassScores } from "./grades/class_scores.ts";
+import { toShownReason } from "./roster/private_details.ts";
 
 /**
  * Describes when an exercise opens and is due in each of the learner's cohorts, and how late work
@@ -29,7 +30,8 @@ export async function readCohortNotes(
   ]);
   const uncounted = rules.length === 0 ? [] : await listUncountedSubmissions(db, learnerId, slug);
   const notes = rules.map((rule): CohortNote => {
-    const { cohortId, cohortName: cohort, excuse } = rule;
+    const { cohortId, excuse } = rule;
+    const cohort = nameWithSection(rule);
     const openedAt = findOpening(rule);
     if (excuse !== null) {
       return {
@@ -52,8 +54,17 @@ export async function readCohortNotes(
       sentences.length > 0 || checkoff !== undefined
     ),
     grades: manualGrades.filter((grade) => grade.slug === slug)
-      .map(({ cohort, state, score, reason }) => ({ cohort, state, score, reason })),
+      .map(({ cohort, state, score, ...grade }) => (
+        { cohort, state, score, reason: toShownReason(grade) }
+      )),
   };
+}
+
+/** Names a learner's class and section: "CS 451 (Lab 2)". */
+export function nameWithSection(
+  { cohortName, section }: { readonly cohortName: string; readonly section?: string | null },
+): string {
+  return section ? `${cohortName} (${section})` : cohortName;
 }
 
 export function describeExcuse(reason: string): string {
@@ -72,13 +83,14 @@ function describeTimes(rule: CohortRule): string[] {
     percent: `Each started day after that reduces the score by ${latePercent}%.`,
     refuse: "Later submissions are refused.",
   }[lateRule];
+  const reasons = withoutPeriod(extensionReasons.filter(Boolean).join("; "));
   return [
     ...opensAt === null ? [] : [`open from ${formatInTimeZone(opensAt, timeZone)}.`],
     ...dueAt === null ? [] : [
       `${opensAt === null ? "due" : "Due"} ${formatInTimeZone(dueAt, timeZone)}.`,
       ...extensionReasons.length === 0
         ? []
-        : [`This is your own due time: ${withoutPeriod(extensionReasons.join("; "))}.`],
+        : [`This is your own due time${reasons && `: ${reasons}`}.`],
       lateRuleText,
       ...closesAt === null || lateRule === "refuse"
         ? []

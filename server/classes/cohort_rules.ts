@@ -11,6 +11,7 @@ import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { readSchedule } from "./due_times/schedule.ts";
+import { toShownReason } from "./roster/private_details.ts";
 
 /**
  * Describes when an exercise opens and is due in one of the learner's cohorts, and how late work
@@ -19,6 +20,7 @@ import { readSchedule } from "./due_times/schedule.ts";
 export interface CohortRule {
   readonly cohortId: string;
   readonly cohortName: string;
+  readonly section: string | null;
   readonly slug: string;
   readonly timeZone: string;
   readonly opensAt: string | null;
@@ -28,7 +30,7 @@ export interface CohortRule {
   readonly lastSectionDueAt: string | null;
   /** The last minute in which the learner may submit; null if there is none. */
   readonly closesAt: string | null;
-  /** The reason why the learner is excused; null if they are not. */
+  /** The reason why the learner is excused, as they may see it; null if they are not. */
   readonly excuse: string | null;
   /** Reasons of the extensions, if it is due later for the learner than for their section. */
   readonly extensionReasons: readonly string[];
@@ -77,14 +79,16 @@ export async function listCohortRules(
   const rules: CohortRule[] = [];
   for (const [cohortId, exercises] of Map.groupBy(rows, (row) => row.cohortId)) {
     const schedule = await readSchedule(db, cohortId, [learnerId]);
-    const extensions = await listExtensions(db, { cohortId, learnerId });
+    const section = schedule.sectionOf(learnerId);
+    const extensions = (await listExtensions(db, { cohortId, learnerId }))
+      .map((each) => ({ ...each, reason: toShownReason(each) }));
     for (const rule of exercises) {
       const own = extensions.filter(({ slug }) => slug === "" || slug === rule.slug);
       const dueAt = schedule.dueTimeOf(learnerId, rule.slug);
-      const isExtended =
-        dueAt !== schedule.sectionDueTime(schedule.sectionOf(learnerId), rule.slug);
+      const isExtended = dueAt !== schedule.sectionDueTime(section, rule.slug);
       rules.push({
         ...rule,
+        section,
         dueAt,
         lastSectionDueAt: schedule.lastSectionDueTime(rule.slug),
         closesAt: schedule.closingTimeOf(learnerId, rule.slug),

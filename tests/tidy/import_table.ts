@@ -101,6 +101,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "roster/match_people.ts",
     "roster/members.ts",
     "roster/pick_roster_name.ts",
+    "roster/private_details.ts",
     "roster/roster.ts",
     "roster/roster_entries.ts",
     "roster/staff_members.ts",

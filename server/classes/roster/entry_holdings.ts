@@ -38,7 +38,7 @@ export async function leaveHoldingsToAccount(
 ): Promise<void> {
   await leaveExtensionsToAccount(transaction, cohortId, person);
   const { entryId, learnerId } = person;
-  await transaction.updateTable("overrides").set({ learner_id: learnerId })
+  await transaction.updateTable("overrides").set({ learner_id: learnerId, hides_reason: 1 })
     .where("entry_id", "=", entryId).where("learner_id", "is", null).execute();
   await transaction.updateTable("overrides").set({ entry_id: null })
     .where("entry_id", "=", entryId).where("learner_id", "is not", null).execute();

@@ -6,17 +6,6 @@ import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
 
-/** Tables with data that is private to the learner, such as sign-in methods. */
-const TABLES_NOT_FOR_STAFF = [
-  "tokens",
-  "passwords",
-  "passkeys",
-  "identities",
-  "reset_links",
-  "sessions",
-  "audit",
-];
-
 export const handler = define.handlers({
   /** Downloads a member's work, grades and comments. Recorded in the audit log. */
   async GET(ctx) {
@@ -33,7 +22,7 @@ export const handler = define.handlers({
       detail: { cohort: cohort.id },
     });
     const textStream = ReadableStream.from(
-      await writeLearnerExport(services, learner, TABLES_NOT_FOR_STAFF),
+      await writeLearnerExport(services, learner, "staff"),
     );
     return createDownloadResponse(textStream.pipeThrough(new TextEncoderStream()), {
       name: "learner-record.json",
