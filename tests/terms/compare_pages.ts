@@ -189,8 +189,9 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   );
   assertSameRows(
     `The page of ${student.nickname} for ${slug}`,
-    (found ?? []).map((each) => [each]),
-    [...expected, ...byHand].map((each) => [each]),
+    (found ?? []).flatMap((each) => maskReason(account, each, "site") || []).map((each) => [each]),
+    [...expected, ...byHand].flatMap((each) => maskReason(account, each, "model") || [])
+      .map((each) => [each]),
   );
   const isStaff = account.kind === "platform" &&
     term.courses.some(({ staff }) => staff.has(student));
@@ -199,6 +200,13 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   assert.equal(text.includes("See our solution"), isOpen, `${what}: the model says ${isOpen}`);
   const { status } = await send(student.browser, `/exercises/${slug}/solution`);
   assert.equal(status, isOpen ? 200 : 403, `${what}: the site answers ${status}`);
+}
+
+/** Blanks a reason that the site must hide, and on both sides one that it may hide. */
+function maskReason(account: Account, text: string, side: "site" | "model"): string {
+  if (!text.startsWith("Reason")) return text;
+  const isAddressed = account.addressed?.some(({ reason }) => reason === text);
+  return (isAddressed ? account.wasRematched : side === "model") ? "" : text;
 }
 
 /** Lists the parts of the notes that an exercise's page has about a cohort. */
@@ -236,8 +244,12 @@ export async function compareOwnExport(term: Term, student: Student): Promise<vo
     assertSameRows(what, [[rowsOf("memberships")[0].section]], [[sectionOf(cohort, person)]]);
     assertSameRows(
       what,
-      rowsOf("extensions").map(({ reason, is_excuse }) => [reason, !!is_excuse]),
-      extensionsOf(cohort, person).map(({ reason, excusedAtMs }) => [reason, !!excusedAtMs]),
+      rowsOf("extensions").map((
+        { reason, is_excuse },
+      ) => [maskReason(account, reason, "site"), !!is_excuse]),
+      extensionsOf(cohort, person).map((
+        { reason, excusedAtMs },
+      ) => [maskReason(account, reason, "model"), !!excusedAtMs]),
     );
   }
 }

@@ -38,6 +38,10 @@ export interface Account {
   /** Set if it has a password. */
   signInEmail?: string;
   mergedInto?: Account;
+  /** The extensions that it was given as a member. It may read no other reason. */
+  addressed?: Extension[];
+  /** True if a merge or separation may have replaced some of these with a roster entry's copy. */
+  wasRematched?: boolean;
 }
 
 export interface Extension {
@@ -106,6 +110,7 @@ export interface Cohort {
   onlyLanguage?: { readonly name: Language; readonly sinceMs: number };
   readonly solutionRule: SolutionRule;
   isArchived: boolean;
+  archivedAtMs?: number;
   entries: Entry[];
   /** In the order of joining. */
   readonly members: Map<Account, Membership>;
@@ -150,6 +155,7 @@ export function addExtension({ extensions }: Cohort, people: readonly Person[], 
   for (const owner of people.map(({ entry, account }) => entry ?? account!)) {
     extensions.set(owner, [...extensions.get(owner) ?? [], added]);
   }
+  for (const { account } of people) if (account) (account.addressed ??= []).push(added);
 }
 
 /** A merge can leave several. The newest is first. */
@@ -160,6 +166,38 @@ export function excusesOf(cohort: Cohort, person: Person, slug: Slug): Extension
 
 export function sectionOf({ members }: Cohort, { entry, account }: Person): string {
   return (entry ?? members.get(account!))?.section ?? "";
+}
+
+/**
+ * Runs a change of sections, which returns the people whose section it names. A section that it
+ * renames keeps its times.
+ */
+export function changeSections(cohort: Cohort, change: () => readonly Person[]): void {
+  const before = listPeople(cohort).map((each) => ({ ...each, name: sectionOf(cohort, each) }));
+  const moves = change().flatMap(({ entry, account }) => {
+    const rows = before.filter((each) =>
+      (entry && each.entry === entry) || (account && each.account === account)
+    );
+    const to = sectionOf(cohort, { entry, account });
+    return rows.length === 0 ? [] : { from: rows.find(({ name }) => name)?.name, to };
+  });
+  const sizeOf = (section: string) => before.filter(({ name }) => name === section).length;
+  const newNames = new Set(moves.map(({ to }) => to));
+  const dropped = new Set(before.map(({ name }) => name).filter(Boolean)).difference(newNames);
+  const times = SLUGS.map((slug) => cohort.times[slug].sections);
+  const renamed = [...newNames].flatMap((to) => {
+    if (to === "" || sizeOf(to) > 0 || times.some((each) => each[to])) return [];
+    const sources = [...dropped].filter((from) =>
+      moves.filter((move) => move.from === from && move.to === to).length >= sizeOf(from) / 2
+    );
+    if (sources.length !== 1) return [];
+    for (const each of times) each[to] = each[sources[0]];
+    return sources;
+  });
+  const used = listPeople(cohort).map((each) => sectionOf(cohort, each));
+  for (const name of renamed.filter((each) => !used.includes(each))) {
+    for (const each of times) delete each[name];
+  }
 }
 
 export function sectionTimeOf(cohort: Cohort, person: Person, slug: Slug): number | null {
@@ -249,10 +287,10 @@ export function earnedStandingOf(cohort: Cohort, person: Person, slug: Slug): St
 
 /**
  * A rule about languages spares earlier submissions, and no others, however they came in. So does an
- * opened solution, but joining a class gives a fresh start.
+ * opened solution, but joining a class gives a fresh start. An archived class counts no new work.
  */
 export function countedSubmissionsOf(
-  { onlyLanguage, members }: Cohort,
+  { onlyLanguage, members, archivedAtMs = Infinity }: Cohort,
   account: Account | undefined,
   slug: Slug,
 ): Submission[] {
@@ -262,7 +300,7 @@ export function countedSubmissionsOf(
       each.slug === slug && each.atMs < atMs && wasMember(each.atMs) === wasMember(atMs)
     );
   return (account?.submissions ?? []).filter((each) =>
-    each.slug === slug && !knewSolution(each.atMs) &&
+    each.slug === slug && each.atMs <= archivedAtMs && !knewSolution(each.atMs) &&
     (!onlyLanguage || each.language === onlyLanguage.name || each.atMs < onlyLanguage.sinceMs)
   );
 }

@@ -1,6 +1,7 @@
 /** The model's rules for telling people apart, and for correcting that by hand. */
 import {
   type Account,
+  changeSections,
   type Cohort,
   type Entry,
   extensionsOf,
@@ -68,6 +69,17 @@ export function findEntryOf(cohort: Cohort, identity: Identity, account?: Accoun
 
 /** An instructor imports a list. It adds people and fills in data, and removes nobody. */
 export function importList(cohort: Cohort, list: readonly Omit<Entry, "account">[]): void {
+  changeSections(
+    cohort,
+    () =>
+      storeList(cohort, list).filter((_, index) => list[index].section).map((entry) => ({
+        entry,
+        account: entry.account,
+      })),
+  );
+}
+
+function storeList(cohort: Cohort, list: readonly Omit<Entry, "account">[]): Entry[] {
   const known = match(
     list,
     cohort.entries,
@@ -95,6 +107,7 @@ export function importList(cohort: Cohort, list: readonly Omit<Entry, "account">
   for (const [entry, { account }] of matchUnlessSeparated(free, unlisted)) {
     if (imported.includes(entry)) giveEntry(cohort, entry, account);
   }
+  return imported;
 }
 
 /** A member who would get back the entry that was taken from them chooses after all others. */
@@ -204,6 +217,8 @@ function withdrawLowerGrade(cohort: Cohort, people: readonly Person[], slug: Slu
 
 export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: Account): void {
   from.mergedInto = into;
+  into.wasRematched = true;
+  (into.addressed ??= []).push(...from.addressed ?? []);
   into.submissions.push(...from.submissions);
   into.openings.push(...from.openings);
   for (const cohort of cohorts) {
@@ -252,6 +267,7 @@ export function separate(cohort: Cohort, { entry, account }: Required<Person>): 
   giveEntry(cohort, entry, undefined);
   const membership = cohort.members.get(account)!;
   membership.separatedFrom = entry;
+  account.wasRematched = true;
   if (membership.email === entry.email) membership.email = null;
 }
 

@@ -36,9 +36,10 @@ const importRoster: Step = async (term, choose) => {
     ({ name, number }) => ({ name, email: null, number }),
     ({ nickname }) => ({ name: nickname, email: null, number: null }),
   ]);
+  const sections = choose([SECTIONS, SECTIONS, SECTIONS.map((name) => `CS 451 ${name}`)]);
   const list = students.map((each) => ({
     ...toRow(each),
-    section: choose([...SECTIONS, undefined]),
+    section: choose([...sections, undefined]),
   }));
   const agrees = choose([true, true, false]);
   const lines = list.map(({ name, email, number, section }) =>
@@ -194,6 +195,7 @@ const archive: Step = async (term, choose) => {
   const archived = term.cohorts.filter(({ isArchived }) => isArchived);
   const cohort = choose(archived.length > 0 ? archived : term.cohorts);
   cohort.isArchived = !cohort.isArchived;
+  cohort.archivedAtMs = cohort.isArchived ? Date.now() : undefined;
   term.story.push(`The instructor ${cohort.isArchived ? "archives" : "restores"} ${cohort.name}.`);
   const deed = cohort.isArchived ? "archive" : "unarchive";
   await post(term.instructor, `${pathOf(cohort)}/settings`, { deed });

@@ -5,13 +5,16 @@ import { timeOn, toFieldText } from "./calendar.ts";
 import { STEP_MS, submitAs } from "./grade_steps.ts";
 import {
   addExtension,
+  changeSections,
   type Cohort,
+  dueTimeOf,
   excusesOf,
   hasDoubles,
   listCohortsAtStake,
   listPeople,
   maySeeSolution,
   type Person,
+  sectionOf,
   SECTIONS,
   type Slug,
   SLUGS,
@@ -57,8 +60,32 @@ const moveToSection: Step = async (term, choose) => {
   };
   const consent = await postAndDecide(term, path, edited, agrees);
   if (consent === undefined) return;
-  (person.entry ?? cohort.members.get(person.account!)!).section = section || undefined;
+  setSection(cohort, [person], section);
   return consent;
+};
+
+function setSection(cohort: Cohort, people: readonly Person[], section: string): void {
+  changeSections(cohort, () => {
+    for (const { entry, account } of people) {
+      (entry ?? cohort.members.get(account!)!).section = section || undefined;
+    }
+    return listPeople(cohort);
+  });
+}
+
+/** A whole section gets a new name. That changes no due time, so the site asks nothing. */
+const renameSection: Step = async (term, choose) => {
+  const cohort = choose(term.cohorts);
+  const sections = Map.groupBy(listPeople(cohort), (each) => sectionOf(cohort, each));
+  const [section, people] = choose([...sections].filter(([name]) => name !== ""));
+  const name = `Group ${term.story.length}`;
+  term.story.push(`In ${cohort.name}, ${section} is now called ${name}.`);
+  const listTimes = () => SLUGS.map((slug) => people.map((each) => dueTimeOf(cohort, each, slug)));
+  const times = listTimes();
+  const { path, fields } = await openAction(term, cohort, people, "section");
+  await post(term.instructor, path, { ...fields, "new-section": name });
+  setSection(cohort, people, name);
+  assert.deepEqual(listTimes(), times);
 };
 
 const moveSectionTime: Step = async (term, choose) => {
@@ -133,6 +160,7 @@ const openSolution: Step = async (term, choose) => {
 
 export const SCHEDULE_STEPS = {
   moveToSection,
+  renameSection,
   moveSectionTime,
   excuse,
   changeLastDay,
