@@ -180,7 +180,7 @@ function learnerUrl(
 const CELL_CLASS = "whitespace-nowrap px-3 py-1.5 tabular-nums";
 
 function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
-  const { id, name, details, section, hasJoined, urgentSlug = "" } = row;
+  const { id, name, details, section, hasJoined } = row;
   const key = row.entryId ?? id;
   return (
     <tr id={key} class="border-b border-line last:border-0">
@@ -205,14 +205,7 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
           </div>
         </div>
       </th>
-      {showsReasons(view.asked) && (
-        <td class="min-w-[11rem] px-3 py-1.5 sm:min-w-[13rem]">
-          {view.exercises.find(({ slug }) => slug === urgentSlug)?.title}
-          <span class="block text-xs text-muted">
-            {row.needsHelp[urgentSlug] ?? row.behind[urgentSlug]}
-          </span>
-        </td>
-      )}
+      {showsReasons(view.asked) && <UrgentCell row={row} view={view} />}
       {view.sections.length > 0 && (
         <td
           title={section ?? ""}
@@ -247,5 +240,15 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
         </td>
       )}
     </tr>
+  );
+}
+
+function UrgentCell({ row, view }: { row: MatrixRow; view: MatrixView }) {
+  const { urgentSlug = "", needsHelp, behind } = row;
+  return (
+    <td class="min-w-[11rem] px-3 py-1.5 sm:min-w-[13rem]">
+      {view.exercises.find(({ slug }) => slug === urgentSlug)?.title}
+      <span class="block text-xs text-muted">{needsHelp[urgentSlug] ?? behind[urgentSlug]}</span>
+    </td>
   );
 }
