@@ -32,9 +32,11 @@ export const handler = define.handlers({
       LAUNCH_FAILED_MESSAGE,
       () => launches.finishSignIn(readField("id_token"), readField("state")),
     );
-    const { learner, path, exercise, mayAddLinks } = await admitLtiLaunch(ctx, launch);
+    const { learner, path, exercise } = await admitLtiLaunch(ctx, launch);
     if (launch.deepLinking !== undefined) {
-      if (!mayAddLinks) throw new HttpError(403, "Only the course's staff can add links to it.");
+      if (!launch.mayAddLinks) {
+        throw new HttpError(403, "Only the course's staff can add links to it.");
+      }
       const links = await convertPlatformErrors(
         ctx,
         LAUNCH_FAILED_MESSAGE,

@@ -4,7 +4,6 @@ import { StaffNav } from "@/components/StaffNav.tsx";
 import {
   addPlatform,
   findPlatform,
-  findPlatformById,
   listPlatforms,
   removePlatform,
 } from "@/server/lti/platforms.ts";
@@ -12,7 +11,6 @@ import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import {
-  EMPTY_PLATFORM_DRAFT,
   type PlatformDraft,
   PlatformForm,
   readPlatformForm,
@@ -65,7 +63,10 @@ export const handler = define.handlers({
         await saveForm(db, {
           ...form,
           list: async (db) =>
-            toReplacedPlatform(await findPlatformById(db, readField("id")), undefined),
+            toReplacedPlatform(
+              (await listPlatforms(db)).find(({ id }) => id === readField("id")),
+              undefined,
+            ),
           save: (db) => removePlatform(db, readField("id"), actorIdOf(ctx)),
         });
         break;
@@ -106,10 +107,9 @@ export default define.page<typeof handler>(({ data, state }) => {
             <PlatformList platforms={platforms} />
             <RegistrationLink link={link} />
             <PlatformForm
-              draft={draft ?? EMPTY_PLATFORM_DRAFT}
+              draft={draft}
               seen={data.seen ?? toSeenPlatforms(platforms)}
               urls={urls}
-              isOpen={draft !== undefined}
             />
           </div>
         )

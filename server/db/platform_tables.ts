@@ -73,13 +73,17 @@ export interface CourseTable {
   active_at: string | null;
   /** What staff have been notified of: see `listNotices`. Null if nothing needs them. */
   notices: string | null;
+  /** Number of scores that were held or had failed when the site last planned the course. */
+  waiting_count: Generated<number>;
+  /** Time at which the course got its cohort. Earlier work may be from another term. */
+  linked_at: Generated<string>;
 }
 
 /**
- * A surprise in a course. After a "reset", all changes to its gradebook wait for approval. After an
- * "upgrade", or if there are "many", only those without new work do.
+ * A surprise in a course. After a "reset", or while it is "quiet", all changes to its gradebook wait
+ * for approval. After an "upgrade", only those without new work do.
  */
-export type CourseHold = "reset" | "upgrade" | "many";
+export type CourseHold = "reset" | "quiet" | "upgrade";
 
 /**
  * A person's role in a course.
@@ -101,6 +105,8 @@ export interface CoursePersonTable {
   course_id: string;
   learner_id: string;
   role: CourseRole;
+  /** Address from the last launch, for staff only. A student's is on the roster. */
+  email: string | null;
 }
 
 /** A column of a course's gradebook. An exercise can have several. */

@@ -4,7 +4,6 @@ import { sortByName } from "@/server/people/compare_names.ts";
 import { type CellGroup, formatValue, nameColumn, REASON_TEXTS } from "./cell_groups.ts";
 import type { CohortCourse } from "./courses.ts";
 import { nameCells } from "./decisions.ts";
-import { hasNewScore } from "./gradebook_report.ts";
 import { isUnreadable } from "./line_items.ts";
 import { findReason, mayHideEntries, type PlannedCell } from "./plan_cells.ts";
 
@@ -56,20 +55,16 @@ export function CellGroupForm(
   const hasColumn = cells.some(({ column }) => column !== undefined);
   const send = error ? { compare: "Try again now" } : { replace: "Send Truthlab’s score" };
   const labels = {
+    ...(cause === "reset" || cause === "quiet") && { resume: "Same term: resume sending" },
     ...(error || hasColumn) && send,
     ...hasColumn && { keep: "Keep gradebook’s value" },
-    ...(cause === "reset" || cause === "quiet") && { resume: "Same term: resume sending" },
   };
   return (
-    <GradebookBox
-      course={course}
-      title={title}
-      isCalm={cause === "kept" && !cells.some(hasNewScore)}
-    >
+    <GradebookBox course={course} title={title} isCalm={cause === "kept"}>
       <input type="hidden" name="hold" value={cause} />
       <p>{explanation} {describeLimit(course, group)}</p>
       {error && <p class="text-sm text-muted">{error}</p>}
-      {cells.length > 1 && (
+      {cells.length > 1 && cause !== "archived" && (
         <label class="flex items-center gap-3 px-1 font-medium">
           <input type="checkbox" name={nameCells(cells)} class="h-4 w-4" />
           All {cells.length.toLocaleString("en")}
@@ -81,7 +76,7 @@ export function CellGroupForm(
           <CellRow key={nameCells([cell])} {...props} cell={cell} isOnly={cells.length === 1} />
         ))}
       </ul>
-      <Deeds labels={labels} />
+      {cause !== "archived" && <Deeds labels={labels} />}
     </GradebookBox>
   );
 }
@@ -89,7 +84,7 @@ export function CellGroupForm(
 /** Returns what staff should know before they send the scores of a group. */
 function describeLimit(course: CohortCourse, { cause, cells }: CellGroup): string {
   if (cause === "failed") return "Truthlab tries again by itself, at least once an hour.";
-  if (cause === "hidden entries") return "";
+  if (cause === "hidden entries" || cause === "archived") return "";
   if (cells.some((cell) => mayHideEntries(course, cell))) {
     return "A score can overwrite an entry that Truthlab cannot see, such as “Excused”.";
   }
@@ -103,13 +98,13 @@ function CellRow(
 ) {
   const { learnerId, slug, plan, column, sent } = cell;
   const score = sent.decision === "restore" ? formatValue(sent.decided_score) : cell.score;
-  const isHeld = plan !== "differs" && plan !== "kept";
+  const isHeld = plan !== "differs" && sent.decision !== "keep";
   const path = `/teach/cohorts/${course.cohort_id}/learners/${learnerId}`;
   const state = { name: nameCells([cell]), checked: isOnly, disabled: column === undefined };
   return (
     <li>
       <label class="flex gap-3 px-1 py-2">
-        <input type="checkbox" {...state} class="mt-1 h-4 w-4 shrink-0" />
+        {!course.archivedAt && <input type="checkbox" {...state} class="mt-1 h-4 w-4 shrink-0" />}
         <span class="min-w-0">
           <a href={path} class="text-accent underline underline-offset-4">
             <bdi>{nameOf(learnerId)}</bdi>
@@ -117,7 +112,6 @@ function CellRow(
           <span class="block tabular-nums text-muted">
             {`Gradebook: ${describeFound(cell)}. Truthlab: ${score ?? "no score"}. `}
             {(isHeld || cell.isAutomatic || cell.isExcused) && `${REASON_TEXTS[findReason(cell)]}.`}
-            {hasNewScore(cell) && <strong class="text-ink">New since you decided.</strong>}
           </span>
         </span>
       </label>

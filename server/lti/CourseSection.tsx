@@ -4,12 +4,8 @@ import { SelectField } from "@/components/Field.tsx";
 import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
 import { listCohorts, type StoredCohort } from "@/server/classes/cohorts.ts";
 import type { Database } from "@/server/db/schema.ts";
-import {
-  changeGradebookSettings,
-  type CohortCourse,
-  listCourses,
-  moveCoursesToCohort,
-} from "./courses.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
+import { type CohortCourse, listCourses, touchCourse } from "./courses.ts";
 import { submitGradebookForm } from "./decisions.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { LtiContext } from "./platform_context.ts";
@@ -84,7 +80,15 @@ export async function moveCoursesToOtherCohort(
     },
     async save(transaction, moved) {
       if (Object.keys(moved).length === 0) return;
-      await moveCoursesToCohort(transaction, cohortId, newCohortId, actorIdOf(ctx));
+      await transaction.updateTable("courses").where("cohort_id", "=", cohortId)
+        .set({ cohort_id: newCohortId, linked_at: new Date().toISOString() })
+        .set({ hold: null, active_at: null, notices: null }).execute();
+      const entry = {
+        actorId: actorIdOf(ctx),
+        action: "cohort.course",
+        subject: cohortId,
+      } as const;
+      await recordAudit(transaction, { ...entry, detail: { from: cohortId, to: newCohortId } });
     },
   });
   return `/teach/cohorts/${newCohortId}`;
@@ -117,11 +121,20 @@ export async function changeCourseGradebook(
         typed: toSwitchText(readField(name) !== ""),
       }));
     },
-    save: (transaction, { columns, zeros }) =>
-      changeGradebookSettings(transaction, course, {
-        makesColumns: columns === toSwitchText(true),
-        sendsZeros: zeros === toSwitchText(true),
-      }, actorIdOf(ctx)),
+    async save(transaction, { columns, zeros }) {
+      const [makesColumns, sendsZeros] = [columns, zeros].map((each) =>
+        each === toSwitchText(true)
+      );
+      const settings = { makes_columns: Number(makesColumns), sends_zeros: Number(sendsZeros) };
+      await touchCourse(transaction, course.id, settings);
+      const entry = {
+        actorId: actorIdOf(ctx),
+        action: "cohort.change",
+        subject: cohortId,
+      } as const;
+      const detail = { course: course.title, makesColumns, sendsZeros };
+      await recordAudit(transaction, { ...entry, detail });
+    },
   });
 }
 
@@ -177,7 +190,8 @@ function listGradebookSettings(course: CohortCourse) {
       name: "columns",
       isOn: course.makes_columns === 1,
       label: "Add a column for an exercise without a link",
-      hint: "It appears with the first score, and counts in the course total.",
+      hint: "It appears with the first score, and counts in the course total. A later link would " +
+        "count the exercise twice, so the course’s first link to an exercise turns this off.",
     },
     {
       name: "zeros",
@@ -187,7 +201,7 @@ function listGradebookSettings(course: CohortCourse) {
         "Only for students who have opened Truthlab. The 0 is removed if the work is no longer due." +
         (course.product === "moodle"
           ? ""
-          : " A 0 can overwrite “Excused”, so you confirm zeros on the Exports page."),
+          : " A 0 can overwrite “Excused”, so you confirm zeros under “Grades”."),
     },
   ];
 }

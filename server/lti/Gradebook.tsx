@@ -4,6 +4,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import { matrixUrl } from "@/lib/matrix_view.ts";
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { joinNames } from "@/server/people/join_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
 import { formatValue, groupCells, nameColumn } from "./cell_groups.ts";
 import { CellGroupForm, type CourseProps, Deeds, GradebookBox } from "./CellGroupForm.tsx";
@@ -12,12 +13,11 @@ import type { CohortCourse } from "./courses.ts";
 import { type GradebookReport, readReport } from "./gradebook_report.ts";
 import { isUnreadable } from "./line_items.ts";
 import { PROBLEM_TEXTS } from "./refusals.ts";
-import { listNames } from "./RosterUpdateNotes.tsx";
 
 type ReportProps = CourseProps & { readonly report: GradebookReport };
 
 /** Maximum number of students to name for one exercise. */
-const STUDENTS_SHOWN_MAX = 10;
+const STUDENTS_SHOWN_MAX = 50;
 
 /** How a teacher excuses a student, by product. */
 const EXCUSE_ADVICE = new Map<string | null, string>([
@@ -31,7 +31,7 @@ export async function readGradebook(db: Database, course: CohortCourse) {
     .innerJoin("learners", "learners.id", "course_people.learner_id")
     .select(["learners.id", rosterName([course.cohort_id]).as("name")]).execute();
   const names = new Map(people.map(({ id, name }) => [id, name]));
-  return { course, report, groups: await groupCells(db, report), names };
+  return { course, report, groups: await groupCells(db, course, report), names };
 }
 
 /** Shows whether scores arrive in a course's gradebook, and what waits for staff. */
@@ -47,9 +47,7 @@ export function GradebookSection({ gradebook: { course, report, groups, names },
       <h2 class="text-2xl font-semibold tracking-tight">Gradebook of {course.title}</h2>
       <p class="mt-2 text-muted">
         {`Truthlab sends new scores to ${course.platform} for students who came from there. `}
-        If it finds a value that it did not send, it asks you here. All values are out of 100.
-        {(course.line_items_url === null || course.columns_error !== null) &&
-          " Truthlab cannot add columns now, so an exercise needs a link that somebody has opened."}
+        It asks you here before it replaces a value that it did not send. All values are out of 100.
       </p>
       <form method="post" class="mt-4 flex flex-wrap items-center gap-3">
         <input type="hidden" name="course" value={course.id} />
@@ -59,9 +57,8 @@ export function GradebookSection({ gradebook: { course, report, groups, names },
       </form>
       {isLive && <ColumnNotes {...props} />}
       {isLive && <ReadingProblem {...props} />}
-
-      {isLive &&
-        groups.map((group) => <CellGroupForm key={group.explanation} {...props} group={group} />)}
+      <UnlinkedScores {...props} />
+      {groups.map((group) => <CellGroupForm key={group.explanation} {...props} group={group} />)}
       {isLive && <ExcusedStudents {...props} />}
     </section>
   );
@@ -106,8 +103,13 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
             Each gets every student’s new scores, even if its link is for one group, so the exercise
             can count more than once in the course total. In the gradebook, let only one of them
             count, or copy the grades that teachers entered into one and delete the others.
+            {report.columns.some((each) =>
+              each.slug === slug && each.has_link === 0
+            ) &&
+              " Delete the one without a link, which Truthlab added. If you add links as the " +
+                "term goes on, turn off “Add a column” in the settings."}
           </p>
-          <Deeds labels={{ "keep column": "Keep these columns" }} />
+          <Deeds labels={{ "keep column": "Keep sending to each" }} />
         </GradebookBox>
       ))}
       {report.rescaled.map(({ id, slug, label, maximum, earlier_maximum }) => (
@@ -131,15 +133,34 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
             The gradebook accepts the scores, but reports other numbers. Check whether the column
             has a scale or a multiplier, or these grades are overridden there.
           </p>
-          <p class="text-muted">{listNames(cells.map(describe), STUDENTS_SHOWN_MAX)}</p>
+          <p class="text-muted">{joinNames(cells.map(describe), STUDENTS_SHOWN_MAX)}</p>
         </GradebookBox>
       ))}
     </>
   );
 }
 
+function UnlinkedScores({ course, report: { unlinked, needingLink }, titleOf }: ReportProps) {
+  if (unlinked.length === 0) return null;
+  const counts = unlinked.map(({ slug, count }) =>
+    `${titleOf(slug)}: ${formatCount(count, "score")}`
+  );
+  return (
+    <GradebookBox course={course} title="Scores that need a link" isCalm={needingLink.length === 0}>
+      <p>
+        Truthlab has found no column for these exercises. Add their links to the course and open
+        each once. If an exercise should not count, remove it from the class.
+        {course.columns_error &&
+          ` Truthlab cannot read or add the gradebook’s columns: ${course.columns_error}`}
+      </p>
+      <p class="text-muted">{counts.join("; ")}</p>
+    </GradebookBox>
+  );
+}
+
 function ExcusedStudents({ course, report: { excused }, titleOf, nameOf }: ReportProps) {
   if (excused.length === 0) return null;
+  const namesOf = (cells: Cell[]) => [...new Set(cells.map((cell) => cell.learnerId))].map(nameOf);
   return (
     <GradebookBox course={course} title="Excuse these students in the gradebook too" isCalm>
       <p>
@@ -154,11 +175,7 @@ function ExcusedStudents({ course, report: { excused }, titleOf, nameOf }: Repor
             class="text-accent underline underline-offset-4"
           >
             {titleOf(slug)}
-          </a>: {listNames([
-            ...new Set(cells.map(({ learnerId }) =>
-              learnerId
-            )),
-          ].map(nameOf))}
+          </a>: {joinNames(namesOf(cells), STUDENTS_SHOWN_MAX)}
         </p>
       ))}
     </GradebookBox>

@@ -36,11 +36,6 @@ const OPTIONAL_FIELDS: readonly FieldName[] = ["deployment_id", "token_audience"
 const URL_FIELDS: readonly FieldName[] = ["login_url", "token_url", "keys_url"];
 const FIELD_LENGTH_MAX = 500;
 
-export const EMPTY_PLATFORM_DRAFT: PlatformDraft = {
-  values: Object.fromEntries(FIELD_NAMES.map((name) => [name, ""])) as PlatformDraft["values"],
-  errors: {},
-};
-
 /** Reads the form. Returns either the platform to store, or the form with error messages. */
 export function readPlatformForm(
   readField: (name: string) => string,
@@ -108,11 +103,10 @@ function errorMessageOf(check: () => unknown): string | undefined {
 }
 
 /** Form to connect a platform that cannot register the site by itself. */
-export function PlatformForm({ draft: { values, errors }, seen, urls, isOpen }: {
+export function PlatformForm({ draft, seen, urls }: {
   seen: FormValues;
-  draft: PlatformDraft;
+  draft: PlatformDraft | undefined;
   urls: LtiToolUrls;
-  isOpen: boolean;
 }) {
   const toolValues = [
     ["Login URL", urls.login],
@@ -121,7 +115,7 @@ export function PlatformForm({ draft: { values, errors }, seen, urls, isOpen }: 
     ["Public keys", urls.keys],
   ];
   return (
-    <details class="mt-8" open={isOpen}>
+    <details class="mt-8" open={draft !== undefined}>
       <summary class="inline-block rounded-md border border-line px-4 py-2 text-[0.9375rem] font-semibold hover:border-muted">
         Connect a platform by hand
       </summary>
@@ -146,8 +140,8 @@ export function PlatformForm({ draft: { values, errors }, seen, urls, isOpen }: 
             name={name}
             label={LABELS[name]}
             hint={HINTS[name]}
-            value={values[name]}
-            error={errors[name]}
+            value={draft?.values[name]}
+            error={draft?.errors[name]}
             required={!OPTIONAL_FIELDS.includes(name)}
           />
         ))}

@@ -5,7 +5,6 @@ import CopyAddress from "@/islands/CopyAddress.tsx";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 import { toSeenPlatforms } from "./PlatformForm.tsx";
 
-/** Lists the connected platforms. */
 export function PlatformList({ platforms }: { platforms: readonly PlatformTable[] }) {
   if (platforms.length === 0) return null;
   return (

@@ -1,9 +1,9 @@
 import { listPeople } from "@/server/classes/roster/list_people.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { joinNames } from "@/server/people/join_names.ts";
 import type { Course } from "./courses.ts";
 import type { UpdateFindings } from "./import_participants.ts";
 
-/** Maximum number of names in a note. */
 const NAMES_SHOWN_MAX = 50;
 
 /** Describes what the last update of a cohort's roster from its courses has found. */
@@ -21,8 +21,9 @@ export async function readRosterUpdateNotes(
   const names = people.filter(({ entryId }) => absentIds.has(entryId)).map(({ name }) => name);
   return [
     names.length > 0 &&
-    `These people have left the course, or were never its students: ${listNames(names)}. ` +
-      "The course gets no scores for them. They stay on the roster until you remove them.",
+    "These people have left the course, or were never its students: " +
+      `${joinNames(names, NAMES_SHOWN_MAX)}. The course gets no scores for them. ` +
+      "They stay on the roster until you remove them.",
     namelessCount > 0 &&
     `The platform withholds the ${
         namelessCount === 1 ? "name of 1 student" : `names of ${namelessCount} students`
@@ -32,12 +33,6 @@ export async function readRosterUpdateNotes(
     "The course's list of participants is too long, so Truthlab read only its beginning. " +
       "Import a file to add the others.",
   ].filter((note) => note !== false);
-}
-
-/** Lists the first names of a long list, and says how many more there are. */
-export function listNames(names: readonly string[], max = NAMES_SHOWN_MAX): string {
-  const shown = names.slice(0, max).join("; ");
-  return names.length > max ? `${shown}; and ${names.length - max} more` : shown;
 }
 
 export function RosterUpdateNotes({ notes }: { notes: readonly string[] }) {

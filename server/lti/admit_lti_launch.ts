@@ -14,12 +14,9 @@ import { toIdentityIssuer } from "./platforms.ts";
 /** A person who came from a learning platform, and the page to open for them. */
 export interface AdmittedPerson {
   readonly learner: SignedInLearner;
-  /** Path of the page. */
   readonly path: string;
   /** The exercise that was opened, if any. */
   readonly exercise: string | undefined;
-  /** True if the person may add links to the course. */
-  readonly mayAddLinks: boolean;
 }
 
 const COHORT_NAME_LENGTH_MAX = 80;
@@ -36,10 +33,11 @@ export async function admitLtiLaunch(
   const { db, grading } = ctx.state.services;
   const learner = await findAccount(ctx, launch);
   const exercises = await grading.exercises();
-  const exercise = exercises.find(({ slug }) => slug === readExerciseSlug(launch.targetUrl));
+  const targetPath = URL.parse(launch.targetUrl)?.pathname;
+  const exercise = exercises.find(({ slug }) => targetPath === `/exercises/${slug}`);
   const exercisePath = exercise === undefined ? "/exercises" : `/exercises/${exercise.slug}`;
   const { mayAddLinks } = launch;
-  const visit = { learner, path: exercisePath, exercise: exercise?.title, mayAddLinks };
+  const visit = { learner, path: exercisePath, exercise: exercise?.title };
   const course = describeCourse(launch);
   if (course === undefined) return visit;
   const { role, error } = await confirmCourseRole(ctx, launch, course, learner.id);
@@ -135,9 +133,4 @@ async function createCohortSettings(ctx: LtiContext, title: string): Promise<Coh
     latePercent: Number(values.latePercent),
     lateDaysMax: null,
   } as CohortSettings;
-}
-
-/** Returns the exercise of a link such as `https://truthlab.example.org/exercises/vector-clock`. */
-function readExerciseSlug(target: string): string | undefined {
-  return URL.parse(target)?.pathname.match(/^\/exercises\/([^/]+)$/)?.[1];
 }

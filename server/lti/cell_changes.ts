@@ -59,5 +59,5 @@ export function selectChanges(db: Database, courseId: string) {
 export function findRestoreObstacle({ is_deleted, role, finding }: CellChange): string | undefined {
   if (is_deleted === 1) return "Its column has been deleted.";
   if (role !== "student") return "No longer a student of the course.";
-  return finding === "changed" ? "The cell differs now: see Exports." : undefined;
+  return finding === "changed" ? "The cell differs now: see “Grades”." : undefined;
 }

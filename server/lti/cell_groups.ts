@@ -2,17 +2,17 @@
 import { isAmong } from "@/server/db/is_among.ts";
 import type { ChangeReason } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { QUIET_DAYS } from "./courses.ts";
+import { type CohortCourse, QUIET_DAYS } from "./courses.ts";
 import type { GradebookReport } from "./gradebook_report.ts";
 import type { LineItem } from "./line_items.ts";
 import type { Hold, PlannedCell } from "./plan_cells.ts";
 import { toPlainText } from "./platform_client.ts";
 import { describeFailedScores, PROBLEM_TEXTS } from "./refusals.ts";
 
-type GroupCause = Hold | "whole column" | "changed" | "missing" | "kept";
+type GroupCause = Hold | "whole column" | "changed" | "edited" | "missing" | "new score" | "kept";
 
 export interface CellGroup {
-  readonly cause: GroupCause | "failed";
+  readonly cause: GroupCause | "failed" | "archived";
   readonly title: string;
   readonly explanation: string;
   /** The platform's answer, if it has refused the cells. */
@@ -24,23 +24,19 @@ export interface CellGroup {
 const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
   "reset": [
     "Has a new term begun?",
-    "Most grades in a column vanished at once, as they do when a course is reset. Truthlab has " +
-    "stopped sending. For a new term, create a new class, and choose it for the course in this " +
-    "class’s settings.",
+    "Most of the course’s grades vanished at once, as they do when a course is reset. Truthlab " +
+    "has stopped sending. For a new term, create a new class, and choose it for the course in " +
+    "this class’s settings.",
   ],
   "quiet": [
     "Has this course ended?",
     `It went without a score for over ${QUIET_DAYS} days, so Truthlab has stopped sending. ` +
-    "If the course has ended, archive this class. If a new term has begun, create a new class, " +
-    "and choose it for the course in this class’s settings.",
+    "Sending all waiting scores resumes it. If the course has ended, archive this class. For a " +
+    "new term, create a new class, and choose it for the course in this class’s settings.",
   ],
   "upgrade": [
-    "Changes since the upgrade",
-    "Truthlab was upgraded, and would change these grades without any new work.",
-  ],
-  "many": [
-    "Many grades would change without new work",
-    "If you did not expect this, check the class’s due times and rules first.",
+    "Changes without new work",
+    "Truthlab was upgraded, so it asks about such changes until you have decided all of these.",
   ],
   "other class": [
     "Is this work for another class?",
@@ -82,10 +78,18 @@ const GROUP_TEXTS: Readonly<Record<GroupCause, readonly [string, string]>> = {
     "Sending replaces the grade there, and can erase its feedback. To make a grade count in " +
     "Truthlab too, open the student and set it by hand.",
   ],
+  "edited": [
+    "Empty cells that somebody has edited",
+    "They may hold feedback that Truthlab cannot see, and a score can erase it. Check them first.",
+  ],
   "missing": [
     "Grades that are missing from the gradebook",
     "Perhaps the student was unenrolled, somebody removed the grade, or the exercise got a new " +
     "column. You can put a teacher’s grade back from the list of changes.",
+  ],
+  "new score": [
+    "New since you decided",
+    "You kept or put back these grades, and their scores in Truthlab have changed since.",
   ],
   "kept": [
     "Grades that you have kept",
@@ -108,13 +112,24 @@ export const REASON_TEXTS: Readonly<Record<ChangeReason, string>> = {
   "lost": "Went missing, or is not in the exercise’s new column",
 };
 
-export async function groupCells(db: Database, report: GradebookReport): Promise<CellGroup[]> {
+export async function groupCells(
+  db: Database,
+  course: CohortCourse,
+  report: GradebookReport,
+): Promise<CellGroup[]> {
+  if (course.archivedAt !== null) {
+    const cells = report.cells.filter(({ plan }) => plan !== "nothing" && plan !== "kept");
+    const title = describeFailedScores(cells.length);
+    const explanation = "To send or keep any of them, first restore the class in its settings.";
+    return cells.length === 0 ? [] : [{ cause: "archived", title, explanation, cells }];
+  }
   const columnIds = await findDifferentColumns(db, report.waiting);
-  const groups = Map.groupBy([...report.waiting, ...report.kept], (cell) => {
+  const groups = Map.groupBy(report.cells, (cell) => {
     const { plan, sent } = cell;
     if (plan !== "differs") return plan;
     if (isBareNumber(cell) && columnIds.has(sent.line_item_id)) return "whole column";
-    return sent.finding ?? "changed";
+    if (sent.finding === "missing") return "missing";
+    return (sent.score ?? sent.found_score ?? sent.found_feedback) === null ? "edited" : "changed";
   });
   const failed = [...Map.groupBy(report.failed, ({ problem }) => problem)]
     .map(([problem, cells]): CellGroup => ({

@@ -66,13 +66,31 @@ export function listOpenCells(db: Database, course: Course): Promise<Cell[]> {
 /** Returns the current state of a cell; undefined if the site no longer writes to it. */
 export async function reloadCell(db: Database, course: Course, { learnerId, column }: Cell) {
   const where = sql<boolean>`course_people.learner_id = ${learnerId}
-    and line_items.id = ${column!.id}`;
+    and line_items.id = ${column!.id} and cohorts.archived_at is null`;
   return (await listCells(db, course, where)).at(0);
+}
+
+/** Counts the scores of each exercise that has no column, and gets none until it has a link. */
+export async function countUnlinkedScores(db: Database, course: Course) {
+  const rows = mayAddColumns(course)
+    ? []
+    : await selectCells(db, course).clearSelect().clearOrderBy()
+      .where(
+        sql<boolean>`line_items.id is null and ${GRADED_SCORE} is not null and not ${IS_EXCUSED}`,
+      )
+      .groupBy(["exercises.slug", "due_at"]).orderBy("exercises.slug")
+      .select(({ fn }) => ["exercises.slug", "due_at", fn.countAll().as("count")]).execute();
+  return rows.map((row) => ({ ...row, count: Number(row.count) }));
+}
+
+function mayAddColumns({ makes_columns, line_items_url, columns_error }: Course): boolean {
+  return makes_columns === 1 && line_items_url !== null && columns_error === null;
 }
 
 async function listCells(db: Database, course: Course, where: Expression<boolean>) {
   const { cohort_id } = course;
-  const rows = await selectCells(db, course).where(where).execute();
+  const rows = await selectCells(db, course).where(where)
+    .$if(!mayAddColumns(course), (query) => query.where("line_items.id", "is not", null)).execute();
   const columns = new Map((await listLineItems(db, course.id)).map((item) => [item.id, item]));
   const schedule = await readSchedule(db, cohort_id, [
     ...new Set(rows.map((row) => row.learnerId)),
@@ -94,11 +112,10 @@ async function listCells(db: Database, course: Course, where: Expression<boolean
 }
 
 /**
- * Selects the cells of a course's students, including those of columns that the site may add. If a
+ * Selects the cells of a course's students, including those of exercises without a column. If a
  * person or an exercise has left the cohort, its grades stay, so their cells are left out.
  */
 function selectCells(db: Database, course: Course) {
-  const mayAddColumns = course.makes_columns === 1 && course.line_items_url !== null;
   const slugs = db.selectFrom("cohort_exercises").where("cohort_id", "=", course.cohort_id)
     .select("slug")
     .union(db.selectFrom("line_items").where("course_id", "=", course.id).select("slug"));
@@ -132,10 +149,8 @@ function selectCells(db: Database, course: Course) {
       join.onRef("sent_scores.line_item_id", "=", "line_items.id")
         .onRef("sent_scores.learner_id", "=", "course_people.learner_id"))
     .where("course_people.role", "=", "student")
-    .where("cohorts.archived_at", "is", null)
     .where(sql<boolean>`(cohort_exercises.slug is not null or sent_scores.decision = 'restore'
       or (${HOLDS_NO_GRADE} and sent_scores.finding is null))`)
-    .$if(!mayAddColumns, (query) => query.where("line_items.id", "is not", null))
     .orderBy("exercises.slug").orderBy("identities.subject").orderBy("line_items.id")
     .selectAll("sent_scores")
     .select(["exercises.slug as exercise", "line_items.id as columnId", "standings.state"])

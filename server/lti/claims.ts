@@ -1,4 +1,5 @@
 import type { CourseRole } from "@/server/db/platform_tables.ts";
+import type { Participant } from "./participants.ts";
 import { mayAddLinks, readCourseRole } from "./read_course_role.ts";
 import { PlatformError } from "./platform_client.ts";
 
@@ -6,15 +7,8 @@ import { PlatformError } from "./platform_client.ts";
  * Content of a message from a learning platform. The platform sends one when somebody opens a link
  * to the site in a course, or when an instructor adds such a link.
  */
-export interface LaunchClaims {
-  readonly type: "LtiResourceLinkRequest" | "LtiDeepLinkingRequest";
+export interface LaunchClaims extends Participant {
   readonly deploymentId: string;
-  /** The person's id at the platform. */
-  readonly subject: string;
-  /** The person's name; undefined if the platform does not send it. */
-  readonly name: string | undefined;
-  readonly email: string | undefined;
-  readonly studentNumber: string | undefined;
   /** The role that the message states. Moodle's needs a second look: see `confirmRole`. */
   readonly role: CourseRole;
   /** True if the person's roles allow adding links to the course. */
@@ -91,17 +85,16 @@ export function readLaunchClaims(payload: JsonObject): LaunchClaims {
   }
   if (type === "LtiResourceLinkRequest") assertLinkClaims(payload);
   const roles = readJsonTextList(payload, `${LTI_CLAIM_PREFIX}roles`);
-  const software = readJsonObject(payload, `${LTI_CLAIM_PREFIX}tool_platform`);
-  const context = readJsonObject(payload, `${LTI_CLAIM_PREFIX}context`);
+  const software = toJsonObject(payload[`${LTI_CLAIM_PREFIX}tool_platform`]);
+  const context = toJsonObject(payload[`${LTI_CLAIM_PREFIX}context`]);
   const courseId = readJsonText(context, "id");
   return {
-    type,
     deploymentId: readRequiredText(payload, `${LTI_CLAIM_PREFIX}deployment_id`),
     subject: readRequiredText(payload, "sub"),
     name: readPersonName(payload),
     email: readJsonText(payload, "email"),
     studentNumber: readStudentNumber(
-      readJsonObject(payload, `${LTI_CLAIM_PREFIX}lis`),
+      toJsonObject(payload[`${LTI_CLAIM_PREFIX}lis`]),
       "person_sourcedid",
     ),
     role: readCourseRole(roles),
@@ -112,10 +105,10 @@ export function readLaunchClaims(payload: JsonObject): LaunchClaims {
       title: readJsonText(context, "title") ?? readJsonText(context, "label") ?? "Course",
     },
     targetUrl: readJsonText(payload, `${LTI_CLAIM_PREFIX}target_link_uri`) ?? "",
-    gradebook: readGradebook(readJsonObject(payload, GRADEBOOK_CLAIM)),
-    membersUrl: readJsonText(readJsonObject(payload, MEMBERS_CLAIM), "context_memberships_url"),
+    gradebook: readGradebook(toJsonObject(payload[GRADEBOOK_CLAIM])),
+    membersUrl: readJsonText(toJsonObject(payload[MEMBERS_CLAIM]), "context_memberships_url"),
     deepLinking: type === "LtiDeepLinkingRequest"
-      ? readDeepLinking(readJsonObject(payload, DEEP_LINKING_CLAIM))
+      ? readDeepLinking(toJsonObject(payload[DEEP_LINKING_CLAIM]))
       : undefined,
   };
 }
@@ -158,7 +151,7 @@ export function readPersonName(person: JsonObject | undefined): string | undefin
 /** Checks the claims that the message for an opened link must have (LTI Core 1.3, section 5.3). */
 function assertLinkClaims(payload: JsonObject): void {
   readRequiredText(payload, `${LTI_CLAIM_PREFIX}target_link_uri`);
-  const link = readJsonObject(payload, `${LTI_CLAIM_PREFIX}resource_link`);
+  const link = toJsonObject(payload[`${LTI_CLAIM_PREFIX}resource_link`]);
   if (link?.id === undefined) throw new PlatformError("The message has no resource link");
   if (!Array.isArray(payload[`${LTI_CLAIM_PREFIX}roles`])) {
     throw new PlatformError("The message has no roles");
@@ -184,13 +177,6 @@ export function readJsonText(object: JsonObject | undefined, name: string): stri
 export function readJsonTextList(object: JsonObject | undefined, name: string): string[] {
   const value = object?.[name];
   return Array.isArray(value) ? value.filter((each) => typeof each === "string") : [];
-}
-
-export function readJsonObject(
-  object: JsonObject | undefined,
-  name: string,
-): JsonObject | undefined {
-  return toJsonObject(object?.[name]);
 }
 
 export function toJsonObject(value: unknown): JsonObject | undefined {

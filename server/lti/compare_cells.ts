@@ -3,7 +3,8 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { forgetAttempt, recordChange } from "./cell_changes.ts";
 import { type Course, selectCoursePeople, touchCourse } from "./courses.ts";
-import { scheduleComparison } from "./line_items.ts";
+import { listLineItems, scheduleComparison } from "./line_items.ts";
+import { PlatformError, toPlatformError } from "./platform_client.ts";
 import {
   holdsScore,
   readResults,
@@ -37,15 +38,15 @@ export async function compareCells(source: ResultSource, query: ResultQuery): Pr
     const result = (await readResults(source, { ...query, person })).results.get(subject);
     if (result !== undefined) results.set(subject, result);
   }
-  const graded = [...before].filter(([, { sent }]) =>
-    sent.score !== null && sent.finding !== "missing"
-  );
-  const lostCount = graded.filter(([subject]) => !results.has(subject)).length;
+  const losses = listLosses(before, results);
   // Only the whole column shows whether one grade is lost, or all of them.
-  if (lostCount > 0 && query.person !== undefined) return compareCells(source, { course, column });
+  if (losses.includes(true) && query.person) return compareCells(source, { course, column });
+  const students = [...before.values()].filter(({ role }) => role === "student");
+  const isMostLost = (all: readonly boolean[]) =>
+    all.filter(Boolean).length > Math.max(1, all.length / 2, students.length / 10);
+  const isReset = isMostLost(losses) && isMostLost(await listCourseLosses(source, course));
   return await inTransaction(source.db, async (transaction) => {
-    const students = [...before.values()].filter(({ role }) => role === "student");
-    if (lostCount > Math.max(1, graded.length / 2, students.length / 10)) {
+    if (isReset) {
       await touchCourse(transaction, course.id, { hold: "reset" });
       if (course.hold !== "reset") await scheduleComparison(transaction, course.id);
     }
@@ -58,6 +59,24 @@ export async function compareCells(source: ResultSource, query: ResultQuery): Pr
     }
     return learnerIds;
   });
+}
+
+/** Returns, for each score that a column should still have, whether it is gone. */
+function listLosses(cells: Map<string, { sent: SentScore }>, results?: Map<string, Result>) {
+  return [...cells].filter(([, { sent }]) => sent.score !== null && sent.finding !== "missing")
+    .map(([subject]) => !results?.has(subject));
+}
+
+/** A reset may delete columns, so one that cannot be read counts as lost. */
+async function listCourseLosses(source: ResultSource, course: Course): Promise<boolean[]> {
+  const losses: boolean[] = [];
+  for (const column of await listLineItems(source.db, course.id)) {
+    const cells = await listKnownCells(source.db, { course, column });
+    const answer = await readResults(source, { course, column }).catch(toPlatformError);
+    if (answer instanceof PlatformError && answer.isOutage) throw answer;
+    losses.push(...listLosses(cells, answer instanceof PlatformError ? undefined : answer.results));
+  }
+  return losses;
 }
 
 function isBeingWritten({ is_in_doubt, refusal, next_try_at_ms }: SentScore): boolean {

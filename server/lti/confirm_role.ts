@@ -2,7 +2,7 @@ import type { CourseRole } from "@/server/db/platform_tables.ts";
 import type { SendRequest } from "./authorized_requests.ts";
 import type { LtiLaunch } from "./launches.ts";
 import { listParticipants, type ParticipantList } from "./participants.ts";
-import { PlatformError } from "./platform_client.ts";
+import { toPlatformError } from "./platform_client.ts";
 
 /**
  * Returns the real role of a person who opens the site. Moodle's launches do not tell: they call a
@@ -54,8 +54,7 @@ export function createRoleConfirmer(send: SendRequest): ConfirmRole {
       const isVisitor = role === "student" && listedRole === undefined && !isCut;
       return { role: isVisitor ? "guest" : lesserRole };
     } catch (error) {
-      if (!(error instanceof PlatformError)) throw error;
-      return { role: lesserRole, error: error.message };
+      return { role: lesserRole, error: toPlatformError(error).message };
     }
   };
 }

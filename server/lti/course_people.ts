@@ -1,11 +1,10 @@
-import { sql } from "kysely";
 import { lowerCohortRole, raiseCohortRole } from "@/server/accounts/account_queries.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { isCohortInstructor, storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import type { CourseRole } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { type Course, touchCourse } from "./courses.ts";
+import { type Course, isIdentityAt, touchCourse } from "./courses.ts";
 
 interface CoursePersonKey {
   readonly courseId: string;
@@ -42,15 +41,10 @@ export async function storeCourseRole(
 
 /** Lists all accounts from a course's platform, with their last known role in the course. */
 export async function listPlatformAccounts(db: Database, course: Course) {
-  return await db.selectFrom("platforms")
-    .innerJoin(
-      "identities",
-      (join) => join.on("identities.issuer", "=", sql<string>`'lti:' || platforms.issuer`),
-    )
+  return await db.selectFrom("identities").where(isIdentityAt(course))
     .leftJoin("course_people", (join) =>
       join.on("course_people.course_id", "=", course.id)
         .onRef("course_people.learner_id", "=", "identities.learner_id"))
-    .where("platforms.id", "=", course.platform_id)
     .select(["identities.learner_id as learnerId", "identities.subject", "course_people.role"])
     .execute();
 }

@@ -2,8 +2,6 @@ import { type Selectable, sql, type Updateable } from "kysely";
 import { newId } from "@/lib/new_id.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { CourseTable } from "@/server/db/platform_tables.ts";
-import { recordAudit } from "@/server/audit/audit.ts";
-import { inTransaction } from "@/server/db/in_transaction.ts";
 
 export type Course = Selectable<CourseTable>;
 
@@ -28,17 +26,29 @@ export function reloadCourse(db: Database, id: string): Promise<Course | undefin
   return db.selectFrom("courses").where("id", "=", id).selectAll().executeTakeFirst();
 }
 
-/** Time without a score or a launch after which a course may have ended. */
+/** Time without a score, a launch or a due time after which a course may have ended. */
 export const QUIET_DAYS = 30;
 
 export function isLongAgo(time: string | null): boolean {
   return time !== null && Date.parse(time) < Date.now() - QUIET_DAYS * 86_400_000;
 }
 
-/** Notes that a course with scores is in use. Once it has been quiet, only staff can say that. */
+/** Returns the hold that stops all changes to a course's gradebook, if it has one. */
+export async function findStop(db: Database, course: Course): Promise<"reset" | "quiet" | null> {
+  if (course.hold === "reset" || course.hold === "quiet") return course.hold;
+  if (!isLongAgo(course.active_at)) return null;
+  const selectFrom = (table: "cohort_exercises" | "section_due_times") =>
+    db.selectFrom(table).where("cohort_id", "=", course.cohort_id).select("due_at");
+  const rows = await selectFrom("cohort_exercises").union(selectFrom("section_due_times"))
+    .execute();
+  return rows.every(({ due_at }) => due_at === null || isLongAgo(due_at)) ? "quiet" : null;
+}
+
+/** Notes that a course with scores is in use. While it is stopped, only staff can say that. */
 export async function noteActivity(db: Database, id: string, kind: "score" | "launch") {
-  const activeAt = (await reloadCourse(db, id))?.active_at ?? null;
-  if (isLongAgo(activeAt) || (activeAt === null && kind === "launch")) return;
+  const course = await reloadCourse(db, id);
+  if (course === undefined || (course.active_at === null && kind === "launch")) return;
+  if (await findStop(db, course) !== null) return;
   await db.updateTable("courses").set({ active_at: new Date().toISOString() })
     .where("id", "=", id).execute();
 }
@@ -49,7 +59,8 @@ export async function storeCourse(
   course: CourseDescription,
   cohortId: string,
 ): Promise<Course> {
-  return await db.insertInto("courses").values({ ...course, id: newId(), cohort_id: cohortId })
+  return await db.insertInto("courses")
+    .values({ ...course, id: newId(), cohort_id: cohortId, linked_at: new Date().toISOString() })
     .onConflict((conflict) =>
       conflict.columns(["platform_id", "deployment_id", "context_id"]).doUpdateSet(course)
     )
@@ -85,28 +96,6 @@ export function isIdentityAt({ platform_id }: Course) {
     (select 'lti:' || issuer from platforms where id = ${platform_id})`;
 }
 
-/** Sets whether the site adds columns to a course's gradebook, and whether it sends zeros. */
-export async function changeGradebookSettings(
-  db: Database,
-  { id, cohort_id, title }: Course,
-  settings: { readonly makesColumns: boolean; readonly sendsZeros: boolean },
-  actorId: string,
-): Promise<void> {
-  await inTransaction(db, async (transaction) => {
-    await touchCourse(transaction, id, {
-      makes_columns: Number(settings.makesColumns),
-      sends_zeros: Number(settings.sendsZeros),
-    });
-    const detail = { course: title, ...settings };
-    await recordAudit(transaction, {
-      actorId,
-      action: "cohort.change",
-      subject: cohort_id,
-      detail,
-    });
-  });
-}
-
 /** A course of a learning platform that belongs to a cohort, with the platform's name. */
 export interface CohortCourse extends Course {
   readonly platform: string;
@@ -123,25 +112,4 @@ export async function listCourses(db: Database, cohortId: string): Promise<Cohor
     .selectAll("courses")
     .select(["platforms.name as platform", "cohorts.archived_at as archivedAt"])
     .execute();
-}
-
-/**
- * Moves the courses of learning platforms from one cohort to another. Their links then open the
- * other cohort.
- */
-export async function moveCoursesToCohort(
-  db: Database,
-  cohortId: string,
-  otherId: string,
-  actorId: string,
-): Promise<void> {
-  await inTransaction(db, async (transaction) => {
-    await transaction.updateTable("courses")
-      .set({ cohort_id: otherId, hold: null, active_at: null, notices: null })
-      .where("cohort_id", "=", cohortId)
-      .execute();
-    const detail = { from: cohortId, to: otherId };
-    const entry = { actorId, action: "cohort.course", subject: cohortId, detail } as const;
-    await recordAudit(transaction, entry);
-  });
 }

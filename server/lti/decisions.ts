@@ -9,14 +9,14 @@ import type { FieldReader } from "@/server/forms/posted_form.ts";
 import { findRestoreObstacle, selectChanges } from "./cell_changes.ts";
 import { groupCells } from "./cell_groups.ts";
 import type { Cell } from "./cells.ts";
-import { type Course, reloadCourse, touchCourse } from "./courses.ts";
+import { type CohortCourse, reloadCourse, touchCourse } from "./courses.ts";
 import { listNotices, readReport } from "./gradebook_report.ts";
 import { listLineItems, scheduleComparison, selectLineItemIds } from "./line_items.ts";
 import type { PlannedCell } from "./plan_cells.ts";
 import { storeSentScore } from "./sent_scores.ts";
 
 interface GradebookForm {
-  readonly course: Course;
+  readonly course: CohortCourse;
   readonly actorId: string;
   readonly readField: FieldReader;
 }
@@ -25,8 +25,7 @@ interface GradebookForm {
 type Deed = (db: Database, form: GradebookForm) => Promise<AuditDetail>;
 
 const OUTDATED_MESSAGE =
-  "The gradebook or a grade has changed since you opened the page. Nothing was saved. Go back " +
-  "and reload it.";
+  "Nothing was saved: the list has changed since you opened it. Check it again.";
 const TRY_AT_ONCE = { refusal: null, failures: 0, next_try_at_ms: 0 } as const;
 
 const DEEDS: ReadonlyMap<string, Deed> = new Map<string, Deed>([
@@ -54,7 +53,8 @@ export async function submitGradebookForm(db: Database, form: GradebookForm): Pr
     const report = await readReport(transaction, (await reloadCourse(transaction, course.id))!);
     // Staff now see what is left, so they need to hear only of what comes after that.
     const notices = listNotices(course, report);
-    await touchCourse(transaction, course.id, { paused_until_ms: 0, notices });
+    const waiting_count = report.waiting.length + report.failureCount;
+    await touchCourse(transaction, course.id, { paused_until_ms: 0, notices, waiting_count });
     const subject = course.cohort_id;
     await recordAudit(transaction, { actorId, action: "cohort.change", subject, detail });
   });
@@ -71,20 +71,23 @@ export function nameCells(cells: readonly Cell[]): string {
 
 async function decideCells(db: Database, form: GradebookForm, decision: "keep" | "send") {
   const report = await readReport(db, form.course);
-  const groups = (await groupCells(db, report)).map(({ cells }) => cells);
+  const groups = (await groupCells(db, form.course, report))
+    .filter(({ cause }) => cause !== "archived").map(({ cells }) => cells);
   const choices = new Map([...groups, ...groups.flat().map((cell) => [cell])]
     .map((cells) => [nameCells(cells), cells]));
   const chosen = findReleasedChoice(groups.flat(), form.readField) ??
     listTicked(form.readField, "cells-").map((name) => choices.get(name) ?? []);
   if (chosen.some((cells) => cells.length === 0)) throw new HttpError(409, OUTDATED_MESSAGE);
-  const cells = new Set(chosen.flat().filter(({ column }) => column !== undefined));
+  const chosenCells = new Set(chosen.flat());
+  const cells = [...chosenCells].filter(({ column }) => column !== undefined);
   for (const { sent, score } of cells) {
     const decided = { decided_score: score, decided_feedback: null, decided_by: form.actorId };
     await storeSentScore(db, sent, { decision, ...decided, ...TRY_AT_ONCE });
   }
-  // The other changes must keep waiting, even if they are few now.
-  if (report.hold !== null) await touchCourse(db, form.course.id, { hold: report.hold });
-  return { [decision === "keep" ? "keptGrades" : "replacedGrades"]: cells.size };
+  const sendsAll = decision === "send" &&
+    report.waiting.every((cell) => cell.plan !== "quiet" || chosenCells.has(cell));
+  if (sendsAll && form.readField("hold") === "quiet") await resumeCourse(db, form);
+  return { [decision === "keep" ? "keptGrades" : "replacedGrades"]: cells.length };
 }
 
 /** Reads the fields `difference` and `count`, with which release 1.3.0 chose cells. */
@@ -102,7 +105,7 @@ function findReleasedChoice(cells: readonly PlannedCell[], readField: FieldReade
 function listTicked({ names }: FieldReader, prefix: string): string[] {
   const ticked = names.filter((name) => name.startsWith(prefix));
   if (ticked.length > 0) return ticked;
-  throw new HttpError(400, "No grade was selected. Go back and select at least one.");
+  throw new HttpError(400, "Nothing was saved: select at least one grade first.");
 }
 
 /** If several of the changes are to one cell, the oldest value comes back. */
@@ -154,7 +157,7 @@ async function resumeCourse(db: Database, { course: { id, hold }, readField }: G
   if (hold === "reset" && readField("hold") !== hold) throw new HttpError(409, OUTDATED_MESSAGE);
   await touchCourse(db, id, {
     active_at: new Date().toISOString(),
-    ...hold === "reset" && { hold: null },
+    ...hold !== "upgrade" && { hold: null },
   });
   return { resumedGradebook: true };
 }

@@ -65,6 +65,10 @@ export async function enterCourse(
     if (lineItem !== undefined) await storeLinkColumn(transaction, course.id, lineItem);
     await replaceGeneratedName(transaction, person);
     const cohortRole = await followCourseRole(transaction, course, learnerId, person.role);
+    const isStaff = cohortRole === "instructor" || cohortRole === "assistant";
+    await transaction.updateTable("course_people")
+      .set({ email: isStaff ? person.email ?? null : null })
+      .where("course_id", "=", course.id).where("learner_id", "=", learnerId).execute();
     await noteActivity(transaction, course.id, "launch");
     if ((await findCohort(transaction, cohortId))?.archived_at === null) {
       if (cohortRole !== "student") await takeOffRoster(transaction, cohortId, [person], learnerId);

@@ -1,16 +1,18 @@
 /** What staff should know about a course's gradebook. */
 import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { RefusalCause } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { notifyLearners, withdrawNotifications } from "@/server/notifications/notifications.ts";
+import { countUnlinkedScores } from "./cells.ts";
 import { type Course, listCourses } from "./courses.ts";
 import { isUnreadable, listLineItems, selectLineItemIds } from "./line_items.ts";
-import { findStop, planCourse, type PlannedCell } from "./plan_cells.ts";
-import type { GradebookProblem } from "./refusals.ts";
+import { planCourse, type PlannedCell } from "./plan_cells.ts";
 
 /** A score that has not reached the gradebook because something is wrong. */
 export interface FailedCell extends PlannedCell {
-  readonly problem: GradebookProblem;
+  readonly problem: RefusalCause;
   /** The platform's answer. */
   readonly error: string;
 }
@@ -21,28 +23,33 @@ export type GradebookReport = Awaited<ReturnType<typeof readReport>>;
 const LASTING = { failures: 3, outages: 8 };
 
 export async function readReport(db: Database, course: Course) {
-  const { hold, cells } = await planCourse(db, course);
+  const { stop, cells } = await planCourse(db, course);
   const columns = await listLineItems(db, course.id);
   const waiting = cells.filter(({ plan }) => !["nothing", "send", "kept"].includes(plan));
   /** For each exercise that may count twice, its columns. */
   const doubled = [...Map.groupBy(columns, ({ slug }) => slug).values()]
     .filter((same) => same.length > 1 && same.some((each) => each.is_double_accepted === 0));
   const rescaled = columns.filter(({ earlier_maximum }) => earlier_maximum !== null);
+  const failed = cells.flatMap((cell) => findFailure(course, cell) ?? []);
+  const unlinked = await countUnlinkedScores(db, course);
+  // Before its due time, an exercise's link may be still to come.
+  const needingLink = unlinked.filter(({ due_at }) =>
+    due_at === null || isLate(Date.now(), due_at)
+  );
   return {
-    ...{ hold, cells, columns, waiting, doubled, rescaled },
-    stop: findStop(course),
-    kept: cells.filter(({ plan }) => plan === "kept"),
+    ...{ stop, cells, columns, waiting, doubled, rescaled, failed, unlinked, needingLink },
     excused: cells.filter(({ isExcused, column }) => isExcused && column !== undefined),
-    failed: cells.flatMap((cell) => findFailure(course, cell) ?? []),
+    failureCount: needingLink.reduce((sum, { count }) => sum + count, failed.length),
     /** Cells that have accepted a score, and show another number. */
     converted: cells.filter(({ sent }) => sent.finding === null && sent.found_score !== sent.score),
-    questionCount: waiting.length + doubled.length + rescaled.length + Number(hold === "reset"),
+    questionCount: waiting.length + doubled.length + rescaled.length + Number(stop === "reset"),
   };
 }
 
-/** Returns whether a kept cell's score has changed since staff decided. */
-export function hasNewScore({ plan, score, isAutomatic, sent }: PlannedCell): boolean {
-  return plan === "kept" && score !== null && !isAutomatic && score !== sent.decided_score;
+/** Returns the number of scores that are held or have failed, as the sender last counted them. */
+export async function countWaitingScores(db: Database, cohortId: string): Promise<number> {
+  return (await listCourses(db, cohortId)).filter(({ archivedAt }) => archivedAt === null)
+    .reduce((sum, course) => sum + course.waiting_count, 0);
 }
 
 /** Counts the open questions and failed scores of a cohort's courses. Fast if there are none. */
@@ -52,31 +59,32 @@ export async function countGradebookWork(db: Database, cohortId: string) {
     const refused = await db.selectFrom("sent_scores").where("refusal", "is not", null)
       .where("line_item_id", "in", selectLineItemIds(db, course.id))
       .select("slug").limit(1).executeTakeFirst();
-    const problem = refused ?? course.outage_error ?? course.columns_error;
+    const problem = refused ?? course.outage_error;
     if (course.archivedAt !== null || (course.notices === null && problem === null)) continue;
     const report = await readReport(db, course);
     counts.questions += report.questionCount;
-    counts.failures += report.failed.length;
+    counts.failures += report.failureCount;
   }
   return counts;
 }
 
 /** Returns a line for each thing that staff should hear of; null if there is none. */
 export function listNotices({ outages }: Course, report: GradebookReport): string | null {
-  const lasting = report.failed.filter(({ sent, problem }) =>
-    sent.failures >= LASTING.failures || outages >= LASTING.outages || problem === "no column"
+  const lasting = report.failed.filter(({ sent }) =>
+    sent.failures >= LASTING.failures || outages >= LASTING.outages
   );
   // The ends of ids are random, and keep a long list small.
   const nameOf = ({ learnerId, column, slug }: PlannedCell) =>
     learnerId.slice(-6) + (column?.id.slice(-6) ?? slug);
   const notices = new Set([
-    ...[...report.waiting, ...report.kept.filter(hasNewScore)].map(nameOf),
+    ...report.waiting.map((cell) => nameOf(cell) + (cell.plan === "new score" ? cell.score : "")),
+    ...report.needingLink.map(({ slug }) => `unlinked ${slug}`),
     ...lasting.map((cell) => `failed ${nameOf(cell)}`),
     ...report.doubled.flat().map(({ id }) => `doubled ${id}`),
     ...report.rescaled.map(({ id }) => `rescaled ${id}`),
     ...report.converted.map(({ column }) => `converted ${column?.id}`),
     ...report.columns.some(isUnreadable) ? ["unreadable"] : [],
-    ...report.hold === "reset" ? ["reset"] : [],
+    ...report.stop === "reset" ? ["reset"] : [],
   ]);
   return [...notices].join("\n") || null;
 }
@@ -109,23 +117,12 @@ async function listRecipients(db: Database, cohortId: string): Promise<{ id: str
   return await db.selectFrom("learners").where("role", "=", "owner").select("id").execute();
 }
 
-function findFailure(
-  { outage_error, columns_error }: Course,
-  cell: PlannedCell,
-): FailedCell | undefined {
+function findFailure({ outage_error }: Course, cell: PlannedCell): FailedCell | undefined {
   const { refusal, error } = cell.sent;
   // Nobody sees the cell of a person who has left, so staff need not hear that it is not emptied.
   if (cell.plan !== "send" || (refusal === "not a student" && cell.score === null)) {
     return undefined;
   }
   if (refusal !== null) return { ...cell, problem: refusal, error: error! };
-  if (outage_error !== null) return { ...cell, problem: "outage", error: outage_error };
-  if (cell.column !== undefined || columns_error === null) return undefined;
-  return { ...cell, problem: "no column", error: columns_error };
-}
-
-/** Counts the scores that reach a cohort's gradebooks only if staff act. Fast if there are none. */
-export async function countWaitingScores(db: Database, cohortId: string): Promise<number> {
-  const { questions, failures } = await countGradebookWork(db, cohortId);
-  return questions + failures;
+  return outage_error === null ? undefined : { ...cell, problem: "outage", error: outage_error };
 }

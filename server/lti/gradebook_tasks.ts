@@ -5,7 +5,7 @@ import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { Cell } from "./cells.ts";
 import { compareCells } from "./compare_cells.ts";
 import { storeCourseRole } from "./course_people.ts";
-import { type Course, isIdentityAt, touchCourse } from "./courses.ts";
+import { type Course, isIdentityAt, reloadCourse, touchCourse } from "./courses.ts";
 import { type LineItem, listLineItems, selectLineItemIds, updateLineItem } from "./line_items.ts";
 import { listParticipants } from "./participants.ts";
 import { PlatformError, toPlatformError } from "./platform_client.ts";
@@ -78,11 +78,6 @@ export async function compareNextColumn(context: TaskContext, course: Course): P
   throw outcome;
 }
 
-/** Brings the stored columns of a course up to date. */
-export async function checkColumns(context: TaskContext, course: Course): Promise<void> {
-  await changeColumns(context, course, updateColumns);
-}
-
 /**
  * Finds members who have enrolled in a course without opening the site from it, and students whose
  * grades are missing because they have left. Reads the participants only if there can be any.
@@ -122,6 +117,7 @@ async function ensureColumn(context: TaskContext, course: Course, slug: string):
     await changeColumns(context, course, async (service) => {
       await updateColumns(service);
       if ((await listLineItems(db, course.id)).some((item) => item.slug === slug)) return;
+      if ((await reloadCourse(db, course.id))?.makes_columns !== 1) return;
       addedColumnIds.add(await addColumn(service, slug));
       // Only a column that has been in the list counts as deleted when it is missing there.
       await updateColumns(service);
@@ -145,7 +141,7 @@ async function checkIfDeleted(context: TaskContext, course: Course, { id, slug }
 }
 
 /** Runs a change of a course's columns, and records its result and the time of the next check. */
-async function changeColumns(
+export async function changeColumns(
   context: TaskContext,
   course: Course,
   change: (service: ColumnService) => Promise<void>,

@@ -18,7 +18,7 @@ import { type Course, listCourses } from "./courses.ts";
 import { scheduleComparison } from "./line_items.ts";
 import { listParticipants, type ParticipantList } from "./participants.ts";
 import { convertPlatformErrors, type LtiContext, platformsOf } from "./platform_context.ts";
-import { findPlatformById } from "./platforms.ts";
+import { listPlatforms } from "./platforms.ts";
 
 /** Findings of an update of the roster that the instructor should know about. */
 export interface UpdateFindings {
@@ -77,7 +77,7 @@ async function readLists(ctx: LtiContext, cohortId: string): Promise<CourseList[
   const { db } = ctx.state.services;
   const lists: CourseList[] = [];
   for (const course of await listCourses(db, cohortId)) {
-    const platform = await findPlatformById(db, course.platform_id);
+    const platform = (await listPlatforms(db)).find(({ id }) => id === course.platform_id);
     if (platform === undefined || course.members_url === null) continue;
     lists.push({ ...await listParticipants({ send, platform }, course.members_url), course });
   }

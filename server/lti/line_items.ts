@@ -32,6 +32,12 @@ export function storeLineItem(db: Database, item: Omit<Insertable<LineItemTable>
     const known = await transaction.updateTable("line_items").set({ ...item, is_deleted: 0 })
       .where((each) => each.and({ course_id, url })).returning("id").executeTakeFirst();
     if (known !== undefined) return known.id;
+    // Links often come week by week. An exercise whose column the site had added would count twice.
+    const links = selectLineItemIds(db, course_id).where("has_link", "=", 1);
+    if (item.has_link === 1) {
+      await transaction.updateTable("courses").set({ makes_columns: 0 })
+        .where("id", "=", course_id).where(({ not, exists }) => not(exists(links))).execute();
+    }
     const id = newId();
     const others = await transaction.selectFrom("sent_scores")
       .where("line_item_id", "in", selectLineItemIds(db, course_id).where("slug", "=", slug))

@@ -2,14 +2,13 @@
 import type { ChangeReason, CourseHold } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type Cell, listOpenCells } from "./cells.ts";
-import { type Course, isLongAgo } from "./courses.ts";
+import { type Course, findStop, isLongAgo } from "./courses.ts";
 import { isUnreadable } from "./line_items.ts";
 import { isSameScore } from "./results.ts";
 
 /** The reason why a change waits for approval. */
 export type Hold =
   | CourseHold
-  | "quiet"
   | "other class"
   | "earlier class"
   | "old score"
@@ -19,32 +18,29 @@ export type Hold =
 
 /**
  * The next step for a cell. It "differs" if it holds neither the site's last value nor the score
- * that it should have, and staff have not decided about that.
+ * that it should have, and staff have not decided about that. A "new score" is for a kept cell.
  */
-export type Plan = "nothing" | "send" | "differs" | "kept" | Hold;
+export type Plan = "nothing" | "send" | "differs" | "kept" | "new score" | Hold;
 
 export type PlannedCell = Cell & { readonly plan: Plan };
 
-/** Changes without new work are a surprise if they exceed both this number and share of students. */
-const MANY = { count: 10, share: 0.2 };
-
-/** Plans the open cells of a course. Also returns the hold that the course should have now. */
-export async function planCourse(
-  db: Database,
-  course: Course,
-): Promise<{ readonly hold: CourseHold | null; readonly cells: readonly PlannedCell[] }> {
-  const cells = await listOpenCells(db, course);
-  const hold = await findCourseHold(db, course, cells);
-  const held = { ...course, hold };
-  return { hold, cells: cells.map((cell) => ({ ...cell, plan: planCell(held, cell) })) };
+/** Plans the open cells of a course. Also returns the hold that stops all of them, if any. */
+export async function planCourse(db: Database, course: Course) {
+  const stop = await findStop(db, course);
+  const held = { ...course, hold: stop ?? course.hold };
+  const cells: readonly PlannedCell[] = (await listOpenCells(db, course))
+    .map((cell) => ({ ...cell, plan: planCell(held, cell) }));
+  return { stop, cells };
 }
 
+/** @param course with the result of `findStop`, if any, as its hold. */
 export function planCell(course: Course, cell: Cell): Plan {
   const { score, sent } = cell;
   if (isApproved(cell)) return "send";
-  if (sent.decision === "keep") return "kept";
+  if (sent.decision === "keep") return hasNewScore(cell) ? "new score" : "kept";
   if (sent.decision === "ask again") return "differs";
   if (sent.finding !== null) {
+    if (score === null && sent.score === null) return "nothing";
     const shown = sent.finding === "missing" ? null : sent.found_score;
     return isSameScore(shown, score) ? "nothing" : "differs";
   }
@@ -87,17 +83,17 @@ export function mayHideEntries({ product }: Course, { column }: Pick<Cell, "colu
   return product !== "moodle" || (column !== undefined && isUnreadable(column));
 }
 
-/** Returns the hold that stops all changes until staff resume the course, if it has one. */
-export function findStop({ hold, active_at }: Course): "reset" | "quiet" | undefined {
-  if (hold === "reset") return hold;
-  return isLongAgo(active_at) ? "quiet" : undefined;
+/** Returns whether a kept cell lacks a score that staff have not decided about. */
+function hasNewScore({ score, isAutomatic, sent }: Cell): boolean {
+  const isShown = sent.finding !== "missing" && isSameScore(sent.found_score, score);
+  return score !== null && !isAutomatic && !isShown && score !== sent.decided_score;
 }
 
 function findHold(course: Course, cell: Cell): Hold | undefined {
   const { column, sent, joinedOtherAt } = cell;
-  const stop = findStop(course);
+  if (course.hold === "reset" || course.hold === "quiet") return course.hold;
   // Adding a column changes no grade, so only a stop delays that.
-  if (stop !== undefined || column === undefined) return stop;
+  if (column === undefined) return undefined;
   const reason = findReason(cell);
   if (reason === "excused" && isUnreadable(column)) return "unread excuse";
   if (sent.was_excused === 1 && cell.score !== null) return "ended excuse";
@@ -105,7 +101,8 @@ function findHold(course: Course, cell: Cell): Hold | undefined {
   if (reason === "zero withdrawn" && isUnreadable(column)) return "hidden entries";
   if (sent.sent_at === null && cell.score !== null) {
     if ((cell.changedAt ?? cell.dueAt!) <= (column.sent_elsewhere_at ?? "")) return "old score";
-    if (reason === "submission" && isLongAgo(cell.countedAt)) return "old score";
+    const isOtherTerm = isLongAgo(cell.countedAt) && cell.countedAt! < course.linked_at;
+    if (reason === "submission" && isOtherTerm) return "old score";
   }
   if (reason === "manual grade") return undefined;
   const closedAt = sent.sent_at ?? cell.dueAt;
@@ -114,21 +111,4 @@ function findHold(course: Course, cell: Cell): Hold | undefined {
   if (reason === "submission") return undefined;
   if (sent.score !== null && sent.cohort_id !== course.cohort_id) return "earlier class";
   return course.hold ?? undefined;
-}
-
-/** Only staff end the hold after a reset. The others last until none of their changes is left. */
-async function findCourseHold(db: Database, course: Course, cells: readonly Cell[]) {
-  const awaitsColumns = course.line_items_url !== null && course.columns_due_at_ms === 0;
-  if (course.hold === "reset" || (course.hold === "upgrade" && awaitsColumns)) return course.hold;
-  const held = { ...course, hold: "many" } as const;
-  const changes = cells.filter((cell) => planCell(held, cell) === "many");
-  if (course.hold !== null) return changes.length > 0 ? course.hold : null;
-  // Refused changes have passed this test before, and must not add up over a term.
-  const count =
-    changes.filter(({ score, sent }) => sent.refusal === null || sent.tried_score !== score).length;
-  if (count <= MANY.count) return null;
-  const { students } = await db.selectFrom("course_people")
-    .where("course_id", "=", course.id).where("role", "=", "student")
-    .select(({ fn }) => fn.countAll().as("students")).executeTakeFirstOrThrow();
-  return count > MANY.share * Number(students) ? "many" : null;
 }

@@ -34,7 +34,6 @@ export interface PlatformClient {
   send(url: string, init?: RequestInit): Promise<Response>;
 }
 
-/** Time limit for a response. */
 const RESPONSE_TIMEOUT_MS = 10_000;
 /** Maximum length of a platform's explanation in an error message. */
 const REASON_LENGTH_MAX = 200;

@@ -15,13 +15,6 @@ export async function listPlatforms(db: Database): Promise<PlatformTable[]> {
   return await db.selectFrom("platforms").orderBy("name").orderBy("id").selectAll().execute();
 }
 
-export async function findPlatformById(
-  db: Database,
-  id: string,
-): Promise<PlatformTable | undefined> {
-  return await db.selectFrom("platforms").where("id", "=", id).selectAll().executeTakeFirst();
-}
-
 /**
  * Finds a platform by its issuer and the client id, which is the site's id at the platform.
  * Platforms may omit the client id if the site is registered there once.

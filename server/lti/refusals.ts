@@ -43,12 +43,9 @@ export function describeFailedScores(count: number): string {
   return `${count === 1 ? "1 score has" : `${count} scores have`} not reached the gradebook`;
 }
 
-/** A refusal of a score, or of the column that it needs. */
-export type GradebookProblem = RefusalCause | "no column";
-
 /** Explanation of each problem, with advice for the instructor. */
 export const PROBLEM_TEXTS: Readonly<
-  Record<GradebookProblem, { readonly what: string; readonly advice: string }>
+  Record<RefusalCause, { readonly what: string; readonly advice: string }>
 > = {
   "outage": {
     what: "The platform is down, or does not let Truthlab sign in",
@@ -91,11 +88,6 @@ export const PROBLEM_TEXTS: Readonly<
     advice:
       "This usually ends by itself. If it lasts, ask the administrators to check the clocks " +
       "of both servers.",
-  },
-  "no column": {
-    what: "Truthlab cannot read or add the gradebook's columns",
-    advice: "Add a link to the exercise in the course, and open it once. If it needs no column, " +
-      "turn off adding columns in the settings.",
   },
   "unknown": {
     what: "The platform refuses for another reason",

@@ -1,12 +1,9 @@
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { LtiContext } from "./platform_context.ts";
 
-/** Purpose of the signed tickets in registration links. */
 export const REGISTRATION_TICKET_PURPOSE = "platform-registration";
-/** Lifetime of a registration link. */
 const LINK_LIFETIME_SECONDS = 24 * 3600;
 
-/** Error message if a platform with the same issuer, but other keys, is connected already. */
 export const OTHER_KEYS_MESSAGE =
   "A platform with this issuer is connected already, but with other keys. " +
   "Remove it first, if you are sure that both are the same platform.";

@@ -1,5 +1,5 @@
 import type { NewPlatform } from "./platforms.ts";
-import { LTI_SCOPES, readJsonObject, readJsonText, readJsonTextList } from "./claims.ts";
+import { LTI_SCOPES, readJsonText, readJsonTextList, toJsonObject } from "./claims.ts";
 import { type PlatformClient, PlatformError } from "./platform_client.ts";
 
 /** Parameters with which a platform opens the registration page. */
@@ -64,7 +64,7 @@ export async function registerAtPlatform(
     throw new PlatformError(`${configurationUrl} describes another platform: ${issuer}`);
   }
   const productFamily =
-    readJsonText(readJsonObject(platformMetadata, PLATFORM_METADATA_KEY), "product_family_code") ??
+    readJsonText(toJsonObject(platformMetadata[PLATFORM_METADATA_KEY]), "product_family_code") ??
       "";
   const response = await client.send(readUrl("registration_endpoint"), {
     method: "POST",
@@ -78,10 +78,10 @@ export async function registerAtPlatform(
   if (clientId === undefined) throw new PlatformError(`${issuer} sent no client id`);
   const audience = readJsonText(platformMetadata, "authorization_server");
   return {
-    name: choosePlatformName(productFamily, issuer),
+    name: PLATFORM_NAMES.get(productFamily.toLowerCase()) || productFamily || new URL(issuer).host,
     issuer,
     client_id: clientId,
-    deployment_id: readJsonText(readJsonObject(registration, TOOL_METADATA_KEY), "deployment_id") ??
+    deployment_id: readJsonText(toJsonObject(registration[TOOL_METADATA_KEY]), "deployment_id") ??
       null,
     login_url: readUrl("authorization_endpoint"),
     token_url: readUrl("token_endpoint"),
@@ -134,19 +134,12 @@ function describeTool(
   };
 }
 
-const PLATFORM_NAMES: Readonly<Record<string, string>> = {
-  canvas: "Canvas",
-  moodle: "Moodle",
-  desire2learn: "Brightspace",
-  blackboardlearn: "Blackboard",
-};
-
-function choosePlatformName(productFamily: string, issuer: string): string {
-  const key = productFamily.toLowerCase();
-  return Object.hasOwn(PLATFORM_NAMES, key)
-    ? PLATFORM_NAMES[key]
-    : productFamily || new URL(issuer).host;
-}
+const PLATFORM_NAMES: ReadonlyMap<string, string> = new Map([
+  ["canvas", "Canvas"],
+  ["moodle", "Moodle"],
+  ["desire2learn", "Brightspace"],
+  ["blackboardlearn", "Blackboard"],
+]);
 
 /**
  * Describes the site for administrators of Canvas who add it by URL (Canvas, "Manually Configuring

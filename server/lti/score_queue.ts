@@ -1,7 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
 import type { Cell } from "./cells.ts";
 import type { Course } from "./courses.ts";
-import { listNotices, readReport } from "./gradebook_report.ts";
+import { type GradebookReport, listNotices, readReport } from "./gradebook_report.ts";
 import { findReason } from "./plan_cells.ts";
 import { storeSentScore } from "./sent_scores.ts";
 
@@ -65,16 +65,8 @@ export async function refreshQueue(
     describeState(queue.course, queue.comparedAtMs) === describeState(course, nowMs);
   if (isCurrent) return { ...queue, course };
   const report = await readReport(db, course);
-  if (report.hold !== course.hold) {
-    await db.updateTable("courses").set({ hold: report.hold })
-      .where("id", "=", course.id).where("version", "=", course.version).execute();
-  }
-  for (const { sent } of report.excused) {
-    if (sent.was_excused !== 1) await storeSentScore(db, sent, { was_excused: 1 });
-  }
-  const cells = report.cells.filter(({ plan, column }) =>
-    plan === "send" && (column !== undefined || course.columns_error === null)
-  );
+  await storeFindings(db, course, report);
+  const cells = report.cells.filter(({ plan }) => plan === "send");
   // A withdrawn grade goes first. Zeros go last, since a whole class may get them at once.
   const urgencyOf = (cell: Cell) => {
     if (cell.changedAt !== null) return Date.parse(cell.changedAt);
@@ -89,6 +81,28 @@ export async function refreshQueue(
     notices: listNotices(course, report),
     missingCount: report.cells.filter(({ sent }) => sent.finding === "missing").length,
   };
+}
+
+async function storeFindings(db: Database, course: Course, report: GradebookReport): Promise<void> {
+  const awaitsColumns = course.line_items_url !== null && course.columns_due_at_ms === 0;
+  const isHeld = report.stop || awaitsColumns ||
+    report.cells.some(({ plan }) => plan === "upgrade");
+  const hold = isHeld ? course.hold : null;
+  const waiting_count = report.waiting.length + report.failureCount;
+  if (hold !== course.hold || waiting_count !== course.waiting_count) {
+    await db.updateTable("courses").set({ hold, waiting_count })
+      .where("id", "=", course.id).where("version", "=", course.version).execute();
+  }
+  for (const { sent } of report.excused) {
+    if (sent.was_excused !== 1) await storeSentScore(db, sent, { was_excused: 1 });
+  }
+  // Once the score that staff declined is gone, the same number is news again.
+  for (const { score, sent } of report.cells) {
+    const { line_item_id, learner_id, decision, decided_score } = sent;
+    if (decision !== "keep" || decided_score === null || decided_score === score) continue;
+    await db.updateTable("sent_scores").set({ decided_score: null })
+      .where((each) => each.and({ line_item_id, learner_id, decision, decided_score })).execute();
+  }
 }
 
 function isFresh({ score, sent }: Cell): boolean {

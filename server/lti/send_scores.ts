@@ -4,7 +4,7 @@ import type { CommonServices } from "@/server/learners/request_context.ts";
 import type { Course } from "./courses.ts";
 import { notifyStaff } from "./gradebook_report.ts";
 import {
-  checkColumns,
+  changeColumns,
   compareNextColumn,
   deliverScore,
   followEnrollments,
@@ -15,6 +15,7 @@ import { type PlatformError, toPlatformError } from "./platform_client.ts";
 import type { PlatformIntegration } from "./platform_integration.ts";
 import { listPlatforms } from "./platforms.ts";
 import { listWatchedCourses, mayMissChange, refreshQueue, type ScoreQueue } from "./score_queue.ts";
+import { updateColumns } from "./update_columns.ts";
 
 /**
  * Sends every score that a gradebook has not accepted and may get: see `planCell`. So no score is
@@ -146,7 +147,7 @@ function takeNextTask({ queues, studentsDueAtMs }: PlatformState): Task | undefi
   if (withFresh !== undefined) return takeScore(withFresh, "fresh");
   for (const { course } of queues.values()) {
     if (course.line_items_url !== null && course.columns_due_at_ms <= nowMs) {
-      return { course, run: (context) => checkColumns(context, course) };
+      return { course, run: (context) => changeColumns(context, course, updateColumns) };
     }
   }
   const [course] = [...queues.values()].map((queue) => queue.course)

@@ -1,41 +1,22 @@
 import assert from "node:assert/strict";
 import { setCohortExercise } from "@/server/classes/cohorts.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
-import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { removeMember } from "@/server/classes/roster/members.ts";
 import { addUnknownStudents } from "@/tests/support/storage/add_unknown_students.ts";
 import {
   addExerciseLink,
   LINKED_SLUG,
   openSchoolCourse,
-  type SchoolCourse,
 } from "@/tests/support/storage/open_school_course.ts";
-import type { TestSchool } from "@/tests/support/storage/open_test_school.ts";
 import {
   BOTH,
   listScoreRequests,
-  testInCourse as test,
+  testWithAddedColumns as test,
 } from "@/tests/support/storage/test_in_course.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
-
-/** Changes a submission's score, as an applied regrade does. */
-async function regrade({ db }: TestSchool, { cohortId }: SchoolCourse, id: string, score: number) {
-  const now = new Date().toISOString();
-  const regrade = { id: `${id}-${score}`, slug: LINKED_SLUG, created_at: now, reason: "" };
-  await db.insertInto("regrades").values({
-    ...regrade,
-    ...{ scope: "all", state: "applied", created_by: "", grader_hash: "", engine_hash: "" },
-  }).execute();
-  await db.insertInto("verdict_history").values({
-    ...{ id: regrade.id, regrade_id: regrade.id, submission_id: id, verdict: "failed", score: 0 },
-    ...{ json: "{}", created_at: now, replaced_at: now, reason: "" },
-  }).execute();
-  await db.updateTable("verdicts").set({ score }).where("submission_id", "=", id).execute();
-  await refreshStandings(db, { cohortId });
-}
 
 test(BOTH, "changes within one second all arrive, and a withdrawn grade is cleared", async (
   school,
@@ -161,9 +142,9 @@ test(["canvas"], "only new work uses an attempt, and nothing makes it late", asy
   const first = await course.submit(ada, 50);
   assert.deepEqual(await read(), [50, 1, firstMs]);
   const second = await course.submit(ada, 40);
-  await regrade(school, course, first, 60);
+  await course.regrade(first, 60);
   assert.deepEqual(await read(), [60, 1, firstMs]);
-  await regrade(school, course, second, 65);
+  await course.regrade(second, 65);
   assert.deepEqual(await read(), [65, 1, firstMs]);
   await course.grade(ada, 90);
   assert.deepEqual(await read(), [90, 1, firstMs]);
@@ -174,7 +155,7 @@ test(["canvas"], "only new work uses an attempt, and nothing makes it late", asy
   await course.submit(ada, 80);
   assert.deepEqual(await read(), [30, 2, thirdMs]);
   // The punctual submission counts again, and only an attempt can tell Canvas.
-  await regrade(school, course, first, 80);
+  await course.regrade(first, 80);
   assert.deepEqual(await read(), [80, 3, firstMs]);
 });
 

@@ -6,7 +6,7 @@ import { forgetAttempt, recordChange } from "./cell_changes.ts";
 import { type Cell, reloadCell } from "./cells.ts";
 import { SCORE_SCOPE } from "./claims.ts";
 import { compareCells } from "./compare_cells.ts";
-import { type Course, noteActivity, reloadCourse, touchCourse } from "./courses.ts";
+import { type Course, findStop, noteActivity, reloadCourse, touchCourse } from "./courses.ts";
 import { isUnreadable, type LineItem, updateLineItem } from "./line_items.ts";
 import { countsFromEarlier, findReason, isApproved, planCell } from "./plan_cells.ts";
 import { PlatformError, toPlatformError } from "./platform_client.ts";
@@ -79,7 +79,8 @@ async function beginAttempt(
   if (course === undefined || cell?.column === undefined) return undefined;
   const { column, sent, slug } = cell;
   const isAsListed = cell.score === listed.score && sent.timestamp_ms === listed.sent.timestamp_ms;
-  if (!isAsListed || planCell(course, cell) !== "send") return undefined;
+  const hold = await findStop(db, course) ?? course.hold;
+  if (!isAsListed || planCell({ ...course, hold }, cell) !== "send") return undefined;
   const reason = findReason(cell);
   const value = reason === "restored"
     ? { score: sent.decided_score, feedback: sent.decided_feedback }

@@ -14,7 +14,7 @@ import { SITE_URL, type TestSchool } from "@/tests/support/storage/open_test_sch
 import {
   BOTH,
   listScoreRequests,
-  testInCourse as test,
+  testWithAddedColumns as test,
 } from "@/tests/support/storage/test_in_course.ts";
 import { createLtiToolUrls } from "./registrations.ts";
 
@@ -193,6 +193,7 @@ for (const [event, lose] of Object.entries(LOSSES)) {
     async (school, course) => {
       const { ada, course: moodle } = course;
       moodle.gradeByHand(moodle.readGradebook()[0], ada, { points: 0, comment: "Copied" });
+      await course.submit(ada, 90);
       await school.sendScores();
       await course.decide("Copied", "keep");
       lose(course);
@@ -268,7 +269,7 @@ test(
     await course.grade(course.ada, 80);
     await school.sendScores();
     assert.deepEqual(course.readPoints(course.ada), [80]);
-    assert.match(await course.read("/exports"), /1 score has not reached.*add the gradebook/);
+    assert.match(await course.read("/exports"), /need a link.*add the gradebook.*1 score/);
 
     course.course.editColumn(course.course.readGradebook()[0], { maximum: 20 });
     await school.sendScores(HOUR_MS);
@@ -297,16 +298,29 @@ test(
   },
 );
 
-test(["moodle"], "many zeros wait for approval, and new work does not", async (school, course) => {
-  for (let count = 0; count < 10; count++) await addStudent(course, `S${count} Reed`);
-  await sendZeros(school, course);
-  await course.submit(course.ada, 40);
+test(["moodle"], "two students who leave are no reset", async (school, course) => {
+  const leaving = [await addStudent(course, "Bob Reed"), await addStudent(course, "Cyd Ray")];
+  for (const each of leaving) await course.submit(each, 60);
+  await course.grade(await addStudent(course, "Mia Ray"), 80, "gcounter");
+  await addColumn(school, course);
+  for (const each of leaving) course.course.unenroll(each);
   await school.sendScores(HOUR_MS);
-  assert.equal(listScoreRequests(school).length, 1);
-  await course.decide("Many grades would change", "replace");
-  await school.sendScores();
-  assert.equal(listScoreRequests(school).length, 11);
+  assert.doesNotMatch(await course.read("/exports"), /new term/);
 });
+
+test(
+  ["moodle"],
+  "an edited cell is a question only once it has a score",
+  async (school, course) => {
+    for (const entry of [{ points: 0 }, {}]) {
+      course.course.gradeByHand(course.course.readGradebook()[0], course.ada, entry);
+      await school.sendScores(HOUR_MS);
+      assert.deepEqual(await listNotifications(school), []);
+    }
+    await course.submit(course.ada, 40);
+    assert.match(await course.read("/exports"), /may hold feedback.*Truthlab: 40/);
+  },
+);
 
 test(BOTH, "a quiet course gets no score until staff resume it", async (school, course) => {
   await addColumn(school, course);
@@ -315,9 +329,13 @@ test(BOTH, "a quiet course gets no score until staff resume it", async (school, 
   await course.submit(course.ada, 40);
   await school.sendScores();
   assert.deepEqual(course.readPoints(course.ada), [null]);
-  await course.decide("Has this course ended?", "resume");
+  await course.decide(
+    "Has this course ended?",
+    school.platform.kind === "moodle" ? "replace" : "resume",
+  );
+  await course.submit(course.ada, 60);
   await school.sendScores();
-  assert.deepEqual(course.readPoints(course.ada), [40]);
+  assert.deepEqual(course.readPoints(course.ada), [60]);
 });
 
 test(["moodle"], "a repeating student's work reaches only the new course", async (school, old) => {

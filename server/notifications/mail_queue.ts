@@ -93,12 +93,13 @@ async function findRecipient(db: Database, learnerId: string) {
  * since nobody verifies the one of an account, or the one given when joining.
  */
 export async function findMailAddress(db: Database, learnerId: string): Promise<string | null> {
-  const selectFrom = (table: "roster" | "passwords" | "memberships") =>
+  const selectFrom = (table: "roster" | "passwords" | "memberships" | "course_people") =>
     db.selectFrom(table).where("learner_id", "=", learnerId).select("email");
   const rows = await Promise.all([
     selectFrom("roster").orderBy("id", "desc").execute(),
     selectFrom("passwords").execute(),
     selectFrom("memberships").orderBy("joined_at", "desc").execute(),
+    selectFrom("course_people").orderBy("course_id", "desc").execute(),
   ]);
   return rows.flat().find(({ email }) => email !== null && isEmailAddress(email))?.email ?? null;
 }

@@ -87,7 +87,7 @@ export function isScore({ maximum }: GradebookColumn, points?: number, score?: n
   return Math.abs(points - score * maximum / 100) < 0.00501;
 }
 
-/** Returns what the Exports page shows about a course. */
+/** Returns what the Grades page shows about a course. */
 export async function readPage({ site: { services: { db } } }: Term, linked: LinkedCourse) {
   const courses = await listCourses(db, linked.cohort.siteId);
   return await readGradebook(db, courses.find(({ id }) => id === linked.siteId)!);

@@ -100,7 +100,7 @@ export function isUntouched({ linked, history }: Cell): boolean {
 function hasSurprise({ cohorts }: Term, { report }: Page, { linked, student, wanted }: Cell) {
   const touchedCount = [...linked.histories.values()].filter((each) => each.isTouched).length;
   const classCount = cohorts.filter(({ members }) => members.has(student.platformAccount!)).length;
-  return linked.wasQuiet || (report.hold === "reset" && touchedCount > 1) ||
+  return linked.wasQuiet || (report.stop === "reset" && touchedCount > 1) ||
     (classCount > 1 && !wanted?.isByHand);
 }
 
@@ -116,15 +116,19 @@ function compareRestored(term: Term, cell: Cell): void {
 function compareColumns(
   term: Term,
   linked: LinkedCourse,
-  { report: { doubled, waiting } }: Page,
+  { report: { doubled, waiting, unlinked } }: Page,
 ): void {
+  const mayAdd = linked.makesColumns && !term.isSyncOnly;
   for (const slug of SLUGS) {
     const { length } = linked.course.readGradebook().filter((each) => each.resourceId === slug);
     const what = `Course ${linked.course.title} has ${length} columns for ${slug}`;
     const isReported = doubled.some(([column]) => column.slug === slug);
     assert.equal(isReported, length > 1, `${what}; staff hear otherwise`);
-    const needsColumn = linked.makesColumns && !term.isSyncOnly &&
-      listStudents(linked).some((each) => findWanted(linked, each, slug)?.score !== undefined);
-    assert(length > 0 || !needsColumn || waiting.some((cell) => cell.slug === slug), what);
+    const hasScore = listStudents(linked).map((each) => findWanted(linked, each, slug))
+      .some((wanted) => wanted?.score !== undefined && (mayAdd || !wanted.isAutomatic));
+    const isListed = (mayAdd ? waiting : [...waiting, ...unlinked]).some((each) =>
+      each.slug === slug
+    );
+    assert(length > 0 || !hasScore || isListed, what);
   }
 }

@@ -1,4 +1,4 @@
-/** The decisions of staff about a gradebook, made with the forms of the Exports page. */
+/** The decisions of staff about a gradebook, made with the forms of the Grades page. */
 import assert from "node:assert/strict";
 import { selectChanges } from "@/server/lti/cell_changes.ts";
 import { nameCells } from "@/server/lti/decisions.ts";
@@ -46,7 +46,7 @@ export async function decide(
 export const review: Step = async (term, choose) => {
   const linked = choose(term.courses.filter(({ cohort }) => !cohort.isArchived));
   const { cells } = choose((await readPage(term, linked)).groups);
-  term.story.push(`Staff read the Exports page of ${linked.cohort.name}.`);
+  term.story.push(`Staff read the Grades page of ${linked.cohort.name}.`);
   for (const each of term.courses.filter(({ cohort }) => cohort === linked.cohort)) {
     const { waiting } = (await readPage(term, each)).report;
     for (const history of each.histories.values()) {

@@ -170,7 +170,11 @@ const resetCourse = afterScore(async (term, _choose, { linked, student, slug }) 
 }, "moodle");
 
 const stayQuiet = afterScore(async (term, _choose, { linked, student, slug, history }) => {
-  const cells = history.sent && isSending(term, linked) ? listCells(linked) : [];
+  const dueTimes = Object.values(linked.cohort.times)
+    .flatMap(({ dueMs, sections }) => [dueMs, ...Object.values(sections)]);
+  // A due time keeps a course running for 30 of the 40 days.
+  const hasEnded = dueTimes.every((ms) => (ms ?? 0) < addDays(Date.now(), 9));
+  const cells = hasEnded && history.sent && isSending(term, linked) ? listCells(linked) : [];
   term.story.push("Nothing happens for 40 days.");
   for (const each of term.courses) each.wasQuiet = true;
   term.clock.nowMs = addDays(Date.now(), 40);

@@ -43,6 +43,7 @@ export interface LinkedCourse {
   /** Assistants who have opened the site from the course. */
   readonly staff: Set<Student>;
   makesColumns: boolean;
+  hadLink?: boolean;
   sendsZeros: boolean;
   readonly histories: Map<string, CellHistory>;
   /** Columns that got another maximum, a scale or a multiplicator. */

@@ -1,15 +1,17 @@
 /** The rules for what the site may do to a gradebook, checked from the platform's side. */
 import assert from "node:assert/strict";
 import { selectChanges } from "@/server/lti/cell_changes.ts";
+import { selectLineItemIds } from "@/server/lti/line_items.ts";
 import type { Overwrite } from "@/tests/platform/create_platform.ts";
 import { type Cell, isScore, listCells } from "./cells.ts";
-import type { Term } from "./term.ts";
+import type { LinkedCourse, Term } from "./term.ts";
 
 /** Runs a round of the sender, and checks its requests. */
 export async function watchWrites(term: Term, runRound: () => Promise<void>): Promise<void> {
   const { requests = [], overwrites = [], mistakes = [] } = term.platform ?? {};
   const [requestCount, overwriteCount] = [requests.length, overwrites.length];
   await runRound();
+  for (const linked of term.courses) await followFirstLink(term, linked);
   assert.deepEqual(mistakes, []);
   assert(requests.every(({ method }) => method !== "DELETE"), "The site has deleted a column");
   const cells = term.courses.flatMap((linked) => listCells(linked, term.students));
@@ -29,6 +31,15 @@ export async function watchWrites(term: Term, runRound: () => Promise<void>): Pr
     const { userId, scoreGiven } = JSON.parse(body);
     const cell = cellsOf(userId).find(({ column }) => column.url === url.replace("/scores", ""));
     checkScore(cell!, scoreGiven, outage === "lost answers");
+  }
+}
+
+/** The first link to an exercise that the site hears of turns off adding columns. */
+async function followFirstLink({ site }: Term, linked: LinkedCourse): Promise<void> {
+  const links = await selectLineItemIds(site.services.db, linked.siteId).where("has_link", "=", 1)
+    .execute();
+  if (links.length > 0 && !linked.hadLink) {
+    Object.assign(linked, { hadLink: true, makesColumns: false });
   }
 }
 

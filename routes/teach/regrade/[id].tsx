@@ -68,6 +68,7 @@ export const handler = define.handlers({
     return page({
       regrade,
       cohort: await enterCohort(ctx, regrade.cohort_id),
+      hasPlatforms: ctx.state.services.platforms !== undefined,
       mayDecide: learners !== undefined,
       preview: hasPreview && learners ? await previewFindings(db, regrade, learners) : undefined,
       title: exercise?.title ?? regrade.slug,
@@ -199,6 +200,11 @@ export default define.page<typeof handler>(({ data, state: site }) => {
         </p>
       )}
       {state === "applied" && <RegradeOutcome regrade={regrade} />}
+      {state === "applied" && data.hasPlatforms && (
+        <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
+          Changed scores go to connected gradebooks. A class’s “Grades” tab lists any that wait.
+        </p>
+      )}
       {isInDryRun && mayDecide && <ActionForm action="cancel">Cancel dry run</ActionForm>}
       {state === "cancelled" && mayDecide && (
         <ActionForm action="resume">Resume dry run</ActionForm>

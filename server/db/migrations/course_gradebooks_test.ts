@@ -9,6 +9,7 @@ import * as learningPlatforms from "./0023_learning_platforms.ts";
 import * as courseGradebooks from "./0030_course_gradebooks.ts";
 import * as comparedGradebooks from "./0041_compared_gradebooks.ts";
 import * as gradebookDecisions from "./0043_gradebook_decisions.ts";
+import * as waitingScores from "./0052_waiting_scores.ts";
 
 const AT = "2026-11-01T00:00:00.000Z";
 const URL = "https://moodle.example/mod/lti/services.php";
@@ -118,11 +119,20 @@ Deno.test("after an upgrade, new work is sent, a kept grade stays, and other cha
     await gradebookDecisions.up(db as unknown as Kysely<never>);
 
     using clock = stopClock(Date.parse(AT));
-    const courses = [...await listCourses(db, "one"), ...await listCourses(db, "two")];
+    const list = async () => [...await listCourses(db, "one"), ...await listCourses(db, "two")];
     const readPlans = async () =>
-      (await Promise.all(courses.map((course) => planCourse(db, course))))
+      (await Promise.all((await list()).map((course) => planCourse(db, course))))
         .flatMap(({ cells }) => cells.map(({ learnerId, plan }) => `${learnerId} ${plan}`));
     assert.deepEqual(await readPlans(), ["ada kept", "bob send", "ada upgrade"]);
     clock.nowMs += 31 * 86_400_000;
     assert.deepEqual(await readPlans(), ["ada kept", "bob quiet", "ada quiet"]);
+
+    // Today's rules would hold neither of these changes.
+    const now = new Date().toISOString();
+    await sql`update cohort_exercises set due_at = ${now}`.execute(db);
+    await sql`update courses set hold = 'many', active_at = ${now} where cohort_id = 'two'`.execute(
+      db,
+    );
+    await waitingScores.up(db as unknown as Kysely<never>);
+    assert.deepEqual(await readPlans(), ["ada kept", "bob quiet", "ada upgrade"]);
   }));

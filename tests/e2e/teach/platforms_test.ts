@@ -89,9 +89,15 @@ Deno.test("an instructor keeps a gradebook's grade, and puts it back when it is 
     await page.getByRole("button", { name: "Open Vector clocks" }).click();
     const tab = await opened;
     await tab.waitForURL(/\/teach\/cohorts\//);
+    await page.goto(tab.url().replace(/exercises.*/, "matrix"));
+    const path = await page.getByRole("link", { name: "Ada Lovelace" }).first().getAttribute(
+      "href",
+    );
+    const form = { exercise: "vector-clock", state: "passed", score: "70", reason: "Oral exam" };
+    await page.request.post(site.url + path, { form });
     await page.goto(tab.url().replace(/exercises.*/, "exports"));
     await page.getByRole("button", { name: "Compare now" }).click();
-    await reloadUntil("Gradebook: 80. Truthlab: no score.");
+    await reloadUntil("Gradebook: 80. Truthlab: 70.");
     await assertAccessible(page);
     await page.getByRole("button", { name: /^Keep/ }).press("Enter");
     await page.getByText("Grades that you have kept").waitFor();

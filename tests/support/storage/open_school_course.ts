@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { newId } from "@/lib/new_id.ts";
 import { setManualGrade, withdrawManualGrade } from "@/server/classes/grades/manual_grades.ts";
+import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
 import { findCourse } from "@/server/lti/courses.ts";
 import { listPlatforms } from "@/server/lti/platforms.ts";
@@ -95,10 +96,31 @@ function changeGrades({ db }: TestSchool, cohortId: string) {
       if (score === null) return await withdrawManualGrade(db, key, "teacher");
       await setManualGrade(db, key, { state: "passed", score, reason: "Oral", actorId: "teacher" });
     },
+    /** Changes a submission's score, as an applied regrade does. */
+    async regrade(id: string, score: number) {
+      const now = new Date().toISOString();
+      const regrade = { id: `${id}-${score}`, slug: LINKED_SLUG, created_at: now, reason: "" };
+      await db.insertInto("regrades").values({
+        ...regrade,
+        ...{ scope: "all", state: "applied", created_by: "", grader_hash: "", engine_hash: "" },
+      }).execute();
+      await db.insertInto("verdict_history").values({
+        ...{
+          id: regrade.id,
+          regrade_id: regrade.id,
+          submission_id: id,
+          verdict: "failed",
+          score: 0,
+        },
+        ...{ json: "{}", created_at: now, replaced_at: now, reason: "" },
+      }).execute();
+      await db.updateTable("verdicts").set({ score }).where("submission_id", "=", id).execute();
+      await refreshStandings(db, { cohortId });
+    },
     /** Stores a graded submission, and returns its id. */
-    async submit(person: Person, score: number) {
+    async submit(person: Person, score: number, slug = LINKED_SLUG) {
       const [id, createdAt, learnerId] = [newId(), new Date().toISOString(), await idOf(person)];
-      const program = { learnerName: person.name, slug: LINKED_SLUG, source: "" };
+      const program = { learnerName: person.name, slug, source: "" };
       await enqueueSubmission(db, { id, learnerId, createdAt, ...program });
       await leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
       const verdict = { verdict: "failed", score, json: "{}", createdAt, failures: [] } as const;

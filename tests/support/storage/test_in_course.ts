@@ -22,6 +22,13 @@ export function testInCourse(
   }
 }
 
+/** Registers a test in a course whose teacher lets the site add columns. */
+export const testWithAddedColumns: typeof testInCourse = (kinds, name, body) =>
+  testInCourse(kinds, name, async (school, course) => {
+    await course.post("/settings", { deed: "gradebook", course: course.courseId, columns: "on" });
+    await body(school, course);
+  });
+
 export function listScoreRequests({ platform }: TestSchool) {
   return platform.requests.filter(({ url }) => url.includes("/scores"));
 }

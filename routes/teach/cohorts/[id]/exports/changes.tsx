@@ -41,6 +41,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>(({ data, state, url }) => {
   const { cohort, course, search, changes, titles } = data;
   const older = new URLSearchParams(url.search);
+  older.delete("refused");
   older.set("before", changes[PAGE_SIZE - 1]?.id ?? "");
   return (
     <Page title={`Gradebook changes of ${cohort.name}`}>
@@ -61,9 +62,15 @@ export default define.page<typeof handler>(({ data, state, url }) => {
           <TextField label="Student" name="name" value={search} maxLength={SEARCH_LENGTH_MAX} />
           <Button kind="secondary">Search</Button>
         </form>
+        {url.searchParams.has("refused") && (
+          <p role="alert" class="mt-6 font-medium text-bad">
+            Nothing was saved: select at least one value that can still be put back.
+          </p>
+        )}
         {changes.length === 0 && <p class="mt-6">No changes found.</p>}
         <form method="post" action={`/teach/cohorts/${cohort.id}/exports`} class="mt-6">
           <input type="hidden" name="course" value={course?.id} />
+          <input type="hidden" name="list" value={`?${url.searchParams}`} />
           <ul class="divide-y divide-line border-t border-line empty:hidden">
             {changes.slice(0, PAGE_SIZE).map((change) => (
               <Change key={change.id} change={change} title={titles.get(change.slug)} />

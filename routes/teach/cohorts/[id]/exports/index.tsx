@@ -1,9 +1,10 @@
-import { page } from "fresh";
+import { type Context, HttpError, page } from "fresh";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Downloads, readDownloads } from "@/server/classes/grades/Downloads.tsx";
 import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
+import type { State } from "@/server/site/state.ts";
 import { listCourses } from "@/server/lti/courses.ts";
 import { submitGradebookForm } from "@/server/lti/decisions.ts";
 import { loadCourse } from "@/server/lti/CourseSection.tsx";
@@ -11,29 +12,41 @@ import { GradebookSection, readGradebook } from "@/server/lti/Gradebook.tsx";
 import { markNotificationsRead } from "@/server/notifications/notifications.ts";
 
 export const handler = define.handlers({
-  async GET(ctx) {
-    const downloads = await readDownloads(ctx);
-    const { cohort } = downloads;
-    const { db } = ctx.state.services;
-    const courses = await listCourses(db, cohort.id);
-    await markNotificationsRead(db, actorIdOf(ctx), ctx.url.pathname);
-    return page({
-      cohort,
-      downloads,
-      gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
-      allExercises: await ctx.state.services.grading.exercises(),
-    });
-  },
+  GET: (ctx) => showGrades(ctx),
 
   async POST(ctx) {
-    const cohort = await loadCohort(ctx);
+    const { id } = await loadCohort(ctx);
     const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
-    const course = await loadCourse(db, cohort.id, readField("course"));
-    await submitGradebookForm(db, { course, actorId: actorIdOf(ctx), readField });
-    return ctx.redirect(`/teach/cohorts/${cohort.id}/exports`, 303);
+    const course = await loadCourse(db, id, readField("course"));
+    const path = `/teach/cohorts/${id}/exports`;
+    try {
+      await submitGradebookForm(db, { course, actorId: actorIdOf(ctx), readField });
+      return ctx.redirect(path, 303);
+    } catch (error) {
+      if (!(error instanceof HttpError)) throw error;
+      if (readField("list") === "") return await showGrades(ctx, error);
+      const query = new URLSearchParams(readField("list"));
+      query.set("refused", "yes");
+      return ctx.redirect(`${path}/changes?${query}`, 303);
+    }
   },
 });
+
+async function showGrades(ctx: Context<State>, refusal?: HttpError) {
+  const downloads = await readDownloads(ctx);
+  const { cohort } = downloads;
+  const { db } = ctx.state.services;
+  const courses = await listCourses(db, cohort.id);
+  await markNotificationsRead(db, actorIdOf(ctx), ctx.url.pathname);
+  return page({
+    cohort,
+    downloads,
+    gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
+    allExercises: await ctx.state.services.grading.exercises(),
+    error: refusal?.message,
+  }, { status: refusal?.status });
+}
 
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, gradebooks } = data;
@@ -48,6 +61,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
+      {data.error && <p role="alert" class="mt-8 font-medium text-bad">{data.error}</p>}
       {gradebooks.map((each) => (
         <GradebookSection key={each.course.id} gradebook={each} titleOf={titleOf} />
       ))}
