@@ -92,12 +92,15 @@ export function MatrixPage({ data, state, platform, children }: {
   );
 }
 
-function CheckoffNote({ cohortId, asked: { exercise, section } }: MatrixView) {
-  const url = createListUrl(`/teach/cohorts/${cohortId}/checkoffs`, { exercise, section });
+function CheckoffNote({ cohortId, exercises, rows, asked }: MatrixView) {
+  const waiting = exercises.find(({ slug }) => rows.some((row) => row.checkoffs[slug]?.isNeeded));
+  const filter = { exercise: asked.exercise || (waiting?.slug ?? ""), section: asked.section };
+  const url = createListUrl(`/teach/cohorts/${cohortId}/checkoffs`, filter);
   return (
     <p role="note" class="mt-4 text-[0.9375rem] text-muted">
       Students who have passed and have no mark, or were asked to come back.
-      {exercise === "" && " Until you choose an exercise, only exercises with marks count."}{" "}
+      {asked.exercise === "" && " Until you choose an exercise, only exercises with marks count."}
+      {" "}
       <a href={url} class="text-accent underline">Hold checkoffs</a>
     </p>
   );
