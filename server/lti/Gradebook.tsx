@@ -47,7 +47,7 @@ export function GradebookSection({ gradebook: { course, report, groups, names },
       <h2 class="text-2xl font-semibold tracking-tight">Gradebook of {course.title}</h2>
       <p class="mt-2 text-muted">
         {`Truthlab sends new scores to ${course.platform} for students who came from there. `}
-        It asks you here before it replaces a value that it did not send. All values are out of 100.
+        If it finds a value that it did not send, it asks first. All values are out of 100.
       </p>
       <form method="post" class="mt-4 flex flex-wrap items-center gap-3">
         <input type="hidden" name="course" value={course.id} />

@@ -32,9 +32,10 @@ export async function readReport(db: Database, course: Course) {
   const rescaled = columns.filter(({ earlier_maximum }) => earlier_maximum !== null);
   const failed = cells.flatMap((cell) => findFailure(course, cell) ?? []);
   const unlinked = await countUnlinkedScores(db, course);
+  const hasGradeService = course.line_items_url !== null || columns.length > 0;
   // Before its due time, an exercise's link may be still to come.
   const needingLink = unlinked.filter(({ due_at }) =>
-    due_at === null || isLate(Date.now(), due_at)
+    hasGradeService && (due_at === null || isLate(Date.now(), due_at))
   );
   return {
     ...{ stop, cells, columns, waiting, doubled, rescaled, failed, unlinked, needingLink },

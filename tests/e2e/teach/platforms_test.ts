@@ -89,12 +89,10 @@ Deno.test("an instructor keeps a gradebook's grade, and puts it back when it is 
     await page.getByRole("button", { name: "Open Vector clocks" }).click();
     const tab = await opened;
     await tab.waitForURL(/\/teach\/cohorts\//);
-    await page.goto(tab.url().replace(/exercises.*/, "matrix"));
-    const path = await page.getByRole("link", { name: "Ada Lovelace" }).first().getAttribute(
-      "href",
-    );
+    const matrix = await page.request.get(tab.url().replace(/exercises.*/, "matrix?q=Lovelace"));
+    const [{ id }] = (await matrix.json()).rows;
     const form = { exercise: "vector-clock", state: "passed", score: "70", reason: "Oral exam" };
-    await page.request.post(site.url + path, { form });
+    await page.request.post(tab.url().replace(/exercises.*/, `learners/${id}`), { form });
     await page.goto(tab.url().replace(/exercises.*/, "exports"));
     await page.getByRole("button", { name: "Compare now" }).click();
     await reloadUntil("Gradebook: 80. Truthlab: 70.");
