@@ -30,7 +30,16 @@ export function resemblesName(text: string): boolean {
 
 /** Returns true for an empty cell, and for what programs write instead of one. */
 export function isBlank(text: string): boolean {
-  return /^(?:[-–—?#]*|#?n\/a|none|null|an[oó]n[iy]m(?:ous|e|o)?)$/i.test(text);
+  return /^(?:[-–—?#]*|#?n\/a|none|null|an[oó]n[iy]m(?:ous|e|o)?)$/i.test(text) ||
+    isFormulaError(text);
+}
+
+/** Returns true for what a spreadsheet shows for a failed formula, such as "#REF!" or "#BEZUG!". */
+export function isFormulaError(text: string): boolean {
+  return /^(?:#[¡¿]?[\p{Lu}0/_. ]+[!?]|#\p{Lu}\/\p{Lu}|#NV|#GETTING_DATA|#{3,}|NaN|-?inf|Err: ?\d{3})$/u
+    .test(
+      text,
+    );
 }
 
 /** Returns a test for texts with one of some words. A word that ends in "*" is a prefix. */
@@ -95,6 +104,9 @@ export function isSummaryLabel(text: string): boolean {
   ) || words.some((word) => SUMMARY_WORDS.has(word)) &&
       words.every((word) => SUMMARY_WORDS.has(word) || SUMMARY_FILLERS.has(word));
 }
+
+/** Returns true for a summary's label that could also be somebody's name. */
+export const isAlsoName = createWordTest("sum, suma, summa, soma, somma, mean, media, data, date");
 
 const TEST_STUDENT_NAMES = new Set(
   `test student, demo student, sample student, teststudent, testteilnehmer, test teilnehmer,

@@ -1,8 +1,10 @@
 import {
   ADDRESSES_IN_TEXT,
   findAddresses,
+  isAlsoName,
   isBlank,
   isEmail,
+  isFormulaError,
   isInactiveStatus,
   isPresenterRole,
   isStaffRole,
@@ -90,7 +92,8 @@ function findSkipReason(row: ParsedRow, hasStudentRoles: boolean): string | unde
   const { cells, role, status, entry: { name, email, studentNumber } } = row;
   const label = name || cells.find(Boolean)!;
   if (!cells.some((cell) => /[\p{L}\p{N}]/u.test(cell))) return "It has no letters or digits.";
-  const isPerson = isEmail(email ?? "") || /\d{4}/.test(studentNumber ?? "");
+  // A row of totals may add up the student numbers too.
+  const isPerson = isEmail(email ?? "") || /\d{4}/.test(studentNumber ?? "") && isAlsoName(label);
   // A count can stand in the column of the names, and its label before it.
   const labels = /\d/.test(name) ? [cells.find(Boolean)!, name] : [label];
   const summaryLabel = isPerson ? undefined : labels.find(isSummaryLabel);
@@ -128,7 +131,8 @@ function parseRow(
     // "None" and "Null" are also names.
     return isBlank(text) && !(/name/i.test(field) && /^N[a-z]+$/.test(text)) ? "" : text;
   };
-  const doubts: string[] = [];
+  const doubts = Object.values(columns).map((column) => cells[column] ?? "").filter(isFormulaError)
+    .map((text) => `"${text}" is a spreadsheet error, so the cell is taken as empty.`);
   const email = readEmail(cell("email"), titles[columns.email ?? -1] ?? "", columns, doubts);
   const nameParts = (["firstName", "middleName", "lastName", "secondLastName"] as const).map(cell);
   let name = cell("name") || nameParts.filter(Boolean).join(" ");

@@ -6,7 +6,7 @@ import { countRowTitles, findTitleRow, TITLE_SEARCH_ROWS_MAX } from "./find_titl
 import { haveOnlyNumberInCommon, nameKey, studentNumberKey } from "./match_people.ts";
 import { readPeople, type RowReading } from "./read_people.ts";
 import type { RosterEntry } from "./roster.ts";
-import { listCombinedSections } from "./section_column.ts";
+import { listCombinedSections, unifySectionSpellings } from "./section_column.ts";
 import { TableSample } from "./table_sample.ts";
 
 /** Title row and columns of a sheet. */
@@ -59,9 +59,10 @@ export function readSheet(
     for (const reading of readPeople(table, columns)) list.add(reading, index > 0);
     return columns;
   });
-  const { entries, entryLines, errors, skipped, doubts, isFull } = list;
+  const { entryLines, errors, skipped, doubts, isFull } = list;
+  const { entries, notes } = unifySectionSpellings(list.entries, entryLines);
   if (error !== undefined && !isFull) errors.push(error);
-  doubts.push(...listCombinedSections(entries, entryLines));
+  doubts.push(...notes, ...listCombinedSections(entries, entryLines));
   skipped.sort((one, other) => one.line - other.line);
   const sample = rows.slice(0, 2 * TITLE_SEARCH_ROWS_MAX);
   return { entries, entryLines, errors, skipped, doubts, titleLine, columns, sample };

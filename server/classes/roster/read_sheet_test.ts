@@ -36,6 +36,30 @@ const CASES: Readonly<Record<string, Case>> = {
     people: ["Mira Holm"],
     skipped: [2, 4],
   },
+  "a lab in several spellings, beside scores": {
+    lines: [
+      "Name,Lab 1,Tutorial,Lab",
+      "Al Ek,1,85,lab-01",
+      "Bo Ek,2,9.5,Lab 1",
+      "Cy Ek,1,0,Lab 1",
+      "Di Ek,1,70,Lab 10",
+    ],
+    people: ["Al Ek|Lab 1", "Bo Ek|Lab 1", "Cy Ek|Lab 1", "Di Ek|Lab 10"],
+    doubts: [2],
+  },
+  "failed formulas, and a total of the student numbers": {
+    lines: [
+      "Name,Student ID,Recitation",
+      "Al Ek,#REF!,1",
+      "Soma,700102,#DIV/0!",
+      "#NAME?,700103,2",
+      "Total,1400205,",
+    ],
+    people: ["Al Ek|1", "Soma|700102"],
+    errors: [4],
+    skipped: [5],
+    doubts: [2, 3],
+  },
   "roles without titles": {
     lines: ["Petra Vance,pv@uni.example,Teacher", "Mira Holm,MIRA@,Student"],
     people: [MIRA],
