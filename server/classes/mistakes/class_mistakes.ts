@@ -19,7 +19,7 @@ interface MistakeId extends ExerciseScope {
 /** Members whose latest programs for an exercise fail in the same way. */
 export interface ClassMistake extends MistakeId {
   readonly count: number;
-  /** True if the programs share only a failed check or a verdict, which can have many causes. */
+  /** True if the analysis found no name, so the programs share only a failed check or a verdict. */
   readonly isSymptom: boolean;
   /** The words after "12 programs": see `describeMistake`. */
   readonly predicate: string;
@@ -48,9 +48,13 @@ export const UNNAMED_KEY = "unnamed";
 
 const NAME_KEY = sql`case when mistakes.is_starter = 1 then 'starter'
   else 'like.' || mistakes.family end`;
+/** Begins the key of programs that may still get a name. */
+const WAITING_PREFIX = "waiting.";
 /** SQL for the key of a row of `mistakes`. Rows with the same key and exercise are one mistake. */
 const MISTAKE_KEY = sql<string>`coalesce(${NAME_KEY},
-  'check.' || mistakes.check_name, mistakes.verdict)`;
+  case when mistakes.state = 'done' or mistakes.verdict = 'not gradable' then ''
+    else ${sql.lit(WAITING_PREFIX)} end
+  || coalesce('check.' || mistakes.check_name, mistakes.verdict))`;
 const JOINED_KEY = sql<string>`coalesce(${NAME_KEY},
   case mistakes.verdict when 'not gradable' then mistakes.verdict end,
   ${sql.lit(UNNAMED_KEY)})`;
@@ -88,14 +92,17 @@ export async function listClassMistakes(
     .execute();
   const mistakes = await Promise.all(groups.map(async ({ namedCount, waitingCount, ...group }) => {
     const count = Number(group.count);
-    const isSymptom = !joinsUnnamed && Number(namedCount) === 0;
+    const isWaiting = group.key.startsWith(WAITING_PREFIX);
+    const isSymptom = !joinsUnnamed && !isWaiting && Number(namedCount) === 0;
     const mistake = { ...group, section, count, isSymptom };
     const predicate = group.key === UNNAMED_KEY
       ? describeUnnamed(count, Number(waitingCount))
       : await describeMistakeOf(db, group.exampleId, count);
     const learners = (await listLearnersWithMistake(db, cohortId, mistake)).slice(0, namesMax);
     // The example's learner may have submitted again since the first query.
-    return predicate === undefined ? [] : { ...mistake, predicate, learners };
+    if (predicate === undefined) return [];
+    const note = isWaiting ? " (waiting to be analyzed)" : "";
+    return { ...mistake, predicate: predicate + note, learners };
   }));
   return mistakes.flat();
 }

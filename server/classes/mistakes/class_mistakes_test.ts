@@ -54,11 +54,11 @@ Deno.test("a learner is in one row, for the first broken promise of their latest
     await submit("cyd", { failed: ["count", "order"] });
 
     assert.deepEqual(await read(), [
-      "2 break the promise “It keeps order.”: ada,bob",
-      "1 breaks the promise “It keeps count.”: cyd",
+      "2 break the promise “It keeps order.” (waiting to be analyzed): ada,bob",
+      "1 breaks the promise “It keeps count.” (waiting to be analyzed): cyd",
     ]);
     assert.deepEqual(await read({ limit: 1, namesMax: 1 }), [
-      "2 break the promise “It keeps order.”: ada",
+      "2 break the promise “It keeps order.” (waiting to be analyzed): ada",
     ]);
   }));
 
@@ -71,7 +71,7 @@ Deno.test("a name comes before the broken promise", () =>
 
     assert.deepEqual(await read(), [
       "2 fail like one that forgets its count: ada,bob",
-      "1 breaks the promise “It keeps a.”: cyd",
+      "1 breaks the promise “It keeps a.” (waiting to be analyzed): cyd",
     ]);
   }));
 
@@ -119,8 +119,8 @@ Deno.test("programs that throw, do not load or exceed a limit get words of their
 
     assert.deepEqual((await read()).toSorted(), [
       "1 could not be loaded or run: bob",
-      "1 exceeds a limit on time, steps or memory: cyd",
-      "1 throws an exception: ada",
+      "1 exceeds a limit on time, steps or memory (waiting to be analyzed): cyd",
+      "1 throws an exception (waiting to be analyzed): ada",
     ]);
   }));
 
@@ -143,7 +143,9 @@ Deno.test("a merge keeps the newer program's mistake, and a deletion removes it"
     await submit("guest", { failed: ["count"] });
 
     await mergeLearners(db, "guest", "ada");
-    assert.deepEqual(await read(), ["1 breaks the promise “It keeps count.”: ada"]);
+    assert.deepEqual(await read(), [
+      "1 breaks the promise “It keeps count.” (waiting to be analyzed): ada",
+    ]);
 
     await deleteLearner(db, "ada");
     assert.deepEqual(await db.selectFrom("mistakes").selectAll().execute(), []);

@@ -102,6 +102,16 @@ Deno.test("an exercise's page has mistakes in words, and an anonymous example of
     assert.match(await teacher.read(`/teach/show/${id}/count`), /<h1[^>]*>It keeps count/);
   }));
 
+Deno.test("a program that waits for a name is not among those without a known cause", () =>
+  inClass(async ({ db, path, teacher, fail }) => {
+    await fail("Bob", "order");
+    await storeGraded(db, { learnerId: "Cyd", slug, failed: ["order"] });
+
+    const text = (await teacher.read(`${path}/exercises/${slug}`)).replace(/<[^>]+>/g, "");
+
+    assert.match(text, /waiting to be analyzed\)Cyd.*Cause not identified.*1 program .*”Bob/);
+  }));
+
 Deno.test("an announcement about a mistake reaches the learners that the form named, or asks again", () =>
   inClass(async (site) => {
     const { path, teacher, ada, fail } = site;
