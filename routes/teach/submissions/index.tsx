@@ -5,7 +5,13 @@ import { Page } from "@/components/Page.tsx";
 import { VerdictLabel } from "@/components/VerdictLabel.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import type { Attempt } from "@/server/submissions/grading_service.ts";
-import { findRosterScope, findSubmissionScope } from "@/server/classes/cohort_staff.ts";
+import {
+  findRosterScope,
+  findSubmissionScope,
+  listVisibleCohorts,
+} from "@/server/classes/cohort_staff.ts";
+import { isLate } from "@/server/classes/due_times/due_time.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
 import { listCohortExerciseEntries } from "@/server/classes/load_cohort.ts";
@@ -46,9 +52,41 @@ export const handler = define.handlers({
       ? submissions.at(-1)!.id
       : undefined;
     const isFirst = before === undefined;
-    return page({ cohort, filter, submissions, titles, search, oldestShownId, isFirst });
+    const lateIds = await findLateIds(ctx, submissions, cohort?.id);
+    return page({ cohort, filter, submissions, lateIds, titles, search, oldestShownId, isFirst });
   },
 });
+
+/**
+ * Finds the submissions that came after their learner's own due time. Without a cohort, they must be
+ * late in each of the learner's cohorts that has the exercise, and that the user may see.
+ */
+async function findLateIds(
+  ctx: Context<State>,
+  submissions: readonly Attempt[],
+  cohortId: string | undefined,
+): Promise<Set<string>> {
+  if (submissions.length === 0) return new Set();
+  const { db } = ctx.state.services;
+  const learnerIds = submissions.map(({ learnerId }) => learnerId);
+  const cohortIds = cohortId ? [cohortId] : (await listVisibleCohorts(ctx)).map(({ id }) => id);
+  const joined = await db.selectFrom("memberships").where("learner_id", "in", learnerIds)
+    .select("cohort_id as id").distinct().execute();
+  const schedules = await Promise.all(
+    joined.filter(({ id }) => cohortIds.includes(id)).map(({ id }) =>
+      readSchedule(db, id, learnerIds)
+    ),
+  );
+  const late = submissions.filter(({ learnerId, slug, createdAt }) => {
+    const dueTimes = schedules
+      .filter(({ personIds, exercises }) =>
+        personIds.includes(learnerId) && exercises.some((each) => each.slug === slug)
+      )
+      .map((each) => each.isExcused(learnerId, slug) ? null : each.dueTimeOf(learnerId, slug));
+    return dueTimes.length > 0 && dueTimes.every((at) => at !== null && isLate(createdAt, at));
+  });
+  return new Set(late.map(({ id }) => id));
+}
 
 async function readCohortFilter(ctx: Context<State>, cohortId: string) {
   const { db } = ctx.state.services;
@@ -121,6 +159,7 @@ export default define.page<typeof handler>(({ data, state, url }) => {
                   key={submission.id}
                   submission={submission}
                   cohortId={cohort?.id}
+                  isLate={data.lateIds.has(submission.id)}
                   title={titles[submission.slug] ?? submission.slug}
                 />
               ))}
@@ -140,7 +179,12 @@ export default define.page<typeof handler>(({ data, state, url }) => {
 });
 
 function SubmissionRow(
-  { submission, title, cohortId = "" }: { submission: Attempt; title: string; cohortId?: string },
+  { submission, title, isLate, cohortId = "" }: {
+    submission: Attempt;
+    title: string;
+    isLate: boolean;
+    cohortId?: string;
+  },
 ) {
   const { id, learnerName, createdAt, verdict, failed } = submission;
   return (
@@ -166,6 +210,7 @@ function SubmissionRow(
         {verdict?.score ?? ""}
       </td>
       <td class="text-right text-muted md:py-3 md:align-middle">
+        {isLate && <span class="mr-2 font-medium text-warn">late</span>}
         <Timestamp iso={createdAt} />
       </td>
     </tr>

@@ -108,3 +108,31 @@ Deno.test("submissions, similar programs and regrades stay in their class, and k
       /3 pairs.*from A is in 2 pairs/,
     );
   }));
+
+Deno.test("submissions are marked as late by each learner's own due time", () =>
+  withFakeSite(async (site) => {
+    const { id, read } = await makeCohort(site);
+    const time = { cohort_id: id, slug, section: "A", due_at: "2026-11-28T10:00:00.000Z" };
+    await site.db.insertInto("section_due_times").values(time).execute();
+    const createdAt = "2026-11-27T10:00:00.000Z";
+    const work = {
+      slug,
+      createdAt,
+      language: "typescript",
+      state: "queued",
+      verdict: null,
+      comments: 0,
+    } as const;
+    const attempts = ["ada", "bob", "cyd"].map((id) => ({
+      ...work,
+      id,
+      learnerId: id,
+      learnerName: id,
+    }));
+    site.grading.newest = () => Promise.resolve(attempts);
+
+    for (const cohort of [id, ""]) {
+      const rows = (await read(`/teach/submissions?cohort=${cohort}`)).split("<tr").slice(2);
+      assert.deepEqual(rows.map((row) => row.includes(">late<")), [false, true, false]);
+    }
+  }));
