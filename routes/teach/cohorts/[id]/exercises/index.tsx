@@ -104,6 +104,10 @@ export default define.page<typeof handler>(({ data, state }) => {
         otherInstructorNames={state.otherInstructorNames}
       />
       <WorkLinks cohortId={cohort.id} isInstructor={mayChange} />
+      <p class="mt-3 text-sm text-muted">
+        Public files and hints solve many exercises, even before they open. See “What gives an
+        exercise away” in <code>docs/teaching.md</code>.
+      </p>
       {isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
       {isRefused && (
         <p role="alert" class="mt-6 font-medium text-bad">
