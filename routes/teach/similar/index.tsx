@@ -97,13 +97,13 @@ export default define.page<typeof handler>(({ data, state }) => {
       </p>
       <SimilarityFilterForm {...data.form} />
       {isTooSmall && (
-        <p class="mt-6 max-w-[64ch] border-l-4 border-warn pl-4 text-[0.9375rem]">
+        <p class="mt-4 max-w-4xl border-l-4 border-warn pl-4 text-[0.9375rem]">
           <strong>This exercise is too small for likeness to mean anything.</strong>{" "}
           Its solution adds little to the starter and hints, so learners who work alone can write
-          nearly the same code. Use a checkoff instead.
+          nearly the same code.
         </p>
       )}
-      <p class="mt-6 text-[0.9375rem]">
+      <p class="mt-4 text-[0.9375rem]">
         {`${formatCount(counts.compared, "program")} compared, ${
           counts.pairs === 1
             ? "one pair shares"
@@ -139,7 +139,7 @@ function SimilarityFilterForm(
   { query, exercises, cohorts, mayCompareAll, sectionFilter }: FilterFormProps,
 ) {
   return (
-    <form aria-label="Compare" class="mt-8 flex flex-wrap items-end gap-3">
+    <form aria-label="Compare" class="mt-4 flex flex-wrap items-end gap-3">
       {sectionFilter && <input type="hidden" name="cohort" value={query.cohort} />}
       <SelectField label="Exercise" name="slug">
         {exercises.map(({ slug, title }) => (
