@@ -108,17 +108,18 @@ export function findSharedLines(
     }));
 }
 
-/** Fingerprints a program. Cached by id, since a submission's source never changes. */
+/** Fingerprints a program. The cache's key includes the source, since authors edit our programs. */
 function fingerprintWithCache(
   { id, source }: ComparedProgram,
   language: LanguageName,
 ): FingerprintedProgram | undefined {
-  const isCached = cachedPrograms.has(id);
+  const key = `${id} ${source}`;
+  const isCached = cachedPrograms.has(key);
   const fingerprintedProgram = isCached
-    ? cachedPrograms.get(id)
+    ? cachedPrograms.get(key)
     : tryFingerprint(id, source, language);
-  cachedPrograms.delete(id);
-  cachedPrograms.set(id, fingerprintedProgram);
+  cachedPrograms.delete(key);
+  cachedPrograms.set(key, fingerprintedProgram);
   if (cachedPrograms.size > CACHED_PROGRAMS_MAX) {
     cachedPrograms.delete(cachedPrograms.keys().next().value!);
   }
