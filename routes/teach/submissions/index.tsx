@@ -10,8 +10,7 @@ import {
   findSubmissionScope,
   listVisibleCohorts,
 } from "@/server/classes/cohort_staff.ts";
-import { isLate } from "@/server/classes/due_times/due_time.ts";
-import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import { findLateSubmissions } from "@/server/classes/find_late_submissions.ts";
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
 import { listCohortExerciseEntries } from "@/server/classes/load_cohort.ts";
@@ -52,41 +51,11 @@ export const handler = define.handlers({
       ? submissions.at(-1)!.id
       : undefined;
     const isFirst = before === undefined;
-    const lateIds = await findLateIds(ctx, submissions, cohort?.id);
+    const cohortIds = (cohort ? [cohort] : await listVisibleCohorts(ctx)).map(({ id }) => id);
+    const lateIds = await findLateSubmissions(db, submissions, cohortIds);
     return page({ cohort, filter, submissions, lateIds, titles, search, oldestShownId, isFirst });
   },
 });
-
-/**
- * Finds the submissions that came after their learner's own due time. Without a cohort, they must be
- * late in each of the learner's cohorts that has the exercise, and that the user may see.
- */
-async function findLateIds(
-  ctx: Context<State>,
-  submissions: readonly Attempt[],
-  cohortId: string | undefined,
-): Promise<Set<string>> {
-  if (submissions.length === 0) return new Set();
-  const { db } = ctx.state.services;
-  const learnerIds = submissions.map(({ learnerId }) => learnerId);
-  const cohortIds = cohortId ? [cohortId] : (await listVisibleCohorts(ctx)).map(({ id }) => id);
-  const joined = await db.selectFrom("memberships").where("learner_id", "in", learnerIds)
-    .select("cohort_id as id").distinct().execute();
-  const schedules = await Promise.all(
-    joined.filter(({ id }) => cohortIds.includes(id)).map(({ id }) =>
-      readSchedule(db, id, learnerIds)
-    ),
-  );
-  const late = submissions.filter(({ learnerId, slug, createdAt }) => {
-    const dueTimes = schedules
-      .filter(({ personIds, exercises }) =>
-        personIds.includes(learnerId) && exercises.some((each) => each.slug === slug)
-      )
-      .map((each) => each.isExcused(learnerId, slug) ? null : each.dueTimeOf(learnerId, slug));
-    return dueTimes.length > 0 && dueTimes.every((at) => at !== null && isLate(createdAt, at));
-  });
-  return new Set(late.map(({ id }) => id));
-}
 
 async function readCohortFilter(ctx: Context<State>, cohortId: string) {
   const { db } = ctx.state.services;

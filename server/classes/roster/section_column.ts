@@ -59,7 +59,7 @@ export function findOverfullColumn(table: TableSample, used: RosterColumns): num
 }
 
 /** Returns the same text for "Lab 1", "lab-01" and "LAB1", but not for "1-11" and "11-1". */
-export function sectionKey(name: string): string {
+function sectionKey(name: string): string {
   return name.normalize("NFKC").toLowerCase().replace(/0*(\d+)/g, "($1)").replace(
     /[\s_.\p{Pd}]/gu,
     "",
