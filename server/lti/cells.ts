@@ -72,14 +72,16 @@ export async function reloadCell(db: Database, course: Course, { learnerId, colu
 
 /** Counts the scores of each exercise that has no column, and gets none until it has a link. */
 export async function countUnlinkedScores(db: Database, course: Course) {
-  const rows = mayAddColumns(course)
-    ? []
-    : await selectCells(db, course).clearSelect().clearOrderBy()
-      .where(
-        sql<boolean>`line_items.id is null and ${GRADED_SCORE} is not null and not ${IS_EXCUSED}`,
-      )
-      .groupBy(["exercises.slug", "due_at"]).orderBy("exercises.slug")
-      .select(({ fn }) => ["exercises.slug", "due_at", fn.countAll().as("count")]).execute();
+  if (mayAddColumns(course)) return [];
+  const linked = (await listLineItems(db, course.id)).map(({ slug }) => slug);
+  const scored = await db.selectFrom("standings").where("cohort_id", "=", course.cohort_id)
+    .select("slug").distinct().execute();
+  const slugs = scored.map(({ slug }) => slug).filter((slug) => !linked.includes(slug));
+  if (slugs.length === 0) return [];
+  const rows = await selectCells(db, course).clearSelect().where("exercises.slug", "in", slugs)
+    .where(sql<boolean>`${GRADED_SCORE} is not null and not ${IS_EXCUSED}`)
+    .groupBy(["exercises.slug", "due_at"]).clearOrderBy().orderBy("exercises.slug")
+    .select(({ fn }) => ["exercises.slug", "due_at", fn.countAll().as("count")]).execute();
   return rows.map((row) => ({ ...row, count: Number(row.count) }));
 }
 
