@@ -7,10 +7,16 @@ export function SampleNotice({ cohortId, role }: { cohortId: string; role: Role 
     <div class="mt-2 flex flex-wrap items-center justify-between gap-x-6 gap-y-2 rounded-lg border-l-4 border-warn bg-panel px-4 py-2 text-[0.9375rem]">
       <p>
         <strong class="font-semibold">This class and its students are made up.</strong>{" "}
-        The verdicts come from the real grader.
+        The verdicts come from the real grader. Also try{" "}
+        <a
+          href={`/teach/similar?cohort=${cohortId}&slug=raft-election`}
+          class="text-accent underline"
+        >
+          similar programs
+        </a>.
       </p>
       {isAtLeast(role, "instructor") && (
-        <form method="post" action={`/teach/cohorts/${cohortId}/remove-sample`}>
+        <form method="post" action={`/teach/sample?remove=${cohortId}`}>
           <Button kind="secondary">Remove sample class</Button>
         </form>
       )}

@@ -5,7 +5,7 @@ import {
   startStudentView,
 } from "@/server/classes/student_view.ts";
 import { createFieldReader } from "@/server/classes/load_cohort.ts";
-import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { listVisibleCohortIds } from "@/server/classes/cohort_staff.ts";
 import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
@@ -20,11 +20,11 @@ export const handler = define.handlers({
     }
     if (!state.isStaff) throw new HttpError(403, "Only staff can see the site as a student.");
     const cohortId = (await createFieldReader(ctx.req))("cohort");
-    const cohort = (await listVisibleCohorts(ctx)).find(({ id }) => id === cohortId);
-    if (cohort === undefined) throw new HttpError(404, "There is no such class.");
-    await createTestStudent(db, { cohortId: cohort.id, staffId: state.learner!.id });
+    const visibleIds = await listVisibleCohortIds(db, state.learner!);
+    if (!visibleIds.includes(cohortId)) throw new HttpError(404, "There is no such class.");
+    await createTestStudent(db, { cohortId, staffId: state.learner!.id });
     const response = ctx.redirect("/exercises", 303);
-    response.headers.append("Set-Cookie", startStudentView(ctx, cohort.id));
+    response.headers.append("Set-Cookie", startStudentView(ctx, cohortId));
     return response;
   },
 });

@@ -3,7 +3,7 @@ import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
-import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { listVisibleCohorts, mayHaveSample } from "@/server/classes/cohort_staff.ts";
 import {
   listUnseenChanges,
   markChangesSeen,
@@ -22,8 +22,10 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { db, grading } = ctx.state.services;
     const isInstructor = isAtLeast(ctx.state.learner!.role, "instructor");
+    const cohorts = await listVisibleCohorts(ctx);
     return page({
-      cohorts: await listVisibleCohorts(ctx),
+      cohorts: cohorts.filter(({ is_sample }) => is_sample === 0),
+      hasSample: cohorts.some(({ is_sample }) => is_sample === 1),
       needsName: isInstructor && await hasRandomName(ctx),
       sandboxAdvice: isInstructor ? grading.sandboxAdvice : undefined,
       changes: isInstructor
@@ -45,7 +47,7 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>((
-  { data: { cohorts, needsName, sandboxAdvice, changes, exercises }, state },
+  { data: { cohorts, hasSample, needsName, sandboxAdvice, changes, exercises }, state },
 ) => (
   <Page title="Classes" padding="medium">
     <StaffNav currentPath="/teach" user={state.learner!} />
@@ -90,6 +92,17 @@ export default define.page<typeof handler>((
           {cohorts.map((cohort) => <Cohort key={cohort.id} cohort={cohort} />)}
         </ul>
       )}
+    {mayHaveSample(state.learner!) && (
+      <form method="post" action="/teach/sample" class="mt-8 flex flex-wrap items-center gap-4">
+        <Button kind={cohorts.length === 0 ? "primary" : "secondary"}>
+          {hasSample ? "Back to the sample class" : "Open a sample class"}
+        </Button>
+        <p class="text-[0.9375rem] text-muted">
+          See the dashboards with made-up students.
+          {!hasSample && " Grading their programs can take half a minute."}
+        </p>
+      </form>
+    )}
   </Page>
 ));
 

@@ -112,6 +112,7 @@ export async function lowerCohortRole(transaction: Database, learnerId: string):
   if (siteRole === null) return;
   const isListedIn = async (table: "cohort_instructors" | "cohort_assistants") =>
     await transaction.selectFrom(table).where("learner_id", "=", learnerId).select("cohort_id")
+      .innerJoin("cohorts", "cohorts.id", "cohort_id").where("is_sample", "=", 0)
       .executeTakeFirst() !== undefined;
   const cohortRole = await isListedIn("cohort_instructors")
     ? "instructor"

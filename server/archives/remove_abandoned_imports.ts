@@ -5,13 +5,14 @@ import { letOthersRun } from "./let_others_run.ts";
 /** Deletes a learner with all their data, as part of a transaction. */
 export type LearnerDeleter = (transaction: Database, learnerId: string) => Promise<void>;
 
-/** Tables in which an import leaves rows that belong to no member. */
+/** Tables in which an import or a sample class has rows that belong to no member. */
 const COHORT_TABLES = [
   "overrides",
   "extensions",
   "roster",
   "announcements",
   "cohort_exercises",
+  "cohort_instructors",
 ] as const;
 
 /**
@@ -35,11 +36,14 @@ export async function removeAbandonedImports(
       await inTransaction(db, (transaction) => deleteLearner(transaction, learner_id));
       await letOthersRun();
     }
-    await inTransaction(db, async (transaction) => {
-      for (const table of COHORT_TABLES) {
-        await transaction.deleteFrom(table).where("cohort_id", "=", id).execute();
-      }
-      await transaction.deleteFrom("cohorts").where("id", "=", id).execute();
-    });
+    await inTransaction(db, (transaction) => deleteCohortRows(transaction, id));
   }
+}
+
+/** Deletes a cohort whose members are already deleted. */
+export async function deleteCohortRows(transaction: Database, id: string): Promise<void> {
+  for (const table of COHORT_TABLES) {
+    await transaction.deleteFrom(table).where("cohort_id", "=", id).execute();
+  }
+  await transaction.deleteFrom("cohorts").where("id", "=", id).execute();
 }

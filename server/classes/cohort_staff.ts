@@ -1,9 +1,10 @@
 import type { Database } from "@/server/db/schema.ts";
-import { listCohorts, type StoredCohort } from "./cohorts.ts";
+import { findCohort, listCohorts, type StoredCohort } from "./cohorts.ts";
 import { findStudyingStaffId, selectStudiedCohorts } from "./studying_staff.ts";
 import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import type { Learner, RequestContext } from "@/server/learners/request_context.ts";
 import type { RosterScope } from "@/server/people/roster_names.ts";
+import { isMadeUp } from "@/server/people/made_up_learners.ts";
 
 /**
  * Returns whether the current user may see everything in all cohorts. Staff who were invited to a
@@ -17,21 +18,35 @@ function hasSiteRole(user: Learner): boolean {
   return isAtLeast(siteRoleOf(user), "assistant");
 }
 
-/** Lists the ids of the cohorts that a staff member may see. */
+/** Lists the ids of the real cohorts that a staff member may see. */
 export async function listVisibleCohortIds(db: Database, staff: Learner): Promise<string[]> {
-  const rows = hasSiteRole(staff)
-    ? await db.selectFrom("cohorts").select("id as cohort_id").execute()
-    : await selectCohortIdsOfStaff(db, staff.id).execute();
-  return rows.map(({ cohort_id }) => cohort_id).filter((id) =>
-    !staff.studiedCohortIds?.includes(id)
-  );
+  const rows = await db.selectFrom("cohorts").where("is_sample", "=", 0)
+    .$if(!hasSiteRole(staff), (all) => all.where("id", "in", selectCohortIdsOfStaff(db, staff.id)))
+    .select("id").execute();
+  return rows.map(({ id }) => id).filter((id) => !staff.studiedCohortIds?.includes(id));
 }
 
-/** Lists the cohorts that the current user may see, newest first. */
+/** Lists the cohorts that the current user may see, newest first, and then their sample class. */
 export async function listVisibleCohorts(ctx: RequestContext): Promise<StoredCohort[]> {
   const { learner, services: { db } } = ctx.state;
   const visibleIds = new Set(await listVisibleCohortIds(db, learner!));
-  return (await listCohorts(db)).filter(({ id }) => visibleIds.has(id));
+  const cohorts = (await listCohorts(db)).filter(({ id }) => visibleIds.has(id));
+  const sampleId = await findSampleId(db, learner!);
+  const sample = sampleId && await findCohort(db, sampleId);
+  return sample ? [...cohorts, sample] : cohorts;
+}
+
+/** A sample class contains solutions, so it is only for instructors who study nowhere. */
+export function mayHaveSample(user: Learner): boolean {
+  return isAtLeast(user.role, "instructor") && user.studiedCohortIds === undefined;
+}
+
+/** Returns the id of a user's sample class, if they have one and may still see it. */
+export async function findSampleId(db: Database, user: Learner): Promise<string | undefined> {
+  if (!mayHaveSample(user)) return undefined;
+  const sample = await db.selectFrom("cohorts").where("is_sample", "=", 1)
+    .where("id", "in", selectCohortIdsOfStaff(db, user.id)).select("id").executeTakeFirst();
+  return sample?.id;
 }
 
 /** Returns the rosters that the current user may see, for pages that are not about one cohort. */
@@ -59,6 +74,9 @@ export function findSubmissionScope(ctx: RequestContext): SubmissionScope {
 /** Returns whether the current user is staff of a learner. `whyWithheld` may still hide work. */
 export async function isStaffOfLearner(ctx: RequestContext, learnerId: string): Promise<boolean> {
   const { isStaff, learner, services: { db } } = ctx.state;
+  if (isStaff && isMadeUp(learnerId)) {
+    return mayHaveSample(learner!) && await isInCohortOfStaff(db, learnerId, learner!.id);
+  }
   return isStaff && (hasSiteRole(learner!) || await isInCohortOfStaff(db, learnerId, learner!.id));
 }
 

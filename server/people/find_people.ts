@@ -1,11 +1,12 @@
 import type { Database } from "@/server/db/schema.ts";
 import { isInScope, type RosterScope } from "./roster_names.ts";
 import { createPersonMatcher } from "./search_text.ts";
+import { isRealLearner } from "./made_up_learners.ts";
 
 /**
  * Returns the ids of the learners who match a search by their own name, by the address that they
  * joined with, or by the name, address or student number on a roster. It looks only at members of
- * the cohorts in the scope; without a scope, at everybody.
+ * the cohorts in the scope; without a scope, at every real learner.
  *
  * @param options `bySignInAddress`: also match the address of an account's password.
  */
@@ -18,6 +19,7 @@ export async function findPeople(
   const members = db.selectFrom("memberships").where(isInScope("cohort_id", scope));
   const rows = await Promise.all([
     db.selectFrom("learners")
+      .$if(scope === undefined, (query) => query.where(isRealLearner("id")))
       .$if(scope !== undefined, (query) => query.where("id", "in", members.select("learner_id")))
       .select(["id", "name"]).execute(),
     members.where("email", "is not", null).select(["learner_id as id", "email"]).execute(),

@@ -5,6 +5,7 @@ import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
 import { isAtLeast, type Role, siteRoleOf } from "@/lib/roles.ts";
 import type { State } from "./state.ts";
 import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
+import { guardSample } from "./sample/guard_sample.ts";
 
 /**
  * The visitors who may use a route.
@@ -153,6 +154,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/regrade": "instructor",
   "/teach/regrade/:id": "instructor",
   "/teach/regrade/:id/events": "instructor",
+  "/teach/sample": "instructor",
   "/teach/similar": "instructor",
   "/teach/similar/pair": "instructor",
   "/teach/show/:id": "assistant",
@@ -168,6 +170,8 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
 export const enforceAccess: Middleware<State> = async (ctx) => {
   // Let the 404 handler answer paths that match no route.
   if (ctx.route === null) return await ctx.next();
+  const cohortId = isCohortRoute(ctx.route) ? ctx.params.id : ctx.url.searchParams.get("cohort");
+  if (ctx.state.isStaff) await guardSample(ctx, cohortId);
   if (isCohortRoute(ctx.route)) await applyCohortRole(ctx, ctx.params.id);
   const audience = findAudience(ctx.route, ctx.req.method);
   if (audience === undefined || !isInAudience(audience, ctx)) return rejectVisitor(audience, ctx);

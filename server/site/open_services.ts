@@ -22,6 +22,7 @@ import { createMetrics } from "./metrics.ts";
 import { createGradingOptions, type Settings } from "./settings.ts";
 import { prepareDataDir } from "./serve.ts";
 import { setLogDestination, writeLog } from "./write_log.ts";
+import { removeOutdatedSamples } from "./sample/sample_classes.ts";
 
 /**
  * Opens the services of the site: database, grading, accounts and sessions.
@@ -43,6 +44,8 @@ export async function openServices(settings: Settings, database?: Database): Pro
   const { isSecure } = clientInfo;
   const tickets = await createTicketService({ db, dataDir, isSecure });
   const grading = await startGradingService({ ...createGradingOptions(settings), db, limits, log });
+  await removeOutdatedSamples({ db, grading })
+    .catch((error) => log({ level: "error", event: "cannot-store", error: String(error) }));
   return {
     db,
     grading,

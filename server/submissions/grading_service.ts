@@ -26,7 +26,7 @@ import { type ExerciseCatalog, listExercises, readExercise } from "@/server/exer
 import { type GradingStats, readGradingStats } from "./queue/grading_stats.ts";
 import { startGraderHeartbeat } from "./queue/heartbeats.ts";
 import { createReadinessCheck, type Readiness } from "./queue/readiness.ts";
-import { type Grader, openGrader } from "./grader/grader.ts";
+import { type Grader, type GraderOptions, openGrader } from "./grader/grader.ts";
 import { type ProgressFollower, SubmissionProgressHub } from "./queue/submission_progress_hub.ts";
 import { createReplayService, type ReplayService } from "./grader/replays.ts";
 import { readFamilies } from "./mistakes/families.ts";
@@ -48,6 +48,7 @@ import { handlePeerMessage, withChangeFeed, withPeerBroadcast } from "./queue/pe
 import type { FirstFailure, SubmissionVerdict } from "./grader/verdict.ts";
 import { ChangeFeed } from "./queue/change_feed.ts";
 import { startGradingWorkers } from "./queue/worker.ts";
+import { createSampleGrader, type GradedSample } from "./sample/sample_grader.ts";
 
 /** A submission with its verdict, once it has one. */
 export interface Submission {
@@ -137,6 +138,8 @@ export interface GradingService extends ExerciseCatalog {
   attempts(learnerId: string, slug: string): Promise<Attempt[]>;
   /** Lists submissions of all learners, or of those in a staff member's cohorts, newest first. */
   newest(options: NewestSubmissionsQuery): Promise<Attempt[]>;
+  /** Grades the programs of the sample class, outside the queue. Only the first call takes time. */
+  gradeSamples(): Promise<GradedSample[]>;
   /** Returns the current version of each exercise's grader. */
   currentGraders(): readonly GraderVersion[];
   /**
@@ -213,6 +216,7 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     ...createReadMethods(db, root, options.hasDeepCheck),
     ...createWriteMethods({ db, grader, limits, log, onStored }),
     ...replays,
+    gradeSamples: createSampleGrader(db, toGraderOptions(options, workerCount)),
     sandboxLayers: grader.sandboxLayers,
     sandboxAdvice: grader.sandboxAdvice,
     currentGraders: () => listGraderVersions(grader),
@@ -240,12 +244,11 @@ export async function startGradingService(options: GradingServiceOptions): Promi
   };
 }
 
-/** @throws StartError if this process is to grade, but cannot. */
-async function openWorkingGrader(
+function toGraderOptions(
   { dataDir, root = ROOT, requiresOsSandbox, log }: GradingServiceOptions,
   workerCount: number,
-): Promise<Grader> {
-  const grader = await openGrader({
+): GraderOptions {
+  return {
     root,
     warmCount: workerCount,
     workerCount,
@@ -253,7 +256,15 @@ async function openWorkingGrader(
     requiresOsSandbox,
     cacheDir: `${dataDir}/cache`,
     log,
-  });
+  };
+}
+
+/** @throws StartError if this process is to grade, but cannot. */
+async function openWorkingGrader(
+  options: GradingServiceOptions,
+  workerCount: number,
+): Promise<Grader> {
+  const grader = await openGrader(toGraderOptions(options, workerCount));
   const fault = workerCount > 0 ? await grader.findFault() : undefined;
   if (fault === undefined) return grader;
   await grader.close();

@@ -5,6 +5,7 @@ import { selectCohortIdsOfStaff, type SubmissionScope } from "@/server/classes/c
 import type { Database, Schema, SubmissionTable } from "@/server/db/schema.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
+import { isRealLearner } from "@/server/people/made_up_learners.ts";
 
 /** A submission with its learner's name and its verdict, if it has one. */
 export interface StoredSubmission
@@ -75,7 +76,7 @@ export interface NewestSubmissionsQuery extends SubmissionScope {
   readonly limit: number;
   /** Only submissions before the one with this id. */
   readonly before?: string;
-  /** Only those of these learners. */
+  /** Only those of these learners. Default: all real ones. */
   readonly learnerIds?: readonly string[];
   /** Only those for these exercises. Needs `learnerIds`. */
   readonly slugs?: readonly string[];
@@ -96,6 +97,7 @@ export async function listNewestSubmissions(
       .orderBy("id", "desc").limit(limit).select("id");
   return await selectListedSubmissions(db)
     .where(isShown)
+    .$if(learnerIds === undefined, (query) => query.where(isRealLearner("submissions.learner_id")))
     .$if(
       learnerIds !== undefined,
       (query) => query.where("submissions.id", "in", selectIdsOf(learnerIds!)),

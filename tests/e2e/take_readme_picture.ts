@@ -1,4 +1,4 @@
-/** Takes the README's picture: the workspace after Run, with the failure in Figure 8 of the Raft paper. */
+/** Takes the README's pictures: the failure in Figure 8 of the Raft paper, and the sample class. */
 import { startSite } from "@/tests/server/start_site.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms } from "@/tools/check/grade_programs.ts";
@@ -17,7 +17,7 @@ Deno.env.set("CHROMIUM", chromium.path);
 
 await using running = new AsyncDisposableStack();
 const site = running.adopt(await startSite(), async (site) => void await site.stop());
-const { browser, close } = await openBrowser(["--hide-scrollbars"]);
+const { browser, close } = await openBrowser(["--hide-scrollbars", "--font-render-hinting=none"]);
 running.defer(close);
 
 const { page } = await visit(browser, {
@@ -34,3 +34,11 @@ await page.locator(".why-chain").waitFor();
 await page.getByText("No type errors.").waitFor();
 await page.locator(".failure-hint").click();
 await page.screenshot({ path: "docs/failed-check.png" });
+
+await page.request.post(`${site.url}/teach/open`, { form: { token: site.token } });
+await page.setViewportSize({ width: 1320, height: 790 });
+await page.goto(`${site.url}/teach`);
+await page.getByRole("button", { name: "Open a sample class" }).click({ timeout: 120_000 });
+await page.getByText("Most common mistakes").waitFor();
+await page.mouse.move(0, 0);
+await page.screenshot({ path: "docs/sample-class.png" });

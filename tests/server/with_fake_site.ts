@@ -98,6 +98,7 @@ export function createFakeGrading(): GradingService & { readonly all: Submission
     saveDraft: (_, __, { source }) => Promise.resolve({ source, version: 1, updatedAt: "" }),
     replay: () => Promise.resolve({ kind: "played", played: null, choices: [] }),
     replaySolution: () => Promise.resolve({ events: [] }),
+    gradeSamples: () => Promise.resolve([]),
     makeQuestions: () => Promise.resolve([]),
     exercises: () => Promise.resolve([FAKE_EXERCISE]),
     exercise: (slug) =>

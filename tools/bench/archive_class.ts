@@ -4,7 +4,7 @@ import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms } from "../check/grade_programs.ts";
-import { generateClass, type GradedMutant } from "../generate/generate_class.ts";
+import { generateClass, type GradedMutant } from "@/server/site/generator/generate_class.ts";
 
 /** Exercise whose wrong programs fill the archive. Its counterexamples are among the longest. */
 const EXAMPLE_SLUG = "raft-election";

@@ -3,7 +3,7 @@ import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { listMemberIds } from "@/server/classes/roster/list_member_ids.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { generateClass } from "../generate/generate_class.ts";
+import { generateClass } from "@/server/site/generator/generate_class.ts";
 
 const CLASS_SIZE = { learners: 600, submissions: 60_000 };
 /** Number of exercises for which every learner has an extension before the measurement. */

@@ -20,6 +20,10 @@ export function RosterLinks({ cohort, isEmpty, hasMembers, mayChange, platform }
       <Button kind="secondary" name="deed" value="course">Update from {platform}</Button>
     </form>
   );
+  const extensionsLink = (
+    <a href={`${path}/extensions`} class={LINK_CLASS}>Extensions and excuses</a>
+  );
+  if (cohort.is_sample === 1) return <p class="mt-4 text-[0.9375rem]">{extensionsLink}</p>;
   if (isEmpty) {
     return (
       <>
@@ -41,7 +45,7 @@ export function RosterLinks({ cohort, isEmpty, hasMembers, mayChange, platform }
       {updateForm}
       {mayChange && <a href={`${path}/people/import`} class={LINK_CLASS}>Import a roster</a>}
       {mayChange && <a href={`${path}/people/export`} class={LINK_CLASS}>Export as CSV</a>}
-      <a href={`${path}/extensions`} class={LINK_CLASS}>Extensions and excuses</a>
+      {extensionsLink}
       <details open={!hasMembers} class="[&:not([open])>section]:hidden [&[open]]:w-full">
         <summary class={LINK_CLASS}>{`Join code ${cohort.join_code}`}</summary>
         <JoinCode cohort={cohort} mayChange={mayChange} />

@@ -56,6 +56,8 @@ export interface GraderOptions {
   readonly workerCount?: number;
   /** Niceness of the child processes, from 0 to 19. */
   readonly niceness?: number;
+  /** Niceness of those that name mistakes or run the deep check. Default: 19. */
+  readonly backgroundNiceness?: number;
   readonly requiresOsSandbox?: boolean;
   /** Folder in which `buildChildBundle` caches its result. */
   readonly cacheDir?: string;
@@ -186,8 +188,11 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
   requireOsSandbox(osSandbox, options.requiresOsSandbox ?? false);
   const heldBundle = await holdBundle(bundle, options.cacheDir);
   const child = { osSandbox, deno: Deno.execPath(), bundle, niceness };
+  const { backgroundNiceness } = options;
   const languages = await Promise.all(
-    LANGUAGES.map(({ name }) => openLanguageGrader(name, { root, hashes, child, warmCount })),
+    LANGUAGES.map(({ name }) =>
+      openLanguageGrader(name, { root, hashes, child, warmCount, backgroundNiceness })
+    ),
   );
   const pools = languages.flatMap((language) => Object.values(language.pools));
   const summaryOf = cacheSummaries(root);

@@ -35,11 +35,12 @@ export interface LanguageGraderOptions {
   readonly child: ChildOptions;
   /** Number of child processes started in advance, for the default language. */
   readonly warmCount: number;
+  readonly backgroundNiceness?: number;
 }
 
 export async function openLanguageGrader(
   name: LanguageName,
-  { root, hashes, child, warmCount }: LanguageGraderOptions,
+  { root, hashes, child, warmCount, backgroundNiceness = LOWEST_NICENESS }: LanguageGraderOptions,
 ): Promise<LanguageGrader> {
   const language = getLanguage(name);
   const isDefault = language === DEFAULT_LANGUAGE;
@@ -57,7 +58,7 @@ export async function openLanguageGrader(
   const pools = {
     verdict: openPool(DEFAULT_LIMITS, warmCount),
     replay: openPool(SHORT_CPU_LIMITS, Math.min(1, warmCount)),
-    background: openPool(DEFAULT_LIMITS, 0, LOWEST_NICENESS),
+    background: openPool(DEFAULT_LIMITS, 0, backgroundNiceness),
   };
   const describeMissingImage = (error: unknown): string =>
     `the runtime of ${language.title} cannot be read: run \`deno task build\`. ${error}`;

@@ -2,9 +2,10 @@ import { PageHead } from "@/components/Page.tsx";
 import type { CheckResult } from "@/engine/types.ts";
 import TraceViewer from "@/islands/TraceViewer.tsx";
 import type { Submission } from "../grading_service.ts";
+import { isMadeUp } from "@/server/people/made_up_learners.ts";
 
 export interface ProjectorPageProps {
-  readonly submission: Pick<Submission, "id" | "language" | "verdict">;
+  readonly submission: Pick<Submission, "id" | "learnerId" | "language" | "verdict">;
   readonly exerciseTitle: string;
   readonly heading: string;
   /** True if the heading names a mistake. */
@@ -21,7 +22,7 @@ export function ProjectorPage(
     <div class="trace-page">
       <PageHead title={`${heading} · ${exerciseTitle}`} />
       <div class="trace-page-head">
-        <p>{exerciseTitle}</p>
+        <p>{exerciseTitle}{isMadeUp(submission.learnerId) && " · Sample class (made up)"}</p>
         <h1 class="font-semibold tracking-tight sm:!text-2xl">{heading}</h1>
         {check !== undefined && !heading.includes(check.promise) && (
           <p class="text-base">Broken promise: {check.promise}</p>

@@ -17,6 +17,7 @@ import {
   requeueOutdated,
   storeNaming,
 } from "./naming_queue.ts";
+import type { SignatureJob } from "./mistake_namer.ts";
 
 /** Longer than the sandbox lets a job run, so the lease needs no renewal. */
 const LEASE_MS = 6 * 60_000;
@@ -83,7 +84,7 @@ export class NamingWorker {
     const { submission_id: submission } = job;
     let naming: Naming;
     try {
-      naming = await this.#examine(job);
+      naming = await this.examine(job, submission);
     } catch (error) {
       const hasCrashed = isCrash(error);
       if (hasCrashed) {
@@ -97,13 +98,15 @@ export class NamingWorker {
     return true;
   }
 
-  async #examine(job: NamingJob): Promise<Naming> {
+  /** Finds the mistake and the stage of a program, without storing them. */
+  async examine(job: SignatureJob, submissionId?: string): Promise<Naming> {
+    await this.#loadCatalogs();
     const { db, root, grader } = this.#options;
     const { slug, source, language } = job;
     const { version, families, stages } = this.#catalogs.get(slug)!;
     const { continues } = await readExercise(root, slug) ?? {};
     const isUnchanged = await isStarter(root, job) ||
-      await isUntouchedCarry(db, job.submission_id, continues);
+      submissionId !== undefined && await isUntouchedCarry(db, submissionId, continues);
     const family = isUnchanged || families.length === 0
       ? undefined
       : await grader.nameMistake(slug, source, language);

@@ -5,6 +5,7 @@
  */
 import { type RawBuilder, type SelectQueryBuilder, sql, type SqlBool } from "kysely";
 import type { Database, RegradeTable, Schema } from "@/server/db/schema.ts";
+import { isRealLearner } from "@/server/people/made_up_learners.ts";
 
 /** Version of the grader and the engine, for one exercise in one language. */
 interface VersionHashes {
@@ -259,7 +260,8 @@ export function isRegradable(
   table: "submissions" | "gradings" | "deep_checks",
 ): RawBuilder<SqlBool> {
   const [learner, slug] = [sql.ref(`${table}.learner_id`), sql.ref(`${table}.slug`)];
-  const isMember = cohortId === null ? sql`1 = 1` : sql`${learner} in (
+  const isReal = isRealLearner(`${table}.learner_id`);
+  const isMember = cohortId === null ? isReal : sql`${isReal} and ${learner} in (
     select learner_id from memberships where cohort_id = ${cohortId})`;
   return instructorId === null ? sql`${isMember}` : sql`${isMember} and not exists (
     select 1 from memberships as elsewhere

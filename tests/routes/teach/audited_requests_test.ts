@@ -88,10 +88,11 @@ const REQUESTS: readonly AuditedRequest[] = [
   ["/teach/cohorts/:id/people", { deed: "remove", learner: "ada" }, "member.remove"],
 ];
 
-/** Routes with their own tests, since they need a token, a file or a course, or only dismiss a notice. */
+/** Routes with their own tests, since they need a token, a file or a course, or change nothing real. */
 const TESTED_ELSEWHERE = [
   "/teach",
   "/teach/open",
+  "/teach/sample",
   "/teach/cohorts/import",
   "/teach/platforms",
   "/teach/cohorts/:id/exports",

@@ -107,7 +107,7 @@ const TESTED_ELSEWHERE = [
 
 /** Routes that replace nothing: they add, remove by id, or refuse what has already been decided. */
 const NEVER_REPLACING = [
-  ...["/teach", "/teach/open", "/teach/cohorts/new", "/teach/cohorts/import"],
+  ...["/teach", "/teach/open", "/teach/sample", "/teach/cohorts/new", "/teach/cohorts/import"],
   ...[`${CLASS}/announcements`, `${CLASS}/extensions`],
   ...["/teach/submissions/:id", "/teach/regrade", "/teach/regrade/:id"],
 ];

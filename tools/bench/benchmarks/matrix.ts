@@ -1,4 +1,4 @@
-import { generateClass } from "../../generate/generate_class.ts";
+import { generateClass } from "@/server/site/generator/generate_class.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { type Benchmark, measureMs, median } from "../benchmark.ts";

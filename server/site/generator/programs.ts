@@ -23,6 +23,8 @@ export interface ClassProgram extends GradedMutant {
 /** The programs of an exercise in one language. */
 export interface ExercisePrograms {
   readonly right: ClassProgram;
+  /** A second program that passes, which a few learners hand in. */
+  readonly copied?: ClassProgram;
   /** The most common mistake comes first. */
   readonly wrong: readonly ClassProgram[];
 }
@@ -40,9 +42,10 @@ export async function preparePrograms({ root, slug, language, examples }: {
     .map(prepareExample);
   const wrong = real.filter(({ verdict }) => verdict.verdict === "failed");
   const { allChecks } = await readSuiteSummary(root, slug);
+  const [right, copied] = real.filter(({ verdict }) => verdict.verdict === "passed");
   return {
-    right: real.find(({ verdict }) => verdict.verdict === "passed") ??
-      createPlaceholder(slug, 100, []),
+    right: right ?? createPlaceholder(slug, 100, []),
+    copied,
     wrong: wrong.length > 0
       ? wrong
       : allChecks.slice(1).map((_, index, checks) =>

@@ -15,7 +15,7 @@ export interface PlannedExercise {
 
 /** Exercises share a week if they take no longer than this together. The term starts gently. */
 const MINUTES_PER_WEEK = { untilNow: 60, later: 200 };
-const DAYS_TO_NEXT_DUE_TIME = 2;
+export const DAYS_TO_NEXT_DUE_TIME = 2;
 const DAYS_OPEN = 8;
 
 /** Gives the exercises weekly due times, in their order, so that the current one is due next. */

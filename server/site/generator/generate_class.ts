@@ -7,6 +7,7 @@ import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
+import { MADE_UP_ID_PREFIX } from "@/server/people/made_up_learners.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import {
   ACTOR_ID,
@@ -28,6 +29,10 @@ export interface ClassOptions {
   readonly learners: number;
   readonly submissions: number;
   readonly seed: number;
+  /** Default: all exercises. */
+  readonly slugs?: readonly string[];
+  /** Id of the instructor whose sample class this becomes. Its members all write TypeScript. */
+  readonly sampleFor?: string;
   /** The exercise that is due next. Default: the last one, so that all have submissions. */
   readonly currentSlug?: string;
   /** Default: the current time. */
@@ -52,18 +57,22 @@ const ROWS_PER_INSERT = 500;
  * @returns the cohort's id.
  */
 export async function generateClass(db: Database, options: ClassOptions): Promise<string> {
-  const { root, learners, seed, nowMs = Date.now() } = options;
-  const exercises = await listExercises(root);
+  const { root, learners, seed, slugs, sampleFor, nowMs = Date.now() } = options;
+  const exercises = (await listExercises(root)).filter(({ slug }) => slugs?.includes(slug) ?? true);
   const { currentSlug = exercises.at(-1)!.slug } = options;
   const term = planTerm(exercises, currentSlug, nowMs);
   const startAt = formatTime(term[0].opensMs);
-  const cohortId = await createPlannedCohort(db, term, seed);
+  const actorId = sampleFor ?? ACTOR_ID;
+  const cohortId = await createPlannedCohort(db, term, { seed, actorId });
   const random = new Random(seed, "class");
   const people = drawPeople(random, Math.ceil(learners * (1 + NOT_JOINED_SHARE)), term[0].week)
     .map((person, index) => ({ ...person, section: SECTIONS[index % SECTIONS.length] }));
   // A class of another time gets its own learners, whose submissions fit its due times.
-  const members = people.slice(0, learners)
-    .map((person, index) => ({ ...person, id: `drawn-${seed}-${nowMs.toString(36)}-${index}` }));
+  const members = people.slice(0, learners).map((person, index): Member =>
+    sampleFor === undefined
+      ? { ...person, id: `drawn-${seed}-${nowMs.toString(36)}-${index}` }
+      : { ...person, id: MADE_UP_ID_PREFIX + newId(), ownName: person.name, language: "typescript" }
+  );
   const openExercises = term.filter(({ opensMs }) => opensMs <= nowMs);
   for await (const batch of drawWork(random, { ...options, nowMs }, { members, openExercises })) {
     await writeAndPause(db, async (transaction) => {
@@ -79,16 +88,16 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
   for (const { slug } of openExercises) {
     await writeAndPause(db, (transaction) => refreshStandings(transaction, { cohortId, slug }));
   }
-  await addCheckoffs(db, random, { cohortId, nowMs });
+  await addCheckoffs(db, random, { cohortId, actorId, slug: currentSlug, nowMs });
   const learnerIds = members.map(({ id }) => id);
-  await addExtensions(db, random, { cohortId, slug: currentSlug, learnerIds });
+  await addExtensions(db, random, { cohortId, actorId, slug: currentSlug, learnerIds });
   return cohortId;
 }
 
 async function createPlannedCohort(
   db: Database,
   term: readonly PlannedExercise[],
-  seed: number,
+  { seed, actorId }: { readonly seed: number; readonly actorId: string },
 ): Promise<string> {
   const settings = {
     name: `Distributed Systems (generated, seed ${seed})`,
@@ -98,7 +107,7 @@ async function createPlannedCohort(
     hiddenNames: "all",
     solutionsOpen: "passed",
   } as const;
-  const id = await createCohort(db, settings, { actorId: ACTOR_ID, slugs: [] });
+  const id = await createCohort(db, settings, { actorId, slugs: [] });
   await db.updateTable("cohorts").set({ created_at: formatTime(term[0].opensMs) })
     .where("id", "=", id).execute();
   const set = term.map(({ slug, opensMs, dueMs }) => ({
@@ -107,7 +116,7 @@ async function createPlannedCohort(
     opens_at: formatTime(opensMs),
     due_at: formatTime(dueMs),
   }));
-  await changeCohortExercises(db, id, { set, removed: [] }, { actorId: ACTOR_ID });
+  await changeCohortExercises(db, id, { set, removed: [] }, { actorId });
   await addSectionTimes(db, id);
   return id;
 }
@@ -117,6 +126,7 @@ async function createPlannedCohort(
  * time, and a running site waits no more than a few seconds.
  */
 async function writeAndPause(db: Database, body: (transaction: Database) => Promise<void>) {
+  if (db.isTransaction) return await body(db);
   const startMs = performance.now();
   await inTransaction(db, body);
   const tookMs = performance.now() - startMs;

@@ -22,6 +22,7 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 const LATE_SHARE = 0.06;
+const COPIED_SHARE = 0.15;
 
 /**
  * Draws what each person has done in the open exercises, with `total` attempts in all. The first
@@ -80,10 +81,11 @@ export function drawAttempts(random: Random, effort: Effort, { programs, nowMs }
     programs.wrong[Math.floor(Math.log(1 - random.unit()) / Math.log(0.58))] ?? programs.wrong[0];
   const times = drawTimes(random, effort, nowMs);
   const attempts: DrawnAttempt[] = [];
+  const right = programs.copied && random.chance(COPIED_SHARE) ? programs.copied : programs.right;
   let mistake = drawMistake();
   for (const [index, createdMs] of times.entries()) {
     const isPassing = effort.outcome === "passed" && index === times.length - 1;
-    attempts.push({ createdMs, program: isPassing ? programs.right : mistake });
+    attempts.push({ createdMs, program: isPassing ? right : mistake });
     if (random.chance(effort.outcome === "struggling" ? 0.2 : 0.6)) mistake = drawMistake();
   }
   return attempts;
