@@ -96,6 +96,12 @@ Deno.test("work counts until the learner confirms opening the solution, and agai
 
     assert.equal(await score(), 40);
     assert.match(await read(EXERCISE), /It was submitted after opening the solution/);
+    const [last] = await db.selectFrom("submissions").select("id").orderBy("id", "desc").execute();
+    const verdict = { verdict: "passed", score: 100, checks: [], hashes: {}, stats: {} };
+    Object.assign(site.grading.all.find((each) => each.learnerId === learnerId)!, last, {
+      verdict,
+    });
+    assert.match(await read(`/api/submissions/${last.id}`), /"scoreNote":"[^"]*does not count in/);
     await archiveCohort(db, id, { isArchived: true, actorId: "t" });
     const nextId = await joinClass(db, learnerId, RULES);
     await submit(60);
