@@ -38,7 +38,7 @@ export interface CohortExerciseEntry extends CohortExerciseTable {
   readonly order: number;
 }
 
-/** Returns the exercises of a cohort, in the order of the course. */
+/** Returns the exercises of a cohort by due time, and otherwise in the order of the course. */
 export async function listCohortExerciseEntries(
   ctx: CohortContext,
   cohortId: string,
@@ -51,7 +51,12 @@ export async function listCohortExerciseEntries(
   return exercises.flatMap(({ slug, title, points = SCORE_MAX, unit, order }) => {
     const entry = cohortExercises.find((exercise) => exercise.slug === slug);
     return entry === undefined ? [] : [{ ...entry, title, points, unit, order }];
-  });
+  }).sort(compareDueTimes);
+}
+
+/** Sorts by the cohort's due times, so that all sections get one order. Undated exercises come last. */
+export function compareDueTimes(one: CohortExerciseTable, other: CohortExerciseTable): number {
+  return (one.due_at ?? "never").localeCompare(other.due_at ?? "never");
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Gradebooks and spreadsheets know a column by its name or position, so neither follows the course. */
+/** Keeps the names and the order of gradebook columns independent of changes to the course. */
 import { type Exercise, UNITS } from "@/engine/exercise_files.ts";
 
 /** The titles under which renamed exercises were first released. */

@@ -71,6 +71,11 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
   }
 }
 
+function listColumns({ times }: Cohort): Slug[] {
+  const rank = (slug: Slug): number => times[slug].dueMs ?? Number.MAX_SAFE_INTEGER;
+  return SLUGS.toSorted((one, other) => rank(one) - rank(other));
+}
+
 function compareMatrix(cohort: Cohort, section: string, { rows }: MatrixView): void {
   const describe = (cell?: { score?: number; isLate: boolean; isByHand: boolean }) =>
     `${cell?.score ?? 0}${cell?.isLate ? " late" : ""}${cell?.isByHand ? " by hand" : ""}`;
@@ -90,7 +95,7 @@ function compareMatrix(cohort: Cohort, section: string, { rows }: MatrixView): v
         return [
           nameOf(person),
           sectionOf(cohort, person),
-          SLUGS.filter((slug) => standingOf(cohort, person, slug).isExcused),
+          listColumns(cohort).filter((slug) => standingOf(cohort, person, slug).isExcused),
           standings.reduce((sum, each) => sum + (each?.score ?? 0), 0).toFixed(2),
           ...standings.map(describe),
         ];
@@ -149,7 +154,7 @@ function compareGradebookFile(
   [header, ...rows]: readonly string[][],
 ): void {
   const scoresOf = (person: Person) =>
-    SLUGS.map((slug) => {
+    listColumns(cohort).map((slug) => {
       const { score, isMissing, isExcused } = standingOf(cohort, person, slug);
       if (isExcused) return { table: "Excused", canvas: "EX", moodle: "-" }[format];
       return isMissing ? 0 : score ?? (format === "moodle" ? "-" : "");

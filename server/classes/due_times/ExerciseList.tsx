@@ -1,3 +1,6 @@
+import { useContext } from "preact/hooks";
+import { CohortVisit } from "@/components/CohortHeader.tsx";
+import { createListUrl } from "@/server/http/list_url.ts";
 import { TextField } from "@/components/Field.tsx";
 import ExercisePresets from "@/islands/ExercisePresets.tsx";
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
@@ -179,13 +182,15 @@ function RowFields({ row, sections }: { row: Row; sections: readonly TimedSectio
 
 function Description({ row }: { row: Row }) {
   const { slug, title, summary, minutes, unit, trackTitle, stored, url, progressText } = row;
+  const { section } = useContext(CohortVisit);
+  const href = stored === undefined ? `/exercises/${slug}` : createListUrl(url, { section });
   const column = columnTitleOf(row) === title ? "" : `“${columnTitleOf(row)}” in gradebooks`;
   const facts = [trackTitle ?? unit, describeMinutes(minutes), column, progressText];
   return (
     <div class="min-w-0">
       <div class="flex flex-wrap items-baseline gap-x-3">
         <h2 class="text-lg font-semibold tracking-tight">
-          <a href={stored === undefined ? `/exercises/${slug}` : url} class="hover:text-accent">
+          <a href={href} class="hover:text-accent">
             {title}
           </a>
         </h2>

@@ -36,7 +36,7 @@ export function listSharedDueTimes(
 const NAMED_SECTIONS_MAX = 2;
 
 /** Returns, for example, "Lab 1 and Lab 2" or "5 sections". */
-export function describeSections({ sections }: SharedDueTime): string {
+function describeSections({ sections }: SharedDueTime): string {
   const names = sections.filter((name) => name !== null).toSorted(compareSections);
   return new Intl.ListFormat("en").format([
     ...names.length > NAMED_SECTIONS_MAX ? [`${names.length} sections`] : names,

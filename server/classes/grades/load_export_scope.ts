@@ -1,7 +1,12 @@
 import { HttpError } from "fresh";
 import { compareColumns } from "@/server/exercises/gradebook_columns.ts";
 import { readSchedule } from "../due_times/schedule.ts";
-import { type CohortContext, listCohortExerciseEntries, loadCohort } from "../load_cohort.ts";
+import {
+  type CohortContext,
+  compareDueTimes,
+  listCohortExerciseEntries,
+  loadCohort,
+} from "../load_cohort.ts";
 import { listPeople } from "../roster/list_people.ts";
 
 /** Value of the field `exercise` that selects all exercises with a due time. */
@@ -28,7 +33,7 @@ export async function loadExportScope(ctx: CohortContext) {
     choice === EXERCISES_WITH_DUE_TIME
       ? each.due_at !== null
       : slug === undefined || each.slug === slug
-  ).sort(compareColumns);
+  ).sort((one, other) => compareDueTimes(one, other) || compareColumns(one, other));
   if (slug !== undefined && exercises.length === 0) {
     throw new HttpError(404, "This class does not include that exercise.");
   }

@@ -1,7 +1,7 @@
 import { formatCount } from "@/lib/format_count.ts";
 import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
-import { actionUrl } from "../actions/action_url.ts";
+import { actionUrl, learnerUrl } from "../actions/action_url.ts";
 import { type ClassMistake, UNNAMED_KEY } from "./class_mistakes.ts";
 
 export interface MistakeListProps {
@@ -68,7 +68,7 @@ function Row({ cohortId, mistake, exercises, mayWrite }: RowProps) {
 }
 
 function Learners({ cohortId, mistake }: Pick<RowProps, "cohortId" | "mistake">) {
-  const { slug, count, learners } = mistake;
+  const { slug, section = "", count, learners } = mistake;
   return (
     <>
       {learners.flatMap(({ id, name }, index) => [
@@ -76,7 +76,7 @@ function Learners({ cohortId, mistake }: Pick<RowProps, "cohortId" | "mistake">)
         index > 0 && "; ",
         <a
           key={id}
-          href={`/teach/cohorts/${cohortId}/learners/${encodeURIComponent(id)}?exercise=${slug}`}
+          href={createListUrl(learnerUrl(cohortId, id), { exercise: slug, section })}
           class="inline-block max-w-full hover:text-accent hover:underline"
         >
           <bdi>{name}</bdi>

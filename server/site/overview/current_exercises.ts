@@ -22,7 +22,7 @@ const EXERCISES_MAX = 3;
  * Chooses the exercises that a class is busy with: those that are due next, and then the one that was
  * due last. Without due times, those that the most members have begun and not passed.
  *
- * @param all in the order of the course, which decides between equals.
+ * @param all in the order that decides between equals.
  */
 export function chooseCurrentExercises<Exercise extends ExerciseCounts>(
   all: readonly Exercise[],

@@ -71,7 +71,7 @@ const RELEASED_COLUMNS = [
   "As if there were one copy",
 ];
 
-Deno.test("gradebook files keep the names and the order of their columns", () =>
+Deno.test("gradebook files keep the names and the order of their columns, unless due times differ", () =>
   withFakeSite(async (site) => {
     const exercises = await listExercises(Deno.cwd());
     site.grading.exercises = () => Promise.resolve(exercises);
@@ -86,6 +86,17 @@ Deno.test("gradebook files keep the names and the order of their columns", () =>
         RELEASED_COLUMNS,
       );
     }
+
+    for (const [slug, due_at] of [["paxos", "2027-01-08"], ["vector-clock", "2027-01-15"]]) {
+      await site.db.updateTable("cohort_exercises").set({ due_at }).where("slug", "=", slug)
+        .execute();
+    }
+    const file = await read(`/teach/cohorts/${id}/exports/grades?format=table`);
+    assert.match(await file.text(), /number,Paxos[^,]*,Vector clocks,Lamport clocks,Causal/);
+    assert.equal(
+      (await (await read(`/teach/cohorts/${id}/matrix`)).json()).exercises[0].slug,
+      "paxos",
+    );
   }));
 
 Deno.test("grades are exported as CSV without formulas and as JSON, and the export is logged", () =>
