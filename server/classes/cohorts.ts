@@ -249,9 +249,10 @@ export async function findCohort(db: Database, id: string): Promise<StoredCohort
     | undefined;
 }
 
-/** Lists all cohorts, newest first. Archived ones come last. */
+/** Lists all real cohorts, newest first. Archived ones come last. */
 export async function listCohorts(db: Database): Promise<StoredCohort[]> {
-  const rows = await selectCohorts(db).orderBy("cohorts.id", "desc").execute() as StoredCohort[];
+  const rows = await selectCohorts(db).where("is_sample", "=", 0)
+    .orderBy("cohorts.id", "desc").execute() as StoredCohort[];
   const rankOf = ({ archived_at }: StoredCohort) => archived_at === null ? 0 : 1;
   return rows.toSorted((one, other) => rankOf(one) - rankOf(other));
 }

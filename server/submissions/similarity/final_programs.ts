@@ -3,6 +3,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
 import { selectCountedSubmission } from "@/server/classes/grades/grades.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { isRealLearner } from "@/server/people/made_up_learners.ts";
 
 export interface FinalProgram {
   readonly id: string;
@@ -75,7 +76,7 @@ function selectGraded(db: Database, { slug, cohortId, studyingStaffId }: Program
     .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .where("submissions.slug", "=", slug)
     .where(isNotWithheldFrom(db, studyingStaffId));
-  if (cohortId === undefined) return graded;
+  if (cohortId === undefined) return graded.where(isRealLearner("submissions.learner_id"));
   const members = db.selectFrom("memberships").where("cohort_id", "=", cohortId);
   return graded.where("submissions.learner_id", "in", members.select("learner_id"));
 }

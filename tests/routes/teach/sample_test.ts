@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { sql } from "kysely";
-import { findCohort } from "@/server/classes/cohorts.ts";
+import { findCohort, listCohorts } from "@/server/classes/cohorts.ts";
 import { findCohortByCode, joinCohort } from "@/server/classes/roster/members.ts";
 import { leaseNextMail } from "@/server/notifications/mail_queue.ts";
 import { findPeople } from "@/server/people/find_people.ts";
@@ -9,6 +9,7 @@ import { createReadMethods } from "@/server/submissions/grading_service.ts";
 import { countStaleVerdicts } from "@/server/submissions/regrades/stale_verdicts.ts";
 import { createVisitorHeaders, makeCohort, type Visitor } from "@/tests/server/visitors.ts";
 import { type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { listFinalPrograms } from "@/server/submissions/similarity/final_programs.ts";
 
 const slug = "vector-clock";
 const NEW_GRADERS = [{ slug, graderHash: "new", engineHash: "new" }];
@@ -90,6 +91,8 @@ Deno.test("a sample class is in no list of the site, and goes when the grader ch
     const { id } = await (await signIn(site, "owner")).open();
     assert.deepEqual(await grading.newest({ limit: 1 }), []);
     assert.deepEqual(await findPeople(db, "example.edu", undefined), []);
+    assert.deepEqual(await listCohorts(db), []);
+    assert.deepEqual(await listFinalPrograms(db, { slug }), []);
     const stale = await countStaleVerdicts(db, NEW_GRADERS, { cohortId: null, instructorId: null });
     assert.equal(stale.get(slug)!.all, 0);
 
