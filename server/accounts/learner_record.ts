@@ -109,7 +109,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["cohort_id", "slug", "score", "sent_at", "found_score"],
   },
-  course_people: { ...ROWS_OF_LEARNER, exportedColumns: ["course_id", "role"] },
+  course_people: { ...ROWS_OF_LEARNER, exportedColumns: ["course_id", "role", "email"] },
   student_views: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id"] },
   cohort_instructors: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "added_at"] },
   cohort_assistants: {

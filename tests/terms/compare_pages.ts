@@ -67,7 +67,7 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
   }
   // A gradebook would take one of the two rows, without a word.
   if (hasDoubles(cohort)) {
-    assert((await read("exports")).includes("listed twice"), "Exports does not warn of doubles");
+    assert((await read("exports")).includes("listed twice"), "Grades does not warn of doubles");
   }
 }
 

@@ -87,7 +87,7 @@ function storeList(cohort: Cohort, list: readonly Omit<Entry, "account">[]): Ent
     (one, other) => one.email !== other.email,
   );
   const addresses = cohort.entries.map(({ email }) => email);
-  const imported = list.map((each) => {
+  const imported = list.map((each): Entry => {
     const entry = known.get(each);
     // A known person gets the list's address, unless somebody on the roster has it.
     if (entry !== undefined && !addresses.includes(each.email)) {

@@ -21,7 +21,9 @@ import {
   findSectionRenames,
   type SectionChange,
 } from "../sections/renamed_sections.ts";
-import { readSectionsOfPeople } from "../sections/sections.ts";
+import { memoize } from "../due_times/memoize.ts";
+import { respellSection } from "../sections/section_name.ts";
+import { listSections, readSectionsOfPeople, readSectionTimes } from "../sections/sections.ts";
 import type { MemberKey } from "./members.ts";
 
 /** A person as listed on a roster. */
@@ -169,8 +171,14 @@ export async function placeOnRoster(
 async function createImportPlan(
   db: Database,
   cohortId: string,
-  entries: readonly RosterEntry[],
+  fileEntries: readonly RosterEntry[],
 ): Promise<ImportPlan> {
+  const timed = (await readSectionTimes(db, cohortId)).map(({ section }) => section);
+  const names = [...new Set([...await listSections(db, cohortId), ...timed])];
+  const respell = memoize((section: string) => respellSection(section, names));
+  const entries = fileEntries.map((entry) =>
+    entry.section ? { ...entry, section: respell(entry.section) } : entry
+  );
   const rows = (await listRoster(db, cohortId)).map(toRosterRow);
   const matches = matchPeople(entries, rows, areDifferentRosterEntries, haveOnlyNumberInCommon);
   const index = indexRoster(rows);

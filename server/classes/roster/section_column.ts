@@ -1,5 +1,5 @@
 /** Finds the column of a roster file that has people's sections. */
-import { SECTIONS_MAX } from "../sections/section_name.ts";
+import { sectionKey, SECTIONS_MAX } from "../sections/section_name.ts";
 import { isBlank } from "./cell_kinds.ts";
 import { columnTitleKey, type RosterColumns } from "./column_titles.ts";
 import type { LineNote } from "./file_rows.ts";
@@ -56,14 +56,6 @@ function hasTooManyNames({ allRows }: TableSample, column: number): boolean {
 export function findOverfullColumn(table: TableSample, used: RosterColumns): number | undefined {
   const column = used.section ?? listTitledColumns(table).at(0);
   return column !== undefined && hasTooManyNames(table, column) ? column : undefined;
-}
-
-/** Returns the same text for "Lab 1", "lab-01" and "LAB1", but not for "1-11" and "11-1". */
-function sectionKey(name: string): string {
-  return name.normalize("NFKC").toLowerCase().replace(/0*(\d+)/g, "($1)").replace(
-    /[\s_.\p{Pd}]/gu,
-    "",
-  );
 }
 
 /** Gives each section its most frequent spelling, with a note for each other one. */

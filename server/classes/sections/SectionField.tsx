@@ -70,8 +70,9 @@ export function SectionMoveNote({ cohortId, ids }: { cohortId: string; ids: read
   const url = actionUrl(cohortId, "extend", Object.fromEntries(ticks));
   return (
     <p class="col-span-full text-[0.9375rem]">
-      A new section's due times apply to past exercises too. An earlier time can lower a score or
-      close an unfinished exercise. To prevent that, first{" "}
+      Moving a whole section to a new name keeps its due times. Otherwise, the new section's times
+      apply to past exercises too. An earlier time can lower a score or close an unfinished
+      exercise. To prevent that, first{" "}
       <a href={url} class="text-accent underline">give an extension</a>{" "}
       for that exercise, with the current due time as "New due time".
     </p>

@@ -5,7 +5,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { refreshLateStandings } from "../grades/standings.ts";
 import { type CohortChangeOptions, runCohortChange } from "../run_cohort_change.ts";
 import { carrySectionTimes, findSectionRenames } from "./renamed_sections.ts";
-import { findSectionNameError, SECTIONS_MAX } from "./section_name.ts";
+import { findSectionNameError, respellSection, SECTIONS_MAX } from "./section_name.ts";
 import { listSections, readSectionsOfPeople } from "./sections.ts";
 
 export interface SectionMove {
@@ -24,10 +24,10 @@ export interface SectionMove {
 export async function setSection(
   db: Database,
   cohortId: string,
-  { personIds, section }: SectionMove,
+  { personIds, section: typed }: SectionMove,
   { actorId, ...options }: CohortChangeOptions,
 ): Promise<void> {
-  const error = findSectionNameError(section);
+  const error = findSectionNameError(typed);
   if (error !== undefined) throw new HttpError(422, error);
   await runCohortChange(db, cohortId, options, async (transaction) => {
     // Somebody may have joined since the instructor chose their entry.
@@ -35,6 +35,9 @@ export async function setSection(
       .where(isAmong(transaction, "id", personIds)).select("learner_id").execute();
     const chosenIds = new Set([...personIds, ...entries.map(({ learner_id }) => learner_id)]);
     const people = [...await readSectionsOfPeople(transaction, cohortId)];
+    // Only those who stay keep a spelling in use, so a whole section can get another one.
+    const kept = people.flatMap(([id, name]) => chosenIds.has(id) ? [] : name ?? []);
+    const section = typed && respellSection(typed, [...new Set(kept)]);
     const moved = people.filter(([id, before]) => chosenIds.has(id) && before !== section);
     const changes = people.map(([id, from]) => ({ from, to: chosenIds.has(id) ? section : from }));
     const renames = await findSectionRenames(transaction, cohortId, changes);

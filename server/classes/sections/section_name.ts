@@ -18,3 +18,18 @@ export function findSectionNameError(name: string | null): string | undefined {
   const character = findControlCharacter(name);
   return character && `The section's name contains a control character (${character}).`;
 }
+
+/** Returns the same text for "Lab 1", "lab-01" and "LAB1", but not for "1-11" and "11-1". */
+export function sectionKey(name: string): string {
+  return name.normalize("NFKC").toLowerCase().replace(/0*(\d+)/g, "($1)").replace(
+    /[\s_.\p{Pd}]/gu,
+    "",
+  );
+}
+
+/** Returns the spelling that a section has among the known ones. A new name stays as it is. */
+export function respellSection(name: string, known: readonly string[]): string {
+  if (known.includes(name)) return name;
+  const key = sectionKey(name);
+  return known.find((each) => sectionKey(each) === key) ?? name;
+}

@@ -35,6 +35,7 @@ const NEWER_FILES = [
   ["X X A B B", "A 25, B 22", /“X”, which has 1 earlier due time than “A”/],
   ["X - - - -", "A 25, B 22", /1 earlier due time than “A”: Al Doe\./],
   ["X X X X X", "A 25, B 22", /1 earlier due time than “B”/],
+  ["a a a b b", "A 25, B 22", /Section: A/],
   ["A A A A A", "A 25, B 22", /1 later due time than “B”/],
 ] as const;
 
