@@ -103,7 +103,7 @@ export async function listCohortRules(
 }
 
 /**
- * Returns when the solutions of one or several exercises open, for each cohort that includes them
+ * Returns when the solutions of one or several exercises open, for each real cohort that includes them
  * and is not archived. An exercise counts as due when it is due for everybody on the roster.
  */
 export async function listSolutionRules(
@@ -114,6 +114,7 @@ export async function listSolutionRules(
     .innerJoin("cohorts", "cohorts.id", "cohort_exercises.cohort_id")
     .where("cohort_exercises.slug", "in", [slugs].flat())
     .where("cohorts.archived_at", "is", null)
+    .where("cohorts.is_sample", "=", 0)
     .orderBy("cohorts.id")
     .select(["cohorts.id as cohortId", "slug", "solutions_open as solutionsOpen"])
     .select(["time_zone as timeZone", "late_rule as lateRule", "late_percent as latePercent"])

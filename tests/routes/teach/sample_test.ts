@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { sql } from "kysely";
+import { listSolutionRules } from "@/server/classes/cohort_rules.ts";
 import { findCohort, listCohorts } from "@/server/classes/cohorts.ts";
 import { findCohortByCode, joinCohort } from "@/server/classes/roster/members.ts";
 import { leaseNextMail } from "@/server/notifications/mail_queue.ts";
@@ -92,6 +93,7 @@ Deno.test("a sample class is in no list of the site, and goes when the grader ch
     assert.deepEqual(await grading.newest({ limit: 1 }), []);
     assert.deepEqual(await findPeople(db, "example.edu", undefined), []);
     assert.deepEqual(await listCohorts(db), []);
+    assert.deepEqual(await listSolutionRules(db, slug), []);
     assert.deepEqual(await listFinalPrograms(db, { slug }), []);
     const stale = await countStaleVerdicts(db, NEW_GRADERS, { cohortId: null, instructorId: null });
     assert.equal(stale.get(slug)!.all, 0);
