@@ -7,12 +7,12 @@ export function SampleNotice({ cohortId, role }: { cohortId: string; role: Role 
     <div class="mt-2 flex flex-wrap items-center justify-between gap-x-6 gap-y-2 rounded-lg border-l-4 border-warn bg-panel px-4 py-2 text-[0.9375rem]">
       <p>
         <strong class="font-semibold">This class and its students are made up.</strong>{" "}
-        The verdicts come from the real grader. Also try{" "}
+        The verdicts come from the real grader. To look for copied work, open{" "}
         <a
           href={`/teach/similar?cohort=${cohortId}&slug=raft-election`}
           class="text-accent underline"
         >
-          similar programs
+          Similar programs
         </a>.
       </p>
       {isAtLeast(role, "instructor") && (

@@ -62,8 +62,9 @@ function OwnDataSection({ isStaff }: { isStaff: boolean }) {
       <div>
         <h2 class="text-lg">Your data</h2>
         <p class="mt-1 max-w-[75ch] text-[0.9375rem] text-muted">
-          All data about you as one JSON file: drafts, submissions with verdicts, classes, names of
-          tokens. It does not include what only your browser stores, such as sections read.
+          Your data as one JSON file: drafts, submissions with verdicts, classes, names of tokens.
+          It does not include what only your browser stores, such as sections read. Ask your
+          instructor for a roster's private details, such as your student number.
         </p>
       </div>
       <div class="flex flex-wrap gap-3">

@@ -51,11 +51,11 @@ export async function listCohortExerciseEntries(
   return exercises.flatMap(({ slug, title, points = SCORE_MAX, unit, order }) => {
     const entry = cohortExercises.find((exercise) => exercise.slug === slug);
     return entry === undefined ? [] : [{ ...entry, title, points, unit, order }];
-  }).sort(compareDueTimes);
+  }).sort(compareByDueTime);
 }
 
 /** Sorts by the cohort's due times, so that all sections get one order. Undated exercises come last. */
-export function compareDueTimes(one: CohortExerciseTable, other: CohortExerciseTable): number {
+export function compareByDueTime(one: CohortExerciseTable, other: CohortExerciseTable): number {
   return (one.due_at ?? "never").localeCompare(other.due_at ?? "never");
 }
 

@@ -3,7 +3,7 @@ import { compareColumns } from "@/server/exercises/gradebook_columns.ts";
 import { readSchedule } from "../due_times/schedule.ts";
 import {
   type CohortContext,
-  compareDueTimes,
+  compareByDueTime,
   listCohortExerciseEntries,
   loadCohort,
 } from "../load_cohort.ts";
@@ -33,7 +33,7 @@ export async function loadExportScope(ctx: CohortContext) {
     choice === EXERCISES_WITH_DUE_TIME
       ? each.due_at !== null
       : slug === undefined || each.slug === slug
-  ).sort((one, other) => compareDueTimes(one, other) || compareColumns(one, other));
+  ).sort((one, other) => compareByDueTime(one, other) || compareColumns(one, other));
   if (slug !== undefined && exercises.length === 0) {
     throw new HttpError(404, "This class does not include that exercise.");
   }

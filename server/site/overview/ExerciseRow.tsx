@@ -1,6 +1,5 @@
 import { type MatrixFilter, matrixUrl } from "@/lib/matrix_view.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
-import { isLate } from "@/server/classes/due_times/due_time.ts";
 import { formatLocalTime } from "@/server/classes/due_times/zoned_time.ts";
 import { StageCounts } from "@/server/classes/mistakes/StageCounts.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
@@ -51,8 +50,7 @@ function describeDue({ exercise: { dueTimes }, cohort, overview }: ExerciseRowPr
   const [first, last] = [dueTimes[0].dueAt, dueTimes.at(-1)!.dueAt];
   const format = (time: string): string => formatLocalTime(time, cohort.time_zone);
   if (first === last) return `${describeDistance(first, overview.nowMs)}: ${format(first)}`;
-  const verb = isLate(overview.nowMs, last) ? "were" : "are";
-  return `sections ${verb} due from ${format(first)} to ${format(last)}`;
+  return `first section due ${format(first)}; last ${format(last)}`;
 }
 
 function Progress({ exercise, cohort, overview: { filter: { section } } }: ExerciseRowProps) {

@@ -15,5 +15,6 @@ testInCourse(
     for (const path of ["", "/people", "/settings", `/../../regrade?cohort=${cohortId}`]) {
       assert.match(await course.read(path), />Grades<span[^>]*> \(1 waiting\)/, path);
     }
+    assert.match(await course.read("/settings"), /waiting for 1 score, and an archived class/);
   },
 );

@@ -108,7 +108,7 @@ Deno.test("the overview shows the due time that applies", () =>
     assert.match(await readPart(home, "Due next"), /due in 10 days:/);
     await act({ action: "section", ...everybody, "new-section": "A" });
     await act({ action: "section", "learner-Ada": "on", "new-section": "B" });
-    assert.match(await readPart(home, "Due next"), /sections are due from \d.* to \d/);
+    assert.match(await readPart(home, "Due next"), /first section due \d.*; last \d/);
     assert.match(await readPart(`${home}?section=B`, "Due next"), /due in 17 days:/);
   }));
 
