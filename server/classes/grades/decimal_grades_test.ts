@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
-import { openSchoolCourse } from "@/tests/support/storage/open_school_course.ts";
+import { addExerciseLink, openSchoolCourse } from "@/tests/support/storage/open_school_course.ts";
 import { openTestSchool } from "@/tests/support/storage/open_test_school.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 
 Deno.test("a grade with decimals reaches the matrix, the learner, exports and the gradebook exactly", () =>
   withDatabase(async (db, { dataDir }) => {
     using school = await openTestSchool(db, dataDir, "moodle");
-    const { ada, idOf, post, read, readPoints } = await openSchoolCourse(school);
+    const { ada, course, idOf, post, read, readPoints } = await openSchoolCourse(school);
+    addExerciseLink(course, "gcounter");
     const path = `/learners/${await idOf(ada)}`;
 
     // As doubles, these add up to 87.19999999999999.

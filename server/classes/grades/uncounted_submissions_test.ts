@@ -82,7 +82,7 @@ function actIn(db: Database, id: string, wait: (ms?: number) => string) {
 Deno.test("a pass in another language gives no score, checkoff or solution, until the rule is lifted", () =>
   withCohort(async ({ db, id, join, change, submit, grade, note }) => {
     const readBenefits = async () => [
-      (await listCheckoffStudents(db, id, slug))[0].hasPassed,
+      (await listCheckoffStudents(db, id, slug))[0].state === "unmarked",
       await findPassingSubmissionId(db, { cohort_id: id, learner_id: "ada", slug }) !== undefined,
       (await readSolutionAccess(db, { learnerId: "ada", slug })).isOpen,
     ];
