@@ -4,6 +4,7 @@ import type { AuditAction } from "./audit_actions.ts";
 import { hideNamesOfDeleted } from "./stored_names.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { findPeople } from "@/server/people/find_people.ts";
+import { isRealLearner } from "@/server/people/made_up_learners.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
 
 /** A new entry for the audit log. */
@@ -42,7 +43,8 @@ const ROWS_PER_INSERT = 500;
 
 export async function recordAudits(db: Database, entries: readonly AuditEntry[]): Promise<void> {
   const createdAt = new Date().toISOString();
-  const rows = entries.map(({ actorId, action, subject, detail = {} }): AuditTable => ({
+  const real = await dropSampleEntries(db, entries);
+  const rows = real.map(({ actorId, action, subject, detail = {} }): AuditTable => ({
     id: newId(),
     created_at: createdAt,
     actor_id: actorId,
@@ -53,6 +55,21 @@ export async function recordAudits(db: Database, entries: readonly AuditEntry[])
   for (let start = 0; start < rows.length; start += ROWS_PER_INSERT) {
     await db.insertInto("audit").values(rows.slice(start, start + ROWS_PER_INSERT)).execute();
   }
+}
+
+/** Entries are never deleted, and a sample class must leave nothing behind. */
+async function dropSampleEntries(
+  db: Database,
+  entries: readonly AuditEntry[],
+): Promise<AuditEntry[]> {
+  const scopeOf = ({ subject, detail }: AuditEntry): string =>
+    String(detail?.cohort ?? subject.split("/")[0]);
+  const isInScope = isAmong(db, "id", [...new Set(entries.map(scopeOf))]);
+  const madeUpWork = db.selectFrom("submissions").where(isInScope)
+    .where(({ not }) => not(isRealLearner("learner_id"))).select("id");
+  const samples = await db.selectFrom("cohorts").where(isInScope).where("is_sample", "=", 1)
+    .select("id").unionAll(madeUpWork).execute();
+  return entries.filter((entry) => !samples.some(({ id }) => id === scopeOf(entry)));
 }
 
 /** An entry of the audit log, with the actor's name if known. */

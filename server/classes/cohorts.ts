@@ -25,6 +25,12 @@ import { createJoinCode } from "./roster/join_code.ts";
 import { type CohortChangeOptions, runCohortChange } from "./run_cohort_change.ts";
 import { refreshAfterRuleChange, refreshLateStandings } from "./grades/standings.ts";
 
+interface CohortCreation {
+  readonly actorId: string;
+  readonly slugs: readonly string[];
+  readonly isSample?: boolean;
+}
+
 /** Settings of a cohort that instructors can change. */
 export interface CohortSettings {
   readonly name: string;
@@ -49,7 +55,7 @@ export interface StoredCohort extends Selectable<CohortTable> {
 export async function createCohort(
   db: Database,
   settings: CohortSettings,
-  creation: { readonly actorId: string; readonly slugs: readonly string[] },
+  creation: CohortCreation,
 ): Promise<string> {
   return await inTransaction(db, (transaction) => storeCohort(transaction, settings, creation));
 }
@@ -58,7 +64,7 @@ export async function createCohort(
 export async function storeCohort(
   transaction: Database,
   settings: CohortSettings,
-  creation: { readonly actorId: string; readonly slugs: readonly string[] },
+  creation: CohortCreation,
 ): Promise<string> {
   const [id, now] = [newId(), new Date().toISOString()];
   await transaction.insertInto("cohorts")
@@ -70,6 +76,7 @@ export async function storeCohort(
       languages_since: now,
       late_days_since: settings.lateDaysMax ? now : null,
       archived_at: null,
+      is_sample: Number(creation.isSample ?? false),
     })
     .execute();
   await storeInstructor(transaction, id, creation.actorId);

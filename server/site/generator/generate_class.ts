@@ -63,7 +63,8 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
   const term = planTerm(exercises, currentSlug, nowMs);
   const startAt = formatTime(term[0].opensMs);
   const actorId = sampleFor ?? ACTOR_ID;
-  const cohortId = await createPlannedCohort(db, term, { seed, actorId });
+  const isSample = sampleFor !== undefined;
+  const cohortId = await createPlannedCohort(db, term, { seed, actorId, isSample });
   const random = new Random(seed, "class");
   const people = drawPeople(random, Math.ceil(learners * (1 + NOT_JOINED_SHARE)), term[0].week)
     .map((person, index) => ({ ...person, section: SECTIONS[index % SECTIONS.length] }));
@@ -97,7 +98,7 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
 async function createPlannedCohort(
   db: Database,
   term: readonly PlannedExercise[],
-  { seed, actorId }: { readonly seed: number; readonly actorId: string },
+  { seed, actorId, isSample }: { seed: number; actorId: string; isSample: boolean },
 ): Promise<string> {
   const settings = {
     name: `Distributed Systems (generated, seed ${seed})`,
@@ -107,7 +108,7 @@ async function createPlannedCohort(
     hiddenNames: "all",
     solutionsOpen: "passed",
   } as const;
-  const id = await createCohort(db, settings, { actorId, slugs: [] });
+  const id = await createCohort(db, settings, { actorId, slugs: [], isSample });
   await db.updateTable("cohorts").set({ created_at: formatTime(term[0].opensMs) })
     .where("id", "=", id).execute();
   const set = term.map(({ slug, opensMs, dueMs }) => ({

@@ -38,7 +38,7 @@ export async function openSampleClass(
     });
     // `normalizeJoinCode` never returns this code.
     await transaction.updateTable("cohorts").where("id", "=", id)
-      .set({ is_sample: 1, name: "Sample class (made up)", join_code: `none ${id}` }).execute();
+      .set({ name: "Sample class (made up)", join_code: `none ${id}` }).execute();
     await transaction.updateTable("learners").where("id", "in", selectMemberIds(transaction, id))
       .set({ wants_mail: 0 }).execute();
     for (const { source, naming } of examples.filter(({ naming }) => naming !== undefined)) {
@@ -46,7 +46,6 @@ export async function openSampleClass(
       await transaction.updateTable("mistakes").where("submission_id", "in", ids)
         .set({ ...naming, state: "done" }).execute();
     }
-    await deleteAuditEntries(transaction, id);
     return id;
   });
 }
@@ -55,7 +54,6 @@ export async function openSampleClass(
 export function removeSampleClass(db: Database, id: string): Promise<void> {
   return inTransaction(db, async (transaction) => {
     if (!await isSampleClass(transaction, id)) return;
-    await deleteAuditEntries(transaction, id);
     for (const { learner_id } of await selectMemberIds(transaction, id).execute()) {
       if (isMadeUp(learner_id)) await deleteLearnerRows(transaction, learner_id);
     }
@@ -76,15 +74,6 @@ export async function removeOutdatedSamples({ db, grading }: SampleServices): Pr
 
 export async function isSampleClass(db: Database, id: string): Promise<boolean> {
   return await selectSampleIds(db).where("id", "=", id).executeTakeFirst() !== undefined;
-}
-
-/** Goes by the subject alone: the details of a real entry contain text that staff have typed. */
-async function deleteAuditEntries(db: Database, id: string): Promise<void> {
-  const subjects = selectSubmissionIds(db, id)
-    .union(db.selectFrom("memberships").where("cohort_id", "=", id).select("learner_id as id"))
-    .union(db.selectFrom("roster").where("cohort_id", "=", id).select("id"));
-  await db.deleteFrom("audit")
-    .where((each) => each("subject", "like", `${id}%`).or("subject", "in", subjects)).execute();
 }
 
 function selectSampleIds(db: Database) {
