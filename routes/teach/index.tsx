@@ -82,7 +82,7 @@ export default define.page<typeof handler>((
       ? (
         <p class="mt-8 max-w-[50ch] font-serif text-xl leading-relaxed text-muted">
           {state.isInstructor
-            ? "There is no class yet. Create one, and give its join code to your learners. Their " +
+            ? "Create a class, and give its join code to your learners. Their " +
               "submissions, including earlier ones, then appear here."
             : "You are not assisting in any class yet. Ask an instructor for an invitation link."}
         </p>
