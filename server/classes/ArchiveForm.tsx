@@ -5,29 +5,41 @@ import type { Database } from "@/server/db/schema.ts";
 import { joinNames } from "@/server/people/join_names.ts";
 import type { StoredCohort } from "./cohorts.ts";
 import { listNamedMembers } from "./roster/members.ts";
+import { HAS_STAFF_ROLE } from "./roster/staff_members.ts";
 
-/** Names the members of an archived cohort who have submitted to its exercises since. */
-export async function listLaterSubmitters(db: Database, cohort: StoredCohort): Promise<string[]> {
-  if (cohort.counts_until === null) return [];
-  const rows = await db.selectFrom("memberships")
+/** Names of students who have submitted work or joined the staff since a cohort was archived. */
+interface LaterChanges {
+  readonly submitters: readonly string[];
+  readonly staff: readonly string[];
+}
+
+/** Finds the students whose grades would change if a cohort were restored. */
+export async function findLaterChanges(db: Database, cohort: StoredCohort): Promise<LaterChanges> {
+  if (cohort.counts_until === null) return { submitters: [], staff: [] };
+  const submitters = await db.selectFrom("memberships")
     .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "memberships.cohort_id")
     .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
     .whereRef("submissions.slug", "=", "cohort_exercises.slug")
     .where("memberships.cohort_id", "=", cohort.id)
     .where("submissions.created_at", ">", cohort.counts_until)
     .select("memberships.learner_id").distinct().execute();
-  const ids = new Set(rows.map(({ learner_id }) => learner_id));
+  const staff = await db.selectFrom("memberships").where("cohort_id", "=", cohort.id)
+    .where(HAS_STAFF_ROLE).select("learner_id").execute();
   const members = await listNamedMembers(db, cohort.id);
-  return members.filter(({ id }) => ids.has(id)).map(({ name }) => name);
+  const toNames = (rows: readonly { learner_id: string }[]): string[] => {
+    const ids = new Set(rows.map(({ learner_id }) => learner_id));
+    return members.filter(({ id }) => ids.has(id)).map(({ name }) => name);
+  };
+  return { submitters: toNames(submitters), staff: toNames(staff) };
 }
 
 const WARNING_CLASS = "mt-4 break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]";
 
 /** Archives or restores a cohort, and says first what that would do to its grades. */
-export function ArchiveForm({ cohort, waitingScoreCount, laterSubmitters }: {
+export function ArchiveForm({ cohort, waitingScoreCount, later }: {
   cohort: StoredCohort;
   waitingScoreCount: number;
-  laterSubmitters: readonly string[];
+  later: LaterChanges;
 }): JSX.Element {
   const isArchived = cohort.archived_at !== null;
   return (
@@ -50,11 +62,16 @@ export function ArchiveForm({ cohort, waitingScoreCount, laterSubmitters }: {
           first.
         </p>
       )}
-      {laterSubmitters.length > 0 && (
+      {later.submitters.length > 0 && (
         <p class={WARNING_CLASS}>
           Restoring can change the grades of{" "}
-          <bdi>{joinNames(laterSubmitters)}</bdi>. The work that they submitted while the class was
+          <bdi>{joinNames(later.submitters)}</bdi>. The work that they submitted while the class was
           archived would be scored by its rules.
+        </p>
+      )}
+      {later.staff.length > 0 && (
+        <p class={WARNING_CLASS}>
+          Restoring hides the grades of <bdi>{joinNames(later.staff)}</bdi>, who joined the staff.
         </p>
       )}
       <form method="post" class="mt-4">

@@ -220,7 +220,7 @@ function toCohortColumns(settings: CohortSettings) {
   };
 }
 
-/** Archives a cohort or restores it. Later work counts only once it is restored. */
+/** Archives a cohort or restores it. Later work and roles count only once it is restored. */
 export async function archiveCohort(
   db: Database,
   id: string,
@@ -232,6 +232,8 @@ export async function archiveCohort(
     // Archiving again from an old page must not let the work in between count.
     const update = transaction.updateTable("cohorts").set({ archived_at: time, counts_until: time })
       .where("id", "=", id).where("archived_at", isArchived ? "is" : "is not", null);
+    await transaction.updateTable("memberships").set({ stays_student: Number(isArchived) })
+      .where("cohort_id", "=", id).where(({ not }) => not(IS_STAFF_MEMBER)).execute();
     if (isArchived) await update.execute();
     else await refreshAfterRuleChange(transaction, { cohortId: id }, () => update.execute());
     const action = isArchived ? "cohort.archive" : "cohort.unarchive";

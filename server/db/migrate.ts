@@ -52,6 +52,7 @@ import * as slowJobs from "./migrations/0049_slow_jobs.ts";
 import * as finalGradesAndReasons from "./migrations/0050_final_grades_and_reasons.ts";
 import * as sampleClasses from "./migrations/0051_sample_classes.ts";
 import * as waitingScores from "./migrations/0052_waiting_scores.ts";
+import * as archivedStudents from "./migrations/0053_archived_students.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -112,6 +113,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0050_final_grades_and_reasons": finalGradesAndReasons,
   "0051_sample_classes": sampleClasses,
   "0052_waiting_scores": waitingScores,
+  "0053_archived_students": archivedStudents,
 };
 
 /**

@@ -471,6 +471,8 @@ export interface MembershipTable {
   separated_from: string | null;
   /** The same as on their roster entry, if they have one: see `syncSections`. */
   section?: string | null;
+  /** 1 while the cohort is archived, if they were its student until then. */
+  stays_student?: number;
 }
 
 /** A person on a cohort's roster. */

@@ -193,7 +193,12 @@ const remove: Step = async (term, choose) => {
 
 const archive: Step = async (term, choose) => {
   const archived = term.cohorts.filter(({ isArchived }) => isArchived);
-  const cohort = choose(archived.length > 0 ? archived : term.cohorts);
+  // The model has no members who are hidden as staff. steady_grades_test.ts covers such a restore.
+  const hasStaffMember = (cohort: Cohort) =>
+    term.courses.filter((each) => each.cohort === cohort).flatMap(({ staff }) => [...staff])
+      .some(({ platformAccount }) => cohort.members.has(platformAccount!));
+  const options = archived.length > 0 ? archived : term.cohorts;
+  const cohort = choose(options.filter((each) => !hasStaffMember(each)));
   cohort.isArchived = !cohort.isArchived;
   cohort.archivedAtMs = cohort.isArchived ? Date.now() : undefined;
   term.story.push(`The instructor ${cohort.isArchived ? "archives" : "restores"} ${cohort.name}.`);

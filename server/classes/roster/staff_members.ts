@@ -1,14 +1,17 @@
 import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
 
-/**
- * Condition on a row of `memberships`: the member is staff of the cohort, or an owner. They joined
- * before they got the role, and are left out of the roster, the matrix and all grades.
- */
-export const IS_STAFF_MEMBER = createStaffCondition(
+/** Condition on a row of `memberships`: the member is staff of the cohort, or an owner. */
+export const HAS_STAFF_ROLE = createStaffCondition(
   sql.ref("memberships.cohort_id"),
   sql.ref("memberships.learner_id"),
 );
+
+/**
+ * Condition on a row of `memberships`: the member joined the staff, and is left out of the roster,
+ * the matrix and all grades. An archived cohort keeps a student who gets such a role later.
+ */
+export const IS_STAFF_MEMBER = sql<boolean>`(memberships.stays_student = 0 and ${HAS_STAFF_ROLE})`;
 
 /** Selects the ids of those members of a cohort who are its staff, or owners. */
 export function selectStaffMemberIds(db: Database, cohortId: string) {

@@ -1,5 +1,6 @@
 /** Archiving, new section names and assistants move no grade behind the instructor's back. */
 import assert from "node:assert/strict";
+import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
@@ -26,6 +27,28 @@ Deno.test("work after archiving counts only after a restore, which names its aut
     assert.equal((await listGrades(db, id))[0].score, 100);
   });
 });
+
+for (const role of ["assistant", "instructor", "owner"] as const) {
+  Deno.test(`an archived class keeps the grade of a student who becomes an ${role}`, async () => {
+    await inClass(async ({ db, id, ask, passOn }) => {
+      await passOn(19);
+      await ask("/settings", { deed: "archive" });
+      const grades = await listGrades(db, id);
+      assert.equal(grades[0].score, 100);
+      await db.updateTable("learners").set({ role }).where("id", "=", "ada").execute();
+      if (role === "assistant") await storeAssistant(db, id, "ada");
+      if (role === "instructor") await storeInstructor(db, id, "ada");
+      await ask("/settings", { deed: "archive" });
+      assert.deepEqual(await listGrades(db, id), grades);
+
+      assert.match((await ask("/settings")).html, /Restoring hides the grades of <bdi>ada</);
+      for (const deed of ["unarchive", "archive"]) {
+        await ask("/settings", { deed });
+        assert.deepEqual(await listGrades(db, id), grades.slice(1));
+      }
+    });
+  });
+}
 
 /** Sections of five students in a newer file, where "-" leaves one out. They were in A A A B B. */
 const NEWER_FILES = [

@@ -2,7 +2,7 @@ import { type Context, HttpError, page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
-import { ArchiveForm, listLaterSubmitters } from "@/server/classes/ArchiveForm.tsx";
+import { ArchiveForm, findLaterChanges } from "@/server/classes/ArchiveForm.tsx";
 import {
   addCohortInstructor,
   isCohortInstructor,
@@ -219,15 +219,15 @@ interface PageState {
 
 async function loadSettingsPage(ctx: Context<State>, cohort: StoredCohort, shown: PageState) {
   const { db } = ctx.state.services;
-  const [staff, exercises, course, waitingScoreCount, laterSubmitters] = await Promise.all([
+  const [staff, exercises, course, waitingScoreCount, later] = await Promise.all([
     readCohortStaff(ctx, cohort.id),
     listCohortExerciseEntries(ctx, cohort.id),
     readCourseChoice(ctx, cohort.id),
     countWaitingScores(db, cohort.id),
-    listLaterSubmitters(db, cohort),
+    findLaterChanges(db, cohort),
   ]);
   const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
-  return { cohort, staff, titles, course, waitingScoreCount, laterSubmitters, ...shown };
+  return { cohort, staff, titles, course, waitingScoreCount, later, ...shown };
 }
 
 async function changeInstructors(
