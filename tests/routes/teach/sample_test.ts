@@ -11,6 +11,7 @@ import { countStaleVerdicts } from "@/server/submissions/regrades/stale_verdicts
 import { createVisitorHeaders, makeCohort, type Visitor } from "@/tests/server/visitors.ts";
 import { type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { listFinalPrograms } from "@/server/submissions/similarity/final_programs.ts";
+import { stopClock } from "@/tests/support/stop_clock.ts";
 
 const slug = "vector-clock";
 const NEW_GRADERS = [{ slug, graderHash: "new", engineHash: "new" }];
@@ -102,4 +103,19 @@ Deno.test("a sample class is in no list of the site, and goes when the grader ch
     await removeOutdatedSamples(site);
 
     assert.equal(await findCohort(db, id), undefined);
+  }));
+
+Deno.test("a sample class stays for a day, and is gone once its next exercise is due", () =>
+  withFakeSite(async (site) => {
+    using clock = stopClock(Date.now());
+    const { id } = await (await signIn(site, "owner")).open();
+    const { due_at } = await site.db.selectFrom("cohort_exercises").select("due_at")
+      .orderBy("due_at", "desc").executeTakeFirstOrThrow();
+    const existsAt = async (ms: number) => {
+      clock.nowMs = ms;
+      await removeOutdatedSamples(site);
+      return await findCohort(site.db, id) !== undefined;
+    };
+    assert.equal(await existsAt(clock.nowMs + 86_400_000), true);
+    assert.equal(await existsAt(Date.parse(due_at!) + 2 * 3_600_000), false);
   }));
