@@ -1,3 +1,4 @@
+import { findCohort } from "@/server/classes/cohorts.ts";
 import { leaveHoldingsToAccount } from "@/server/classes/roster/entry_holdings.ts";
 import { matchPeople } from "@/server/classes/roster/match_people.ts";
 import { endMembership, isMember } from "@/server/classes/roster/members.ts";
@@ -84,13 +85,14 @@ export async function replaceGeneratedName(
     .execute();
 }
 
-/** Takes people who are not students off the roster and out of the cohort. Their work is kept. */
+/** Takes people who are not students out of a cohort, unless it is archived. Their work is kept. */
 export async function takeOffRoster(
   transaction: Database,
   cohortId: string,
   people: readonly CoursePerson[],
   actorId: string,
 ): Promise<void> {
+  if ((await findCohort(transaction, cohortId))?.archived_at !== null) return;
   for (
     const [{ learnerId = null }, { id }] of await findRosterEntries(transaction, cohortId, people)
   ) {

@@ -70,10 +70,8 @@ export async function enterCourse(
       .set({ email: isStaff ? person.email ?? null : null })
       .where("course_id", "=", course.id).where("learner_id", "=", learnerId).execute();
     await noteActivity(transaction, course.id, "launch");
-    if ((await findCohort(transaction, cohortId))?.archived_at === null) {
-      if (cohortRole !== "student") await takeOffRoster(transaction, cohortId, [person], learnerId);
-      else if (person.role === "student") await enrollStudent(transaction, course, person);
-    }
+    if (cohortRole !== "student") await takeOffRoster(transaction, cohortId, [person], learnerId);
+    else if (person.role === "student") await enrollStudent(transaction, course, person);
     return { cohortId, role: (await findLearner(transaction, learnerId))!.role };
   });
 }
@@ -93,6 +91,7 @@ async function enrollStudent(
   { cohort_id: cohortId }: Course,
   person: CourseVisitor["person"],
 ): Promise<void> {
+  if ((await findCohort(transaction, cohortId))?.archived_at !== null) return;
   if (await isStaffOfCohort(transaction, cohortId, person.learnerId)) return;
   const member = { cohortId, learnerId: person.learnerId };
   await completeRosterEntries(transaction, cohortId, [person]);

@@ -1,6 +1,7 @@
 /** Fixed stories about a gradebook. */
 import assert from "node:assert/strict";
 import { archiveCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
+import { listGrades } from "@/server/classes/grades/grades.ts";
 import { countWaitingScores } from "@/server/lti/gradebook_report.ts";
 import { findMailAddress } from "@/server/notifications/mail_queue.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
@@ -75,6 +76,17 @@ test(["moodle"], "new work after an undo is counted, and stays listed", async (s
   await assert.rejects(withoutTick, /select at least one.*New since you decided/);
   await archiveCohort(school.db, course.cohortId, { isArchived: true, actorId: "teacher" });
   assert.match(await course.read("/exports"), /restore the class.*Gradebook: 40. Truthlab: 100/);
+});
+
+test(["canvas"], "an archived class keeps next term's assistant", async ({ db }, course) => {
+  await course.submit(course.ada, 90);
+  await course.post("/settings", { deed: "archive" });
+  const grades = await listGrades(db, course.cohortId);
+  assert(grades.some(({ score }) => score === 90));
+  course.course.enroll(course.ada, "assistant");
+  await course.launch(course.ada);
+  await course.post("/people", { deed: "course" });
+  assert.deepEqual(await listGrades(db, course.cohortId), grades);
 });
 
 Deno.test("after a new maximum, staff can correct the score of a student who deleted their data", async () => {

@@ -50,10 +50,8 @@ export async function openLink(term: Term, linked: LinkedCourse, student: Studen
   const isAssistant = roles.get(student) === "assistant";
   if (isAssistant) staff.add(student);
   else staff.delete(student);
-  if (!cohort.isArchived) {
-    if (isAssistant) takeOffRoster(cohort, student);
-    else joinByLaunch(cohort, account, student);
-  }
+  if (isAssistant) takeOffRoster(cohort, student);
+  else if (!cohort.isArchived) joinByLaunch(cohort, account, student);
   // An assistant sees the class, and manages nothing.
   const matrix = await send(student.browser, `${pathOf(cohort)}/matrix`);
   assert.equal(matrix.status === 200, isAssistant, "Only staff may see the matrix");
@@ -64,6 +62,7 @@ export async function openLink(term: Term, linked: LinkedCourse, student: Studen
 }
 
 function takeOffRoster(cohort: Cohort, student: Student): void {
+  if (cohort.isArchived) return;
   removePerson(cohort, {
     entry: findEntryOf(cohort, student, student.platformAccount),
     account: student.platformAccount,
