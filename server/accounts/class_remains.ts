@@ -39,13 +39,16 @@ export async function listClassRemains(db: Database, learnerId: string): Promise
     if (entry === undefined && !isEntryNew) continue;
     const { name } = await db.selectFrom("cohorts").where("id", "=", cohortId).select("name")
       .executeTakeFirstOrThrow();
+    // After a merge, the entry can have a copy of an extension, which names no learner.
+    const extensionOfEntry = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
+      .where("entry_id", "=", entry?.id ?? null).select("id").executeTakeFirst();
     remains.push({
       cohortId,
       cohortName: name,
       entry: isEntryNew ? await describeMember(db, cohortId, learnerId) : entry!,
       entryId: isEntryNew ? null : entry!.id,
       grades: keptGrades,
-      hasExtensions: extensions.some(isOfCohort),
+      hasExtensions: extensions.some(isOfCohort) || extensionOfEntry !== undefined,
     });
   }
   return remains;
