@@ -37,6 +37,9 @@ export function changeByTool(state: PlatformState, place: Place, change: Change)
   const old = { ...cell };
   change(cell);
   const changed = findChangedParts(old, cell);
+  // In Canvas, any score above 0 leaves "complete" as it is, but replaces the result that showed it.
+  const hasNewResult = !isSame(old.result?.resultScore, cell.result?.resultScore);
+  if (place.column.scale && hasNewResult) changed.add("grade");
   if (!old.entry || old.entry.parts.isDisjointFrom(changed)) return;
   // The grade is now the tool's. Only Moodle's exclusion and Canvas's comments can remain.
   const parts = old.entry.parts.difference(changed.add("grade"));

@@ -5,12 +5,9 @@ import { listGrades } from "@/server/classes/grades/grades.ts";
 import { countWaitingScores } from "@/server/lti/gradebook_report.ts";
 import { findMailAddress } from "@/server/notifications/mail_queue.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
-import { stopClock } from "@/tests/support/stop_clock.ts";
 import { addExerciseLink, LINKED_SLUG } from "@/tests/support/storage/open_school_course.ts";
 import { testInCourse as test } from "@/tests/support/storage/test_in_course.ts";
 import { HOUR_MS } from "./calendar.ts";
-import { playTerm } from "./play_term.ts";
-import { openTermSite } from "./term_site.ts";
 
 const WEEK_MS = 7 * 24 * HOUR_MS;
 
@@ -87,13 +84,4 @@ test(["canvas"], "an archived class keeps next term's assistant", async ({ db },
   await course.launch(course.ada);
   await course.post("/people", { deed: "course" });
   assert.deepEqual(await listGrades(db, course.cohortId), grades);
-});
-
-Deno.test("after a new maximum, staff can correct the score of a student who deleted their data", async () => {
-  using clock = stopClock(0);
-  await using site = await openTermSite();
-  await playTerm(site, clock, {
-    setup: { platform: "moodle", second: "none", lateRule: "percent", solutionRule: "due" },
-    steps: [["enrollAgain", 0, 0, 0, 1], ["editColumn"], ["deleteAndReturn", 59, 35, 57, 26]],
-  });
 });

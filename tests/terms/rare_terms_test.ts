@@ -1,0 +1,35 @@
+/** Terms that once failed, and that random play finds only about once in thousands. */
+import { stopClock } from "@/tests/support/stop_clock.ts";
+import { playTerm, type TermPlan } from "./play_term.ts";
+import { openTermSite } from "./term_site.ts";
+
+function test(name: string, platform: TermPlan["setup"]["platform"], steps: TermPlan["steps"]) {
+  Deno.test(name, async () => {
+    using clock = stopClock(0);
+    await using site = await openTermSite();
+    const setup = { platform, second: "none", lateRule: "percent", solutionRule: "due" } as const;
+    await playTerm(site, clock, { setup, steps });
+  });
+}
+
+test("after a new maximum, staff can correct a deleted account's score", "moodle", [
+  ["enrollAgain", 0, 0, 0, 1],
+  ["editColumn"],
+  ["deleteAndReturn", 59, 35, 57, 26],
+]);
+
+test("an excuse withdraws a score that replaced an unreadable 'complete'", "canvas", [
+  ["changeRole", 48, 32],
+  ["editColumn", 57, 2, 49, 59, 19, 1],
+  ["changePlatform", 17, 19, 50, 59, 24, 41, 53, 7, 38, 25, 20, 37, 16, 25],
+  ["excuse", 48, 26, 8, 43],
+]);
+
+test("a merged student is told that their extension outlasts their account", "moodle", [
+  ["joinWithCode", 46, 7, 52, 53],
+  ["changePlatform", 1, 21, 15, 42, 35, 41, 54, 48, 48, 36, 7, 59, 2, 40, 59, 39, 8],
+  ["extend", 9, 25, 31, 39],
+  ["joinWithCode", 22, 1, 1, 7],
+  ["merge", 36, 21, 58, 16],
+  ["deleteAndReturn", 23],
+]);
