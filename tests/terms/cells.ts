@@ -20,6 +20,8 @@ export interface CellHistory {
   isSeen?: boolean;
   /** The grade that staff have agreed to replace. The next accepted score uses that up. */
   approved?: Grade;
+  /** True if an approved score left a person's entry in place. It now looks like the site's own. */
+  hasOutlastedApproval?: boolean;
   /** The value that staff have asked to put back, until it has arrived. */
   restored?: { readonly score?: number; readonly comment?: string };
   /** The last score that the platform accepted. */
@@ -67,7 +69,9 @@ export function listHistories({ histories }: LinkedCourse, work?: string): CellH
 }
 
 export function touch(cells: readonly Cell[]): void {
-  for (const { history } of cells) Object.assign(history, { isTouched: true, restored: undefined });
+  for (const { history } of cells) {
+    Object.assign(history, { isTouched: true, restored: undefined, hasOutlastedApproval: false });
+  }
 }
 
 /** A student's data includes the site's records of their cells, and the decisions to keep them. */

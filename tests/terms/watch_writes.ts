@@ -22,7 +22,7 @@ export async function watchWrites(term: Term, runRound: () => Promise<void>): Pr
     const isOmitted = term.omitsEmptyResults && overwrite.before.points === undefined;
     const isHidden = overwrite.wasVisible && isOmitted && cell!.history.isUnknown;
     if (isHidden) term.count("limit: an emptied cell looks as if it was never written");
-    const wasVisible = overwrite.wasVisible && !isHidden;
+    const wasVisible = overwrite.wasVisible && !isHidden && !cell!.history.hasOutlastedApproval;
     checkOverwrite(term, cell!, { ...overwrite, wasVisible });
     if (wasVisible && term.mayRead) await checkRecord(term, cell!, overwrite);
   }
@@ -94,6 +94,8 @@ function checkScore(cell: Cell, score: number | undefined, isAnswerLost: boolean
   const isAutomatic = wanted?.isAutomatic && !history.restored;
   history.isUnknown = isAnswerLost && (history.isUnknown || history.sent?.score === undefined);
   history.sent = { score, slug: column.resourceId, isAutomatic };
+  // A scale can show the score as the same item, and an empty score ends no excuse in Canvas.
+  if (history.approved) history.hasOutlastedApproval = cell.grade.isByHand;
   history.approved = undefined;
 }
 
