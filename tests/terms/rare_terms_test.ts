@@ -25,7 +25,7 @@ test("an excuse withdraws a score that replaced an unreadable 'complete'", "canv
   ["excuse", 48, 26, 8, 43],
 ]);
 
-test("a merged student is told that their extension outlasts their account", "moodle", [
+test("after a merge, the deletion page says that extensions are kept", "moodle", [
   ["joinWithCode", 46, 7, 52, 53],
   ["changePlatform", 1, 21, 15, 42, 35, 41, 54, 48, 48, 36, 7, 59, 2, 40, 59, 39, 8],
   ["extend", 9, 25, 31, 39],
