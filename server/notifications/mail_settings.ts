@@ -1,4 +1,5 @@
 import { StartError } from "@/lib/start_error.ts";
+import { isEmailAddress } from "@/server/learners/email_address.ts";
 
 /** Settings of the mail server, and the sender and links of e-mails. */
 export interface MailSettings {
@@ -13,13 +14,13 @@ export interface MailSettings {
   readonly requiresTrustedTls: boolean;
   readonly user?: string;
   readonly password?: string;
-  /** Sender: an address, or a name and an address. */
-  readonly from: string;
+  readonly from: { readonly name: string; readonly address: string };
   /** Public origin of the site, for links. */
   readonly siteUrl: string;
 }
 
 const VARIABLE_NAMES = ["SMTP_URL", "MAIL_FROM", "SITE_URL"] as const;
+const NAME_AND_ADDRESS = /^([^@\r\n]*?)<?([^@\s<:]+@[^@\s>(,;]+)[^@\s]*$/;
 /** Does not include the value, which may contain a password. */
 const INVALID_URL_MESSAGE =
   "SMTP_URL is not the address of a mail server: use smtps://USER:PASSWORD@HOST:PORT. In USER " +
@@ -33,16 +34,26 @@ export function readMailSettings(env: Pick<Deno.Env, "get">): MailSettings | und
     throw new StartError(`${VARIABLE_NAMES.join(", ")} belong together: set all three, or none`);
   }
   const server = readServerUrl(smtp);
-  if (!/^[^@\r\n]*[^@\s]@[^@\s]+$/.test(from)) {
-    throw new StartError(`MAIL_FROM is "${from}": write an e-mail address`);
-  }
   const siteUrl = URL.parse(site);
   if (siteUrl === null || !/^https?:$/.test(siteUrl.protocol)) {
     throw new StartError(
       `SITE_URL is "${site}": set it to the address of this site, with https://`,
     );
   }
-  return { ...server, from, siteUrl: siteUrl.origin };
+  return { ...server, from: readSender(from), siteUrl: siteUrl.origin };
+}
+
+/** Tolerates quotation marks, which `docker --env-file` keeps and Nodemailer would refuse. */
+function readSender(text: string): MailSettings["from"] {
+  const [, name, address] = NAME_AND_ADDRESS.exec(unquote(text)) ?? [];
+  if (address === undefined || !isEmailAddress(address)) {
+    throw new StartError(`MAIL_FROM is "${text}": write an e-mail address`);
+  }
+  return { name: unquote(name.trim()), address };
+}
+
+function unquote(text: string): string {
+  return text.replace(/^(["'])(.*)\1$/, "$2");
 }
 
 function readServerUrl(text: string): Omit<MailSettings, "from" | "siteUrl"> {

@@ -18,6 +18,17 @@ Deno.test("readMailSettings() needs all settings, or none", () => {
   assert.throws(() => read({ MAIL_FROM: "lab" }), /MAIL_FROM/);
 });
 
+Deno.test("readMailSettings() reads the sender, with or without quotation marks", () => {
+  const address = "lab@uni.example";
+  for (const MAIL_FROM of [address, `"${address}"`, `<${address}>`, `${address}>`]) {
+    assert.deepEqual(read({ MAIL_FROM }).from, { name: "", address });
+  }
+  for (const text of ["CS, Fall <@>", "CS, Fall @", '"CS, Fall" <@>', "'CS, Fall <@>'"]) {
+    const MAIL_FROM = text.replace("@", address);
+    assert.deepEqual(read({ MAIL_FROM }).from, { name: "CS, Fall", address });
+  }
+});
+
 Deno.test("readMailSettings() says how to write a password in the URL, and never shows it", () => {
   const urls = ["secret%", "12/secret", "12?secret", "12#secret", "se/secret"]
     .map((password) => `smtps://ada:${password}@mail.example`);
