@@ -1,10 +1,15 @@
 /** Runs the tests. See `deno task test --help`. */
+import { listChanges, listChangesSince } from "./sources/list_changes.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 import { listFilesOfTests } from "./test/list_files_of_tests.ts";
-import { runChangedTests } from "./test/run_changed_tests.ts";
 import { runTests } from "./test/run_tests.ts";
-import { listRuns, listRunsOfSets, selectTestsByPath } from "./test/select_tests.ts";
+import {
+  listRuns,
+  listRunsForChanges,
+  listRunsOfSets,
+  selectTestsByPath,
+} from "./test/select_tests.ts";
 import { formatTestCounts, type TestCounts } from "./test/test_counts.ts";
 
 const HELP = `Runs the quick tests: engine, figures, pages, and a submission in each language.
@@ -14,8 +19,8 @@ const HELP = `Runs the quick tests: engine, figures, pages, and a submission in 
   --essential  run the slow tests that every change must pass: sandbox, hostile programs, storage,
                commands, earlier releases, and a few in a browser
   --slow       run all tests but the quick ones: the essential and the nightly ones
-  --changed    run the quick tests, and all others that your changes can break, with the gate if
-               they affect it. Changes count from COMMIT, or else from the upstream branch
+  --changed    run the quick tests, changed test files, and the essential tests in the folders of
+               other changed files. Changes count from COMMIT, or else from the upstream branch
   PATH         run a folder or a file of tests, slow or not, given from the root of the project
 
 It prints one line for each group of tests, and the details of failures. It installs no system
@@ -39,6 +44,31 @@ async function test({ essential, slow, changed }: Flags, words: string[]): Promi
   }
   if (slow) return await runTests(listRunsOfSets(allFiles, ["essential", "nightly"]));
   return await runTests(listRunsOfSets(allFiles, [essential ? "essential" : "quick"]));
+}
+
+async function runChangedTests(allFiles: readonly string[], commit?: string): Promise<TestCounts> {
+  const changedFiles = await (commit === undefined ? listChanges() : listChangesSince(commit));
+  if (changedFiles === undefined) {
+    throw new UsageError(
+      commit === undefined
+        ? "--changed needs git, and a clone of the repository"
+        : `Git knows no commit ${commit} here`,
+    );
+  }
+  const runs = listRunsForChanges(allFiles, changedFiles);
+  const fileCount = new Set(runs.map(({ file }) => file)).size;
+  console.log(
+    `Changed files: ${changedFiles.length}. Running ${fileCount} of ${allFiles.length} test files`,
+  );
+  if (changedFiles.length === 0) {
+    console.log("To test your commits, name the one before them: --changed HEAD~3");
+  }
+  const counts = await runTests(runs);
+  console.log(
+    `\nNot tested: ${allFiles.length - fileCount} slow test files ("deno task test --slow"), ` +
+      `and the graders' gate ("deno task gate")`,
+  );
+  return counts;
 }
 
 await runCommand({

@@ -62,7 +62,10 @@ export async function runDenoTest(
     stdin: "null",
     stdout: "piped",
     stderr: "piped",
+    // Starts a process group, which the tests' sites and browsers inherit.
+    detached: true,
   }).spawn();
+  const endGroup = guardProcessGroup(child.pid);
   let killTimer: ReturnType<typeof setTimeout> | undefined;
   const stop = () => {
     // On this signal, Deno names the running tests, even one that never yields.
@@ -81,6 +84,7 @@ export async function runDenoTest(
   const { success } = await child.status;
   signal.removeEventListener("abort", stop);
   clearTimeout(killTimer);
+  await endGroup();
   await reading;
 
   const details = lines.filter((line) => !NOISE_LINES.some((noise) => noise.test(line))).join("\n")
@@ -88,6 +92,22 @@ export async function runDenoTest(
   if (signal.aborted) return { counts: { ...NO_TESTS, failed: 1 }, details: describeHang(details) };
   const counts = readSummary(lines.join("\n"), success);
   return { counts, details: counts.failed > 0 ? details : "" };
+}
+
+/** Returns a function that kills a process group. The group also ends if this process does. */
+function guardProcessGroup(id: number): () => Promise<void> {
+  const program = import.meta.resolve("./end_process_group.ts");
+  const guard = new Deno.Command(Deno.execPath(), {
+    args: ["run", "--no-config", "--no-npm", "--allow-run", program, String(id)],
+    env: QUIET_ENV,
+    stdin: "piped",
+    // Ctrl-C must not reach it.
+    detached: true,
+  }).spawn();
+  return async () => {
+    await guard.stdin.close();
+    await guard.status;
+  };
 }
 
 /** Replaces Deno's report of an interrupted run with what it means here. */

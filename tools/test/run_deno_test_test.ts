@@ -11,7 +11,13 @@ async function runTestFile(source: string, jobs = "2") {
   const watchdog = new AbortController();
   let resultCount = 0;
   const running = runDenoTest(
-    ["--no-config", "--parallel", `--allow-write=${folder}`, `${folder}/one_test.ts`],
+    [
+      "--no-config",
+      "--parallel",
+      "--allow-run",
+      `--allow-write=${folder}`,
+      `${folder}/one_test.ts`,
+    ],
     { env: { DENO_JOBS: jobs }, signal: watchdog.signal, onResult: () => resultCount++ },
   );
   if (source.includes("hang()")) {
@@ -59,4 +65,16 @@ Deno.test("runDenoTest() fails a file that hangs while it loads", async () => {
 
   assert.equal(counts.failed, 1);
   assert.match(details, /hangs outside its tests/);
+});
+
+Deno.test("runDenoTest() ends the processes that a test leaves behind", async () => {
+  // The process inherits the run's output, so the run ends only when the process does.
+  const script = `setTimeout(() => console.log("still alive"), 300_000)`;
+  const { details } = await runTestFile(`Deno.test("it starts a site", () => {
+    const args = ["eval", "--no-config", ${JSON.stringify(script)}];
+    new Deno.Command(Deno.execPath(), { args }).spawn();
+    Deno.kill(Deno.pid, "SIGKILL");
+  });`);
+
+  assert.equal(details, "");
 });

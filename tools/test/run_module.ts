@@ -1,7 +1,7 @@
 import { pathToFileURL } from "node:url";
 import { findEsbuildBinary } from "../permissions.ts";
-import { findOnPath } from "./find_on_path.ts";
 import type { TestGroup } from "./groups.ts";
+import { NO_BUILD_FLAGS } from "./needs_build.ts";
 import { type DenoTestResult, runDenoTest } from "./run_deno_test.ts";
 
 /**
@@ -25,7 +25,7 @@ export interface PreparedGroup {
 export async function runModule(
   { group, programs, env }: PreparedGroup,
   files: readonly string[],
-  onResult: () => void,
+  { hasBuild, onResult }: { readonly hasBuild: boolean; readonly onResult: () => void },
 ): Promise<DenoTestResult> {
   // Permissions need the real path: on macOS, the temporary folder is behind a symbolic link.
   const tempDir = await Deno.realPath(await Deno.makeTempDir({ prefix: "truthlab-test-" }));
@@ -40,6 +40,7 @@ export async function runModule(
       "--preload=./tools/test/seed_random_tests.ts",
       ...group.sharesResources ? [] : ["--sanitize-ops", "--sanitize-resources"],
       ...group.permissions({ tempDir, programs, esbuild: await findEsbuildBinary() }),
+      ...hasBuild ? [] : NO_BUILD_FLAGS,
       module,
     ], {
       env: { ...env, TMPDIR: tempDir },
@@ -52,14 +53,6 @@ export async function runModule(
     });
   } finally {
     clearTimeout(timer);
-    await killProcessesUsing(tempDir);
     await Deno.remove(tempDir, { recursive: true });
   }
-}
-
-/** Kills the sites and browsers that failed tests have left behind. Their arguments name the folder. */
-async function killProcessesUsing(tempDir: string): Promise<void> {
-  const pkill = await findOnPath(["pkill"]);
-  if (pkill === undefined) return;
-  await new Deno.Command(pkill, { args: ["-KILL", "-f", tempDir], stdin: "null" }).output();
 }

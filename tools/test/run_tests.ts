@@ -4,8 +4,10 @@ import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { TEST_GROUPS, type TestGroup } from "./groups.ts";
 import { findReachable, type ImportGraph, readImportGraph } from "./import_graph.ts";
+import { needsBuild } from "./needs_build.ts";
 import type { DenoTestResult } from "./run_deno_test.ts";
 import { type PreparedGroup, runModule } from "./run_module.ts";
+import { runStep, type Step } from "./run_step.ts";
 import { findPostgres, type PostgresServer, startPostgres } from "./start_postgres.ts";
 import { addTestCounts, formatTestCounts, NO_TESTS, type TestCounts } from "./test_counts.ts";
 import { findTestProgram, TEST_PROGRAMS } from "./test_programs.ts";
@@ -20,12 +22,21 @@ const JOB_COUNT = Math.min(navigator.hardwareConcurrency + 1, 5);
 /** Changes the global objects permanently, for all tests that run in the same module. */
 const LOCKDOWN_MODULE = "sandbox/inner/lockdown.ts";
 
+const BUILD_STEP: Step = { name: "build", args: ["task", "--quiet", "build"], repair: "see above" };
+
 /**
  * Runs test files in groups, each with only the permissions that it needs. The groups share the
  * cores. Prints one line for each group, the details of failures, and what it could not test.
+ * Builds the site first, if a test needs it.
  */
 export async function runTests(runs: readonly TestRun[]): Promise<TestCounts> {
-  const graph = readImportGraph(runs.map(({ file }) => file));
+  const files = runs.map(({ file }) => file);
+  const hasBuild = runs.some(({ group }) => group.sharesResources) || needsBuild(files);
+  if (hasBuild) {
+    const build = await runStep(BUILD_STEP);
+    if (build.failed > 0) return build;
+  }
+  const graph = readImportGraph(files);
   const queue = new PQueue({ concurrency: JOB_COUNT });
   const running: Promise<TestCounts>[] = [];
   const gaps = await listSandboxGaps(runs);
@@ -42,7 +53,7 @@ export async function runTests(runs: readonly TestRun[]): Promise<TestCounts> {
       continue;
     }
     const modules = splitIntoModules(groupFiles, graph).map((module) =>
-      queue.add(() => runModule(prepared, module, onResult), { priority })
+      queue.add(() => runModule(prepared, module, { hasBuild, onResult }), { priority })
     );
     running.push(reportGroup(group, modules).finally(() => prepared.postgres?.stop()));
   }

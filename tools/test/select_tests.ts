@@ -1,3 +1,4 @@
+import { dirname } from "node:path/posix";
 import { UsageError } from "../terminal/usage_error.ts";
 import { findTestGroup, TEST_GROUPS } from "./groups.ts";
 import { findTestSet, isBelow, type TestRun, type TestSet } from "./test_sets.ts";
@@ -14,6 +15,19 @@ export function listRuns(files: readonly string[]): TestRun[] {
 
 export function listRunsOfSets(files: readonly string[], sets: readonly TestSet[]): TestRun[] {
   return listRuns(files).filter((run) => sets.includes(findTestSet(run)));
+}
+
+/** Lists the quick tests, the changed ones, and the essential ones beside other changed files. */
+export function listRunsForChanges(
+  allFiles: readonly string[],
+  changedFiles: readonly string[],
+): TestRun[] {
+  const folders = changedFiles.filter((path) => !allFiles.includes(path)).map(dirname);
+  return listRuns(allFiles).filter((run) => {
+    const set = findTestSet(run);
+    if (set === "quick" || changedFiles.includes(run.file)) return true;
+    return set === "essential" && folders.includes(dirname(run.file));
+  });
 }
 
 /**

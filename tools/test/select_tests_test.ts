@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { UsageError } from "../terminal/usage_error.ts";
 import { listFilesOfTests } from "./list_files_of_tests.ts";
-import { listRuns, listRunsOfSets, selectTestsByPath } from "./select_tests.ts";
+import { listRuns, listRunsForChanges, listRunsOfSets, selectTestsByPath } from "./select_tests.ts";
 import { ESSENTIAL_REPEATS, findTestSet, isBelow, TEST_SETS } from "./test_sets.ts";
 
 const allFiles = await listFilesOfTests();
@@ -46,4 +46,16 @@ Deno.test("selectTestsByPath() takes files and folders, and rejects a path witho
 
   assert.deepEqual(selectTestsByPath(files, ["db", "engine/random_test.ts"]), files.slice(0, 2));
   assert.throws(() => selectTestsByPath(files, ["d"]), UsageError);
+});
+
+Deno.test("a change selects the quick tests, changed tests, and essential tests beside it", () => {
+  const quick = "debugger/debug_run_test.ts";
+  const essential = "tests/commands/first_start_test.ts";
+  const nightly = "tests/commands/checkout_test.ts";
+  const select = (changed: string) =>
+    listRunsForChanges([quick, essential, nightly], [changed]).map(({ file }) => file);
+
+  assert.deepEqual(select("README.md"), [quick]);
+  assert.deepEqual(select("tests/commands/helper.ts"), [quick, essential]);
+  assert.deepEqual(select(nightly), [quick, nightly]);
 });
