@@ -2,7 +2,7 @@ import { ROOT } from "@/lib/root.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { LICENSES_PATH } from "./build/collect_licenses.ts";
-import commands from "./commands.json" with { type: "json" };
+import { COMMANDS, INSTALLED_COMMANDS, locateSource } from "./commands.mjs";
 import { bundleCommands } from "./pack/bundle_commands.ts";
 import { bundleEngine } from "./pack/bundle_engine.ts";
 import { describeMissingEntry } from "./pack/changelog.ts";
@@ -33,7 +33,7 @@ Exit code: 0 done, 1 a release lacks its entry or a current score, 64 wrong usag
 const PACKAGE_FILES = [
   "_fresh/commands",
   "docs",
-  "tools/commands.json",
+  "tools/commands.mjs",
   "tools/new/template",
   "tools/truthlab.mjs",
   "LICENSE",
@@ -92,9 +92,9 @@ async function createPackage(name: string, fill: (folder: string) => Promise<voi
 
 /** Writes the built program, and some more paths of the project, to a folder. */
 async function writeProgram(folder: string, morePaths: readonly string[] = []): Promise<void> {
-  const commandPaths = Object.values<string[]>(commands)
+  const commandPaths = INSTALLED_COMMANDS
     // The commands for authors run from their source.
-    .filter(([, , kind]) => kind !== "unbundled").map(([path]) => path);
+    .filter((name) => COMMANDS[name].installed?.authorHelp === undefined).map(locateSource);
   await bundleCommands(ROOT, [...commandPaths, "tools/permissions.ts"]);
   await stopBundler();
   await copyProgram(folder, [...PACKAGE_FILES, ...morePaths]);

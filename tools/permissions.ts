@@ -1,6 +1,6 @@
 /**
- * The minimal permissions of each task. Some depend on the settings and on the programs that
- * this machine has. As a program, it prints those of one task, one flag in each line.
+ * Completes the permissions in `commands.mjs` with the settings and the programs of this machine.
+ * As a program, it prints those of one task, one flag in each line.
  *
  * All tasks run with `--cached-only`, since `tools/task.ts` has installed their packages.
  */
@@ -9,6 +9,7 @@ import { join, relative } from "node:path";
 import { ROOT } from "@/lib/root.ts";
 import { readDatabaseServer } from "@/server/db/database_url.ts";
 import { readSettings, type Settings } from "@/server/site/settings.ts";
+import { findCommand, locateSource } from "./commands.mjs";
 import { findOnPath } from "./test/find_on_path.ts";
 import { findPostgresFolder } from "./test/start_postgres.ts";
 
@@ -42,239 +43,79 @@ export const SETTINGS_VARIABLES = [
   "LOG_FILE",
 ];
 
-/** The project's folder. Written as "." in a checkout, whose path may contain a comma. */
-const PROJECT_FOLDER = Deno.cwd() === ROOT ? "." : ROOT;
-
 /** Variables that the PostgreSQL driver reads for all that the address leaves out. */
 const POSTGRES_VARIABLES = ["PG*", "USER"];
 /** Options in the address of a PostgreSQL server that name files for TLS. */
 const POSTGRES_FILE_OPTIONS = ["sslrootcert", "sslcert", "sslkey"];
 
-/** Variables that esbuild reads when it is loaded. */
-const ESBUILD_VARIABLES = ["ESBUILD_BINARY_PATH", "ESBUILD_MAX_BUFFER", "ESBUILD_WORKER_THREADS"];
+/** Permissions of a command with invalid settings: it only reads them and prints an error. */
+const SETTINGS_ERROR_FLAGS = ["--allow-env=$settings,$esbuildVariables"];
 
-/**
- * Permissions of a command with invalid settings: it only reads the settings and prints an error.
- */
-const SETTINGS_ERROR_PERMISSIONS = [
-  "--cached-only",
-  `--allow-env=${[...SETTINGS_VARIABLES, ...ESBUILD_VARIABLES].join()}`,
+/** Permissions of the installation before each task. The Deno that it starts does the downloads. */
+const INSTALL_FLAGS = [
+  "--allow-read=.",
+  "--allow-write=node_modules,_fresh",
+  "--allow-env",
+  "--allow-run=$deno",
 ];
 
-const PERMISSIONS: Record<string, () => Promise<string[]>> = {
-  /** Not a task: it comes before each one. The Deno that it starts does the downloads. */
-  install() {
-    const run = `--allow-run=${Deno.execPath()}`;
-    return Promise.resolve([
-      "--allow-read=.",
-      "--allow-write=node_modules,_fresh",
-      "--allow-env",
-      run,
-    ]);
-  },
+type Values = string | readonly string[] | undefined;
 
-  async build() {
-    return [
-      "--cached-only",
-      `--allow-read=${PROJECT_FOLDER},${locatePackages()}`,
-      "--allow-write=_fresh",
-      // All environment variables, since esbuild's child process gets a copy of them.
-      "--allow-env",
-      // esbuild, and Deno for the child process that compiles the grader's bundle.
-      `--allow-run=${await findEsbuildBinary()},${Deno.execPath()}`,
-    ];
-  },
+/** The values of each `$name` in a flag. `settings` is undefined if they are invalid. */
+const PLACEHOLDERS: Record<string, (settings?: Settings) => Values | Promise<Values>> = {
+  // Written as "." in a checkout, whose path may contain a comma.
+  $project: () => Deno.cwd() === ROOT ? "." : ROOT,
+  $packages: locatePackages,
+  $temp: listTempFolders,
+  $data: (settings) => settings?.dataDir,
+  $log: (settings) => settings?.logFile,
+  $databaseFiles: (settings) => listDatabaseFiles(settings?.databaseUrl),
+  $databaseSocket: (settings) => locateDatabase(settings?.databaseUrl).socket,
 
-  /** Builds, and forwards requests to the site. */
-  async dev() {
-    const { hostname = "127.0.0.1", port = 0 } = readSettingsIfValid() ?? {};
-    return [...await PERMISSIONS.build(), `--allow-net=127.0.0.1,${hostWithPort(hostname, port)}`];
-  },
+  $databaseHost: (settings) => locateDatabase(settings?.databaseUrl).host,
+  $address: (settings) => hostWithPort(settings?.hostname ?? "127.0.0.1", settings?.port ?? 0),
+  $siteHosts: (settings) => settings && listSiteHosts(settings),
 
-  /** Copies the package's files to a temporary folder, where npm packs them. */
-  async pack() {
-    const run = `--allow-run=${await findEsbuildBinary()},${Deno.execPath()},npm`;
-    return ["--cached-only", "--allow-read", "--allow-write", "--allow-env", run];
-  },
+  $settings: () => SETTINGS_VARIABLES,
+  $esbuildVariables: () => ["ESBUILD_BINARY_PATH", "ESBUILD_MAX_BUFFER", "ESBUILD_WORKER_THREADS"],
+  $postgresVariables: () => POSTGRES_VARIABLES,
+  $databaseVariables: (settings) => settings?.databaseUrl === undefined ? [] : POSTGRES_VARIABLES,
 
-  async start() {
-    const settings = readSettingsIfValid();
-    if (settings === undefined) return SETTINGS_ERROR_PERMISSIONS;
-    const { hostname, port, provider, platformHosts, mail } = settings;
-    const mailHosts = mail === undefined ? [] : [hostWithPort(mail.hostname, mail.port)];
-    const hosts = [...provider?.hosts ?? [], ...platformHosts, ...mailHosts];
-    // `launch.sh` may still remove a HOST that the shell has set.
-    const addresses = new Set([hostname, "127.0.0.1"].map((each) => hostWithPort(each, port)));
-    return await createServerPermissions(settings, [...addresses, ...hosts]);
-  },
-
-  /** Like the site, but may connect only to the database. */
-  async grader() {
-    const settings = readSettingsIfValid();
-    if (settings === undefined) return SETTINGS_ERROR_PERMISSIONS;
-    return await createServerPermissions(settings, []);
-  },
-
-  async grade() {
-    return [
-      "--cached-only",
-      // The file to grade can be in any folder.
-      "--allow-read",
-      `--allow-env=${["GRADER_REQUIRE_OS_SANDBOX", "PATH", ...ESBUILD_VARIABLES].join()}`,
-      `--allow-run=${[Deno.execPath(), ...await findSandboxTools()].join()}`,
-    ];
-  },
-
-  /** Connects to the given site, and reads the token. */
-  submit() {
-    return Promise.resolve([
-      "--cached-only",
-      "--allow-net",
-      // The program and the token file can be in any folder.
-      "--allow-read",
-      "--allow-env=TRUTHLAB_TOKEN,HOME,USERPROFILE,XDG_CONFIG_HOME",
-    ]);
-  },
-
-  /** Starts the nodes, whose files are in a temporary folder. The programs can be in any folder. */
-  real() {
-    return Promise.resolve([
-      "--cached-only",
-      "--allow-read",
-      `--allow-write=${listTempFolders().join()}`,
-      "--allow-env",
-      "--allow-net=127.0.0.1",
-      `--allow-run=${Deno.execPath()}`,
-    ]);
-  },
-
-  /** Can read all files, since the counterexamples can be in any folder. */
-  replay() {
-    return Promise.resolve(["--cached-only", "--allow-read", "--allow-env"]);
-  },
-
-  /** Creates files in the current folder, from the project's template. */
-  new() {
-    const write =
-      "--allow-write=exercises,graders,solutions,content,deno.json,tsconfig.json,.truthlab";
-    return Promise.resolve(["--cached-only", `--allow-read=.,${PROJECT_FOLDER}`, write]);
-  },
-
-  token() {
-    return Promise.resolve(["--cached-only", "--allow-read", "--allow-write", "--allow-env"]);
-  },
-
-  /** Writes an exercise to any folder, and runs its checks in a child process. */
-  exercise() {
-    const run = `--allow-run=${Deno.execPath()}`;
-    return Promise.resolve(["--cached-only", "--allow-read", "--allow-write", "--allow-env", run]);
-  },
-
-  /** Runs each benchmark in a process of its own. */
-  bench() {
-    const run = `--allow-run=${Deno.execPath()}`;
-    return Promise.resolve(["--cached-only", "--allow-read", "--allow-env", run]);
-  },
-
-  hunt() {
-    return Promise.resolve(["--cached-only", "--allow-read=.", "--allow-env"]);
-  },
-
-  /** In the installed program, the current folder is EXERCISES_DIR. */
-  mutant() {
-    const read = `--allow-read=.,${PROJECT_FOLDER}`;
-    return Promise.resolve(["--cached-only", read, "--allow-env", "--allow-write=solutions"]);
-  },
-
-  /** Stores the scores. esbuild lists the files that they depend on. */
-  async score() {
-    return await createScoringPermissions(
-      "server/submissions/grader_score",
-      await findEsbuildBinary(),
-    );
-  },
-
-  /** Stores the names of plans. Git says which exercises have changed. */
-  async gate() {
-    return await createScoringPermissions("tools/gate/plans.json", await findOnPath(["git"]));
-  },
-
-  /** No network and no other programs. The data folder and the backup can be in any folder. */
-  backup() {
-    return Promise.resolve([
-      "--cached-only",
-      "--allow-read",
-      "--allow-write",
-      `--allow-env=${SETTINGS_VARIABLES.join()}`,
-    ]);
-  },
-
-  restore() {
-    return PERMISSIONS.backup();
-  },
-
-  /** Has the permissions of `grader`, since it grades a few programs. */
-  generate() {
-    return PERMISSIONS.grader();
-  },
-
-  /** Connects only to the given server. The data folder can be anywhere. */
-  "migrate:postgres"() {
-    const url = readSettingsIfValid()?.databaseUrl;
-    return Promise.resolve([
-      "--cached-only",
-      "--allow-read",
-      "--allow-write",
-      ...url === undefined ? [] : [`--allow-net=${locateDatabase(url).hosts.join()}`],
-      `--allow-env=${[...SETTINGS_VARIABLES, ...POSTGRES_VARIABLES].join()}`,
-    ]);
-  },
-
-  /** Runs other Deno processes, each with the permissions of its group of tests. */
-  async test() {
-    const programs = await Promise.all(
-      ["pkill", "setpriv", "git"].map((name) => findOnPath([name])),
-    );
-    programs.push(...await findSandboxTools(), await findEsbuildBinary());
-    const postgres = await findPostgresFolder();
-    const allowedPrograms = [Deno.execPath(), ...programs.filter((path) => path !== undefined)]
-      .concat(postgres === undefined ? [] : [`${postgres}/initdb`, `${postgres}/postgres`]);
-    return [
-      "--cached-only",
-      // Browsers and sandboxing tools can be anywhere on the PATH.
-      "--allow-read",
-      `--allow-write=${listTempFolders().join()}`,
-      // All variables, since esbuild lists the imports of tests.
-      "--allow-env",
-      "--allow-sys=uid",
-      // Needed to find a free port.
-      "--allow-net=127.0.0.1",
-      `--allow-run=${allowedPrograms.join()}`,
-    ];
-  },
-
-  /** Runs the tests and all other checks. */
-  ok() {
-    return PERMISSIONS.test();
-  },
-
-  /** Type-checks and grades the project's own programs. */
-  async check() {
-    const [, read, , run] = await PERMISSIONS.grade();
-    // All variables, since the YAML parser reads one of its own.
-    return ["--cached-only", read, run, "--allow-env", "--allow-write=_fresh"];
+  $deno: () => Deno.execPath(),
+  $esbuild: findEsbuildBinary,
+  $git: () => findOnPath(["git"]),
+  $setpriv: () => findOnPath(["setpriv"]),
+  $sandbox: findSandboxTools,
+  async $postgres() {
+    const folder = await findPostgresFolder();
+    return folder === undefined ? [] : [`${folder}/initdb`, `${folder}/postgres`];
   },
 };
 
 /** Returns the flags for `deno run` that a task gets with the settings of this process. */
-export function listPermissions(task: string): Promise<string[]> {
-  if (Object.hasOwn(PERMISSIONS, task)) return PERMISSIONS[task]();
-  throw new Error(`No permissions are listed for "${task}": add them in tools/permissions.ts`);
+export async function listPermissions(task: string): Promise<string[]> {
+  if (task === "install") return await fillFlags(INSTALL_FLAGS);
+  const { flags, needsSettings } = findCommand(task);
+  const settings = readSettingsIfValid();
+  const granted = needsSettings && settings === undefined ? SETTINGS_ERROR_FLAGS : flags;
+  return ["--cached-only", ...await fillFlags(granted, settings)];
+}
+
+/** Replaces the placeholders in flags. Drops a flag whose list turns out empty. */
+async function fillFlags(flags: readonly string[], settings?: Settings): Promise<string[]> {
+  const filled = await Promise.all(flags.map(async (flag) => {
+    if (!flag.includes("$")) return [flag];
+    const [name, ...items] = flag.split(/[=,]/);
+    const lists = items.map((item) => item.startsWith("$") ? PLACEHOLDERS[item](settings) : item);
+    const values = (await Promise.all(lists)).flatMap((list) => list ?? []);
+    return values.length === 0 ? [] : [`${name}=${values.join()}`];
+  }));
+  return filled.flat();
 }
 
 /** Returns the path of the module that a task runs. */
 export function locateProgram(task: string): string {
-  return task === "start" ? "_fresh/site/main.js" : `tools/${task.replace(":", "_")}.ts`;
+  return task === "start" ? "_fresh/site/main.js" : locateSource(task);
 }
 
 /** Returns the temporary folder and its real path. On macOS, it is behind a symbolic link. */
@@ -284,51 +125,12 @@ export function listTempFolders(): string[] {
   return existsSync(folder) ? [folder, Deno.realPathSync(folder)] : [folder];
 }
 
-/** Permissions for grading the project's own programs, with the help of one more program. */
-async function createScoringPermissions(output: string, helper?: string): Promise<string[]> {
-  const [, , , run] = await PERMISSIONS.grade();
-  return [
-    "--cached-only",
-    `--allow-read=${PROJECT_FOLDER},${locatePackages()},${Deno.execPath()}`,
-    `--allow-write=${output}`,
-    // All variables, since esbuild and SES read them.
-    "--allow-env",
-    helper === undefined ? run : `${run},${helper}`,
-  ];
-}
-
-/** Permissions for a process with a database and graders. */
-async function createServerPermissions(
-  settings: Settings,
-  otherHosts: readonly string[],
-): Promise<string[]> {
-  const { dataDir, databaseUrl, logFile } = settings;
-  const deno = Deno.execPath();
-  const { hosts: databaseHosts, sockets } = locateDatabase(databaseUrl);
-  const hosts = [...otherHosts, ...databaseHosts];
-  const readable = [PROJECT_FOLDER, dataDir, deno, ...sockets, ...listDatabaseFiles(databaseUrl)];
-  const writable = [dataDir, ...sockets, ...logFile === undefined ? [] : [logFile]];
-  const env = [
-    ...SETTINGS_VARIABLES,
-    ...ESBUILD_VARIABLES,
-    // The sandbox's tools find each other by it.
-    "PATH",
-    ...databaseUrl === undefined ? [] : POSTGRES_VARIABLES,
-  ];
-  return [
-    "--cached-only",
-    // Limits the memory for new objects. Requests create many short-lived ones, and without the
-    // limit, a busy server holds 60 MB more than it uses. Old objects would grow to three times
-    // the live ones before V8 collects them.
-    "--v8-flags=--max-semi-space-size=4,--heap-growing-percent=50",
-    // Aborts a request's signal only if the client has left. Without it, Deno prints a warning.
-    "--unstable-no-legacy-abort",
-    ...hosts.length === 0 ? [] : [`--allow-net=${hosts.join()}`],
-    `--allow-read=${readable.join()}`,
-    `--allow-write=${writable.join()}`,
-    `--allow-env=${env.join()}`,
-    `--allow-run=${[deno, ...await findSandboxTools()].join()}`,
-  ];
+/** Lists the addresses that the site listens on, and the services that it connects to. */
+function listSiteHosts({ hostname, port, provider, platformHosts, mail }: Settings): string[] {
+  // `launch.sh` may still remove a HOST that the shell has set.
+  const addresses = new Set([hostname, "127.0.0.1"].map((each) => hostWithPort(each, port)));
+  const mailHosts = mail === undefined ? [] : [hostWithPort(mail.hostname, mail.port)];
+  return [...addresses, ...provider?.hosts ?? [], ...platformHosts, ...mailHosts];
 }
 
 /** Returns the programs that start a sandboxed child. Without `prlimit`, as on a Mac, `nice` does. */
@@ -342,15 +144,13 @@ function hostWithPort(hostname: string, port: number | string): string {
 }
 
 /** Returns what a connection to a PostgreSQL server needs: its address, and the path of its socket. */
-function locateDatabase(url: string | undefined): { hosts: string[]; sockets: string[] } {
-  if (url === undefined) return { hosts: [], sockets: [] };
+function locateDatabase(url: string | undefined): { host?: string; socket?: string } {
+  if (url === undefined) return {};
   const server = readDatabaseServer(url);
   const port = server.port || Deno.env.get("PGPORT") || 5432;
-  if (!server.host.startsWith("/")) {
-    return { hosts: [hostWithPort(server.host, port)], sockets: [] };
-  }
+  if (!server.host.startsWith("/")) return { host: hostWithPort(server.host, port) };
   const socket = join(server.host, `.s.PGSQL.${port}`);
-  return { hosts: [`unix:${socket}`], sockets: [socket] };
+  return { host: `unix:${socket}`, socket };
 }
 
 function listDatabaseFiles(url: string | undefined): string[] {

@@ -7,14 +7,11 @@
  * Its `--allow-run` has no list, since Deno would then start nothing while LD_LIBRARY_PATH is set. It
  * runs without V8's compilers, since they do not fit under a low `ulimit -d`.
  */
+import { findCommand } from "./commands.mjs";
 import { hasPackages, type PackageSet } from "./install/install_packages.ts";
 import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
 import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
 import { listPermissions, locateProgram } from "./permissions.ts";
-
-const TASKS_WITH_ALL_PACKAGES = ["bench", "check", "ok", "pack", "test"];
-const TASKS_WITH_SITE = ["bench", "check", "generate", "grader", "ok", "pack", "test"];
-const TASKS_WITH_GRADER = ["gate", "grade", "replay", "score"];
 
 const FORWARDED_SIGNALS: readonly Deno.Signal[] = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
 
@@ -52,7 +49,7 @@ function forward(signal: Deno.Signal, child: Deno.ChildProcess): void {
 function choosePackages(task: string, args: readonly string[]): PackageSet {
   // This is how the installed program builds its site.
   if (task === "pack" && args.includes("--to")) return "site";
-  return TASKS_WITH_ALL_PACKAGES.includes(task) ? "all" : "site";
+  return findCommand(task).needsAllPackages ? "all" : "site";
 }
 
 const [task, ...args] = Deno.args;
@@ -64,8 +61,8 @@ const packages = choosePackages(task, args);
 if (!await hasPackages(packages)) {
   await runProgram("install", ["tools/install/install_packages.ts", packages]);
 }
-if (TASKS_WITH_SITE.includes(task)) await runProgram("build", ["tools/build/build_site.ts"]);
-if (TASKS_WITH_GRADER.includes(task)) await runProgram("build", ["tools/build/build_grader.ts"]);
+const { build } = findCommand(task);
+if (build !== undefined) await runProgram("build", [`tools/build/build_${build}.ts`]);
 const program = task === "start"
   ? await runProgram("build", ["tools/build/build_site.ts", "--copy"], "piped")
   : locateProgram(task);

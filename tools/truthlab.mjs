@@ -8,36 +8,22 @@ import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import { AUTHOR_HELP, CHECKOUT_OPTIONS, selectExercises } from "./install/author_commands.mjs";
+import { COMMANDS, INSTALLED_COMMANDS, locateSource } from "./commands.mjs";
 import { findProgram, locateBuild } from "./install/build_program.mjs";
 import { addDependencies, findExercises, listSlugs } from "./install/find_exercises.mjs";
 import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
 import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
+import { selectExercises } from "./install/select_exercises.mjs";
 import { showOriginalPaths } from "./install/show_original_paths.mjs";
 import { buildGrader, getDenoOptions, openWorkspace } from "./install/workspace.mjs";
 
 const PACKAGE = dirname(dirname(fileURLToPath(import.meta.url)));
 const read = (path) => JSON.parse(readFileSync(join(PACKAGE, path), "utf8"));
-/**
- * Commands by name, each with its module and its description. `deno task` has the same commands.
- */
-const COMMANDS = read("tools/commands.json");
-/** These never build a host's exercises, so they work beside a broken draft. */
-const COMMANDS_WITHOUT_EXERCISES = ["backup", "migrate:postgres", "new", "restore", "token"];
-/** Advice for the tasks that only a checkout has, where the installed program has something close. */
-const INSTEAD_OF_TASK = {
-  bench: '"truthlab score SLUG" prints how long grading takes',
-  build: "Other commands build what they need",
-  dev: '"truthlab start" serves your exercises',
-  exercise: 'Each exercise\'s page has a command under "In your own editor"',
-  ok: '"truthlab check" checks your exercises',
-  real: "The learner's command, which the site offers, has it too",
-  test: '"truthlab check" checks your exercises',
-};
 const EXIT_USAGE = 64;
 
 function formatHelp() {
-  const lines = Object.entries(COMMANDS).map(([name, [, about]]) => `  ${name.padEnd(18)}${about}`);
+  const lines = INSTALLED_COMMANDS
+    .map((name) => `  ${name.padEnd(18)}${COMMANDS[name].installed.summary}`);
   return `Truthlab: a course on distributed agreement, with a grader.
 
   truthlab COMMAND [ARGUMENTS]
@@ -104,8 +90,8 @@ function fail(message, code = 1) {
   process.exit(code);
 }
 
-function failWithoutCheckout(task) {
-  const advice = Object.hasOwn(INSTEAD_OF_TASK, task) ? `. ${INSTEAD_OF_TASK[task]}` : "";
+function failWithoutCheckout(task, instead) {
+  const advice = instead === undefined ? "" : `. ${instead}`;
   fail(
     `"${task}" needs a checkout of Truthlab: run "deno task ${task}" there${advice}`,
     EXIT_USAGE,
@@ -113,13 +99,14 @@ function failWithoutCheckout(task) {
 }
 
 function run(name, args) {
+  const { build, installed } = COMMANDS[name];
   const isHelp = args.includes("--help") || args.includes("-h");
-  const isForAuthors = Object.hasOwn(AUTHOR_HELP, name);
-  if (isForAuthors && isHelp) return console.log(AUTHOR_HELP[name]);
-  const option = CHECKOUT_OPTIONS[name]?.find((option) => args.includes(option));
+  const isForAuthors = installed.authorHelp !== undefined;
+  if (isForAuthors && isHelp) return console.log(installed.authorHelp);
+  const option = installed.checkoutOptions?.find((option) => args.includes(option));
   if (option !== undefined) failWithoutCheckout(`${name} ${option}`);
   const own = process.env.EXERCISES_DIR ? resolve(process.env.EXERCISES_DIR) : undefined;
-  const needsOwn = (isForAuthors || name === "new") && !isHelp;
+  const needsOwn = (isForAuthors || installed.writesExercises) && !isHelp;
   if (needsOwn && own === undefined) {
     fail("set EXERCISES_DIR to the folder of your own exercises", EXIT_USAGE);
   }
@@ -128,11 +115,11 @@ function run(name, args) {
   }
   ignoreHangUpWithoutTerminal();
   const installation = { home: PACKAGE, deno: findDeno(), own };
-  if (isForAuthors || (["grade", "replay"].includes(name) && !isHelp)) {
+  if (isForAuthors || (build === "grader" && !isHelp)) {
     return runWithoutSite(name, args, installation);
   }
   if (needsOwn) mkdirSync(own, { recursive: true });
-  const acceptsAnyExercises = isHelp || COMMANDS_WITHOUT_EXERCISES.includes(name);
+  const acceptsAnyExercises = isHelp || installed.ignoresExercises;
   const root = findProgram({ ...installation, acceptsAnyExercises });
   runBundled(name, { args }, { root, deno: installation.deno, cwd: needsOwn ? own : undefined });
 }
@@ -140,13 +127,14 @@ function run(name, args) {
 /** Runs a command that needs only some exercises: in a build that has them, or in a workspace. */
 async function runWithoutSite(name, givenArgs, installation) {
   const { home, deno, own } = installation;
+  const { build, installed: { authorHelp, writesExercises } } = COMMANDS[name];
   const exercises = findExercises(installation);
   const input = name === "replay" && givenArgs.includes("-")
     ? await text(process.stdin)
     : undefined;
   const { slugs, args } = selectExercises(name, givenArgs, { exercises, own, input });
   const call = { args, input };
-  if (!Object.hasOwn(AUTHOR_HELP, name)) {
+  if (authorHelp === undefined) {
     const isBuiltIn = slugs.length > 0 &&
       addDependencies(exercises, slugs).every((slug) => exercises.get(slug) === home);
     for (const folder of isBuiltIn ? [undefined, own] : [own]) {
@@ -155,11 +143,11 @@ async function runWithoutSite(name, givenArgs, installation) {
     }
   }
   const workspace = openWorkspace(installation, slugs);
-  // These two run programs in their own process.
-  if (name !== "hunt" && name !== "mutant") buildGrader(workspace, deno);
+  if (build !== undefined) buildGrader(workspace, deno);
   const { flags, env } = getDenoOptions(workspace);
-  // `mutant` writes to the current folder. The arguments of `grade` and `replay` name files in it.
-  const cwd = name === "mutant" ? own : Object.hasOwn(AUTHOR_HELP, name) ? workspace : undefined;
+  // The arguments of `grade` and `replay` name files in the current folder.
+  const authorFolder = writesExercises ? own : workspace;
+  const cwd = authorHelp === undefined ? undefined : authorFolder;
   const program = (path) => join(workspace, path);
   const child = start(name, call, { deno, flags, program, env, cwd, stderr: "pipe" });
   createInterface({ input: child.stderr })
@@ -169,10 +157,10 @@ async function runWithoutSite(name, givenArgs, installation) {
 function runBundled(name, call, { root, deno, cwd }) {
   const env = { ...process.env, DATA_DIR: dataDir() };
   const program = (path) => join(root, "_fresh/commands", `${basename(path, ".ts")}.js`);
-  if (["start", "grader"].includes(name)) {
+  if (COMMANDS[name].installed.isService) {
     // See `analyzeBundle` in tools/build/bundle_site.ts.
     const offline = ["--no-config", "--no-lock", "--no-npm", "--no-remote"];
-    const analysis = ["cache", ...offline, program(COMMANDS[name][0])];
+    const analysis = ["cache", ...offline, program(locateSource(name))];
     spawnSync(...createLaunchCommand(deno, analysis), { env, cwd });
   }
   const importMap = `--import-map=${join(root, "deno.json")}`;
@@ -187,7 +175,7 @@ function start(name, { args, input }, { deno, flags, program, env, cwd, stderr }
   if (listed.error) fail(`cannot start Deno: ${listed.error.message}`);
   if (listed.status !== 0) fail(listed.stderr.toString().trim(), listed.status ?? 1);
   const permissions = listed.stdout.toString().trim().split("\n");
-  const denoArgs = [...flags, ...permissions, program(COMMANDS[name][0]), ...args];
+  const denoArgs = [...flags, ...permissions, program(locateSource(name)), ...args];
   const child = spawn(...createLaunchCommand(deno, denoArgs), {
     env,
     cwd,
@@ -212,8 +200,8 @@ function main([name, ...args]) {
   if (name === "--version") {
     return console.log(`Truthlab ${read("deno.json").version}`);
   }
-  if (Object.hasOwn(COMMANDS, name)) return run(name, args);
-  if (Object.hasOwn(read("deno.json").tasks, name)) failWithoutCheckout(name);
+  if (INSTALLED_COMMANDS.includes(name)) return run(name, args);
+  if (Object.hasOwn(COMMANDS, name)) failWithoutCheckout(name, COMMANDS[name].instead);
   fail(`unknown command "${name}": see truthlab --help`, EXIT_USAGE);
 }
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import commands from "@/tools/commands.json" with { type: "json" };
+import { INSTALLED_COMMANDS } from "@/tools/commands.mjs";
 import { readManualLines } from "@/tests/support/read_manual_lines.ts";
 import { runInTerminal, type Shell, typeInTerminal } from "./ordinary_user.ts";
 
@@ -111,5 +111,5 @@ export async function tryInstalledProgram(t: Deno.TestContext, folder: string, {
     for (const name of ["hunt", "gate", "score"]) await author(`${name} --no-such-option`, 64);
   });
 
-  assert.deepEqual([...usedCommands].sort(), Object.keys(commands).sort());
+  assert.deepEqual([...usedCommands].sort(), INSTALLED_COMMANDS.toSorted());
 }

@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
+import { INSTALLED_COMMANDS } from "../commands.mjs";
 
-const COMMANDS = JSON.parse(readFileSync(new URL("../commands.json", import.meta.url), "utf8"));
 const TASK = new RegExp(
-  `\\bdeno task (?:--quiet )?(?=${Object.keys(COMMANDS).join("|")}|\\$)`,
+  `\\bdeno task (?:--quiet )?(?=${INSTALLED_COMMANDS.join("|")}|\\$)`,
   "g",
 );
 

@@ -1,7 +1,6 @@
 /** Answers of the installed command `truthlab` that need no built program. */
 import assert from "node:assert/strict";
-import commands from "../commands.json" with { type: "json" };
-import { CHECKOUT_OPTIONS } from "./author_commands.mjs";
+import { COMMANDS, locateSource } from "../commands.mjs";
 
 /** Runs a program after `setup`, a script that simulates a system. */
 async function run(args: readonly string[], setup = "") {
@@ -16,8 +15,10 @@ async function run(args: readonly string[], setup = "") {
 
 const listOptions = (help: string) => [...new Set(help.match(/--[a-z]+/g))].sort();
 
-for (const [name, [path, , kind]] of Object.entries(commands)) {
-  if (kind !== "unbundled") continue;
+for (const [name, { installed }] of Object.entries(COMMANDS)) {
+  if (installed?.authorHelp === undefined) continue;
+  const { checkoutOptions } = installed;
+  const path = locateSource(name);
   Deno.test(`truthlab ${name} explains all its options without the source's packages`, async () => {
     const [checkoutHelp] = (await Deno.readTextFile(path)).match(/const HELP =[^]*?`;/)!;
 
@@ -25,7 +26,7 @@ for (const [name, [path, , kind]] of Object.entries(commands)) {
 
     assert.equal(code, 0);
     assert.match(text, new RegExp(`^ {2}truthlab ${name} `, "m"));
-    assert.deepEqual(listOptions(`${text} ${CHECKOUT_OPTIONS[name]}`), listOptions(checkoutHelp));
+    assert.deepEqual(listOptions(`${text} ${checkoutOptions}`), listOptions(checkoutHelp));
   });
 }
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { dirname } from "node:path";
-import { selectExercises } from "./author_commands.mjs";
+import { selectExercises } from "./select_exercises.mjs";
 import { listFiles } from "./cache.mjs";
 import { EXERCISE_FOLDERS, findExercises } from "./find_exercises.mjs";
 import { updateExercises } from "./update_exercises.mjs";

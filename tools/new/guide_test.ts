@@ -1,6 +1,6 @@
 /** Compares the commands that the authors' guides teach with those that their readers have. */
 import assert from "node:assert/strict";
-import commands from "../commands.json" with { type: "json" };
+import { INSTALLED_COMMANDS } from "../commands.mjs";
 
 const forInstallations = readPages("docs", ["writing", "exercises", "mutants", "hints"]);
 const forCheckouts = readPages("docs/contributing", ["graders", "course", "figures"]);
@@ -20,7 +20,7 @@ Deno.test("the installed program has every command that the guide teaches its us
   const taught = listCommands(guide, "truthlab");
 
   assert.ok(taught.includes("new"));
-  assert.deepEqual(taught.filter((name) => !Object.hasOwn(commands, name)), []);
+  assert.deepEqual(taught.filter((name) => !INSTALLED_COMMANDS.includes(name)), []);
   assert.deepEqual(listCommands(forInstallations, "deno task"), []);
 });
 
