@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { waitUntil } from "@/tests/support/wait_until.ts";
+import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 import { runDenoTest } from "./run_deno_test.ts";
 
 /** Runs a test file with the real Deno. Once the file calls `hang()`, the run counts as hung. */
@@ -68,13 +68,20 @@ Deno.test("runDenoTest() fails a file that hangs while it loads", async () => {
 });
 
 Deno.test("runDenoTest() ends the processes that a test leaves behind", async () => {
-  // The process inherits the run's output, so the run ends only when the process does.
-  const script = `setTimeout(() => console.log("still alive"), 300_000)`;
-  const { details } = await runTestFile(`Deno.test("it starts a site", () => {
-    const args = ["eval", "--no-config", ${JSON.stringify(script)}];
-    new Deno.Command(Deno.execPath(), { args }).spawn();
-    Deno.kill(Deno.pid, "SIGKILL");
+  const path = await Deno.makeTempFile();
+  const holdLock = `const file = Deno.openSync(${JSON.stringify(path)});
+    file.lockSync(true);
+    console.log("locked");
+    setTimeout(() => file.close(), ${2 * PATIENCE_MS});`;
+
+  const { counts } = await runTestFile(`Deno.test("it leaves a process", async () => {
+    const args = ["eval", "--no-config", ${JSON.stringify(holdLock)}];
+    const child = new Deno.Command(Deno.execPath(), { args, stdout: "piped" }).spawn();
+    await child.stdout.getReader().read();
+    child.unref();
   });`);
 
-  assert.equal(details, "");
+  assert.equal(counts.passed, 1);
+  using file = await Deno.open(path);
+  await waitUntil("the process has released its lock", () => file.tryLock(true));
 });
