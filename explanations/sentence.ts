@@ -98,11 +98,6 @@ export function mergeClauses(clauses: readonly Sentence[]): readonly Sentence[] 
   return [first.toSpliced(place, 1, ...joinItems(clauses.map((clause) => [clause[place]])))];
 }
 
-/** Joins names: "n1, n2 and n3". */
-export function joinNames(names: readonly string[]): string {
-  return formatSentence(joinItems(names.map((name) => [name])));
-}
-
 /** Returns "once" or "3 times". */
 export function countTimes(count: number): string {
   return count === 1 ? "once" : `${count} times`;

@@ -1,9 +1,10 @@
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import { type Sentence, words } from "@/explanations/sentence.ts";
 import type { DebugQuestion } from "../protocol.ts";
 import { findFunction } from "../recording/code_tree.ts";
 import { stepOf } from "../recording/recording.ts";
 import type { Survey } from "../recording/survey_run.ts";
-import { describeSteps, type Findings, nameAnyOf } from "./fact.ts";
+import { describeSteps, type Findings } from "./fact.ts";
 import { chooseBlocker, listBlockers } from "./find_blocker.ts";
 import type { History } from "./history.ts";
 import { Subject } from "./subject.ts";
@@ -87,6 +88,6 @@ function explainInStep(history: History, target: Target): Findings {
 }
 
 function askAbout({ recording }: History, { code, scope }: Target): Sentence {
-  const where = words`on ${nameAnyOf(scope.nodes)} ${describeSteps(scope, recording)}`;
+  const where = words`on ${joinNames(scope.nodes, "or")} ${describeSteps(scope, recording)}`;
   return words`Why did line ${code.line} not run ${where}?`;
 }

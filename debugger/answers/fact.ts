@@ -1,5 +1,4 @@
 /** The parts of an answer, and the phrases that say where and when something happened. */
-import type { NodeId } from "@/engine/types.ts";
 import {
   formatSentence,
   listMentionedSteps,
@@ -81,11 +80,6 @@ export function describeSteps(
   }
   const end = mentionStep(to + 1);
   return from === 0 ? words`before ${end}` : words`between ${start} and ${end}`;
-}
-
-/** Returns "n1, n2 or n3". */
-export function nameAnyOf(nodes: readonly NodeId[]): string {
-  return [nodes.slice(0, -1).join(", "), nodes.at(-1)].filter(Boolean).join(" or ");
 }
 
 export function mentionCode(code: Code): Sentence {

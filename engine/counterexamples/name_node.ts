@@ -13,3 +13,10 @@ export function nameNode(trace: Pick<Trace, "roles">, id: NodeId): string {
 export function findRole({ roles }: Pick<Trace, "roles">, id: NodeId): string | undefined {
   return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
 }
+
+/** Joins names: "n1, n2 and n3". */
+export function joinNames(names: readonly string[], conjunction: "and" | "or" = "and"): string {
+  return names.length < 2
+    ? names.join()
+    : `${names.slice(0, -1).join(", ")} ${conjunction} ${names.at(-1)}`;
+}

@@ -23,7 +23,7 @@ export {
   withRecoveryPhase as healed,
 } from "../raft/clusters.ts";
 /** @deprecated Use `joinNames`. */
-export { joinNames as listed } from "../raft/leader_authority.ts";
+export { joinNames as listed } from "../counterexamples/name_node.ts";
 /** @deprecated Use `mapOfTerm`. */
 export { mapOfTerm as partOf } from "../raft/raft_message.ts";
 export {

@@ -1,3 +1,4 @@
+import { joinNames } from "../counterexamples/name_node.ts";
 import { listNamedNodes, splitViolation } from "../counterexamples/split_sentence.ts";
 import type { NodeId, Violation } from "../types.ts";
 
@@ -14,10 +15,7 @@ export function nameAwaitedNodes(
   if (nodes.length === 0 || listNamedNodes(splitViolation(violation, nodes)).length > 0) {
     return violation;
   }
-  const named = awaited ? [awaited] : nodes;
-  const list = named.length === 1
-    ? named[0]
-    : `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
+  const list = awaited || joinNames(nodes, "or");
   return {
     ...violation,
     message: `${violation.message} The check was waiting for ${list}.`,

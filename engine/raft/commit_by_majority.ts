@@ -1,6 +1,6 @@
+import { joinNames } from "../counterexamples/name_node.ts";
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
-import { joinNames } from "./leader_authority.ts";
 import { type Append, majorityOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 import { UnansweredAppends } from "./unanswered_appends.ts";
 

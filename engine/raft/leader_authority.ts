@@ -1,3 +1,4 @@
+import { joinNames } from "../counterexamples/name_node.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
 import {
@@ -178,9 +179,5 @@ class LeaderAuthority implements Monitor {
   }
 }
 
-/** Joins names: "n1, n2 and n3". */
-export function joinNames(names: readonly string[]): string {
-  return names.length < 2
-    ? names.join()
-    : `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;
-}
+/** @deprecated Import it from `engine/raft/mod.ts`. */
+export { joinNames };

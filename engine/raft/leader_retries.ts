@@ -1,9 +1,9 @@
+import { joinNames } from "../counterexamples/name_node.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 import { formatMs } from "../monitors/format_ms.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
 import { FairTime } from "./fair_time.ts";
-import { joinNames } from "./leader_authority.ts";
 import { type Append, type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**

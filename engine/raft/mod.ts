@@ -39,7 +39,7 @@ export { FairTime } from "./fair_time.ts";
 export { type FollowerAspect, followerLog } from "./follower_log.ts";
 export { type Heir, inheritChecks, type ScriptedRun } from "./inherit_checks.ts";
 export { LastCrashes } from "./last_crashes.ts";
-export { joinNames } from "./leader_authority.ts";
+export { joinNames } from "../counterexamples/name_node.ts";
 export { leaderReplies } from "./leader_replies.ts";
 export { leaderRetries } from "./leader_retries.ts";
 export { leaderStays } from "./leader_stays.ts";

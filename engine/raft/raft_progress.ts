@@ -1,6 +1,6 @@
+import { joinNames } from "../counterexamples/name_node.ts";
 import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { formatMs } from "../monitors/format_ms.ts";
-import { joinNames } from "./leader_authority.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
 import { EndlessRefusal } from "./endless_refusal.ts";

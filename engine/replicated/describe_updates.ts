@@ -1,3 +1,4 @@
+import { joinNames } from "../counterexamples/name_node.ts";
 import type { NodeId } from "../types.ts";
 import type { Update } from "./causal_history.ts";
 
@@ -18,9 +19,7 @@ export function describeUpdates<Body>(
   if (known.length > UPDATES_DESCRIBED_MAX) {
     descriptions.push(`${known.length - UPDATES_DESCRIBED_MAX} more`);
   }
-  return descriptions.length < 2
-    ? descriptions.join()
-    : `${descriptions.slice(0, -1).join(", ")} and ${descriptions.at(-1)}`;
+  return joinNames(descriptions);
 }
 
 /** @deprecated Use `describeUpdates`. */

@@ -1,6 +1,7 @@
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { Trace, TraceCall, TraceEffect, TraceEvent, TracePayload } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { type Code, joinNames, type Sentence } from "../sentence.ts";
+import { type Code, type Sentence } from "../sentence.ts";
 import { quoteValue } from "./describe_calls.ts";
 
 /** The words of an exercise whose nodes call the program like a library. */

@@ -1,3 +1,5 @@
+import { formatCount } from "@/lib/format_count.ts";
+
 const RANDOM_RUNS_PATTERN = /^([\d,]+) (?:random schedules|schedules by priority)/;
 const SCENARIOS_PATTERN = /^(\d+) scenarios$/;
 const FULL_SEARCH_PATTERN = /^all ([\d,]+) states/;
@@ -46,10 +48,5 @@ function describeSearches(fullCount: number, partialCount: number): string {
 }
 
 function formatRunCount(count: number, kind: string): string {
-  if (count === 0) return "";
-  return `${formatCount(count)} ${kind} ${count === 1 ? "run" : "runs"}`;
-}
-
-function formatCount(count: number): string {
-  return count.toLocaleString("en-US");
+  return count === 0 ? "" : formatCount(count, `${kind} run`);
 }

@@ -1,4 +1,5 @@
-import { joinNames, joinSentences, type Sentence, words } from "../sentence.ts";
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
+import { joinSentences, type Sentence, words } from "../sentence.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { isFault, isFaultAction } from "./is_fault.ts";
 

@@ -1,7 +1,8 @@
 /** Tells how a stalled run goes on after its trace. It counts and quotes, and names no cause. */
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { Exchange, LostMessage, RepeatedEvent, Stall } from "@/engine/types.ts";
-import { joinNames, joinSentences, mentionStep, type Sentence, words } from "../sentence.ts";
+import { joinSentences, mentionStep, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { isFault } from "./is_fault.ts";

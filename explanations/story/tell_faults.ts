@@ -1,15 +1,9 @@
 /** Tells what the test does to nodes and to the network. */
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { nameCallMessage } from "../calls/tell_calls.ts";
-import {
-  abridge,
-  formatSentence,
-  joinItems,
-  joinNames,
-  type Sentence,
-  words,
-} from "../sentence.ts";
+import { abridge, formatSentence, joinItems, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { type IndexedRun, readLink } from "./indexed_run.ts";
 import { isFault, isFaultAction } from "./is_fault.ts";

@@ -1,8 +1,9 @@
 /** Tells many steps in one sentence, by counting: "n1 sends 40 more heartbeats, all accepted". */
 import { findType } from "@/engine/counterexamples/message_type.ts";
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { abridge, countTimes, formatSentence, joinNames } from "../sentence.ts";
+import { abridge, countTimes, formatSentence } from "../sentence.ts";
 import { type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";

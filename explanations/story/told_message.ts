@@ -1,4 +1,5 @@
 import { findType, splitMessage } from "@/engine/counterexamples/message_type.ts";
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { DataTypes, NodeId } from "@/engine/types.ts";
 import { nameMessageType } from "../format_trace_data.ts";
 import {
@@ -6,7 +7,6 @@ import {
   aside,
   formatSentence,
   joinItems,
-  joinNames,
   joinSentences,
   type Sentence,
   words,

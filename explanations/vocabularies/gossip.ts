@@ -1,5 +1,6 @@
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import { countParts } from "@/engine/world/to_json.ts";
-import { abridge, joinClauses, joinNames, type Sentence, words } from "../sentence.ts";
+import { abridge, joinClauses, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { defineMessage, readFields, type Vocabulary } from "./vocabulary.ts";
 

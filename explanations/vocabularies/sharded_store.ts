@@ -1,5 +1,6 @@
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import { nameMessageType } from "../format_trace_data.ts";
-import { abridge, joinItems, joinNames, type Sentence, words } from "../sentence.ts";
+import { abridge, joinItems, type Sentence, words } from "../sentence.ts";
 import type { TraceValue } from "../trace_value.ts";
 import { KEY_VALUE_STORE } from "./key_value_store.ts";
 import { defineMessage, type Vocabulary } from "./vocabulary.ts";

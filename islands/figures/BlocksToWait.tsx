@@ -1,5 +1,6 @@
 import type { Command, Context, Node } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { findProgram } from "./kit/moves.ts";
 import { Pill } from "./kit/scene/Pill.tsx";
@@ -125,7 +126,7 @@ function isSafeFromAttacker(world: World, share: number): boolean {
 
 function describeScene(world: World): string {
   const { isDone, undoneCount, conditions: { blocks, share } } = findShop(world);
-  const waitText = `${blocks} block${blocks === 1 ? "" : "s"}`;
+  const waitText = formatCount(blocks, "block");
   return isDone
     ? `After a wait of ${waitText}, ${undoneCount} of ${SIMULATED_ATTACK_COUNT} payments ${
       undoneCount === 1 ? "was" : "were"
@@ -154,7 +155,7 @@ export default function BlocksToWait() {
             key={blocks}
             at={{ x: 50 + 52 * index, y: 44 }}
             text={index === 0 ? "1 block" : `${blocks}`}
-            label={`Wait for ${blocks} block${blocks === 1 ? "" : "s"}`}
+            label={`Wait for ${formatCount(blocks, "block")}`}
             width={46}
             tone="accent"
             isFilled={blocks === conditions.blocks}

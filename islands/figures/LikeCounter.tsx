@@ -4,7 +4,7 @@ import { Links } from "./kit/scene/Links.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
-import { formatCount, formatLikes, PHONES } from "./like_counter/counts.ts";
+import { abbreviateNumber, formatLikes, PHONES } from "./like_counter/counts.ts";
 import { Phone } from "./like_counter/Phone.tsx";
 import {
   type Counter,
@@ -51,7 +51,9 @@ const SCENE_SETUP: SceneSetup = {
 
 function describeScene(world: World): string {
   const givenCount = countGivenLikes(world);
-  const [first, second, third] = listPhones(world).map(({ counter }) => formatCount(counter.total));
+  const [first, second, third] = listPhones(world).map(({ counter }) =>
+    abbreviateNumber(counter.total)
+  );
   return givenCount === 0
     ? "The phones tell each other how many likes they have, and add what they hear."
     : `You gave ${formatLikes(givenCount)}. The phones show ${first}, ${second} and ${third}.`;
@@ -59,7 +61,7 @@ function describeScene(world: World): string {
 
 function styleMessage({ payload }: PendingEvent): MessageLook {
   const { total } = payload as LikesMessage;
-  return total === 0 ? { tone: "muted" } : { name: `+${formatCount(total)}`, tone: "bad" };
+  return total === 0 ? { tone: "muted" } : { name: `+${abbreviateNumber(total)}`, tone: "bad" };
 }
 
 /** Figure: phones that add up each other's counts count the same like again and again. */

@@ -6,7 +6,7 @@ import { WarmUpFrame } from "../warm_ups/WarmUpFrame.tsx";
 import { Links } from "./kit/scene/Links.tsx";
 import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { formatCount, PHONES } from "./like_counter/counts.ts";
+import { abbreviateNumber, PHONES } from "./like_counter/counts.ts";
 import { createMergeSetup } from "./like_counter/merge_setup.ts";
 import { MERGE_WARM_UP } from "./like_counter/merge_warm_up.ts";
 import { createPhoneBox, Phone } from "./like_counter/Phone.tsx";
@@ -21,7 +21,7 @@ export const about: FigureDescription = {
 function styleMessage({ payload }: PendingEvent): MessageLook {
   const { total, counts } = payload as LikesMessage;
   if (total === 0) return { tone: "muted" };
-  const name = counts && PHONES.map((id) => formatCount(counts[id] ?? 0)).join(",");
+  const name = counts && PHONES.map((id) => abbreviateNumber(counts[id] ?? 0)).join(",");
   return { name: name ?? "state", tone: "accent" };
 }
 

@@ -1,6 +1,7 @@
 import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
 import type { CheckResult, Stats } from "@/engine/types.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { createGradingHeadline } from "../live/create_grading_headline.ts";
 import { isRecheck, isSavedTest } from "./list_checks.ts";
 import type { RunStatus } from "./use_run_result.ts";
@@ -175,6 +176,5 @@ function describeSavedTests(
 }
 
 function describeTriedSchedules({ schedules, events }: Stats): string {
-  const formatCount = (number: number) => number.toLocaleString("en-US");
-  return `${formatCount(schedules)} runs with ${formatCount(events)} events tried.`;
+  return `${formatCount(schedules, "run")} with ${formatCount(events, "event")} tried.`;
 }

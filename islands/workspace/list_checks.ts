@@ -1,3 +1,4 @@
+import { formatCount } from "@/lib/format_count.ts";
 import { type RunCheckResult, SAVED_TEST_PREFIX } from "../run/protocol.ts";
 import type { RunStatus } from "./use_run_result.ts";
 
@@ -27,12 +28,10 @@ export function isRecheck({ name }: Pick<RunCheckResult, "name">): boolean {
  */
 export function formatCheckCounts(results: readonly RunCheckResult[]): string {
   const savedCount = results.filter(isSavedTest).length;
-  const formatCount = (number: number, what: string) =>
-    number === 0 ? [] : [`${number} ${what}${number === 1 ? "" : "s"}`];
-  return [
-    ...formatCount(results.length - savedCount, "check"),
-    ...formatCount(savedCount, "saved test"),
-  ].join(" and ");
+  return Object.entries({ "check": results.length - savedCount, "saved test": savedCount })
+    .filter(([, count]) => count > 0)
+    .map(([noun, count]) => formatCount(count, noun))
+    .join(" and ");
 }
 
 /** Returns a check's title. Saved tests are numbered, since several can belong to one check. */

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import type { StoredCohort } from "./cohorts.ts";
 import { listNamedMembers } from "./roster/members.ts";
 import { HAS_STAFF_ROLE } from "./roster/staff_members.ts";
@@ -65,13 +65,14 @@ export function ArchiveForm({ cohort, waitingScoreCount, later }: {
       {later.submitters.length > 0 && (
         <p class={WARNING_CLASS}>
           Restoring can change the grades of{" "}
-          <bdi>{joinNames(later.submitters)}</bdi>. The work that they submitted while the class was
-          archived would be scored by its rules.
+          <bdi>{abridgeNames(later.submitters)}</bdi>. The work that they submitted while the class
+          was archived would be scored by its rules.
         </p>
       )}
       {later.staff.length > 0 && (
         <p class={WARNING_CLASS}>
-          Restoring hides the grades of <bdi>{joinNames(later.staff)}</bdi>, who joined the staff.
+          Restoring hides the grades of{" "}
+          <bdi>{abridgeNames(later.staff)}</bdi>, who joined the staff.
         </p>
       )}
       <form method="post" class="mt-4">

@@ -4,7 +4,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import { matrixUrl } from "@/lib/matrix_view.ts";
 import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
 import { formatValue, groupCells, nameColumn } from "./cell_groups.ts";
 import { CellGroupForm, type CourseProps, Deeds, GradebookBox } from "./CellGroupForm.tsx";
@@ -133,7 +133,7 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
             The gradebook accepts the scores, but reports other numbers. Check whether the column
             has a scale or a multiplier, or these grades are overridden there.
           </p>
-          <p class="text-muted">{joinNames(cells.map(describe), STUDENTS_SHOWN_MAX)}</p>
+          <p class="text-muted">{abridgeNames(cells.map(describe), STUDENTS_SHOWN_MAX)}</p>
         </GradebookBox>
       ))}
     </>
@@ -175,7 +175,7 @@ function ExcusedStudents({ course, report: { excused }, titleOf, nameOf }: Repor
             class="text-accent underline underline-offset-4"
           >
             {titleOf(slug)}
-          </a>: {joinNames(namesOf(cells), STUDENTS_SHOWN_MAX)}
+          </a>: {abridgeNames(namesOf(cells), STUDENTS_SHOWN_MAX)}
         </p>
       ))}
     </GradebookBox>

@@ -1,6 +1,6 @@
 import { listPeople } from "@/server/classes/roster/list_people.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import type { Course } from "./courses.ts";
 import type { UpdateFindings } from "./import_participants.ts";
 
@@ -22,7 +22,7 @@ export async function readRosterUpdateNotes(
   return [
     names.length > 0 &&
     "These people have left the course, or were never its students: " +
-      `${joinNames(names, NAMES_SHOWN_MAX)}. The course gets no scores for them. ` +
+      `${abridgeNames(names, NAMES_SHOWN_MAX)}. The course gets no scores for them. ` +
       "They stay on the roster until you remove them.",
     namelessCount > 0 &&
     `The platform withholds the ${

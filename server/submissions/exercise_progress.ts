@@ -1,3 +1,4 @@
+import { formatCount } from "@/lib/format_count.ts";
 import type { Database, ManualGradeTable } from "@/server/db/schema.ts";
 import {
   type GradedAttempt,
@@ -110,6 +111,6 @@ export function formatDuration(ms: number): string {
   return DURATION_UNITS.slice(first, first + 2).flatMap((unit) => {
     const count = Math.floor(minutes / unit.minutes);
     minutes -= count * unit.minutes;
-    return count === 0 ? [] : [`${count} ${unit.name}${count === 1 ? "" : "s"}`];
+    return count === 0 ? [] : [formatCount(count, unit.name)];
   }).join(" ");
 }

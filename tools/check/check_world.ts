@@ -1,3 +1,4 @@
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import {
   CLOCK_DRIFT_MAX,
   type DeclaredWorld,
@@ -8,6 +9,7 @@ import {
 } from "@/engine/declared_world.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { listNamedChecks } from "@/lib/stages/parse_stages.ts";
 
 /**
@@ -84,11 +86,11 @@ function describeFaults({ faults, outageMsMax = OUTAGE_MS_MAX }: DeclaredWorld):
     "clock drift": `drift by up to ${100 * CLOCK_DRIFT_MAX}%`,
     "clock jump": "jump",
   });
-  const outageText = `${joinWords(outages, "or")}, for up to ${formatDuration(outageMsMax)}`;
+  const outageText = `${joinNames(outages, "or")}, for up to ${formatDuration(outageMsMax)}`;
   return [
-    ["messages", messages.length > 0 ? `may be ${joinWords(messages, "or")}` : "arrive in time"],
+    ["messages", messages.length > 0 ? `may be ${joinNames(messages, "or")}` : "arrive in time"],
     ["a node", outages.length > 0 ? outageText : "never stops"],
-    ...clocks.length > 0 ? [["clocks", joinWords(clocks, "and")]] : [],
+    ...clocks.length > 0 ? [["clocks", joinNames(clocks)]] : [],
   ];
 }
 
@@ -104,21 +106,11 @@ function describeValues(values: NumberValues | TextValues): string {
   const { stem, isUnique, unusual = [] } = values;
   const examples = [`${stem}1`, `${stem}10`, ...unusual.slice(0, 2)]
     .map((text) => `\`${JSON.stringify(text)}\``);
-  return `${isUnique ? "unique texts" : "texts"} such as ${joinWords(examples, "and")}`;
+  return `${isUnique ? "unique texts" : "texts"} such as ${joinNames(examples)}`;
 }
 
 function formatDuration(ms: number): string {
   if (ms >= 120_000 && ms % 60_000 === 0) return `${ms / 60_000} minutes`;
   if (ms === 1_000) return "1 second";
   return ms % 1_000 === 0 ? `${ms / 1_000} seconds` : `${formatCount(ms)} ms`;
-}
-
-function formatCount(count: number): string {
-  return String(count).replace(/\B(?=(?:\d{3})+$)/g, ",");
-}
-
-function joinWords(words: readonly string[], conjunction: string): string {
-  return words.length > 1
-    ? `${words.slice(0, -1).join(", ")} ${conjunction} ${words.at(-1)}`
-    : words.join("");
 }

@@ -5,6 +5,7 @@ import type { Stats } from "@/engine/types.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
 import { findLanguageOfFile } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { parseStages } from "@/lib/stages/parse_stages.ts";
 import { formatWarnings } from "../grade/format_verdict.ts";
 import { readProgram } from "../grade/read_program.ts";
@@ -168,8 +169,4 @@ function printReport(parts: readonly ReportPart[], format: ReportFormat): void {
 function formatHeadline(title: string, reason: string, screen: Screen): string {
   const time = new Date().toTimeString().slice(0, 8);
   return joinLines([wrapText(title, screen, { head: `${time}  ` }), wrapText(reason, screen)]);
-}
-
-function formatCount(number: number): string {
-  return number.toLocaleString("en-US");
 }

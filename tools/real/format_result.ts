@@ -1,5 +1,6 @@
 /** The text with which a run ends. */
 import { UNEXPLAINED_TEXT } from "@/explanations/results/lay_out_operations.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { type HistoryVerdict, OPERATIONS_PER_KEY_MAX, type Proof } from "./check_history.ts";
 import { ANSWER_MS_MAX, type Call } from "./client.ts";
 import type { Kill, Outage } from "./cluster.ts";
@@ -110,10 +111,6 @@ export function describeCall({ client, input, output, answer, attemptCount }: Ca
 
 export function formatSeconds(ms: number, digits = 1): string {
   return `${(ms / 1000).toFixed(digits)} s`;
-}
-
-export function formatCount(count: number): string {
-  return count.toLocaleString("en-US");
 }
 
 function formatKey(key: string): string {

@@ -1,7 +1,7 @@
 import { createSvgButtonProps } from "../kit/scene/button_props.ts";
 import type { Box } from "../kit/scene/find_readable_labels.ts";
 import type { Place, Scene } from "../kit/scene/use_scene.ts";
-import { formatCount, formatLikes, PHONES } from "./counts.ts";
+import { abbreviateNumber, formatLikes, PHONES } from "./counts.ts";
 import { listPhones } from "./phone.ts";
 
 const HEART_PATH =
@@ -33,7 +33,7 @@ export function Phone({ scene, node }: { scene: Scene; node: number }) {
       >
         <rect class="grip" x={-40} y={-30} width={80} height={56} />
         <path d={HEART_PATH} />
-        <text y={1} class="text-[14px]">{formatCount(total)}</text>
+        <text y={1} class="text-[14px]">{abbreviateNumber(total)}</text>
       </g>
       {counts !== undefined &&
         PHONES.map((id, index) => (
@@ -46,7 +46,9 @@ export function Phone({ scene, node }: { scene: Scene; node: number }) {
               height={18}
               rx={4}
             />
-            <text y={4} class="text-[11px]">{id in counts ? formatCount(counts[id]) : "–"}</text>
+            <text y={4} class="text-[11px]">
+              {id in counts ? abbreviateNumber(counts[id]) : "–"}
+            </text>
             <text y={21} class="scene-note">{id}</text>
           </g>
         ))}

@@ -17,11 +17,11 @@ const COMPACT_FORMAT = new Intl.NumberFormat("en", {
 });
 
 /** Formats any number that a wrong merge may produce in a few characters: 1.5, 24K, NaN. */
-export function formatCount(count: number): string {
+export function abbreviateNumber(count: number): string {
   if (Math.abs(count) >= 1e15) return "lots";
   return Math.abs(count) < 100 ? `${Math.round(count * 10) / 10}` : COMPACT_FORMAT.format(count);
 }
 
 export function formatLikes(count: number): string {
-  return `${formatCount(count)} ${count === 1 ? "like" : "likes"}`;
+  return `${abbreviateNumber(count)} ${count === 1 ? "like" : "likes"}`;
 }

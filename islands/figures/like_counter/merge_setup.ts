@@ -2,7 +2,7 @@ import type { World } from "@/engine/world/world.ts";
 import type { Program } from "../../warm_ups/program.ts";
 import type { Goal } from "../kit/scene/simulation.ts";
 import type { SceneSetup } from "../kit/scene/use_scene.ts";
-import { formatCount, formatLikes, PHONES, sumLikes } from "./counts.ts";
+import { abbreviateNumber, formatLikes, PHONES, sumLikes } from "./counts.ts";
 import { createLearnerCounter } from "./learner_counters.ts";
 import { countGivenLikes, createPhonesSetup, listPhones, type PhoneNode } from "./phone.ts";
 
@@ -73,10 +73,10 @@ function describePhones(world: World): string {
   if (wrongPhone !== undefined) {
     const { name, heardLikes, counter } = wrongPhone;
     return `${name}'s phone has heard of ${formatLikes(sumLikes(heardLikes))}, ` +
-      `but shows ${formatCount(counter.total)}.`;
+      `but shows ${abbreviateNumber(counter.total)}.`;
   }
   const givenCount = countGivenLikes(world);
-  const [first, second, third] = phones.map(({ counter }) => formatCount(counter.total));
+  const [first, second, third] = phones.map(({ counter }) => abbreviateNumber(counter.total));
   return `The photo has ${formatLikes(givenCount)}` +
     (areAllLikesCounted(world)
       ? `, and every phone shows ${givenCount}.`

@@ -1,3 +1,4 @@
+import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { SourcePosition } from "@/engine/types.ts";
 import { LoadError } from "@/languages/load_error.ts";
 import { advise } from "./advice.ts";
@@ -39,7 +40,7 @@ function formatLines(places: readonly Refusal[]): string {
   const shown = hiddenCount > 0
     ? [...lines.slice(0, LINES_SHOWN_MAX), `${hiddenCount} more`]
     : lines;
-  return `Lines ${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
+  return `Lines ${joinNames(shown.map(String))}`;
 }
 
 /** The sandbox does not know the exercise's API, so it looks at what the program's classes take. */

@@ -1,6 +1,6 @@
 import { TextField } from "@/components/Field.tsx";
 import { hasRandomName, storeStaffName } from "@/server/learners/StaffNameField.tsx";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { AnnouncementFields, findMessageError, readMessageDraft } from "../AnnouncementFields.tsx";
 import { sendAnnouncement } from "../announcements.ts";
 import { actorIdOf } from "../load_cohort.ts";
@@ -46,7 +46,7 @@ export async function runWriteAction(request: ActionRequest): Promise<ActionOutc
 
 function NotJoinedNote({ people }: { people: readonly Person[] }) {
   if (people.length === 0) return null;
-  const names = joinNames(people.map(({ name }) => name));
+  const names = abridgeNames(people.map(({ name }) => name));
   return (
     <p class="break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]">
       {`${countPeople(people.length)} ${people.length === 1 ? "has" : "have"} not joined, `}
@@ -73,7 +73,7 @@ function AddressField({ people }: { people: readonly Person[] }) {
       )}
       {withoutAddress.length > 0 && (
         <p class="text-sm text-muted">
-          The class has no e-mail address for {joinNames(withoutAddress)}.
+          The class has no e-mail address for {abridgeNames(withoutAddress)}.
         </p>
       )}
     </div>

@@ -1,4 +1,4 @@
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import type { ListedPerson } from "../grades/matching_people.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
 import { compareDueTimes, DueTimeChanges } from "./DueTimeChanges.tsx";
@@ -25,7 +25,7 @@ export function ExtensionPreview({ added, people, schedule, exercises }: {
       <h2 class="font-semibold">{`New due times (${timeZone}), not saved yet`}</h2>
       {groups.map((group) => (
         <div key={group[0].id} class="mt-3">
-          <p class="break-words text-[0.9375rem]">{joinNames(group.map(({ name }) => name))}</p>
+          <p class="break-words text-[0.9375rem]">{abridgeNames(group.map(({ name }) => name))}</p>
           <DueTimeChanges changes={compare(group[0])} timeZone={timeZone} />
         </div>
       ))}

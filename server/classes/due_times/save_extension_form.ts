@@ -2,7 +2,7 @@ import type { Database, ExtensionTable } from "@/server/db/schema.ts";
 import { type FormValues, readSeenValues } from "@/server/forms/posted_form.ts";
 import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import type { ActionRequest } from "../actions/action_request.ts";
 import { listCohortInstructors } from "../cohort_instructors.ts";
 import { actorIdOf } from "../load_cohort.ts";
@@ -90,7 +90,7 @@ function describe(
 ): string {
   const title = exercises.find(({ slug }) => slug === extension.slug)?.title ?? extension.slug;
   return [
-    joinNames(chosen.filter(({ id }) => personIds.has(id)).map(({ name }) => name)),
+    abridgeNames(chosen.filter(({ id }) => personIds.has(id)).map(({ name }) => name)),
     `${title || "All exercises"}: ${describeExtension(extension, cohort.time_zone)}`,
     extension.reason,
   ].join("\n");

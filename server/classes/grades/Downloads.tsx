@@ -3,7 +3,7 @@ import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { matrixUrl } from "@/lib/matrix_view.ts";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { readSchedule } from "../due_times/schedule.ts";
 import { type CohortContext, listCohortExerciseEntries, loadCohort } from "../load_cohort.ts";
 import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
@@ -171,7 +171,7 @@ function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
       {unlistedNames.length > 0 && (
         <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
           Joined, but not on the roster:{" "}
-          <bdi>{joinNames(unlistedNames)}</bdi>. If it lists them under another name, that row is
+          <bdi>{abridgeNames(unlistedNames)}</bdi>. If it lists them under another name, that row is
           exported without their work.{" "}
           <a
             href={matrixUrl(cohortId, { progress: "not on roster" })}

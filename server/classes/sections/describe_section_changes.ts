@@ -1,6 +1,6 @@
 import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { readSchedule, type Schedule } from "../due_times/schedule.ts";
 import { findSectionRenames, type SectionChange } from "./renamed_sections.ts";
 
@@ -18,7 +18,7 @@ export async function describeSectionChanges(
     const timesOf = renames.find((each) => each.to === to)?.from ?? to;
     const shifts = describeShifts(schedule, { from, to: timesOf });
     if (shifts === "") continue;
-    const names = joinNames(group.map(({ name }) => name));
+    const names = abridgeNames(group.map(({ name }) => name));
     const origin = from === null ? "the class" : `“${from}”`;
     sentences.push(`Moving to “${to}”, which has ${shifts} than ${origin}: ${names}.`);
   }

@@ -36,7 +36,7 @@ import {
   readMessageDraft,
 } from "@/server/classes/AnnouncementFields.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
-import { joinNames } from "@/server/people/join_names.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { hasRandomName, storeStaffName } from "@/server/learners/StaffNameField.tsx";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
@@ -220,7 +220,7 @@ function RecipientsField({ cohort, recipients, counts, exercises }: {
       <input type="hidden" name="listHash" value={listHash} />
       <p class="text-sm font-semibold">{`To ${formatCount(names.length, "learner")}`}</p>
       <p class="mt-1.5 break-words">{describeAudience(audience, exercises)}</p>
-      <p class="mt-1 break-words text-sm text-muted">{joinNames(names, Infinity)}</p>
+      <p class="mt-1 break-words text-sm text-muted">{abridgeNames(names, Infinity)}</p>
       <a
         href={`/teach/cohorts/${cohort.id}/announcements`}
         class="touch mt-1 text-sm font-medium text-accent hover:underline"
@@ -263,7 +263,9 @@ function Announcement({ announcement, exercises, timeZone, mayRemove }: {
             {author !== null && `, by ${author}`}
             {`. Read by ${readers} of ${learners}.`}
           </p>
-          {names.length > 0 && <p class="break-words text-sm text-muted">To {joinNames(names)}</p>}
+          {names.length > 0 && (
+            <p class="break-words text-sm text-muted">To {abridgeNames(names)}</p>
+          )}
         </div>
         {mayRemove && (
           <form method="post">
