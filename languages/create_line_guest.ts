@@ -6,10 +6,14 @@ import type { CreateGuest, Program } from "./language.ts";
 const LOG_CALLS_MAX = 100;
 
 /**
- * Loads a learner's program so that it records what it prints, and the lines that ran, in
- * the order of their last execution.
+ * Loads a learner's program so that it records what it prints. With `tellsLines`, it also records
+ * the lines that ran, in the order of their last execution.
  */
-export function createLineGuest(createGuest: CreateGuest, program: Program): LineTracingGuest {
+export function createLineGuest(
+  createGuest: CreateGuest,
+  program: Program,
+  tellsLines: boolean = true,
+): LineTracingGuest {
   const ranLines = new Set<number>();
   const onLine = (line: number) => {
     ranLines.delete(line);
@@ -19,7 +23,7 @@ export function createLineGuest(createGuest: CreateGuest, program: Program): Lin
   const onLog = (...values: unknown[]) => {
     if (logs.length < LOG_CALLS_MAX) logs.push(values.map((value) => toJson(value)));
   };
-  const guest = createGuest(program, { onLine, onLog });
+  const guest = createGuest(program, tellsLines ? { onLine, onLog } : { onLog });
   let isLoaded = false;
   return {
     ...guest,

@@ -156,7 +156,7 @@ function replayJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
       suite,
       guest,
       seed,
-      createLineGuest: () => createLineGuest(createGuest, program),
+      createLineGuest: (tellsLines: boolean) => createLineGuest(createGuest, program, tellsLines),
     };
     send("played", handleReplayRequest(play!, options));
   } catch (error) {

@@ -90,7 +90,9 @@ export interface ReplayRequest {
   readonly turn?: BranchPoint;
   /** If set, the replay takes another action at one point. */
   readonly branching?: BranchRequest;
-  /** True: the result also says which lines ran, and what the program logged. */
+  /** True: the result also says what the program logged. */
+  readonly tellsLogs?: boolean;
+  /** @deprecated Like `tellsLogs`, and also fills `lines`. Ask the debugger which lines ran. */
   readonly tellsLines?: boolean;
 }
 
@@ -103,18 +105,18 @@ export interface ReplayResult {
   readonly choices: readonly Action[] | null;
 }
 
-/** Handles a replay request, with line tracing if the request asks for it. */
+/** Handles a replay request. Recording logs or lines takes a second run. */
 export function handleReplayRequest(
-  { claim, turn, branching, tellsLines }: ReplayRequest,
+  { claim, turn, branching, tellsLogs, tellsLines = false }: ReplayRequest,
   { createLineGuest, ...baseOptions }: Pick<ReplayOptions, "suite" | "guest" | "seed"> & {
-    readonly createLineGuest: () => LineTracingGuest;
+    readonly createLineGuest: (tellsLines: boolean) => LineTracingGuest;
   },
 ): ReplayResult {
   const options = { ...baseOptions, claim };
   if (turn !== undefined) {
     return { played: null, choices: listAlternativeActions(options, turn) ?? null };
   }
-  const lineGuest = tellsLines ? createLineGuest() : undefined;
+  const lineGuest = tellsLogs || tellsLines ? createLineGuest(tellsLines) : undefined;
   return {
     played: replayCounterexample({ ...options, branching, lineGuest }) ?? null,
     choices: null,

@@ -118,8 +118,8 @@ function replayCounterexample(
     const runSetup = { suite, guest, seed: replay.claim.seed };
     const result = handleReplayRequest(replay, {
       ...runSetup,
-      createLineGuest: () =>
-        createLineGuest(runtime.createGuest, { source, exports: suite.exports }),
+      createLineGuest: (tellsLines) =>
+        createLineGuest(runtime.createGuest, { source, exports: suite.exports }, tellsLines),
     });
     return { kind: "played", ...result };
   } catch (error) {

@@ -104,7 +104,7 @@ export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches
     setBusy(true);
     setProblem("");
     const claim = toCounterexampleRef(run.counterexample);
-    const outcome = await replayer.play(source, { claim, branching, tellsLines: true });
+    const outcome = await replayer.play(source, { claim, branching, tellsLogs: true });
     if (latestRequestId.current !== requestId) return;
     setBusy(false);
     if (outcome.kind !== "played") setProblem(outcome.kind === "stopped" ? "" : outcome.reason);
@@ -147,7 +147,7 @@ function useReplay(counterexample: Counterexample, replayer: Replayer): Replay |
   useEffect(() => {
     if (!replayer.canPlay(program)) return;
     let isCancelled = false;
-    replayer.play(program, { claim: toCounterexampleRef(counterexample), tellsLines: true })
+    replayer.play(program, { claim: toCounterexampleRef(counterexample), tellsLogs: true })
       .then((outcome) => isCancelled || setReplay(readReplay(outcome, counterexample)));
     return () => {
       isCancelled = true;

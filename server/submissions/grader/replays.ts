@@ -191,6 +191,7 @@ const parseReplayRequest = objectReader({
     choice: readAction,
     then: choiceReader("rest", "calm", "nothing"),
   })),
+  tellsLogs: optionalField(readFlag),
   tellsLines: optionalField(readFlag),
   debug: optionalField(objectReader({ stepCount: readStep, question: readDebugQuestion })),
 });

@@ -65,6 +65,14 @@ Deno.test("replay() shows the failure of a hidden check, with the lines that ran
   assert.ok(replayed.lines[counterexample.culprit].length > 0);
 });
 
+Deno.test("replay() records no lines for a request that only wants the logs", async () => {
+  const source = `console.log("loaded");${submission.source}`;
+  const request = { check: CHECK, source, tellsLogs: true };
+  const replayed = playedOf(await createTestReplays().replay({ id: "ada" }, submission, request));
+
+  assert.deepEqual([replayed.logs!.flat(), replayed.lines.flat()], [[["loaded"]], []]);
+});
+
 Deno.test("replay() continues from one of the choices that it returned", async () => {
   const turn = { step: counterexample.culprit, isInstead: true };
   const answer = await createTestReplays().replay({ id: "ada" }, submission, {
