@@ -19,7 +19,7 @@ const HELP = `Grades submissions without serving pages, for sites with several p
   deno task grader
 
 It takes submissions from the database at DATABASE_URL, or from the one in DATA_DIR on the same
-machine. GRADERS sets how many it grades at the same time. Default: one per core. Start as many graders
+machine. GRADERS sets how many it grades at the same time. See docs/settings.md. Start as many graders
 as you like; a site with GRADERS=0 leaves all grading to them. You can stop or kill a grader at any
 time: another one takes over its submissions, immediately after SIGTERM, otherwise after a few seconds.`;
 
