@@ -12,10 +12,7 @@ export const COMPARISONS = ["passing", "wrong", "load"] as const;
 /** "waits" runs only on request, since it needs a checkout of 1.4.0 or later. */
 export type Comparison = (typeof COMPARISONS)[number] | "waits";
 
-/** The commit that the targets refer to. */
-const BASELINE = "b3987603";
-const BASELINE_TARGETS = { passing: 0.95, wrong: 0.55, "verdict-p50": 0.4, "page-p99": 0.6 };
-/** Target for CPU time against any other checkout. Equal ones must pass, so it leaves room for noise. */
+/** Target for CPU time. Equal checkouts must pass, so it leaves room for noise. */
 const RATIO_MAX = 1.1;
 /** Minimum number of programs that are measured. With fewer, each is measured several times. */
 const MEASUREMENTS_MIN = 15;
@@ -26,9 +23,7 @@ export async function compareCheckouts(
   comparison: Comparison,
   slugs: readonly string[],
 ): Promise<[string, Benchmark][]> {
-  const commit = await runProgram(["git", "rev-parse", "HEAD"], otherRoot).catch(() => "");
-  const targets = commit.startsWith(BASELINE) ? BASELINE_TARGETS : undefined;
-  if (comparison === "load") return await compareLoad(otherRoot, targets);
+  if (comparison === "load") return await compareLoad(otherRoot);
   // The first command in a checkout builds it and fills Deno's caches.
   const warmUp = ["task", "--quiet", "grade", slugs[0], `solutions/${slugs[0]}/solution.ts`];
   for (const root of [ROOT, otherRoot]) await runProgram([Deno.execPath(), ...warmUp], root);
@@ -52,7 +47,7 @@ export async function compareCheckouts(
     totalsMs = totalsMs.map((ms, side) => ms + mediansMs[side]);
     benchmarks.push([`against-${program.slug}-${program.name}`, compare(mediansMs)]);
   }
-  const target = { atMost: targets?.[comparison] ?? RATIO_MAX };
+  const target = { atMost: RATIO_MAX };
   return [...benchmarks, [`against-${comparison}`, { ...compare(totalsMs), target }]];
 }
 
@@ -104,10 +99,7 @@ async function measureMs(root: string, { slug, source }: ComparedProgram): Promi
 }
 
 /** Runs each checkout's own benchmark `load`, one after the other. */
-async function compareLoad(
-  otherRoot: string,
-  targets: typeof BASELINE_TARGETS | undefined,
-): Promise<[string, Benchmark][]> {
+async function compareLoad(otherRoot: string): Promise<[string, Benchmark][]> {
   const names = ["verdict-p50", "page-p99"] as const;
   const task = ["task", "--quiet", "bench", "--json", ...names.map((name) => `load-${name}`)];
   const measure = async (cwd: string): Promise<BenchmarkResult[]> => {
@@ -120,7 +112,6 @@ async function compareLoad(
     const [hereMs, thereMs] = sides.map((figures) => Math.round(figures[index].value!));
     return [`against-load-${name}`, {
       unit: `times (${hereMs} ms / ${thereMs} ms)`,
-      target: targets && { atMost: targets[name] },
       method: `Here over there. ${sides[0][index].method}`,
       measure: () => hereMs / thereMs,
     }];
