@@ -3080,6 +3080,9 @@ function nameNode(trace, id) {
 function findRole({ roles }, id) {
   return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
 }
+function joinNames(names, conjunction = "and") {
+  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} ${conjunction} ${names.at(-1)}`;
+}
 
 // engine/counterexamples/format_trace.ts
 var WIDTH_MAX = 100;
@@ -3495,10 +3498,10 @@ function createActionKey(action) {
 
 // engine/counterexamples/replay_failure.ts
 function countEventsToShow({ steps, otherSteps = [], awaited }, { step }) {
-  const named = [...steps, ...otherSteps, awaited?.sinceStep ?? 0].filter(
+  const named2 = [...steps, ...otherSteps, awaited?.sinceStep ?? 0].filter(
     (each) => each <= EVENTS_MAX
   );
-  return Math.max(steps.at(-1) ?? step, ...named, EVENTS_SHOWN);
+  return Math.max(steps.at(-1) ?? step, ...named2, EVENTS_SHOWN);
 }
 function replayFailure(options) {
   const run = replayWithEvents(options, EVENTS_SHOWN);
@@ -9034,7 +9037,7 @@ function findLastNews(events) {
 }
 function listLanes(counterexample, namedNodes) {
   const { trace, stall } = counterexample;
-  const named = [
+  const named2 = [
     ...namedNodes,
     ...stall?.nodes.map(({ node }) => node) ?? [],
     ...stall?.exchanges?.flatMap(({ from, to }) => [from, ...to]) ?? [],
@@ -9044,7 +9047,7 @@ function listLanes(counterexample, namedNodes) {
     (node) => trace.events.some((event) => eventInvolvesNode(event, node))
   );
   return trace.nodes.filter(
-    (node) => involved.length === 0 || involved.includes(node) || named.includes(node)
+    (node) => involved.length === 0 || involved.includes(node) || named2.includes(node)
   );
 }
 function eventInvolvesNode({ node, from, message }, other) {
@@ -12291,8 +12294,7 @@ function nameAwaitedNodes(violation, cluster, awaited) {
   if (nodes.length === 0 || listNamedNodes(splitViolation(violation, nodes)).length > 0) {
     return violation;
   }
-  const named = awaited ? [awaited] : nodes;
-  const list = named.length === 1 ? named[0] : `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
+  const list = awaited || joinNames(nodes, "or");
   return {
     ...violation,
     message: `${violation.message} The check was waiting for ${list}.`,
