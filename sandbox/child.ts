@@ -55,7 +55,7 @@ const STDERR_BYTES_MAX = 4_000;
 /** Maximum time for a child process to start. Generous, since the machine may be busy. */
 const START_MS_MAX = 300_000;
 /** Extends `wallMs` at the lowest priority, where a process may get only 1.5% of a busy core. */
-const LOW_PRIORITY_WALL_FACTOR = 20;
+const LOW_PRIORITY_WALL_FACTOR = 24;
 
 /**
  * A child process that grades one submission. It can be started in advance, handles one job, and

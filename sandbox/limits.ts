@@ -39,7 +39,7 @@ export interface ProcessLimits {
  * machine half as fast reaches the limit on work before the one on CPU time.
  */
 export const DEFAULT_LIMITS: ProcessLimits = {
-  cpuSeconds: 480,
+  cpuSeconds: 600,
   heapMb: 256,
   dataMb: 1_024,
   wallMs: 1_800_000,

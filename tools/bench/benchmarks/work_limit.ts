@@ -17,7 +17,7 @@ import { compareWithCpuLimit } from "../compare_with_cpu_limit.ts";
 /** A program that does nothing keeps this check, so it gets all the check's runs. */
 const JOB = { slug: "raft-persistence", only: ["election-safety"], seed: 1 };
 /** Share of the limit on work that each program uses up. */
-const WORK_SHARES: Readonly<Record<Extent, number>> = { all: 1 / 16, sample: 1 / 64 };
+const WORK_SHARES: Readonly<Record<Extent, number>> = { all: 1 / 16, sample: 1 / 32 };
 
 /** By name: what a node does every millisecond with a log of 300 entries. */
 const WASTES: Readonly<Record<LanguageName, Readonly<Record<string, string>>>> = {
