@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { ChildPool } from "./child_pool.ts";
 import { detectOsSandbox, findCodeCacheFolder } from "./os_sandbox.ts";
 
@@ -100,11 +101,7 @@ Deno.test("ChildPool.fault is set while no child process can start", async () =>
     await Deno.writeTextFile(bundle, CHILD);
 
     // The pool tries again by itself, and has no event for that.
-    const timeout = AbortSignal.timeout(60_000);
-    while (pool.fault !== undefined && !timeout.aborted) {
-      await new Promise((next) => setTimeout(next, 20));
-    }
-    assert.equal(pool.fault, undefined);
+    await waitUntil("the fault is gone", () => pool.fault === undefined);
   } finally {
     await pool.close();
     await Deno.remove(folder, { recursive: true });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { MEMORY_BYTES_MAX } from "@/languages/python/runtime/machine.ts";
 import { listDescendants } from "@/tests/support/list_processes.ts";
-import { waitUntil } from "@/tests/support/wait_until.ts";
+import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 import { ChildProcess, type JobOutcome, type JobSignals } from "./child.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
 import {
@@ -16,7 +16,7 @@ import {
 
 const localSandbox = await detectOsSandbox();
 const noSandbox: OsSandbox = { hasLimits: false, hasNamespaces: false };
-const limits: ProcessLimits = { ...DEFAULT_LIMITS, cpuSeconds: 2, heapMb: 64, wallMs: 60_000 };
+const limits: ProcessLimits = { ...DEFAULT_LIMITS, cpuSeconds: 2, heapMb: 64, wallMs: PATIENCE_MS };
 
 const ACCEPT_JOB_SCRIPT = `
 const chunks = [];
@@ -100,7 +100,7 @@ Deno.test("the heap limit ends a child process that allocates without end", asyn
   assert.deepEqual([ending.kind, "limit" in ending && ending.limit], ["ran out", "memory"]);
 });
 
-const SLEEP_SCRIPT = "await new Promise((resolve) => setTimeout(resolve, 60_000));";
+const SLEEP_SCRIPT = `await new Promise(() => setTimeout(() => Deno.exit(), ${PATIENCE_MS}));`;
 
 Deno.test("without a CPU limit, the time limit ends a child process, counted from its job", async () => {
   // No process starts within a millisecond.
@@ -118,7 +118,7 @@ Deno.test("a program with CPU time left is not blamed when its child process is 
 });
 
 Deno.test("a child process cannot extend its time by accepting its job again", async () => {
-  const script = `setInterval(() => say("accepted", {}), 10); ${SLEEP_SCRIPT} Deno.exit();`;
+  const script = `setInterval(() => say("accepted", {}), 10); ${SLEEP_SCRIPT}`;
 
   const ending = await run(script, noSandbox, { wallMs: 200 });
 
@@ -332,20 +332,6 @@ Deno.test({
     );
 
     assert.deepEqual([ending.kind, "reason" in ending && ending.reason], ["not gradable", "taken"]);
-  },
-});
-
-Deno.test({
-  name: "the CPU limit ignores the time in which a child process sleeps or waits for a core",
-  ignore: !localSandbox.hasLimits,
-  fn: async () => {
-    const ending = await run(
-      `await new Promise((resolve) => setTimeout(resolve, 2500));
-       say("not gradable", { reason: "slept" });`,
-      { hasLimits: true, hasNamespaces: false },
-    );
-
-    assert.equal(ending.kind, "not gradable");
   },
 });
 

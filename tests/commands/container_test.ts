@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
-import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
+import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 import { type Container, killProcess, startContainer } from "./start_container.ts";
 
 /** An exercise with a quick suite. */
@@ -49,13 +49,7 @@ Deno.test({
       }
 
       // An orphan is a zombie until the init process has noticed it.
-      let orphans = await site.leftBehind();
-      const timeout = AbortSignal.timeout(PATIENCE_MS);
-      while (orphans.length > 0 && !timeout.aborted) {
-        await new Promise((next) => setTimeout(next, 100));
-        orphans = await site.leftBehind();
-      }
-      assert.deepEqual(orphans, []);
+      await waitUntil("no orphan is left", async () => (await site.leftBehind()).length === 0);
     } finally {
       await site.stop();
     }

@@ -5,6 +5,8 @@ import { collectOutput } from "@/tests/server/start_site.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 import { quoteArgument } from "@/tools/terminal/quote_argument.ts";
 
+const COMMAND_MS_MAX = 3 * PATIENCE_MS;
+
 /** Root runs the commands as "nobody". Other users are ordinary already. */
 const AS_ORDINARY_USER =
   `[ "$(id -u)" = 0 ] && set -- setpriv --reuid=65534 --regid=65534 --clear-groups "$@"; exec "$@"`;
@@ -49,7 +51,7 @@ export function typeInTerminal(line: string, { cwd, env }: Shell) {
     stdin: "piped",
     stdout: "piped",
     stderr: "piped",
-    signal: AbortSignal.timeout(3 * PATIENCE_MS),
+    signal: AbortSignal.timeout(COMMAND_MS_MAX),
   }).spawn();
   const keyboard = process.stdin.getWriter();
   const output = collectOutput(process);
@@ -60,10 +62,10 @@ export function typeInTerminal(line: string, { cwd, env }: Shell) {
     return assert.fail(`${line} asks a question: ${text}`);
   };
   const wait = async (): Promise<{ code: number; screen: string }> => {
-    while (!output.hasEnded()) {
+    await waitUntil(`${line} ends`, () => {
       readText();
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
+      return output.hasEnded();
+    }, COMMAND_MS_MAX);
     await keyboard.close().catch(() => {});
     return { code: (await process.status).code, screen: toScreen(readText()) };
   };

@@ -18,6 +18,8 @@ const FLAGS = [
   "--disable-component-update",
   "--disable-sync",
   "--disable-dev-shm-usage",
+  // The headless shell would round the width of each character to whole pixels, unlike the full browser.
+  "--font-render-hinting=none",
   "--remote-debugging-port=0",
 ];
 

@@ -13,8 +13,8 @@ const SLUG = "byzantine-generals";
 const KILLS = Number(Deno.env.get("KILLS") ?? 3);
 /** Seed for the programs and the times of the kills. `KILL_SEED=7` tries others. */
 const SEED = Number(Deno.env.get("KILL_SEED") ?? 1);
-/** Maximum time from the site's first acknowledgment until it is killed. */
-const LIFE_MS_MAX = 1_500;
+/** Maximum number of health checks that the site answers between an acknowledgment and its death. */
+const LIFE_REQUESTS_MAX = 500;
 /** In every third life of the site, its grading child processes are killed first. */
 const LIVES_PER_CHILD_KILL = 3;
 const LEARNERS = 3;
@@ -64,23 +64,22 @@ async function runUntilKilled(
 ): Promise<void> {
   const site = await start();
   // Most lives are short, so that the site also dies while it stores other submissions.
-  const lifeMs = random.unit() ** 2 * LIFE_MS_MAX;
+  const requestCount = random.unit() ** 2 * LIFE_REQUESTS_MAX;
   const countBefore = acknowledged.size;
   const learners = Promise.all(
     Array.from({ length: LEARNERS }, () => submitUntilKilled(site.url, acknowledged)),
   );
   await waitUntil("a submission is acknowledged", () => acknowledged.size > countBefore);
-  if (kill % LIVES_PER_CHILD_KILL === 0) {
-    await wait(lifeMs / 2);
-    await killChildren(site.pid);
-    await wait(lifeMs / 2);
-  } else await wait(lifeMs);
+  await checkHealth(site, requestCount / 2);
+  if (kill % LIVES_PER_CHILD_KILL === 0) await killChildren(site.pid);
+  await checkHealth(site, requestCount / 2);
   await site.kill();
   await learners;
 }
 
-function wait(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
+/** Lets the site work for a while, measured by its own speed and not by a clock. */
+async function checkHealth({ url }: TestSite, times: number): Promise<void> {
+  for (let count = 0; count < times; count++) await (await fetch(`${url}/healthz`)).text();
 }
 
 /** Kills all child processes of a site, whether idle or grading. */

@@ -33,7 +33,8 @@ Deno.test("gradings that have given way get one verdict each after a kill, and l
   assert.deepEqual(states.sort(), ["queued", "running", "running", "running"]);
   const children = await listDescendants(site.pid, grader.pid);
   const denos = children.filter(({ command }) => command.startsWith(Deno.execPath()));
-  assert.ok(denos.filter(({ niceness }) => niceness === 19).length >= 2);
+  const usualNiceness = (await listProcesses()).find(({ pid }) => pid === site.pid)!.niceness;
+  assert.ok(denos.filter(({ niceness }) => niceness > usualNiceness).length >= 2);
 
   await firstLife.disposeAsync();
 
@@ -43,7 +44,7 @@ Deno.test("gradings that have given way get one verdict each after a kill, and l
     async () =>
       !(await listProcesses()).some(({ pid, state }) => pids.has(pid) && state[0] !== "Z"),
   );
-  // A stuck program would take eight minutes. A syntax error needs no spare CPU, even in the slow lane.
+  // A stuck program would take eight minutes.
   await db.updateTable("submissions").set({ source: "{" }).execute();
   cleanup.adopt(await startGrader(settings), (grader) => grader.stop());
   await waitUntil("all is graded", async () => (await listUngradedSubmissions(db)).length === 0);

@@ -79,6 +79,7 @@ Deno.test(`after ${FAULT_COUNT} faults, each accepted submission has its one ver
     });
     if (!hasPassed) return;
   }
+  await waitUntil("a submission is accepted", () => learners.accepted.size > 0);
   await learners.stop();
 
   const db = await openDatabase("", cluster.database.url);
@@ -90,7 +91,7 @@ Deno.test(`after ${FAULT_COUNT} faults, each accepted submission has its one ver
   const gradedIds = [...log.matchAll(/"event":"graded","submission":"(\w+)"/g)].map(([, id]) => id);
 
   cluster.assertAllRunning();
-  assert.ok(learners.accepted.size > 0 && gradedIds.length > 0);
+  assert.ok(gradedIds.length > 0);
   for (const [id, verdict] of learners.accepted) {
     const verdicts = rows.filter((row) => row.submission_id === id).map((row) => row.verdict);
     assert.deepEqual(verdicts, [verdict], id);

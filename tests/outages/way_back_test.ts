@@ -148,22 +148,21 @@ Deno.test("the way back from an upgrade restores PostgreSQL exactly, or changes 
     await Deno.writeTextFile(`${env.DATA_DIR}/${name}`, "ab".repeat(16));
   }
   const before = await dump();
+  // The manual names the replaced schema after the current second.
+  const readRestore = (second: number) => `date() { echo ${second}; }\n${read("pg_restore")}`;
 
-  for (const _round of [1, 2]) {
+  for (const round of [1, 2]) {
     await follow(read("pg_dump"), host);
     await useNewVersion(host);
     assert.notEqual(await dump(), before);
 
-    await follow(read("pg_restore"), host);
+    await follow(readRestore(round), host);
 
     assert.equal(await dump(), before);
   }
   assert.match(await dump("replaced_*"), /a → b/);
 
   await follow("truncate --size 20000 truthlab.dump", host);
-  assert.match(
-    (await runLines(`sleep 1\n${read("pg_restore")}`, host)).errors,
-    /pg_restore: error/,
-  );
+  assert.match((await runLines(readRestore(3), host)).errors, /pg_restore: error/);
   await assert.rejects(useNewVersion(host), /Cannot start: .*restore the backup again.*\n$/);
 });

@@ -1,4 +1,9 @@
-import { collectOutput, computeTaskPermissions, type TestSite } from "@/tests/server/start_site.ts";
+import {
+  collectOutput,
+  computeTaskPermissions,
+  PRIORITY_FLAGS,
+  type TestSite,
+} from "@/tests/server/start_site.ts";
 
 /** A process of `deno task grader`. */
 export interface GraderProcess extends Pick<TestSite, "pid" | "printed" | "hasEnded" | "signal"> {
@@ -15,8 +20,9 @@ export async function startGrader(
   settings: Readonly<Record<string, string>>,
 ): Promise<GraderProcess> {
   const env = { NO_COLOR: "1", DEEP_CHECK: "0", ...settings };
+  const permissions = await computeTaskPermissions("grader", env);
   const process = new Deno.Command(Deno.execPath(), {
-    args: ["run", "--no-prompt", ...await computeTaskPermissions("grader", env), "tools/grader.ts"],
+    args: ["run", "--no-prompt", ...permissions, ...PRIORITY_FLAGS, "tools/grader.ts"],
     env,
     stdin: "null",
     stdout: "piped",

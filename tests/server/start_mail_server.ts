@@ -2,6 +2,7 @@ import { Buffer } from "node:buffer";
 import { EventEmitter, once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { createSecureContext, TLSSocket } from "node:tls";
+import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { MAIL_SERVER_CERTIFICATE } from "./mail_server_certificate.ts";
 
 /** Replies of Debian's Postfix 3.7.11, as recorded. ADDRESS stands for the recipient. */
@@ -46,8 +47,6 @@ export interface MailServer {
   stop(): Promise<void>;
 }
 
-const WAIT_MS_MAX = 120_000;
-
 /** @param scheme with "smtps", connections start with TLS. */
 export async function startMailServer(scheme: "smtp" | "smtps" = "smtp"): Promise<MailServer> {
   const events = new EventEmitter();
@@ -65,7 +64,7 @@ export async function startMailServer(scheme: "smtp" | "smtps" = "smtp"): Promis
     offersTls: true,
     replies: { greeting: () => "greeting", recipient: () => "recipient", message: () => "queued" },
     async waitForMail(count) {
-      const signal = AbortSignal.timeout(WAIT_MS_MAX);
+      const signal = AbortSignal.timeout(PATIENCE_MS);
       while (server.received.length < count) await once(events, "mail", { signal });
     },
     async stop() {

@@ -23,6 +23,11 @@ export interface TestSite {
 /** The deep check would take a core from other tests, and change pages while a test reads them. */
 const DEFAULT_SETTINGS = { PORT: "0", HOST: "127.0.0.1", NO_COLOR: "1", DEEP_CHECK: "0" };
 
+/** Flags for Deno. Benchmarks start sites too, and must measure them with their real priorities. */
+export const PRIORITY_FLAGS: readonly string[] = Deno.mainModule.endsWith("_test.ts")
+  ? ["--preload=./tests/support/raise_child_priority.ts"]
+  : [];
+
 /** A command with its own arguments, to which the command that it runs is appended. */
 export type CommandWrapper = readonly [string, ...string[]];
 
@@ -44,7 +49,7 @@ export async function startSite(
   );
   const [command, ...args] = [...wrapper ?? [], deno, "run", "--no-prompt", ...permissions];
   const process = new Deno.Command(command, {
-    args: [...args, locateProgram("start")],
+    args: [...args, ...PRIORITY_FLAGS, locateProgram("start")],
     env,
     stdin: "null",
     stdout: "piped",

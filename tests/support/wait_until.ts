@@ -14,8 +14,9 @@ const POLL_MS = 25;
 export async function waitUntil<T>(
   what: string,
   probe: () => T | Promise<T>,
+  patienceMs = PATIENCE_MS,
 ): Promise<Exclude<T, false | null | undefined>> {
-  const endMs = performance.now() + PATIENCE_MS;
+  const endMs = performance.now() + patienceMs;
   do {
     const value = await probe();
     if (value !== false && value !== null && value !== undefined) {
@@ -23,5 +24,5 @@ export async function waitUntil<T>(
     }
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   } while (performance.now() < endMs);
-  throw new Error(`Waited in vain until ${what}, for ${PATIENCE_MS / 1_000} seconds`);
+  throw new Error(`Waited in vain until ${what}, for ${patienceMs / 1_000} seconds`);
 }

@@ -183,6 +183,30 @@ Deno.test("no test is marked as the only one to run", async () => {
   assert.deepEqual(only, []);
 });
 
+/** Matches a pause. A timer without a delay only yields to other tasks. */
+const SLEEP =
+  /waitForTimeout|networkidle|\bdelay: \d|timers\/promises|setTimeout\((?:resolve|next|done), /;
+const FILES_WITH_PAUSES = [
+  // These set the pace of polls and of simulated traffic.
+  "tests/support/wait_until.ts",
+  "tests/outages/start_learners.ts",
+  // These contain the pattern only as text.
+  "tests/tidy/style_test.ts",
+  "languages/typescript/runtime/create_refusal_error_test.ts",
+];
+
+Deno.test("no test sleeps, or waits for an idle network", async () => {
+  const sleeps = await findComplaints((path, source) =>
+    !/^tests\/|_test\.tsx?$/.test(path) || FILES_WITH_PAUSES.includes(path) ? [] : linesWith(
+      source,
+      SLEEP,
+      (line) => `${path}:${line}: wait for an event, use waitUntil(), or fake the clock`,
+    )
+  );
+
+  assert.deepEqual(sleeps, []);
+});
+
 Deno.test("no task asks for all permissions", async () => {
   const { tasks } = JSON.parse(await Deno.readTextFile("deno.json"));
   const commands = Object.entries(tasks as Record<string, { command: string }>);

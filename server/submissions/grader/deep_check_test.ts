@@ -14,7 +14,12 @@ const RIGHT = Deno.readTextFileSync(`solutions/${SLUG}/solution.ts`);
 const WRONG = await readMutant(SLUG, "merge_adds");
 
 async function withGrader(body: (grader: Grader) => Promise<void>): Promise<void> {
-  const grader = await openGrader({ root: ROOT, slugs: [SLUG], workerCount: 1 });
+  const grader = await openGrader({
+    root: ROOT,
+    slugs: [SLUG],
+    workerCount: 1,
+    backgroundNiceness: 0,
+  });
   await body(grader).finally(() => grader.close());
 }
 

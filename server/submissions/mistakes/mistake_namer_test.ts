@@ -13,7 +13,9 @@ import { readMutants } from "./read_mutants.ts";
 
 const KV = "raft-kv";
 
-const grader = await openGrader({ root: ROOT });
+/** At the lowest priority, naming would wait for an idle machine. */
+const OPTIONS = { root: ROOT, backgroundNiceness: 0 };
+const grader = await openGrader(OPTIONS);
 Deno.test.afterAll(() => grader.close());
 
 function edit(path: string, ...edits: Edit[]): string {
@@ -78,16 +80,19 @@ Deno.test({
   name: "naming runs with the lowest priority",
   ignore: !(await detectOsSandbox()).hasLimits,
   async fn() {
+    const usual = await openGrader({ root: ROOT, slugs: [KV] });
     const { Command } = Deno;
     const commands: string[] = [];
     Deno.Command = class extends Command {
       constructor(command: string | URL, options?: Deno.CommandOptions) {
-        super(command, options);
+        // Only the command line matters, so nothing has to run at that priority.
+        super(command, { ...options, args: ["false"] });
         commands.push(options?.args?.join(" ") ?? "");
       }
     };
 
-    await grader.nameMistake(KV, "").finally(() => Deno.Command = Command);
+    await assert.rejects(usual.nameMistake(KV, "").finally(() => Deno.Command = Command));
+    await usual.close();
 
     assert.deepEqual(commands.map((command) => command.includes(" nice -n 19 ")), [true]);
   },
@@ -95,7 +100,7 @@ Deno.test({
 
 Deno.test("naming gives way when the last worker begins to grade, and goes on afterward", async () => {
   const slug = "gcounter";
-  const single = await openGrader({ root: ROOT, slugs: [slug], workerCount: 1 });
+  const single = await openGrader({ ...OPTIONS, slugs: [slug], workerCount: 1 });
   const source = (await readMutants(ROOT, slug, {})).get("merge_adds")!;
   try {
     const running = assert.rejects(single.nameMistake(slug, source), { kind: "abandoned" });
@@ -112,7 +117,7 @@ Deno.test("naming gives way when the last worker begins to grade, and goes on af
 });
 
 Deno.test("a closed grader aborts the naming", async () => {
-  const closed = await openGrader({ root: ROOT, slugs: [KV] });
+  const closed = await openGrader({ ...OPTIONS, slugs: [KV] });
   await closed.close();
 
   await assert.rejects(closed.nameMistake(KV, ""), GradingAbortedError);

@@ -4,12 +4,12 @@ import { DebouncedPoller } from "./debounced_poller.ts";
 const POLL_ONLY = {
   onError: (error: unknown) => assert.fail(String(error)),
   pollMs: 3_600_000,
-  debounceMs: 1,
+  debounceMs: 0,
 };
 
-/** Resolves after all timers that were set earlier with the same or a shorter delay. */
+/** Resolves after all timers that were set earlier without a delay. */
 function afterTimers(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, POLL_ONLY.debounceMs));
+  return new Promise((resolve) => setTimeout(resolve));
 }
 
 /** Returns a poll function whose calls the test completes. */

@@ -7,10 +7,24 @@ const LOW_WINDOW = { viewport: { width: 1280, height: 200 } };
 
 const chapter = await openChapter();
 
+/** Marks each element once the page has learned whether it is near the window. */
+function markObservedElements(): void {
+  globalThis.IntersectionObserver = class extends IntersectionObserver {
+    constructor(report: IntersectionObserverCallback, options?: IntersectionObserverInit) {
+      super((entries, observer) => {
+        report(entries, observer);
+        for (const { target } of entries) target.setAttribute("data-observed", "");
+      }, options);
+    }
+  };
+}
+
 Deno.test("the script of a figure or an exercise loads only when it is nearly in view", () =>
   chapter.on("/healthz", async (page) => {
     const scripts = collectScripts(page);
-    await page.goto(`${chapter.url}/chapter/vector-clocks`, { waitUntil: "networkidle" });
+    await page.addInitScript(markObservedElements);
+    await page.goto(`${chapter.url}/chapter/vector-clocks`);
+    await page.locator("figure[data-observed], [data-observed] figure").first().waitFor();
     assert.equal(scripts.some(isFigureScript), false);
     const figure = page.locator("figure[data-live]").first();
     assert.equal(await figure.getAttribute("data-live"), "false");

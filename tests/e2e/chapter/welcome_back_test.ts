@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { shouldAskQuestions } from "@/islands/chapter/visits.ts";
 import { assertPartAccessible } from "../visit.ts";
 import { openChapter } from "./open_chapter.ts";
 
@@ -50,7 +51,7 @@ Deno.test("after eight days, three questions from before are asked until they ar
 
     await reviewQuestions.getByRole("button", { name: "Skip questions" }).press("Enter");
     await page.locator("p:focus", { hasText: "Skipped." }).waitFor();
-    await page.reload({ waitUntil: "networkidle" });
-    await page.getByText("left in the core").waitFor();
-    assert.equal(await reviewQuestions.count(), 0);
+    // The next page decides from this whether it asks.
+    const stored = await page.evaluate(() => localStorage.getItem("truthlab:progress"));
+    assert.equal(shouldAskQuestions(JSON.parse(stored!), undefined), false);
   }));

@@ -57,6 +57,14 @@ async function checkErrors(page: Page): Promise<void> {
   await problems.waitFor({ state: "detached" });
 }
 
+/** Advances the page's clock. A new list ignores keys, so that nobody accepts it by accident. */
+async function skipCompletionDelay(page: Page): Promise<void> {
+  await page.evaluate(() => {
+    const { now } = Date;
+    Date.now = () => now() + 1_000;
+  });
+}
+
 /** Names from the exercise's types are described and completed. */
 async function checkCompletion(page: Page): Promise<void> {
   await editor(page).press("Control+Home");
@@ -71,6 +79,7 @@ async function checkCompletion(page: Page): Promise<void> {
   await list.getByRole("option", { name: /setTimer/ }).waitFor();
   await page.getByText(/Calls `onTimer/).waitFor();
   await assertPartAccessible(page, "#code");
+  await skipCompletionDelay(page);
   await page.keyboard.press("Enter");
   await page.locator(".cm-activeLine", { hasText: "context.setTimer" }).waitFor();
 }
@@ -84,8 +93,7 @@ async function checkKeys(page: Page): Promise<void> {
   };
   await typeAtEnd("\nexport const use = (context: Context) => context.setT");
   await page.getByRole("listbox").getByRole("option", { name: /setTimer/ }).waitFor();
-  // The list ignores keys at first, so that nobody accepts a suggestion by accident.
-  await page.waitForTimeout(200);
+  await skipCompletionDelay(page);
   await page.keyboard.press("Tab");
   const line = page.locator(".cm-activeLine", { hasText: "context.setTimer" });
   await line.waitFor();
@@ -263,10 +271,13 @@ Deno.test("an exercise's page loads little script before its editor, and no form
   const { page, close } = await visit(site.browser);
   try {
     await page.route(/code_editor/, (route) => route.abort());
-    await page.goto(`${site.url}/exercises/${SLUG}`, { waitUntil: "networkidle" });
+    await Promise.all([
+      page.waitForRequest(/code_editor/),
+      page.goto(`${site.url}/exercises/${SLUG}`),
+    ]);
     const before = total((await scriptsOf(page)).values());
     await page.unroute(/code_editor/);
-    await page.goto(`${site.url}/exercises/${SLUG}`, { waitUntil: "networkidle" });
+    await page.goto(`${site.url}/exercises/${SLUG}`);
     await editor(page).waitFor();
     const scripts = await scriptsOf(page);
 
