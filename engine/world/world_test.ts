@@ -21,8 +21,13 @@ import { NODES_MAX, World } from "./world.ts";
 /** Sends its tick count to its neighbor every 10 ms, and records what it receives. */
 class Talker implements Node {
   ticks = 0;
-  heard: { from: NodeId; message: Data; atMs: number }[] = [];
+  /** Private, so that the recorder does not compare this long list after every step. */
+  readonly #heard: { from: NodeId; message: Data; atMs: number }[] = [];
   constructor(readonly context: Context) {}
+
+  get heard() {
+    return this.#heard;
+  }
 
   onStart(): void {
     this.context.setTimer("tick", 10);

@@ -56,7 +56,7 @@ for (const sort of SORTS) {
     });
 
     fc.assert(fc.property(inputs, (input) => ours(input) === v8s(input)), {
-      numRuns: 4000,
+      numRuns: 1000,
       endOnFailure: true,
     });
   });

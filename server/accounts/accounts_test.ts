@@ -4,6 +4,7 @@ import { scryptSync } from "node:crypto";
 import { findLearner } from "@/server/learners/learners.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
 import { type AccountService, createAccountService } from "./accounts.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
@@ -13,6 +14,7 @@ const IDENTITY = { issuer: "https://id.example", subject: "1", name: "Grace" };
 
 async function inDatabase(body: (db: Database, accounts: AccountService) => Promise<void>) {
   const now = () => 0;
+  using _hashes = cheapenPasswordHashes();
   await withDatabase((db, { dataDir }) =>
     body(db, createAccountService(db, createRateLimiter({ db, dataDir, now }), now))
   );

@@ -1,8 +1,6 @@
 import { Buffer } from "node:buffer";
-import { randomBytes, scrypt, type ScryptOptions, timingSafeEqual } from "node:crypto";
+import crypto, { randomBytes, type ScryptOptions, timingSafeEqual } from "node:crypto";
 import { promisify } from "node:util";
-
-const scryptAsync = promisify<string, Uint8Array, number, ScryptOptions, Uint8Array>(scrypt);
 
 /** Cost of one guess: 32 MiB and three rounds (OWASP, Password Storage Cheat Sheet, scrypt). */
 const SCRYPT_COST = { N: 2 ** 15, r: 8, p: 3 } as const;
@@ -59,7 +57,9 @@ async function computeKey(
   try {
     // Normalize, since the same characters can be encoded in several ways: RFC 8265, section 4.2.
     const text = password.normalize("NFC");
-    return await scryptAsync(text, salt, length, { ...cost, maxmem: 256 * cost.N * cost.r });
+    // Looked up for each hash, since tests replace it with a cheaper one.
+    const scrypt = promisify<string, Uint8Array, number, ScryptOptions, Uint8Array>(crypto.scrypt);
+    return await scrypt(text, salt, length, { ...cost, maxmem: 256 * cost.N * cost.r });
   } finally {
     // Start the next waiting hash. If there is none, one hash fewer is running.
     const startNext = waitingStarts.shift();

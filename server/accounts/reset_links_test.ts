@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
 import { findAccountByEmail } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { insertSession } from "./session_queries.ts";
@@ -30,6 +31,7 @@ async function createAccount(db: Database, id: string, role: Role = "learner"): 
 }
 
 async function withLink(body: (context: LinkTest) => Promise<void>): Promise<void> {
+  using _hashes = cheapenPasswordHashes();
   await withDatabase(async (db) => {
     const clock = { ms: START_MS };
     const links = createResetLinkService(db, () => clock.ms);

@@ -12,6 +12,7 @@ import { createSessionService, type SessionService } from "@/server/accounts/ses
 import { createTicketService } from "@/server/http/tickets.ts";
 import { readRoster } from "@/server/classes/roster/read_roster.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
+import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
 import { createTestStorage } from "../support/storage/test_storage.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { GradingService, Submission } from "@/server/submissions/grading_service.ts";
@@ -130,6 +131,7 @@ export interface FakeSite {
  * site, without a socket.
  */
 export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Promise<void> {
+  using _hashes = cheapenPasswordHashes();
   const scratch = await createTestStorage();
   const { dataDir, url } = scratch;
   const db = await openDatabase(dataDir, url);

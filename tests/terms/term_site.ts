@@ -12,6 +12,7 @@ import type { Services } from "@/server/site/state.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import type { NewVerdict } from "@/server/submissions/queue/queue.ts";
 import type { JobQueue } from "@/server/submissions/queue/queues.ts";
+import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
 import { type Result, type Slug, SLUGS } from "./model.ts";
 
 export const SITE_URL = "https://truthlab.test";
@@ -53,6 +54,7 @@ export async function openTermSite(): Promise<TermSite> {
   const services = { ...opened, grading: await withFixedExercises(grading), log: logErrors };
   const tables = await db.introspection.getTables();
   const handler = createApp(services).handler();
+  const hashes = cheapenPasswordHashes();
   const realFetch = fetch;
   let lastRequest: Request;
   return {
@@ -72,6 +74,7 @@ export async function openTermSite(): Promise<TermSite> {
     },
     async [Symbol.asyncDispose]() {
       globalThis.fetch = realFetch;
+      hashes[Symbol.dispose]();
       await grading.close();
       await db.destroy();
       await Deno.remove(dataDir, { recursive: true });

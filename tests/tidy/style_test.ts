@@ -33,9 +33,11 @@ function linesWith(
 
 Deno.test(`functions stay under ${LINES_MAX} lines`, async () => {
   const tooLong = await findComplaints((path, source) =>
-    measureFunctions(source).flatMap(({ name, line, lines }) =>
-      lines < LINES_MAX ? [] : [`${path}:${line}: ${name} has ${lines} lines: split it`]
-    )
+    source.split("\n").length < LINES_MAX
+      ? []
+      : measureFunctions(source).flatMap(({ name, line, lines }) =>
+        lines < LINES_MAX ? [] : [`${path}:${line}: ${name} has ${lines} lines: split it`]
+      )
   );
 
   assert.deepEqual(tooLong, []);
