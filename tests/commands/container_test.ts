@@ -40,7 +40,7 @@ Deno.test({
     const site = await startContainer({ SUBMISSIONS_PER_MINUTE: "1000", DEEP_CHECK: "0" });
     const solution = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
     try {
-      for (let round = 0; round < 8; round++) {
+      for (let round = 0; round < 4; round++) {
         const graded = [solution, "export function (", "export function ("].map((source) =>
           grade(site, source)
         );

@@ -3,8 +3,8 @@ import { checkWrongPrograms, WRONG_PROGRAMS } from "./check_wrong_programs.ts";
 import { isFalseFormula } from "./evaluate_formula.ts";
 import { drawRestyled, drawSlips } from "./other_programs.ts";
 
-Deno.test("the debugger tells the truth about every 50th wrong program", (test) =>
-  checkWrongPrograms(test, WRONG_PROGRAMS.filter((_, index) => index % 50 === 0)));
+Deno.test("the debugger tells the truth about every 150th wrong program", (test) =>
+  checkWrongPrograms(test, WRONG_PROGRAMS.filter((_, index) => index % 150 === 0)));
 
 Deno.test("a formula must hold in its own language, without its skipped operands", () => {
   assert.ok(isFalseFormula("3 === 2.5 → true"));

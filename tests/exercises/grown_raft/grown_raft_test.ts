@@ -1,25 +1,12 @@
-import { listFailures, readStages, runInStages } from "../stages/run_in_stages.ts";
+import { runInStages } from "../stages/run_in_stages.ts";
 import assert from "node:assert/strict";
-import { LANGUAGES } from "@/languages/languages.ts";
 import { applyEdits } from "@/lib/apply_edits.ts";
+import { defineGrowthTests } from "./check_growth.ts";
 import { growRaft, RAFT_PARTS } from "./grow_raft.ts";
 
-for (const { name: language } of LANGUAGES) {
-  for (const slug of RAFT_PARTS) {
-    Deno.test(`${slug} in ${language}: a growing program passes exactly the stages that it has written`, async () => {
-      // The election has already saved the term and the vote.
-      const first = slug === "raft-persistence" ? 2 : 0;
-      for (let stage = first; stage <= readStages(slug).length; stage++) {
-        const source = growRaft(language, slug, stage);
-
-        const result = await runInStages(slug, { source, language, current: Math.max(1, stage) });
-
-        assert.equal(result.passedCount, stage, `stage ${stage}: ${listFailures(result.checks)}`);
-        assert.equal(result.warnings, undefined);
-      }
-    });
-  }
-}
+defineGrowthTests("typescript", RAFT_PARTS);
+// The later parts take long in Python: see later_parts_test.ts.
+defineGrowthTests("python", RAFT_PARTS.slice(0, 1));
 
 /** Our starters get these right, so the walkthroughs do not cover them. */
 const SLIPS = [

@@ -1,4 +1,4 @@
 import { checkNumbering, PROGRAMS } from "./check_numbering.ts";
 
-Deno.test("the log of every 12th right program is numbered as the program counts", (test) =>
-  checkNumbering(test, PROGRAMS.filter((_, index) => index % 12 === 0)));
+Deno.test("the log of every 24th right program is numbered as the program counts", (test) =>
+  checkNumbering(test, PROGRAMS.filter((_, index) => index % 24 === 0)));

@@ -6,6 +6,7 @@ await defineStyleTests("typescript", {
   wrong: 80,
   searched: [
     "raft-election answers_then_saves",
+    "raft-election request_ids_repeat",
     "raft-persistence cuts_length_last",
     "raft-persistence never_saves_candidacy",
     "raft-persistence recovery_saves_entry_by_entry",

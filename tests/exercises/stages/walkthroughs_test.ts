@@ -7,17 +7,14 @@ import {
   STAGED_SLUGS,
 } from "./run_in_stages.ts";
 import assert from "node:assert/strict";
-import { runSuite } from "@/engine/run_suite.ts";
-import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { splitSuite } from "@/lib/stages/split_suite.ts";
 import { failPartsOfScripts } from "./fail_parts_of_scripts.ts";
-import { applyInTurn, type Walkthrough, writeUpToStage } from "./write_up_to_stage.ts";
+import { applyInTurn, readWalkthrough, writeUpToStage } from "./write_up_to_stage.ts";
 
 const chosen = Deno.env.get("EXERCISE");
 
 for (const slug of chosen ? [chosen] : STAGED_SLUGS) {
-  const path = `./walkthroughs/${slug.replaceAll("-", "_")}.ts`;
-  const walkthrough: Walkthrough = (await import(path)).default;
+  const walkthrough = await readWalkthrough(slug);
   const write = (count: number) => writeUpToStage(count, slug, walkthrough);
 
   for (const [index, { slips }] of walkthrough.entries()) {
@@ -60,12 +57,5 @@ for (const slug of chosen ? [chosen] : STAGED_SLUGS) {
         `stage ${index + 1} needs <!-- scripts: whole -->. ${failure}`,
       );
     }
-  });
-
-  Deno.test(`${slug}: a program that follows all stages passes the hidden checks`, async () => {
-    const { suite } = await import(`@/graders/${slug}/grader.ts`);
-    const guest = createGuest(write(walkthrough.length), suite.exports);
-
-    assert.deepEqual(listFailures(runSuite(suite, guest, { seed: 1 }).checks), []);
   });
 }

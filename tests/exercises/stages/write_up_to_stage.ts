@@ -10,6 +10,10 @@ export type Walkthrough = readonly {
   readonly slips: Readonly<Record<string, Edit | readonly Edit[] | undefined>>;
 }[];
 
+export async function readWalkthrough(slug: string): Promise<Walkthrough> {
+  return (await import(`./walkthroughs/${slug.replaceAll("-", "_")}.ts`)).default;
+}
+
 /** Returns an exercise's starter with the first `count` stages written. */
 export function writeUpToStage(
   count: number,

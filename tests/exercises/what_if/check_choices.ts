@@ -14,21 +14,24 @@ const SEED = 1;
 /** Number of steps of each run at which a reader chooses something else. */
 const BRANCHES = 3;
 
-for (const slug of SLUGS) {
-  Deno.test(`What if offers nothing that makes a correct program fail: ${slug}`, async () => {
-    const { suite }: { suite: Suite } = await import(`@/exercises/${slug}/examples.ts`);
-    const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
-    const guest = createGuest(source, suite.exports);
-    const stats = { schedules: 0, events: 0, states: 0 };
+/** Defines one test for each exercise, which tries the choices in its first public scripts. */
+export function defineChoiceTests(scope: string, scriptsMax: number): void {
+  for (const slug of SLUGS) {
+    Deno.test(`no choice of What if makes a correct program fail in ${scope} of ${slug}`, async () => {
+      const { suite }: { suite: Suite } = await import(`@/exercises/${slug}/examples.ts`);
+      const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
+      const guest = createGuest(source, suite.exports);
+      const stats = { schedules: 0, events: 0, states: 0 };
 
-    const plans = new Set(suite.checks.flatMap((check) => check.plans).filter(isScripted));
-    for (const plan of plans) {
-      const { name: check } = suite.checks.find((each) => each.plans.includes(plan))!;
-      const schedule = plan.record({ guest, seed: SEED, slug, stats });
-      const claim = { check, plan: plan.name, seed: SEED, schedule };
-      assert.deepEqual(listBrokenBranches({ suite, guest, seed: SEED, claim }), []);
-    }
-  });
+      const plans = new Set(suite.checks.flatMap((check) => check.plans).filter(isScripted));
+      for (const plan of plans.values().take(scriptsMax)) {
+        const { name: check } = suite.checks.find((each) => each.plans.includes(plan))!;
+        const schedule = plan.record({ guest, seed: SEED, slug, stats });
+        const claim = { check, plan: plan.name, seed: SEED, schedule };
+        assert.deepEqual(listBrokenBranches({ suite, guest, seed: SEED, claim }), []);
+      }
+    });
+  }
 }
 
 function isScripted(plan: Plan): plan is ScriptedPlan {

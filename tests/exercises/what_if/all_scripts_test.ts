@@ -1,0 +1,3 @@
+import { defineChoiceTests } from "./check_choices.ts";
+
+defineChoiceTests("every script", Infinity);
