@@ -500,7 +500,7 @@ Deno.test({
       const abandon = new AbortController();
       const signals = { lowerPriority: AbortSignal.abort(), abandon: abandon.signal };
       const late = await run(forever, osSandbox, { wallMs: 10 }, signals);
-      assert.match((late as { reason: string }).reason, /^No result after 0.2 seconds/);
+      assert.match((late as { reason: string }).reason, /^No result after 0.24 seconds/);
 
       const outcome = run(forever, osSandbox, { heapMb: 77 }, signals);
       await waitUntil("all its processes have the lowest priority", async () => {

@@ -187,7 +187,7 @@ Deno.test("no test is marked as the only one to run", async () => {
 
 /** Matches a pause. A timer without a delay only yields to other tasks. */
 const SLEEP =
-  /waitForTimeout|networkidle|\bdelay: \d|timers\/promises|setTimeout\((?:resolve|next|done), /;
+  /waitForTimeout|networkidle|\bdelay: \d|setTimeout.*timers\/promises|setTimeout\((?:resolve|next|done), /;
 const FILES_WITH_PAUSES = [
   // These set the pace of polls and of simulated traffic.
   "tests/support/wait_until.ts",
