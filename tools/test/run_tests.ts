@@ -32,7 +32,8 @@ const BUILD_STEP: Step = { name: "build", args: ["task", "--quiet", "build"], re
 export async function runTests(runs: readonly TestRun[]): Promise<TestCounts> {
   const files = runs.map(({ file }) => file);
   // Groups with a site always need it, which saves bundling their tests.
-  const hasBuild = runs.some(({ group }) => group.sharesResources) || needsBuild(files);
+  const hasBuild = runs.some(({ group, isRepeat }) => group.sharesResources && !isRepeat) ||
+    needsBuild(files);
   if (hasBuild) {
     const build = await runStep(BUILD_STEP);
     if (build.failed > 0) return build;
