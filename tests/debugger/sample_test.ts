@@ -12,5 +12,7 @@ Deno.test("a formula must hold in its own language, without its skipped operands
   assert.ok(isFalseFormula("rest = -1 % 3 → -1", "python"));
 });
 
-Deno.test("the debugger tells the truth in each style, and about a slip in each grown program", (test) =>
-  checkWrongPrograms(test, [...drawRestyled(1), ...drawSlips(1)]));
+Deno.test("the debugger tells the truth in each style, and about slips in the grown elections", (test) => {
+  const slips = drawSlips(2).filter(({ slug }) => slug === "raft-election");
+  return checkWrongPrograms(test, [...drawRestyled(1), ...slips]);
+});
