@@ -156,7 +156,7 @@ export function listKeys({ path, keys }: Pick<Change, "path" | "keys">): readonl
 
 /** Undefined stands for a field that does not exist. */
 function listChanges(before: Json | undefined, after: Json | undefined, keys: string[]): Change[] {
-  if (before === after) return [];
+  if (isSame(before, after)) return [];
   const isList = Array.isArray(after);
   if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== isList) {
     return [createChange(before, after, keys)];
@@ -173,6 +173,19 @@ function listChanges(before: Json | undefined, after: Json | undefined, keys: st
   // A field of a node may be the learner's object, whose own fields must keep their paths.
   const isShorterAsOne = changes.length > PARTS_MAX && keys.length > (isList ? 0 : 1);
   return isShorterAsOne ? [createChange(before, after, keys)] : changes;
+}
+
+/** Most of a state stays the same in a step, and this is much cheaper than listing its parts. */
+function isSame(one: Json | undefined, other: Json | undefined): boolean {
+  if (!isContainer(one) || !isContainer(other)) return one === other;
+  if (Array.isArray(one) && Array.isArray(other)) {
+    return one.length === other.length && one.every((item, index) => isSame(item, other[index]));
+  }
+  if (Array.isArray(one) || Array.isArray(other)) return false;
+  const [fields, otherFields] = [one, other] as Record<string, Json>[];
+  const keys = Object.keys(fields);
+  return keys.length === Object.keys(otherFields).length &&
+    keys.every((key) => Object.hasOwn(otherFields, key) && isSame(fields[key], otherFields[key]));
 }
 
 function createChange(before: Json | undefined, after: Json | undefined, keys: string[]): Change {
