@@ -483,7 +483,7 @@ function listKeys({ path, keys }) {
   return keys ?? path.split(".");
 }
 function listChanges(before, after, keys) {
-  if (before === after) return [];
+  if (isSame(before, after)) return [];
   const isList = Array.isArray(after);
   if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== isList) {
     return [createChange(before, after, keys)];
@@ -496,6 +496,16 @@ function listChanges(before, after, keys) {
   const changes = [.../* @__PURE__ */ new Set([CUT, ...oldParts.keys(), ...newParts.keys()])].filter((key) => !isList || key === CUT || Number(key) >= firstIndex).flatMap((key) => listChanges(oldParts.get(key), newParts.get(key), [...keys, key]));
   const isShorterAsOne = changes.length > PARTS_MAX && keys.length > (isList ? 0 : 1);
   return isShorterAsOne ? [createChange(before, after, keys)] : changes;
+}
+function isSame(one, other) {
+  if (!isContainer(one) || !isContainer(other)) return one === other;
+  if (Array.isArray(one) && Array.isArray(other)) {
+    return one.length === other.length && one.every((item, index) => isSame(item, other[index]));
+  }
+  if (Array.isArray(one) || Array.isArray(other)) return false;
+  const [fields, otherFields] = [one, other];
+  const keys = Object.keys(fields);
+  return keys.length === Object.keys(otherFields).length && keys.every((key) => Object.hasOwn(otherFields, key) && isSame(fields[key], otherFields[key]));
 }
 function createChange(before, after, keys) {
   const isNullItem = after === null && /^\d+$/.test(keys.at(-1) ?? "");
@@ -3080,7 +3090,10 @@ function nameNode(trace, id) {
 function findRole({ roles }, id) {
   return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
 }
-function joinNames(names, conjunction = "and") {
+function nameAnyOf(names) {
+  return joinWith("or", names);
+}
+function joinWith(conjunction, names) {
   return names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} ${conjunction} ${names.at(-1)}`;
 }
 
@@ -3498,10 +3511,10 @@ function createActionKey(action) {
 
 // engine/counterexamples/replay_failure.ts
 function countEventsToShow({ steps, otherSteps = [], awaited }, { step }) {
-  const named2 = [...steps, ...otherSteps, awaited?.sinceStep ?? 0].filter(
+  const named = [...steps, ...otherSteps, awaited?.sinceStep ?? 0].filter(
     (each) => each <= EVENTS_MAX
   );
-  return Math.max(steps.at(-1) ?? step, ...named2, EVENTS_SHOWN);
+  return Math.max(steps.at(-1) ?? step, ...named, EVENTS_SHOWN);
 }
 function replayFailure(options) {
   const run = replayWithEvents(options, EVENTS_SHOWN);
@@ -3534,8 +3547,8 @@ function untangleRounds(failing) {
       const rounds = listRounds(entries.slice(start, -keptCount));
       const middle = makesAlike ? repeatUsualRounds(rounds, lastCause, firstFreeNumber) : rounds.flat();
       const candidate = [...entries.slice(0, start), ...middle, ...entries.slice(-keptCount)];
-      const isSame3 = candidate.length === entries.length && candidate.every((entry, place) => entry === entries[place]);
-      if (isSame3 || failing.tryEntries(candidate)) return;
+      const isSame4 = candidate.length === entries.length && candidate.every((entry, place) => entry === entries[place]);
+      if (isSame4 || failing.tryEntries(candidate)) return;
     }
   }
 }
@@ -3955,19 +3968,19 @@ function createUncopyableError(problem) {
   );
 }
 function describeDifference(events, others) {
-  const index = events.findIndex((event2, index2) => !isSame(event2, others[index2]));
+  const index = events.findIndex((event2, index2) => !isSame2(event2, others[index2]));
   const [event, other] = [events[index], others[index]];
   if (event === void 0 || other === void 0) return;
   if (event.node !== other.node || event.message !== other.message) return;
-  if (!isSame(event.payload, other.payload)) {
+  if (!isSame2(event.payload, other.payload)) {
     return event.from && `${event.from} sends different messages`;
   }
   const change = [...event.changes, ...other.changes].find(
-    (change2) => ![event, other].every(({ changes }) => changes.some((each) => isSame(each, change2)))
+    (change2) => ![event, other].every(({ changes }) => changes.some((each) => isSame2(each, change2)))
   );
   return change === void 0 ? `${event.node} acts differently` : `${event.node}.${change.path} differs`;
 }
-function isSame(one, other) {
+function isSame2(one, other) {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
@@ -4558,8 +4571,8 @@ function registerModel(initial = null) {
     initial,
     apply: applyToCell,
     allows(state, input, output) {
-      if (input.kind === "read") return isSame2(state, output);
-      return input.kind !== "cas" || isSame2(state, input.from) === (output === true);
+      if (input.kind === "read") return isSame3(state, output);
+      return input.kind !== "cas" || isSame3(state, input.from) === (output === true);
     },
     keyOf: canonicalText,
     isRead: (input) => input.kind === "read",
@@ -4582,7 +4595,7 @@ function applyToCell(state, input) {
       return appendToCell(state, input);
     case "cas":
       if (!("from" in input && "to" in input)) break;
-      return isSame2(state, input.from) ? input.to : state;
+      return isSame3(state, input.from) ? input.to : state;
   }
   throw new UnknownOperationError(
     input,
@@ -4611,10 +4624,10 @@ function canAffectResults(input, others) {
   if (input.kind === "read") return false;
   if (input.kind !== "write") return true;
   return others.some(
-    ({ input: other, output }) => other.kind === "read" ? isSame2(output, input.value) : other.kind === "cas" || other.kind === "append"
+    ({ input: other, output }) => other.kind === "read" ? isSame3(output, input.value) : other.kind === "cas" || other.kind === "append"
   );
 }
-function isSame2(one, other) {
+function isSame3(one, other) {
   return one === other || typeof one === "object" && typeof other === "object" && one !== null && other !== null && canonicalText(one) === canonicalText(other);
 }
 
@@ -5736,8 +5749,8 @@ var ReorderedStates = class {
     }
   }
   #test(state, value, input) {
-    const { isSame: isSame3, reader } = this.#options;
-    if (!isSame3(state, value, input)) throw new OrderReadError(reader);
+    const { isSame: isSame4, reader } = this.#options;
+    if (!isSame4(state, value, input)) throw new OrderReadError(reader);
   }
 };
 
@@ -6148,9 +6161,9 @@ var LocalStore = class {
   #selfTest(local, inputId, transition) {
     const process = this.#options.processes[local.node];
     const exceptionMessage = this.#replay({ before: local, inputId });
-    const isSame3 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && this.#encodeForTest(process.node) === this.#encodeForTest(transition.to.object);
+    const isSame4 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && this.#encodeForTest(process.node) === this.#encodeForTest(transition.to.object);
     process.effects = [];
-    if (isSame3) return;
+    if (isSame4) return;
     const { kind } = this.#inputs[inputId];
     throw new HiddenStateError(`A ${kind} did different things to equal states`);
   }
@@ -6665,8 +6678,8 @@ var MonitorStates = class {
       violations.push({ monitor, violation: result });
       return FAILED;
     });
-    const isSame3 = next.every((state, monitor) => state === states[monitor]);
-    const step = { next: isSame3 ? id : this.#intern(next), violations };
+    const isSame4 = next.every((state, monitor) => state === states[monitor]);
+    const step = { next: isSame4 ? id : this.#intern(next), violations };
     steps.set(batch.id, step);
     return step;
   }
@@ -8041,7 +8054,7 @@ function findFailure(protocol) {
   const failure = checkStart(protocol) ?? (protocol.settings.random.runs > 0 ? runAtRandom(protocol) : searchStates(protocol) ?? confirmSearch(protocol));
   const { results } = sampleRuns(protocol, true);
   const { events } = sampleRuns(protocol, false);
-  if (isSame(results, before.results) && isSame(events, before.events)) return failure;
+  if (isSame2(results, before.results) && isSame2(events, before.events)) return failure;
   throw createHiddenStateError(void 0, describeDifference(before.events, events));
 }
 function checkStart(protocol) {
@@ -9037,7 +9050,7 @@ function findLastNews(events) {
 }
 function listLanes(counterexample, namedNodes) {
   const { trace, stall } = counterexample;
-  const named2 = [
+  const named = [
     ...namedNodes,
     ...stall?.nodes.map(({ node }) => node) ?? [],
     ...stall?.exchanges?.flatMap(({ from, to }) => [from, ...to]) ?? [],
@@ -9047,7 +9060,7 @@ function listLanes(counterexample, namedNodes) {
     (node) => trace.events.some((event) => eventInvolvesNode(event, node))
   );
   return trace.nodes.filter(
-    (node) => involved.length === 0 || involved.includes(node) || named2.includes(node)
+    (node) => involved.length === 0 || involved.includes(node) || named.includes(node)
   );
 }
 function eventInvolvesNode({ node, from, message }, other) {
@@ -12294,10 +12307,10 @@ function nameAwaitedNodes(violation, cluster, awaited) {
   if (nodes.length === 0 || listNamedNodes(splitViolation(violation, nodes)).length > 0) {
     return violation;
   }
-  const list = awaited || joinNames(nodes, "or");
+  const named = awaited ? [awaited] : nodes;
   return {
     ...violation,
-    message: `${violation.message} The check was waiting for ${list}.`,
+    message: `${violation.message} The check was waiting for ${nameAnyOf(named)}.`,
     ...violation.nodes && { nodes: named }
   };
 }

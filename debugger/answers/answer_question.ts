@@ -1,4 +1,4 @@
-import { joinNames } from "@/engine/counterexamples/name_node.ts";
+import { nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import { type Sentence, words } from "@/explanations/sentence.ts";
 import type { DebugQuestion } from "../protocol.ts";
 import { findFunction } from "../recording/code_tree.ts";
@@ -88,6 +88,6 @@ function explainInStep(history: History, target: Target): Findings {
 }
 
 function askAbout({ recording }: History, { code, scope }: Target): Sentence {
-  const where = words`on ${joinNames(scope.nodes, "or")} ${describeSteps(scope, recording)}`;
+  const where = words`on ${nameAnyOf(scope.nodes)} ${describeSteps(scope, recording)}`;
   return words`Why did line ${code.line} not run ${where}?`;
 }

@@ -1,5 +1,5 @@
 /** Explains why the message or timer that leads to a line did not come. */
-import { joinNames } from "@/engine/counterexamples/name_node.ts";
+import { nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import type { NodeId } from "@/engine/types.ts";
 import { countTimes, mentionStep, type Sentence, words } from "@/explanations/sentence.ts";
 import { type Code, findChild } from "../recording/code_tree.ts";
@@ -110,7 +110,7 @@ function explainMessage(
   const kinds = { labels, path: dispatch?.path };
   const names = listAlternatives(labels.map((label) => mentionLabel(label, kinds.path)));
   const steps = describeSteps(scope, recording);
-  const absence = words`No message${names} reached ${joinNames(scope.nodes, "or")} ${steps}.`;
+  const absence = words`No message${names} reached ${nameAnyOf(scope.nodes)} ${steps}.`;
   const senders = listPeers(history, scope);
   const last = recording.messages.findLast(({ to, payload, sentStep }) =>
     scope.nodes.includes(to) && sentStep <= scope.to &&
@@ -143,7 +143,7 @@ function explainMessage(
 function explainTimer(history: History, { scope }: Target, names: string[]): Reason {
   const { recording } = history;
   const timers = listAlternatives(names.map(mentionString));
-  const absence = words`No timer${timers} fired on ${joinNames(scope.nodes, "or")}`;
+  const absence = words`No timer${timers} fired on ${nameAnyOf(scope.nodes)}`;
   const facts: Fact[] = [{ sentence: words`${absence} ${describeSteps(scope, recording)}.` }];
   const setters = listContextCalls(history, "setTimer").filter((call) => {
     const name = findChild(call, "argument")?.constant;
@@ -155,7 +155,7 @@ function explainTimer(history: History, { scope }: Target, names: string[]): Rea
   const set = sets.at(-1);
   if (set === undefined) {
     const next = toTargets(history, setters, { ...scope, from: 0 }, describeCall);
-    const never = words`No timer${timers} was set on ${joinNames(scope.nodes, "or")}`;
+    const never = words`No timer${timers} was set on ${nameAnyOf(scope.nodes)}`;
     const steps = describeSteps({ ...scope, from: 0 }, recording);
     if (names.length > 0) facts[0] = { sentence: words`${never} ${steps}.` };
     return { facts, next, ...next.length === 0 && { ending: "stop" } };

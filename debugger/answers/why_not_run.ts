@@ -3,7 +3,7 @@
  * timers, and the lines that send or set those, until a recorded test ends it. The idea is that of
  * the Whyline (Ko and Myers, ICSE 2008).
  */
-import { joinNames } from "@/engine/counterexamples/name_node.ts";
+import { nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import { countTimes, type Sentence, words } from "@/explanations/sentence.ts";
 import {
   type Code,
@@ -185,9 +185,7 @@ function describeAbsence(
   { code, scope, purpose, subject }: Target,
   previous?: Branch,
 ): Fact[] {
-  const where = words`on ${joinNames(scope.nodes, "or")} ${
-    describeSteps(scope, history.recording)
-  }`;
+  const where = words`on ${nameAnyOf(scope.nodes)} ${describeSteps(scope, history.recording)}`;
   const runs = listRuns(history, { code, scope });
   if (subject !== undefined && runs.length > 0) {
     if (!runs.every((run) => subject.isOtherTarget(run))) return [];

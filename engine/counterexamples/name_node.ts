@@ -15,7 +15,16 @@ export function findRole({ roles }: Pick<Trace, "roles">, id: NodeId): string | 
 }
 
 /** Joins names: "n1, n2 and n3". */
-export function joinNames(names: readonly string[], conjunction: "and" | "or" = "and"): string {
+export function joinNames(names: readonly string[]): string {
+  return joinWith("and", names);
+}
+
+/** Returns "n1, n2 or n3". */
+export function nameAnyOf(names: readonly string[]): string {
+  return joinWith("or", names);
+}
+
+function joinWith(conjunction: string, names: readonly string[]): string {
   return names.length < 2
     ? names.join()
     : `${names.slice(0, -1).join(", ")} ${conjunction} ${names.at(-1)}`;

@@ -1,4 +1,4 @@
-import { joinNames } from "../counterexamples/name_node.ts";
+import { nameAnyOf } from "../counterexamples/name_node.ts";
 import { listNamedNodes, splitViolation } from "../counterexamples/split_sentence.ts";
 import type { NodeId, Violation } from "../types.ts";
 
@@ -15,10 +15,10 @@ export function nameAwaitedNodes(
   if (nodes.length === 0 || listNamedNodes(splitViolation(violation, nodes)).length > 0) {
     return violation;
   }
-  const list = awaited || joinNames(nodes, "or");
+  const named = awaited ? [awaited] : nodes;
   return {
     ...violation,
-    message: `${violation.message} The check was waiting for ${list}.`,
+    message: `${violation.message} The check was waiting for ${nameAnyOf(named)}.`,
     ...violation.nodes && { nodes: named },
   };
 }

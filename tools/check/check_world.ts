@@ -1,4 +1,4 @@
-import { joinNames } from "@/engine/counterexamples/name_node.ts";
+import { joinNames, nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import {
   CLOCK_DRIFT_MAX,
   type DeclaredWorld,
@@ -86,9 +86,9 @@ function describeFaults({ faults, outageMsMax = OUTAGE_MS_MAX }: DeclaredWorld):
     "clock drift": `drift by up to ${100 * CLOCK_DRIFT_MAX}%`,
     "clock jump": "jump",
   });
-  const outageText = `${joinNames(outages, "or")}, for up to ${formatDuration(outageMsMax)}`;
+  const outageText = `${nameAnyOf(outages)}, for up to ${formatDuration(outageMsMax)}`;
   return [
-    ["messages", messages.length > 0 ? `may be ${joinNames(messages, "or")}` : "arrive in time"],
+    ["messages", messages.length > 0 ? `may be ${nameAnyOf(messages)}` : "arrive in time"],
     ["a node", outages.length > 0 ? outageText : "never stops"],
     ...clocks.length > 0 ? [["clocks", joinNames(clocks)]] : [],
   ];
