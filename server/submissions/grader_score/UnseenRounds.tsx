@@ -1,46 +1,26 @@
-import {
-  LATEST_UNSEEN_ROUND,
-  PEOPLE_ROUNDS,
-  type PeopleRound,
-  UNSEEN_ROUNDS,
-  UNSEEN_ROUNDS_OF_LATER_EXERCISES,
-  type UnseenRound,
-} from "./unseen_programs.ts";
+import { LATEST_UNSEEN_ROUND, PEOPLE_ROUNDS, type PeopleRound } from "./unseen_programs.ts";
 
 /** The section of `/about/grader` on programs that the graders had never seen. */
 export function UnseenRounds() {
-  const { caught, caughtWithDeepCheck, accepted, note } = LATEST_UNSEEN_ROUND;
+  const { version, caught, caughtWithDeepCheck, accepted, note } = LATEST_UNSEEN_ROUND;
   return (
     <section class="mt-16 max-w-[64ch]">
       <h2 class="text-2xl font-semibold tracking-tight">Programs that the grader had never seen</h2>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         A grader is improved until it catches all known mistakes, so that figure says little about
-        yours. These rounds say more. In each, a language model that had seen no grader, solution or
-        earlier program wrote subtle wrong programs and unusual correct ones, in TypeScript. It had
-        the tasks and the public checks. The programs are model-labelled. Each was graded once, with
-        this site's seed, and then the graders were improved. The same model wrote all rounds, so
-        some mistakes recur, and yours may be harder to catch.
+        yours. For a fairer test, a language model that had seen no grader or solution wrote subtle
+        wrong programs and unusual correct ones, in varied styles of TypeScript and Python. It had
+        only each exercise's task, API, starter and hints. The programs are model-labelled, and each
+        was graded once, with this site's seed. A model also wrote our known mistakes, so yours may
+        be harder to catch.
       </p>
-      <h3 class="mt-10 text-lg font-semibold">The latest round with a model</h3>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        {`It covered all exercises. The graders caught ${caught.count} of ${caught.of} wrong ` +
+        {`The graders of version ${version} caught ${caught.count} of ${caught.of} wrong ` +
           `programs at once, and ${caughtWithDeepCheck.count} with the deep check, which gives a ` +
           "passing program up to 20 times the random runs. They accepted " +
           `${accepted.count} of ${accepted.of} correct ones. ${note}`}
       </p>
       <PeopleRounds />
-      <h3 class="mt-10 text-lg font-semibold">Earlier rounds with a model</h3>
-      <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        These had no deep check, and covered 22 exercises. The model also read public bug reports.
-        Nearly all of its programs were added to the known ones.
-      </p>
-      <RoundTable rounds={UNSEEN_ROUNDS} />
-      <p class="mt-10 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        Primary-backup, Paxos, gossip and the sharded store had rounds of their own, with 15 wrong
-        and 5 correct programs for each. Here the model had no public checks, and only the programs
-        that a grader misjudged were added to the known ones.
-      </p>
-      <RoundTable rounds={UNSEEN_ROUNDS_OF_LATER_EXERCISES} />
     </section>
   );
 }
@@ -58,11 +38,11 @@ function PeopleRounds() {
     <>
       <h3 class="mt-10 text-lg font-semibold">Programs that people wrote</h3>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        People don't write code the way a model does. So we also graded public code, about half of
-        it Raft or Paxos, through adapters that translate its messages and timers. A model read each
-        program beside its first verdict, so the judgements are model-labelled. No program that its
-        task allows was rejected. But some checks raised false alarms, and we have fixed most of
-        them. Few of the programs are by beginners.
+        People don't write code the way a model does. With earlier versions, we also graded public
+        code, about half of it Raft or Paxos, through adapters that translate its messages and
+        timers. A model read each program beside its first verdict, so the judgements are
+        model-labelled. No program that its task allows was rejected. But some checks raised false
+        alarms, and we have fixed most of them. Few of the programs are by beginners.
       </p>
       <table class="mt-6 w-full text-left text-[0.9375rem] tabular-nums">
         <thead class="border-b-2 border-ink align-bottom text-sm">
@@ -90,34 +70,6 @@ function PeopleRounds() {
           ))}
         </tbody>
       </table>
-    </>
-  );
-}
-
-function RoundTable({ rounds }: { rounds: readonly UnseenRound[] }) {
-  return (
-    <>
-      <table class="mt-6 w-full text-left text-[0.9375rem] tabular-nums">
-        <thead class="border-b-2 border-ink align-bottom text-sm">
-          <tr>
-            <th scope="col" class="py-2.5 font-semibold">Round</th>
-            <th scope="col" class="py-2.5 pl-4 text-right font-semibold">Wrong caught</th>
-            <th scope="col" class="py-2.5 pl-4 text-right font-semibold">Right accepted</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rounds.map(({ caught, accepted }, index) => (
-            <tr key={index} class="border-b border-line">
-              <th scope="row" class="py-3 font-medium">{index + 1}</th>
-              <td class="py-3 pl-4 text-right">{`${caught.count} of ${caught.of}`}</td>
-              <td class="py-3 pl-4 text-right">{`${accepted.count} of ${accepted.of}`}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <ul class="mt-4 space-y-1 text-[0.9375rem] text-muted">
-        {rounds.map(({ note }, index) => note && <li key={index}>Round {index + 1}: {note}</li>)}
-      </ul>
     </>
   );
 }
