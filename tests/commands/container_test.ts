@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
+import { killProcess } from "@/tests/support/list_processes.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
-import { type Container, killProcess, startContainer } from "./start_container.ts";
+import { type Container, startContainer } from "./start_container.ts";
 
 /** An exercise with a quick suite. */
 const SLUG = "byzantine-generals";

@@ -1,6 +1,10 @@
 import { dirname } from "node:path";
 import { collectOutput } from "@/tests/server/start_site.ts";
-import { listDescendants, type ListedProcess } from "@/tests/support/list_processes.ts";
+import {
+  killProcess,
+  listDescendants,
+  type ListedProcess,
+} from "@/tests/support/list_processes.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 
 /**
@@ -77,10 +81,4 @@ export async function startContainer(
       await Deno.remove(dataDir, { recursive: true });
     },
   };
-}
-
-/** Kills a process that is not a child of this one. */
-export async function killProcess(pid: number): Promise<void> {
-  const args = ["--core=0", "kill", "-KILL", String(pid)];
-  await new Deno.Command("prlimit", { args, stdin: "null" }).output();
 }

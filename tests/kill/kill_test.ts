@@ -4,6 +4,7 @@ import { Random } from "@/engine/world/random.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { removeVerdictTimes, type SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
+import { killProcess, listProcesses } from "@/tests/support/list_processes.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { createTestStorage } from "../support/storage/test_storage.ts";
 
@@ -84,8 +85,8 @@ async function checkHealth({ url }: TestSite, times: number): Promise<void> {
 
 /** Kills all child processes of a site, whether idle or grading. */
 async function killChildren(pid: number): Promise<void> {
-  const args = ["-KILL", "-P", String(pid)];
-  await new Deno.Command("pkill", { args, stdin: "null", stdout: "null" }).output();
+  const children = (await listProcesses()).filter(({ parent }) => parent === pid);
+  await Promise.all(children.map((child) => killProcess(child.pid)));
 }
 
 /** Returns a verdict as text, without the times that it took. */

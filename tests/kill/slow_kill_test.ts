@@ -44,7 +44,7 @@ Deno.test("gradings that have given way get one verdict each after a kill, and l
     async () =>
       !(await listProcesses()).some(({ pid, state }) => pids.has(pid) && state[0] !== "Z"),
   );
-  // A stuck program would take eight minutes.
+  // A stuck program would run until its CPU limit.
   await db.updateTable("submissions").set({ source: "{" }).execute();
   cleanup.adopt(await startGrader(settings), (grader) => grader.stop());
   await waitUntil("all is graded", async () => (await listUngradedSubmissions(db)).length === 0);

@@ -28,3 +28,9 @@ export async function listDescendants(...pids: number[]): Promise<ListedProcess[
   }
   return descendants;
 }
+
+/** Kills a process that is not a child of this one. */
+export async function killProcess(pid: number): Promise<void> {
+  const args = ["--core=0", "kill", "-KILL", String(pid)];
+  await new Deno.Command("prlimit", { args, stdin: "null" }).output();
+}

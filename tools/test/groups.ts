@@ -26,7 +26,7 @@ export interface TestGroup {
   readonly sharesResources?: boolean;
 }
 
-const { bubblewrap, prlimit, pkill, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
+const { bubblewrap, prlimit, ps, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
 const { nice, renice, openssl, pgbouncer, sh, script } = TEST_PROGRAMS;
 const SANDBOX_TOOLS = [bubblewrap, prlimit, nice, renice];
 
@@ -114,7 +114,7 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     name: "server",
     folders: ["tests/commands", "tests/server", "tests/kill", "tests/load"],
     permissions: createSitePermissions,
-    programs: [...SANDBOX_TOOLS, pkill, node, sh, script],
+    programs: [...SANDBOX_TOOLS, ps, node, sh, script],
     sharesResources: true,
   },
   {
@@ -129,7 +129,7 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     name: "PostgreSQL",
     folders: ["tests/postgres"],
     permissions: createSitePermissions,
-    programs: [...SANDBOX_TOOLS, pkill],
+    programs: [...SANDBOX_TOOLS, ps],
     postgres: "shared",
     sharesResources: true,
     // Repeat tests that use a database directly. Those of routes contain no SQL, which a test in

@@ -16,7 +16,7 @@ export const TEST_PROGRAMS = {
   prlimit: { names: ["prlimit"], debianPackages: ["util-linux"], isOptional: true },
   nice: { names: ["nice"], debianPackages: ["coreutils"], isOptional: true },
   renice: { names: ["renice"], debianPackages: ["bsdutils"], isOptional: true },
-  pkill: { names: ["pkill"], debianPackages: ["procps"] },
+  ps: { names: ["ps"], debianPackages: ["procps"] },
   node: { names: ["node"], debianPackages: ["nodejs"] },
   sh: { names: ["sh"], debianPackages: ["dash"] },
   script: { names: ["script"], debianPackages: ["bsdutils"] },
