@@ -16,7 +16,7 @@ import {
   storeDeepCheck,
 } from "./deep_check_queue.ts";
 
-/** Longer than the sandbox lets a slice and its confirmation run, so it needs no renewal. */
+/** Never renewed: if a slice takes longer, another process may repeat it, and only that one counts. */
 const LEASE_MS = 12 * 60_000;
 /** Number of crashes in a row after which a deep check ends with the runs that it has. */
 const CRASHES_MAX = 2;
