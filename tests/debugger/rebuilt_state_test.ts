@@ -95,5 +95,5 @@ Deno.test("after every step, a trace gives the fields and the disk that the node
       );
     }
   };
-  fc.assert(fc.property(fc.array(action, { minLength: 12 }), check), { seed: 1, numRuns: 50 });
+  fc.assert(fc.property(fc.array(action, { minLength: 12 }), check), { seed: 1, numRuns: 200 });
 });

@@ -8,7 +8,7 @@ import { formatRefreshCommand } from "@/server/submissions/mistakes/signature_fi
 import { computeSignatures, readKnownPrograms } from "@/tools/mutants/write_signatures.ts";
 
 /** Distance between the programs in the sample. The first is the starter, which fails the most. */
-const SAMPLE_DISTANCE = 75;
+const SAMPLE_DISTANCE = 25;
 
 for (const slug of await listExerciseSlugs(ROOT)) {
   const catalog = await readFamilies(slug);

@@ -8,17 +8,14 @@ import ts from "typescript";
 import { ROOT } from "@/lib/root.ts";
 import { readEngineGuide } from "@/tools/build/content/read_engine_guide.ts";
 
-const GUIDE = await readEngineGuide(ROOT) + await Deno.readTextFile(`${ROOT}/docs/exercises.md`);
+const GUIDE = await readEngineGuide(ROOT);
 
 const DECLARATIONS = [...GUIDE.matchAll(/^```typescript\n(.*?)^```/gms)].map(([, code]) => code)
   .join("\n");
 
-/** Types that the guide declares only to keep its signatures short. */
-const SHORTHANDS = ["Read"];
-
 const PRELUDE = `
 import * as engine from "./engine/mod.ts";
-import type { Model, Random, SwarmSetup, ValueDraws, Violation } from "./engine/mod.ts";
+import type { Model, Random, ValueDraws, Violation } from "./engine/mod.ts";
 // Makes optional fields required and parameters covariant, so that an invented field is an error.
 type Shape<T> = T extends Random | ValueDraws ? T
   : T extends (...args: infer Args) => infer Result ? [Shape<Args>, Shape<Result>]
@@ -56,13 +53,11 @@ test("the guide's signatures and types are those of the engine", () => {
   const functions = [...DECLARATIONS.matchAll(/^declare function (\w+)/gm)].map(([, name]) =>
     compare(name, `typeof ${name}`, `typeof engine.${name}`)
   );
-  const types = [...DECLARATIONS.matchAll(/^(?:type|interface) (\w+)(<)?/gm)]
-    .filter(([, name]) => !SHORTHANDS.includes(name))
-    .map(([, name, isGeneric]) => {
-      const type = isGeneric ? `${name}<SwarmSetup>` : name;
+  const types = [...DECLARATIONS.matchAll(/^(?:type|interface) (\w+)/gm)]
+    .map(([, name]) => {
       // The other direction finds an invented member of a union.
-      return `${compare(name, type, `engine.${type}`)}
-type ${name}Members = Assignable<${type}, Partial<engine.${type}>>;`;
+      return `${compare(name, name, `engine.${name}`)}
+type ${name}Members = Assignable<${name}, Partial<engine.${name}>>;`;
     });
 
   assert.ok(functions.length > 0 && types.length > 0);

@@ -35,11 +35,18 @@ Deno.test("the site's deep check outlasts a restart, and its finding plays", asy
     const post = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
     return await (await client(`${url}/api/submissions${path}`, { headers, ...post })).json();
   };
-  const waitForCheck = (id: string, isReady: (check: { state: string; runs: number }) => boolean) =>
-    waitUntil("the deep check has advanced", async () => {
+  // Each step gets a wait of its own, so that a slow machine passes too.
+  const waitForCheck = async (
+    id: string,
+    isReady: (check: { state: string; runs: number }) => boolean,
+    runs = 0,
+  ) => {
+    const check = await waitUntil("the deep check has advanced", async () => {
       const { deepCheck } = await ask(`/${id}`) as PublicSubmission;
-      return deepCheck !== undefined && isReady(deepCheck) && deepCheck;
+      return deepCheck !== undefined && (isReady(deepCheck) || deepCheck.runs > runs) && deepCheck;
     });
+    return isReady(check) ? check : await waitForCheck(id, isReady, check.runs);
+  };
   try {
     const source = await Deno.readTextFile(`solutions/${RIGHT_SLUG}/solution.ts`);
     const { id } = await ask("", { slug: RIGHT_SLUG, source });
