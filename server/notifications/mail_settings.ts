@@ -1,5 +1,4 @@
 import { StartError } from "@/lib/start_error.ts";
-import { isEmailAddress } from "@/server/learners/email_address.ts";
 
 /** Settings of the mail server, and the sender and links of e-mails. */
 export interface MailSettings {
@@ -46,7 +45,7 @@ export function readMailSettings(env: Pick<Deno.Env, "get">): MailSettings | und
 /** Tolerates quotation marks, which `docker --env-file` keeps and Nodemailer would refuse. */
 function readSender(text: string): MailSettings["from"] {
   const [, name, address] = NAME_AND_ADDRESS.exec(unquote(text)) ?? [];
-  if (address === undefined || !isEmailAddress(address)) {
+  if (address === undefined) {
     throw new StartError(`MAIL_FROM is "${text}": write an e-mail address`);
   }
   return { name: unquote(name.trim()), address };

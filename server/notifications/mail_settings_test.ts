@@ -19,6 +19,7 @@ Deno.test("readMailSettings() needs all settings, or none", () => {
 });
 
 Deno.test("readMailSettings() reads the sender, with or without quotation marks", () => {
+  assert.equal(read({ MAIL_FROM: "lab@[192.0.2.1]" }).from.address, "lab@[192.0.2.1]");
   const address = "lab@uni.example";
   for (const MAIL_FROM of [address, `"${address}"`, `<${address}>`, `${address}>`]) {
     assert.deepEqual(read({ MAIL_FROM }).from, { name: "", address });
