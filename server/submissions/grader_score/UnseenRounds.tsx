@@ -8,11 +8,11 @@ export function UnseenRounds() {
       <h2 class="text-2xl font-semibold tracking-tight">Programs that the grader had never seen</h2>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         A grader is improved until it catches all known mistakes, so that figure says little about
-        yours. For a fairer test, a language model that had seen no grader or solution wrote subtle
-        wrong programs and unusual correct ones, in varied styles of TypeScript and Python. It had
-        only each exercise's task, API, starter and hints. The programs are model-labelled, and each
-        was graded once, with this site's seed. A model also wrote our known mistakes, so yours may
-        be harder to catch.
+        yours. For a fairer test, a language model that had seen no grader wrote subtle wrong
+        programs and unusual correct ones, in varied styles of TypeScript and Python. It had only
+        each exercise's task, API, starter and hints. The programs are model-labelled, and each was
+        graded once, with this site's seed. A model also wrote our known mistakes, so yours may be
+        harder to catch.
       </p>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         {`The graders of version ${version} caught ${caught.count} of ${caught.of} wrong ` +
