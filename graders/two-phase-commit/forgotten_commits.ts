@@ -22,22 +22,28 @@ import {
 export const noCommitForgotten: MonitorFactory = (_runContext, { nodes }) =>
   allDoneWithin(new ForgottenCommitLog(nodes), DECIDED_WITHIN_MS);
 
-interface Save extends Moment {
-  readonly key: string;
-  readonly value: Data;
+/** A program may save its whole history each time, so keeping all old values could fill the heap. */
+const OVERWRITES_MAX = 50;
+
+interface Disk {
+  readonly values: Map<string, Data>;
+  /** The latest saves, with the values that they replaced. */
+  readonly overwrites: { step: number; key: string; oldValue: Data }[];
 }
 
 class ForgottenCommitLog extends OutcomeLog {
   /** By transaction: the first node that committed it. */
   readonly committers = new Map<string, NodeId>();
   readonly lastCrashSteps = new Map<NodeId, number>();
-  readonly saves: Save[] = [];
+  readonly disks = new Map<NodeId, Disk>(
+    this.nodes.map((node) => [node, { values: new Map(), overwrites: [] }]),
+  );
 
   override observe(moment: Moment, observation: Observation): void {
     super.observe(moment, observation);
     const { node, step } = moment;
     const { kind } = observation;
-    if (kind === "save") this.saves.push({ ...moment, ...observation });
+    if (kind === "save") this.save(moment, observation.key, observation.value);
     else if (kind === "crash") this.lastCrashSteps.set(node, step);
     else if (kind === "reply" && observation.result === "commit") {
       if (!this.committers.has(observation.id)) this.committers.set(observation.id, node);
@@ -51,7 +57,8 @@ class ForgottenCommitLog extends OutcomeLog {
       const forgetter = [COORDINATOR_ID, ...missing].find((node) => this.hasLost(node, id, step));
       if (forgetter === undefined) continue;
       const node = missing.has(forgetter) ? forgetter : [...missing][0];
-      const harmStep = this.followRecord(forgetter, id).removalStep;
+      const harmStep = this.disks.get(forgetter)!.overwrites
+        .findLast(({ key, oldValue }) => isRecordOf(id, key, oldValue))?.step;
       const removal = harmStep === undefined ? "" : `Its save at step ${harmStep} had removed it. `;
       const words = `${forgetter} crashed, and nothing on its disk names the transaction ${id} ` +
         `from step ${step}. ${removal}${committer} committed it, but ${node} never did`;
@@ -61,24 +68,21 @@ class ForgottenCommitLog extends OutcomeLog {
     }
   }
 
-  private hasLost(node: NodeId, id: string, sinceStep: number): boolean {
-    return (this.lastCrashSteps.get(node) ?? -1) >= sinceStep &&
-      !this.followRecord(node, id).isOnDisk;
+  private save({ node, step }: Moment, key: string, value: Data): void {
+    const { values, overwrites } = this.disks.get(node)!;
+    overwrites.push({ step, key, oldValue: values.get(key) });
+    if (overwrites.length > OVERWRITES_MAX) overwrites.shift();
+    values.set(key, value);
   }
 
-  private followRecord(node: NodeId, id: string): { isOnDisk: boolean; removalStep?: number } {
-    // The id c1 is not part of c12.
-    const mention = new RegExp(`${id}(?!\\d)`);
-    const isRecord = ({ key, value }: Save) =>
-      value !== undefined && value !== null && mention.test(`${key} ${canonicalText(value)}`);
-    const savesByKey = [
-      ...Map.groupBy(this.saves.filter((each) => each.node === node), ({ key }) => key).values(),
-    ];
-    if (savesByKey.some((saves) => isRecord(saves.at(-1)!))) return { isOnDisk: true };
-    const steps = savesByKey.flatMap((saves) => {
-      const index = saves.findLastIndex(isRecord);
-      return index < 0 ? [] : saves[index + 1].step;
-    });
-    return { isOnDisk: false, removalStep: steps.length > 0 ? Math.max(...steps) : undefined };
+  private hasLost(node: NodeId, id: string, sinceStep: number): boolean {
+    return (this.lastCrashSteps.get(node) ?? -1) >= sinceStep &&
+      ![...this.disks.get(node)!.values].some(([key, value]) => isRecordOf(id, key, value));
   }
+}
+
+function isRecordOf(id: string, key: string, value: Data): boolean {
+  // The id c1 is not part of c12.
+  const mention = new RegExp(`${id}(?!\\d)`);
+  return value !== undefined && value !== null && mention.test(`${key} ${canonicalText(value)}`);
 }
