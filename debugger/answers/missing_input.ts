@@ -201,7 +201,7 @@ function findEndOfTimer(set: Request, turns: readonly Turn[]): Fact | undefined 
 
 /** Returns the nodes that run the program, and can send to another node of a scope. */
 function listPeers({ recording }: History, { nodes }: Scope): NodeId[] {
-  return recording.nodes.filter((node) => nodes.some((other) => other !== node));
+  return recording.survivors.filter((node) => nodes.some((other) => other !== node));
 }
 
 /** Returns " a or b", with a space before it. */

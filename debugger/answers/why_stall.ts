@@ -30,7 +30,7 @@ export function explainStall(history: History, awaited: AwaitedCall, lastStep: n
     ? words`Why did ${nodes[0]} not ${what}?`
     : words`Why did ${nodes.length === 0 ? "no node" : `none of ${nodes.join(", ")}`} ${what}?`;
   const scope = {
-    nodes: nodes.length > 0 ? nodes : history.recording.nodes,
+    nodes: nodes.length > 0 ? nodes : history.recording.survivors,
     // "In this run" reads better than "after the start".
     from: sinceStep === 1 ? 0 : sinceStep,
     to: Math.min(lastStep, history.recording.lastStep),

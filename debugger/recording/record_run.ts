@@ -71,6 +71,7 @@ export function recordRun(run: ProbedRun, options: RecordOptions): Recording {
   return {
     tree: run.log.tree,
     nodes: run.survey.nodes,
+    survivors: run.survey.survivors,
     turns: turns.filter(({ step }) => step <= lastStep),
     messages,
     lastStep,

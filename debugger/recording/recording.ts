@@ -8,6 +8,8 @@ export interface Recording {
   readonly tree: readonly Code[];
   /** The nodes that run the program. */
   readonly nodes: readonly NodeId[];
+  /** Those that don't stay down, and so can be expected to act. */
+  readonly survivors: readonly NodeId[];
   readonly turns: readonly Turn[];
   readonly messages: readonly LoggedMessage[];
   readonly lastStep: number;

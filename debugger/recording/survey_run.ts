@@ -17,6 +17,8 @@ export interface CheckedRun extends RepeatableRun {
 export interface Survey {
   /** The nodes that run the program. */
   readonly nodes: readonly NodeId[];
+  /** The same, without those that crash and never come back. */
+  readonly survivors: readonly NodeId[];
   readonly lastStep: number;
   readonly violation?: Violation;
   /** The node of the step that the violation blames, or "". */
@@ -49,14 +51,13 @@ export function surveyRun(run: CheckedRun): Survey {
   };
   const world = createWorld({ ...run, monitors: [watcher] });
   replay(world, run.schedule);
-  const nodes = world.nodes.filter((_, index) => {
-    const { provided } = world.states[index];
-    return runsProgram(provided) && !provided?.staysDown;
-  });
+  const nodes = world.nodes.filter((_, index) => runsProgram(world.states[index].provided));
+  const survivors = nodes.filter((node) => !world.states[world.indexOf(node)].provided?.staysDown);
   const [violation] = world.violations;
   const failingCalls = new Set(violation && listFailingCalls(run, violation));
   const failedNode = nodesByStep[violation?.steps.at(-1) ?? world.step] ?? "";
-  return { nodes, lastStep: world.step, violation, failedNode, failingCalls, lastJudgedStep };
+  const lastStep = world.step;
+  return { nodes, survivors, lastStep, violation, failedNode, failingCalls, lastJudgedStep };
 }
 
 function listFailingCalls(run: CheckedRun, violation: Violation): number[] {
