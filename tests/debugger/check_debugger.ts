@@ -131,7 +131,9 @@ class Interview {
       const written = listValues(link?.note).at(-1)?.brief ?? "";
       const isOfField = link &&
         formatSentence(link.sentence).includes(`.${question.path.at(-1)}\``);
-      const isOther = isOfField && /^-?\d+$/.test(written) && written !== String(after);
+      // A long trace leaves out values.
+      const isOther = isOfField && after !== "…" && /^-?\d+$/.test(written) &&
+        written !== String(after);
       const isElsewhere = link && (link.step !== question.step || link.node !== question.node);
       this.#expect(!isOther && !isElsewhere, `not the change: ${JSON.stringify(question)}`);
     }

@@ -47,9 +47,10 @@ function listAges(
   { node, step }: Turn,
   field: string,
 ): Map<string, number> | undefined {
-  const { claim, run, outline: { sites } } = witness;
+  const { claim, run, outline: { code, sites } } = witness;
   const isEmptying = ({ site, text }) =>
-    sites[site].name === field && /(\[\]|\{\}|\(\))$/.test(text);
+    code.slice(sites[site].start, sites[site].end).replace(/^(this|self)\./, "") === field &&
+    /(\[\]|\{\}|\(\))$/.test(text);
   const { field: owner, isShared } = claim.trace.provided?.[node] ?? {};
   // Other nodes change a shared object too.
   if (isShared) return undefined;
