@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { waitUntil } from "@/tests/support/wait_until.ts";
+import { collectScripts } from "../chapter/collect_scripts.ts";
 import { appendText, pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit, type VisitOptions } from "../visit.ts";
@@ -252,15 +254,16 @@ Deno.test("the editor works if the type checker does not load", async () => {
   }
 });
 
-/** Returns the compressed size of the page's scripts by name, without those of workers. */
-async function scriptsOf(page: Page): Promise<Map<string, number>> {
-  const sizes = await page.evaluate(() =>
-    performance.getEntriesByType("resource")
-      .map((entry) => entry as PerformanceResourceTiming)
-      .filter(({ name }) => /^(?!.*\/(?:run|language)\/).*\.js(?:\?|$)/.test(name))
-      .map(({ name, encodedBodySize }) => [name.replace(/.*\//, ""), encodedBodySize] as const)
-  );
-  return new Map(sizes);
+/** Waits for the requested scripts, except those of workers, and returns their compressed sizes. */
+function scriptsOf(page: Page, requested: readonly string[]): Promise<Map<string, number>> {
+  const isOfPage = (url: string) => /^(?!.*\/(?:run|language)\/).*\.js(?:\?|$)/.test(url);
+  return waitUntil("the scripts have loaded", async () => {
+    const entries = await page.evaluate(() =>
+      performance.getEntriesByType("resource").map((each) => [each.name, each.encodedBodySize])
+    );
+    const sizes = new Map(entries.filter(([url]) => isOfPage(url)));
+    return requested.filter(isOfPage).every((url) => sizes.has(url)) && sizes;
+  });
 }
 
 function total(sizes: Iterable<number>): number {
@@ -270,16 +273,17 @@ function total(sizes: Iterable<number>): number {
 Deno.test("an exercise's page loads little script before its editor, and no formatter", async () => {
   const { page, close } = await visit(site.browser);
   try {
+    const requested = collectScripts(page);
     await page.route(/code_editor/, (route) => route.abort());
     await Promise.all([
       page.waitForRequest(/code_editor/),
       page.goto(`${site.url}/exercises/${SLUG}`),
     ]);
-    const before = total((await scriptsOf(page)).values());
+    const before = total((await scriptsOf(page, requested)).values());
     await page.unroute(/code_editor/);
     await page.goto(`${site.url}/exercises/${SLUG}`);
     await editor(page).waitFor();
-    const scripts = await scriptsOf(page);
+    const scripts = await scriptsOf(page, requested);
 
     assert.ok(before > 0 && before < 40_000, `${before} bytes before the editor`);
     assert.ok(total(scripts.values()) < 250_000, `${total(scripts.values())} bytes with it`);
