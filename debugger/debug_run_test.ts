@@ -63,10 +63,10 @@ function open(schedule: readonly Action[], source = PROGRAM, monitor: unknown = 
     exports,
     checks: [{ name: "answers", monitor, plans: [{ name: "plan", scenario }] }],
   };
-  const ask = (question: DebugQuestion) =>
+  const ask = (question: DebugQuestion, stepCount = schedule.length) =>
     debugRun({
       claim: { check: "answers", plan: "plan", seed: 1, schedule },
-      stepCount: schedule.length,
+      stepCount,
       question,
     }, {
       suite: suite as unknown as Suite,
@@ -135,6 +135,12 @@ Deno.test("a line that did not run leads to the test of its own step, or else to
   };
   assert.equal(whyNot(24, "n2", 3), '21 skipped line 24 on n2 at step 3. "Ask" === "Ask" → true');
   assert.equal(whyNot(25, "n1", 1), "25 skipped that part on n1 at step 4. 1 === 0.5 → false");
+});
+
+Deno.test("a question about a step after the story gets no answer", () => {
+  const { ask } = open(ROUND_TRIP);
+  const { site } = ask({ kind: "values", step: 1 }).statements.findLast(({ line }) => line === 24)!;
+  assert.equal(ask({ kind: "not run", site, nodes: ["n2"], step: 3 }, 2).answer, undefined);
 });
 
 Deno.test("a timer that is set through an alias does not count as never set", () => {

@@ -43,7 +43,8 @@ function explainLine(
   const code = recording.tree[site];
   const nodes = recording.nodes.filter((node) => askedNodes.includes(node));
   if (code === undefined || !findFunction(code) || nodes.length === 0) return undefined;
-  if (step > recording.lastStep && lastStep === undefined) return undefined;
+  const isInStory = step <= Math.min(recording.lastStep, recording.stepCount);
+  if (!isInStory && lastStep === undefined) return undefined;
   const scope = { nodes, from: step, to: Math.min(lastStep ?? step, recording.lastStep) };
   const target = {
     code,

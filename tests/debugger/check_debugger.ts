@@ -75,7 +75,7 @@ class Interview {
   }
 
   askAll(): void {
-    const { culprit, stall } = this.failure.claim;
+    const { culprit, stall, trace } = this.failure.claim;
     const { steps, statements, notice } = this.#ask({ kind: "values", step: culprit });
     const hasValues = steps.some(({ step }) => step === culprit);
     this.#expect(hasValues || !!notice, "no values at the failing step");
@@ -90,14 +90,17 @@ class Interview {
       this.#expect(!complaint, `${complaint} (step ${read.step}, value ${read.id})`);
     }
     this.#exploreFields();
-    const busySteps = steps.filter(({ notes }) => notes.length > 0);
+    // A reader can only ask about the steps of the story.
+    const busySteps = steps.filter(({ step, notes }) =>
+      step <= trace.events.length && notes.length > 0
+    );
     for (const { step, node, ran } of this.#draw(busySteps, 2)) {
       for (const { site } of this.#draw(statements.filter(({ site }) => !ran.includes(site)))) {
         this.#explore({ kind: "not run", site, nodes: [node], step }, 1);
       }
     }
     this.#exploreValue(
-      steps.flatMap(({ step, node, notes }) => notes.map((note) => ({ step, node, note }))),
+      busySteps.flatMap(({ step, node, notes }) => notes.map((note) => ({ step, node, note }))),
       1,
     );
   }
