@@ -70,7 +70,8 @@ export function attachLanguage({ language, slug, api, onState, showApi }: {
     },
   });
   return {
-    extension: compartment.of([]),
+    // The list sets a phrase. Changing one later would rebuild the editor, and move its text.
+    extension: [problemListExtension, compartment.of([])],
     async start(view) {
       if (activeView !== undefined) return;
       activeView = view;
@@ -102,7 +103,7 @@ function diagnosisExtension(
     markUnusedNames(view, diagnostics.filter(({ severity }) => severity === "hint"));
     return showProblems(view, diagnostics);
   }, { delay: DIAGNOSIS_DELAY_MS });
-  return [check, problemListExtension, unusedNamesExtension];
+  return [check, unusedNamesExtension];
 }
 
 function completionExtension(client: LanguageClient): Extension {

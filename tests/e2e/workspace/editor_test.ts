@@ -242,10 +242,14 @@ test("Ctrl-S and Ctrl-Enter run the program, and a reset can be undone", async (
 Deno.test("the editor works if the type checker does not load", async () => {
   const { page, close } = await visit(site.browser, { checksTypes: true });
   try {
-    await page.route(/\/language\//, (route) => route.abort());
+    const failure = Promise.withResolvers<void>();
+    await page.route(/\/language\//, (route) => failure.promise.then(() => route.abort()));
     await page.goto(`${site.url}/exercises/${SLUG}`);
+    const gutters = await page.locator(".cm-gutters").first().elementHandle();
+    failure.resolve();
     await appendText(page, "\nexport const wrong: string = 1;\n");
     await page.getByText("Types are not checked").waitFor();
+    assert.ok(await gutters.evaluate((node) => node.isConnected), "the editor is not rebuilt");
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.getByRole("tabpanel", { name: "Result" }).locator("[aria-expanded=true]").first()
       .waitFor();
