@@ -1,4 +1,5 @@
 /** Finds the code that could have done something: called a function, sent a message, set a timer. */
+import { describePayload } from "@/engine/world/notation.ts";
 import { type Sentence, words } from "@/explanations/sentence.ts";
 import {
   type Code,
@@ -75,11 +76,10 @@ export function listSenders(
   { labels, path }: MessageKinds,
   scope: Scope,
 ): Target[] {
+  const classes = path ? [] : labels.flatMap((type) => listClasses(history, `${type}`));
   const findLabel = (code: Code) => {
     const { forms = [], isClass } = findMadeLabel(code, path) ?? {};
-    // The class of an API's message is named after its type.
-    const isApiType = (form: Label) =>
-      isClass && !path && labels.some((type) => isSameName(`${form}`, `${type}`));
+    const isApiType = (form: Label) => isClass && classes.includes(form);
     return forms.find((form) => labels.includes(form) || isApiType(form));
   };
   const makers = history.recording.tree.filter((code) => findLabel(code) !== undefined);
@@ -95,6 +95,19 @@ export function listSenders(
     labels.length === 0 || !children.some((child) => findMadeLabel(child, path))
   );
   return toTargets(history, sends, scope, describeCall);
+}
+
+/**
+ * Returns the classes of an API's message: the one named after its type, and the program's subclasses.
+ * It misses a subclass that was never sent, if the outline names its base nowhere.
+ */
+function listClasses({ recording: { tree, messages } }: History, type: string): Label[] {
+  const named = tree.flatMap(({ constant }) =>
+    constant?.isClass && isSameName(`${constant.forms[0]}`, type) ? constant.forms : []
+  );
+  const sent = messages.filter((each) => each.type === type)
+    .flatMap(({ payload }) => describePayload(payload).types?.name ?? []);
+  return [...new Set([...named, ...sent])];
 }
 
 /** Quotes the label of a message. A number needs its key: `type: 1`. */

@@ -240,6 +240,19 @@ Deno.test("a stall is explained by the round of its own command", async () => {
   );
 });
 
+Deno.test("a stall finds the line that sends a subclass of the awaited message", async () => {
+  const messageType = "RequestVoteReply";
+  const awaited = { what: "vote", name: "send", messageType, nodes: ["n2"], sinceStep: 0 };
+  for (const test of ["True", "isinstance(command, api.RequestVoteReply)"]) {
+    const program = python(
+      `if ${test}: ¦  self.io.send("n2", Vote(1, True))`,
+      "import api\nclass Vote(api.RequestVoteReply): pass",
+    );
+    const { tell } = await open({ ...program, slug: "raft-replication" }, undefined, awaited);
+    assert.match(tell({ kind: "stall" }), /^5 makes the message `Vote`/);
+  }
+});
+
 Deno.test("a loop that ends with break has had something to loop over", async () => {
   const { whyNot } = await open(
     python("for each in [1, 2]: ¦  if each == 2: break ¦ else: ¦  return"),
