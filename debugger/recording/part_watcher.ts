@@ -83,7 +83,7 @@ export class PartWatcher {
 
   #listVersionsOf(fields: Json): readonly Version[] {
     const listNames = (data: Json) => Object.keys(Object(data)).join();
-    const [candidate, other] = this.#candidates.values()
+    const [candidate, other] = [...this.#candidates.values()]
       .filter(({ read }) => listNames(this.#describe(read)) === listNames(fields));
     if (candidate === undefined || other !== undefined) return [];
     this.#compare(candidate, [this.#previous].find((each) => each && isFieldDefinition(each)));

@@ -123,7 +123,8 @@ function changeLinks(
   const links = new Set(
     from.flatMap((sender) => to.filter((id) => id !== sender).map((id) => `${sender}>${id}`)),
   );
-  return kind === "cut" ? cutLinks.union(links) : cutLinks.difference(links);
+  if (kind === "cut") return new Set([...cutLinks, ...links]);
+  return new Set([...cutLinks].filter((link) => !links.has(link)));
 }
 
 function applyEvent(view: NodeView, event: TraceEvent): NodeView {

@@ -45,8 +45,8 @@ export function collectEvidence(events: readonly LogEvent[]): LogEvidence {
   for (const [name, indices] of evidence.entries) {
     const command = name.slice(name.indexOf(" ") + 1);
     // Two indices are enough to make an entry useless as a clue.
-    const others = command === NO_COMMAND ? [] : evidence.commands.get(command)!.values().take(2);
-    for (const index of others) indices.add(index);
+    const [first, second] = command === NO_COMMAND ? [] : evidence.commands.get(command)!;
+    for (const index of [first, second]) if (index !== undefined) indices.add(index);
   }
   return evidence;
 }

@@ -115,7 +115,7 @@ function listLayouts(path: Path, items: readonly unknown[]): LogLayout[] {
     const entries = items.map((item) => readPart(item, parent));
     const parts = groupParts(entries, 1, isContainer).slice(0, ENTRY_PARTS_MAX);
     const paths = parts.map(([[key]]) => [...parent, key]);
-    return paths.filter((_, place) => parts[place][1].values().some(isWholeNumber)).flatMap((
+    return paths.filter((_, place) => [...parts[place][1]].some(isWholeNumber)).flatMap((
       termPath,
     ) =>
       paths.filter((other) => other !== termPath).map((commandPath) => ({
@@ -138,5 +138,5 @@ function scoreLayout(layout: LogLayout, items: readonly unknown[], evidence: Log
     if (evidence.entries.has(name)) scores.set(name, SAMPLE_SIZE_MAX);
     else if (evidence.commands.has(command) && evidence.terms.has(term)) scores.set(name, 1);
   }
-  return scores.values().reduce((sum, score) => sum + score, 0);
+  return [...scores.values()].reduce((sum, score) => sum + score, 0);
 }
