@@ -1,4 +1,5 @@
 /** Turns what a check waited for into the first question about its run. */
+import { nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import type { AwaitedCall } from "@/engine/types.ts";
 import { words } from "@/explanations/sentence.ts";
 import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
@@ -84,7 +85,9 @@ function explainAwaited(
     const deed = messageType
       ? words`sends ${{ code: messageType }}`
       : words`calls ${{ code: `${name}()` }}`;
-    return { facts: [{ sentence: words`No line was found that ${deed}.` }], followUps: [] };
+    // A class that only other nodes use may have such a line.
+    const sentence = words`No line was found that ${deed} on ${nameAnyOf(scope.nodes)}.`;
+    return { facts: [{ sentence }], followUps: [] };
   }
   const fitting = all.filter(({ code }) => !contradicts(history, code, awaited));
   const targets = fitting.length > 0 ? fitting : all;

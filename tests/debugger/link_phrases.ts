@@ -86,14 +86,17 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
     );
   },
 
-  "No line was found that calls CALL": (it, name) =>
-    !it.witness.outline.sites.some((site) =>
-      site.kind === "call" && isNamed(`\`${name}\``)(site.name)
-    ),
-  "No line was found that sends CODE": (it, type) =>
-    !it.witness.run.facts.list("send", { message: { type } }).some(({ node, step }) =>
-      it.witness.findTurn(node, step).values.size > 0
-    ),
+  "No line was found that calls CALL on NODES": (it, name, nodes) => {
+    const { sites } = it.witness.outline;
+    const findClass = (site?: Site) => site && (site.className ?? findClass(sites[site.parent]));
+    const usedClasses = it.listTurns(nodes, "in this run")
+      .flatMap(({ values }) => [...values.keys()].map((site) => findClass(sites[site])));
+    return sites.filter((site) => site.kind === "call" && isNamed(`\`${name}\``)(site.name))
+      .map(findClass).every((each) => each !== undefined && !usedClasses.includes(each));
+  },
+  "No line was found that sends CODE on NODES": (it, type, nodes) =>
+    !it.witness.run.facts.list("send", { message: { type }, ...readScope(nodes, "in this run") })
+      .some(({ node, step }) => it.witness.findTurn(node, step).values.size > 0),
 
   // Messages.
   "No messageNAMES reached NODES PERIOD": (it, names, nodes, period) =>
