@@ -1,6 +1,7 @@
 /** Rebuilds a node's fields from the changes in a trace: the inverse of `changesBetween`. */
 import type { TraceEvent } from "@/engine/types.ts";
 import { CUT, listKeys, listParts, readCutCount } from "@/engine/world/to_json.ts";
+import { readPart } from "./parts.ts";
 
 type Change = TraceEvent["changes"][number];
 
@@ -10,6 +11,27 @@ const ITEMS_MAX = 1_000;
 /** Returns a copy of some fields with one change. */
 export function applyChange(fields: unknown, change: Change): unknown {
   return changePart(fields, listKeys(change), change);
+}
+
+/**
+ * An abridged trace sets a part to "…", and leaves out its changes up to the last one. Until then, a
+ * change inside or around that part may already be outdated in the next step.
+ */
+export class OmittedParts {
+  readonly #omissions = new Map<string, Change>();
+
+  /** Takes a node's fields after each of its steps, and returns them without the omitted parts. */
+  hide(fields: unknown, changes: readonly Change[]): unknown {
+    if (changes.length === 0) return fields;
+    for (const change of changes) {
+      if (change.after === CUT) this.#omissions.set(change.path, change);
+      else this.#omissions.delete(change.path);
+    }
+    return [...this.#omissions.values()].reduce((known, omission) => {
+      const part = readPart(known, listKeys(omission));
+      return part === undefined || part === CUT ? known : applyChange(known, omission);
+    }, fields);
+  }
 }
 
 /** Returns undefined for a part that is removed. */

@@ -9,7 +9,7 @@ import type {
   TraceEvent,
 } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
-import { applyChange } from "./apply_change.ts";
+import { applyChange, OmittedParts } from "./apply_change.ts";
 import { findScriptedPeers } from "./scripted_peers.ts";
 
 /** A value that a node has written to its disk. */
@@ -75,6 +75,7 @@ export function listClusterStates({ trace, schedule, start = [] }: RecordedRun):
   const crashes = schedule.filter((action) => action.kind === "crash");
   let crashCount = 0;
   const tornNodes = new Set<NodeId | null>();
+  const omitted = new Map(trace.nodes.map((id) => [id, new OmittedParts()]));
   for (const event of trace.events) {
     const { nodes, cutLinks } = states.at(-1)!;
     const losesUnsynced = event.kind === "crash" && crashes[crashCount++]?.losesUnsynced === true;
@@ -84,7 +85,9 @@ export function listClusterStates({ trace, schedule, start = [] }: RecordedRun):
     else tornNodes.delete(event.node);
     const advance = (view: NodeView): NodeView => {
       if (event.kind === "crash") return crash(view, losesUnsynced);
-      const next = applyEvent(startsEmpty ? { ...view, fields: {} } : view, event);
+      const changed = applyEvent(startsEmpty ? { ...view, fields: {} } : view, event);
+      const fields = Object(omitted.get(view.id)!.hide(changed.fields, event.changes));
+      const next = { ...changed, fields };
       return event.torn ? crash(next, !event.keepsCache) : next;
     };
     states.push({

@@ -23,6 +23,18 @@ Deno.test("listClusterStates() returns a node's fields after the given event", (
   assert.deepEqual(first(events, 2).fields, { term: 2, log: [{ term: 2 }] });
 });
 
+Deno.test("a part stays unknown while an abridged trace leaves out its changes", () => {
+  const listValues = (...changes: [string, unknown][]) => {
+    const events = changes.map(([path, after], index) =>
+      createTestEvent(index + 1, { changes: [change(path, null, after)] })
+    );
+    return events.map(({ step }) => first(events, step).fields.a).slice(1);
+  };
+
+  assert.deepEqual(listValues(["a", "…"], ["a.b", 1], ["a", { b: 2 }]), ["…", { b: 2 }]);
+  assert.deepEqual(listValues(["a.b", "…"], ["a", { b: 1 }], ["a.b", 2]), [{ b: "…" }, { b: 2 }]);
+});
+
 Deno.test("listClusterStates() shortens a list when its last elements are removed", () => {
   const { fields } = first([
     createTestEvent(1, { changes: [change("log", null, ["a", "b", "c"])] }),
