@@ -426,22 +426,46 @@ Deno.test("raftProgress() counts the time to recover again after a gap in the fa
   assert.equal(judge(499), undefined);
 });
 
-Deno.test("raftProgress() reports a rejection that repeats forever", () => {
-  const refused = (
-    after: number,
-  ): Seen[] => [hears({ term: 1, after: [after, 1] }), says(1, false)];
-  const often = (count: number) => Array.from({ length: count }, () => refused(5)).flat();
-  const healed = settles(1_000, 0);
+/** Returns n1's answers to AppendEntries after some index, at equal intervals. */
+const answersTo = (
+  index: number,
+  { count = REFUSALS_MAX, fromMs = 0, gapMs = 0, success = false },
+): Seen[] =>
+  Array.from({ length: count }, (_, number) => fromMs + number * gapMs).flatMap((timeMs) =>
+    [hears({ term: 1, after: [index, 1] }), says(1, success)]
+      .map(([node, observation]): Seen => [node, observation, timeMs])
+  );
+const judgeAnswers = (...seen: Seen[][]) =>
+  watch(goesOn("applied everywhere"), [settles(20_000, 0), ...seen.flat()])?.message;
+const FIRST_REFUSAL = answersTo(5, { count: 1 });
+
+Deno.test("raftProgress() reports a flood of the same refusal before the run's steps are used up", () => {
+  const flood = answersTo(5, { fromMs: 300, gapMs: 1 });
 
   assert.equal(
-    watch(goesOn("applied everywhere"), [healed, ...often(REFUSALS_MAX)])?.message,
+    judgeAnswers(FIRST_REFUSAL, flood),
     "There were no faults after step 1. But in term 1, n2 sent n1 500 AppendEntries with " +
       "prevLogIndex 5, and n1 refused them all.",
   );
-  for (const seen of [often(REFUSALS_MAX - 1), [...often(REFUSALS_MAX - 1), ...refused(4)]]) {
-    assert.equal(watch(goesOn("applied everywhere"), [healed, ...seen]), undefined);
+  assert.equal(judgeAnswers(FIRST_REFUSAL, flood.slice(2)), undefined);
+  assert.equal(watch(goesOn("applied everywhere"), [...FIRST_REFUSAL, ...flood]), undefined);
+});
+
+Deno.test("raftProgress() ignores a burst of refusals, and a flood during which the repair gets on", () => {
+  const burst = answersTo(5, { count: 5_000, gapMs: 0.02 });
+  assert.equal(judgeAnswers(burst, answersTo(5, { fromMs: 300, gapMs: 20 })), undefined);
+  for (const success of [true, false]) {
+    const progress = answersTo(4, { count: 1, fromMs: 600, success });
+    const [before, after] = [300, 600].map((fromMs) => answersTo(5, { count: 499, fromMs }));
+    assert.equal(judgeAnswers(FIRST_REFUSAL, before, progress, after), undefined);
   }
-  assert.equal(watch(goesOn("applied everywhere"), often(REFUSALS_MAX)), undefined);
+});
+
+Deno.test("raftProgress() gives a leader that repeats itself slowly its whole time to recover", () => {
+  const until = (seconds: number) => answersTo(5, { count: 100 * seconds, gapMs: 10 });
+
+  assert.equal(judgeAnswers(until(12)), undefined);
+  assert.match(judgeAnswers(until(13))!, /refused them all/);
 });
 
 Deno.test("followerLog() reports an entry that was lost in a crash", () => {

@@ -36,8 +36,7 @@ export interface RaftProgressOptions {
  * node, and answered as done, unless a follower refuses it. If every node gets a command, at least
  * one must succeed. Each command has its own deadline, which later commands do not extend.
  *
- * If a leader and a follower repeat the same request and refusal after the faults, the check fails
- * at once.
+ * The check fails earlier only if the same request and refusal flood the run: see `EndlessRefusal`.
  */
 export function raftProgress(options: RaftProgressOptions): Monitor {
   return new RaftProgress(options);
@@ -74,7 +73,7 @@ class RaftProgress implements Monitor {
   leader: NodeId = "";
   /** Terms in which a node has started an election since all faults ended. */
   readonly electionTerms = new Set<number>();
-  readonly endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
+  endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
 
   constructor(readonly options: RaftProgressOptions) {}
 
@@ -83,6 +82,10 @@ class RaftProgress implements Monitor {
     this.fairTime.observe(moment, observation);
     if (timeMs > this.fairTime.endMs) return;
     switch (observation.kind) {
+      case "settle":
+        if (this.fairTime.startStep !== moment.step) return;
+        this.endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
+        return;
       case "send":
       case "deliver":
         return this.observeMessage(moment, observation);
@@ -178,9 +181,9 @@ class RaftProgress implements Monitor {
       for (const { command } of raftMessage.entries) this.recordEntry(command, timeMs);
     }
     if (this.options.aspect !== "applied everywhere") return;
-    const words = this.endlessRefusal.observe(node, observation);
+    const { startStep, startMs } = this.fairTime;
+    const words = this.endlessRefusal.observe(node, observation, timeMs - startMs);
     if (words === undefined) return;
-    const { startStep } = this.fairTime;
     return {
       message: `There were no faults after step ${startStep}. But ${words}.`,
       steps: [startStep],

@@ -426,7 +426,7 @@ class RecoveryAfterFaults implements Monitor {
       this.fairUntilMs = timeMs + observation.forMs;
     }
     if (this.healedStep < 0) return;
-    const refusalText = this.endlessRefusal.observe(node, observation);
+    const refusalText = this.endlessRefusal.observe(node, observation, timeMs - this.healedMs);
     if (refusalText !== undefined) {
       const message = `There were no faults after step ${this.healedStep}. But ${refusalText}.`;
       const nodes = this.endlessRefusal.listNodes(node);
