@@ -2,6 +2,7 @@ import { buildFailureReport, type FailedCheck } from "./counterexamples/build_fa
 import { describeCoverage } from "./counterexamples/describe_coverage.ts";
 import { EVENTS_MAX } from "./counterexamples/events_shown.ts";
 import { cutAtFailure, shrink, shrinkUnlessStalled } from "./counterexamples/shrink.ts";
+import { type KeptResult, runKeepingViolations } from "./schedulers/keep_violations.ts";
 import { isRandomPlan, sortPlansByCost } from "./schedulers/sort_plans_by_cost.ts";
 import { arePointsSettled } from "./scoring/award_points.ts";
 import { doesBasicWorkWithinLimit } from "./scoring/does_basic_work.ts";
@@ -12,7 +13,6 @@ import type {
   FailingRun,
   MonitorFactory,
   Plan,
-  PlanResult,
   RunContext,
   Sample,
   Suite,
@@ -128,6 +128,7 @@ class SuiteRun {
   readonly #runContext: RunContext;
   /** The program as the plans get it. Explanations have budgets of their own. */
   readonly #limited: LimitedGuest;
+  readonly #workMax: number;
   readonly #checks: readonly Check[];
   /** All plans, in execution order. */
   readonly #plans: readonly Plan[];
@@ -148,6 +149,7 @@ class SuiteRun {
     this.#options = options;
     const { seed, only, sample, effort, moreRuns, workMax = SUITE_WORK_MAX } = options;
     this.#limited = limitWork(guest, workMax);
+    this.#workMax = workMax;
     const stats = { schedules: 0, events: 0, states: 0 };
     this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
     const isWanted = (plan: Plan) => moreRuns === undefined || isRandomPlan(plan);
@@ -226,11 +228,12 @@ class SuiteRun {
     try {
       const result = this.#collectResult(plan, checks);
       this.#reportPlanResult(plan, checks, result);
+      if (result.limit !== undefined) throw result.limit;
       return result.exception === undefined && this.#limited.hasWorkLeft();
     } catch (error) {
       if (!(error instanceof LimitExceededError)) throw error;
       const { message, position } = error;
-      for (const check of checks) {
+      for (const check of checks.filter(({ name }) => !this.#results.has(name))) {
         this.#report({ ...createRanOutResult(check, message), ...position && { position } });
       }
       return false;
@@ -245,7 +248,7 @@ class SuiteRun {
     return !this.#results.has(name) && !(this.#cutOffs.has(name) && this.#hasFailed());
   }
 
-  #collectResult(plan: Plan, checks: readonly Check[]): PlanResult {
+  #collectResult(plan: Plan, checks: readonly Check[]): KeptResult {
     const { guest, hasWorkLeft } = this.#limited;
     const suiteContext = { ...this.#runContext, guest, hasFailed: this.#hasFailed() };
     const runContext = { ...suiteContext, ...this.#options.moreRuns };
@@ -255,13 +258,15 @@ class SuiteRun {
         ? monitor
         : (context, scenario) => monitor({ ...context, seed: suiteContext.seed }, scenario)
     );
-    const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
+    const renewGuest = (): Guest => limitWork(this.#runContext.guest, this.#workMax).guest;
+    const result = runKeepingViolations(plan, { runContext, monitors, renewGuest });
     if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
     // Some plans skip a large run that exceeds a limit, so they may not have noticed this one.
-    return hasWorkLeft() ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
+    return hasWorkLeft() || result.limit ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
   }
 
-  #reportPlanResult(plan: Plan, checks: readonly Check[], result: PlanResult): void {
+  #reportPlanResult(plan: Plan, checks: readonly Check[], result: KeptResult): void {
+    const isComplete = result.exception === undefined && result.limit === undefined;
     checks.forEach((check, index) => {
       this.#coverage.set(check.name, [...this.#coverageOf(check), result.coverage]);
       const run = result.found[index];
@@ -270,7 +275,7 @@ class SuiteRun {
       }
       if (run !== undefined) {
         if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check, run));
-      } else if (result.exception === undefined && this.#lastPlanOf(check) === plan) {
+      } else if (isComplete && this.#lastPlanOf(check) === plan) {
         this.#reportPassed(check);
       }
     });

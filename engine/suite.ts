@@ -200,6 +200,8 @@ export interface RunContext {
   readonly sample?: Sample;
   /** Factor for the budgets of swarms. Default: 1. */
   readonly effort?: number;
+  /** Called with each monitor that reports a violation, in any run. */
+  readonly onViolation?: (monitor: Monitor) => void;
 }
 
 /** Selects a few of a plan's random runs, which are repeated to confirm an earlier result. */

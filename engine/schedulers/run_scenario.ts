@@ -98,6 +98,7 @@ export function createWorld(options: RunOptions): World {
     recorder,
     observer,
     settleStepsMax,
+    onViolation: options.runContext.onViolation,
   });
 }
 

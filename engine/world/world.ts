@@ -65,6 +65,8 @@ export interface WorldOptions {
   /** Sees all observations, but judges nothing. For schedulers that react to the run. */
   readonly observer?: Pick<Monitor, "observe">;
   readonly recorder?: Recorder;
+  /** Called with each monitor that reports a violation. */
+  readonly onViolation?: (monitor: Monitor) => void;
   /**
    * Maximum number of steps in one `settle`, without idle ones; after that, it skips to its end.
    * Used for replays while shrinking. Default: no limit but `SETTLE_STEPS_MAX`.
@@ -725,6 +727,7 @@ export class World {
     this.violations[index] = violation;
     this.#violationCount++;
     this.#listeners[index].kinds = 0;
+    this.#options.onViolation?.(this.#listeners[index].monitor);
   }
 }
 
