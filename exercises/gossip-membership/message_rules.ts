@@ -34,7 +34,7 @@ const RELAY_MS = WORLD.deadlines.relay.ms;
 /** Fewer than the peers in the largest cluster, so a node cannot ping them all at once. */
 const PINGS_PER_WINDOW_MAX = 7;
 const WINDOW_MS = WORLD.deadlines.pings.ms;
-const REQUESTS_PER_PROBE_MAX = 3;
+const HELPERS_PER_PROBE_MAX = 3;
 
 /** Each peer gets its turn. */
 export class ProbesEveryone implements Rule {
@@ -230,7 +230,7 @@ export class FewRequests implements Rule {
       return `but had not probed it with seq ${seq} in the last ${PROBE_MS_MAX} ms`;
     }
     if (probe.acks.some(({ from }) => from === target)) return "although its ack had arrived";
-    if (probe.requests.length > REQUESTS_PER_PROBE_MAX) {
+    if (new Set(probe.requests.map(({ helper }) => helper)).size > HELPERS_PER_PROBE_MAX) {
       return `which is one of ${probe.requests.length} requests for the same probe`;
     }
     const waitedMs = now.timeMs - probe.timeMs;
