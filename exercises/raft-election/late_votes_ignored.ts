@@ -21,11 +21,18 @@ class LateVotesIgnored implements Monitor {
   lateVoteStep = 0;
   lateVoter = "";
   fairUntilMs = 0;
+  /** Names of the timers that are running. */
+  readonly timers = new Set<string>();
+  /** Number of timers that were running when the first late vote arrived. */
+  earlierTimerCount = 0;
 
   constructor(readonly scenario: ElectionScenario) {}
 
   observe({ step, timeMs }: Moment, observation: Observation): undefined {
     if (observation.kind === "settle") this.fairUntilMs = timeMs + observation.forMs;
+    else if (observation.kind === "setTimer") this.timers.add(observation.name);
+    else if (observation.kind === "clearTimer") this.timers.delete(observation.name);
+    else if (observation.kind === "fire") this.timers.delete(observation.timer);
     if (observation.kind !== "send" && observation.kind !== "deliver") return;
     const message = readMessage(observation.message);
     if (observation.kind === "send" && message?.kind === "append" && observation.to === "n2") {
@@ -39,7 +46,8 @@ class LateVotesIgnored implements Monitor {
   finish(): Violation | undefined {
     const { heartbeatsMs, lateVoteMs: lateMs, lateVoteStep: lateStep, lateVoter, fairUntilMs } =
       this;
-    if (lateMs < 0) return;
+    // More heartbeats alone prove nothing, since a leader may vary the time between them.
+    if (lateMs < 0 || this.timers.size <= this.earlierTimerCount) return;
     const spanMs = Math.min(lateMs - heartbeatsMs[0], fairUntilMs - lateMs);
     const countBefore = heartbeatsMs.filter((ms) => ms < lateMs && ms >= lateMs - spanMs).length;
     const countAfter = heartbeatsMs.filter((ms) => ms > lateMs && ms <= lateMs + spanMs).length;
@@ -63,6 +71,7 @@ class LateVotesIgnored implements Monitor {
   }
 
   private recordLateVote(voter: NodeId, step: number, ms: number): void {
+    if (this.lateVoteMs < 0) this.earlierTimerCount = this.timers.size;
     this.lateVoteMs = ms;
     this.lateVoteStep = step;
     this.lateVoter = voter;

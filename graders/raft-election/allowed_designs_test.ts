@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { Monitor, Observation } from "@/engine/mod.ts";
 import { cluster } from "@/exercises/raft-election/cluster.ts";
+import { LATE_VOTES_IGNORED } from "@/exercises/raft-election/late_votes_ignored.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
 import { STABLE_LEADER } from "@/exercises/raft-election/stable_leader.ts";
 
@@ -34,6 +35,24 @@ Deno.test("only a leader elected during the faults may resign, and only soon aft
   assert.equal(endsInSilence(...heartbeatsAt(0), settle, ...heartbeatsAt(5)), false);
   assert.equal(endsInSilence(...heartbeatsAt(0), settle, ...heartbeatsAt(100, 200, 300)), true);
   assert.equal(endsInSilence(settle, ...heartbeatsAt(5)), true);
+});
+
+Deno.test("a leader may vary the time between heartbeats, unless a late vote adds a timer", () => {
+  const vote = { type: "RequestVoteReply", term: 1, voteGranted: true };
+  const rejectsTimer = (name: string) => {
+    const monitor = LATE_VOTES_IGNORED.watch(cluster(3));
+    isViolated(monitor, [
+      [0, "", { kind: "settle", forMs: 500 }],
+      [0, "n1", { kind: "setTimer", name: "heartbeat", delayMs: 100 }],
+      ...[0, 100, 200].flatMap((ms) => createHeartbeat(ms, "n1")),
+      [250, "n1", { kind: "deliver", from: "n3", message: vote }],
+      [250, "n1", { kind: "setTimer", name, delayMs: 40 }],
+      ...[290, 330, 370, 410, 450, 490].flatMap((ms) => createHeartbeat(ms, "n1")),
+    ]);
+    return monitor.finish!() !== undefined;
+  };
+
+  assert.deepEqual([rejectsTimer("heartbeat"), rejectsTimer("another")], [false, true]);
 });
 
 Deno.test("the initial logs prove nothing once a leader refers to an entry that it has added", () => {
