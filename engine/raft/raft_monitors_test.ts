@@ -427,6 +427,15 @@ Deno.test("logMatching() compares commands and previous terms of entries with th
   );
 });
 
+Deno.test("logContinuity() does not guess which of several messages a late refusal answers", () => {
+  const gap = receives("n2", "n1", append(2, [2, 1]));
+  const fitting = receives("n2", "n1", append(2, [0, 0], [1, "a"]));
+  const [no, yes] = [false, true].map((success) => sends("n2", "n1", { ...accepted(2), success }));
+
+  assert.equal(watch(logContinuity(ADAPTER), [gap, fitting, no, yes]), undefined);
+  assert.ok(watch(logContinuity(ADAPTER), [gap, fitting, no, yes, gap, yes]));
+});
+
 Deno.test("logContinuity() counts all entries delivered to a node, answered or not", () => {
   const delivered = receives("n2", "n1", append(2, [0, 0], [1, "a"]));
   const next = append(2, [1, 1], [2, "b"]);

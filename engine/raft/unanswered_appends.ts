@@ -9,53 +9,57 @@ export interface UnansweredAppend {
   readonly endIndex: number;
 }
 
+/** The messages of one term that a follower's next reply may refer to. */
+interface Backlog {
+  readonly appends: UnansweredAppend[];
+  /** Number of messages that have no reply yet. */
+  openCount: number;
+}
+
 /**
  * AppendEntries that each node has received and not yet answered. A follower may answer at once,
  * later, in another order, or several messages with one reply, and the reply does not say which
- * message it belongs to.
+ * message it belongs to. So all of them stay until there have been as many replies as messages.
  */
 export class UnansweredAppends {
-  /** By term and follower: the messages that the follower has not answered. */
-  readonly waiting = new Map<number, Map<NodeId, UnansweredAppend[]>>();
+  /** By term and follower. */
+  readonly waiting = new Map<number, Map<NodeId, Backlog>>();
 
   receive(follower: NodeId, { term, previousIndex, previousTerm, entries }: Append): void {
     const waiting = mapOfTerm(this.waiting, term);
     const append = { previousIndex, previousTerm, endIndex: previousIndex + entries.length };
-    const appends = waiting.get(follower);
-    if (appends === undefined) waiting.set(follower, [append]);
-    else appends.push(append);
+    const backlog = waiting.get(follower);
+    if (backlog === undefined) {
+      return void waiting.set(follower, { appends: [append], openCount: 1 });
+    }
+    backlog.openCount++;
+    // The backlog of a follower that skips replies never ends, so it must not grow with heartbeats.
+    if (!backlog.appends.some((known) => isSameAppend(known, append))) backlog.appends.push(append);
   }
 
-  /** Returns all messages that a follower's "success" in a term may refer to, and removes them. */
+  /** Records a follower's "success" in a term, and returns all messages that it may refer to. */
   removeAccepted(follower: NodeId, term: number): readonly UnansweredAppend[] {
     const waiting = this.waiting.get(term);
-    const appends = waiting?.get(follower) ?? [];
-    waiting?.delete(follower);
-    return appends;
+    const backlog = waiting?.get(follower);
+    if (backlog !== undefined && --backlog.openCount === 0) waiting!.delete(follower);
+    return backlog?.appends ?? [];
   }
 
-  /**
-   * Removes the message that a refusal answers, which has the same term or an earlier one. If it
-   * may be any of several, removes the shortest one of the oldest term, so that all messages that
-   * may still be accepted remain.
-   */
+  /** Records a refusal, which answers a message of the same term or an earlier one: the oldest. */
   removeRefused(follower: NodeId, term: number): void {
     const terms = [...this.waiting.keys()].filter((each) =>
       each <= term && this.waiting.get(each)!.has(follower)
     );
-    if (terms.length === 0) return;
-    const waiting = this.waiting.get(Math.min(...terms))!;
-    const appends = waiting.get(follower)!;
-    if (appends.length === 1) {
-      waiting.delete(follower);
-      return;
-    }
-    const shortest = appends.reduce((one, other) => other.endIndex < one.endIndex ? other : one);
-    appends.splice(appends.indexOf(shortest), 1);
+    if (terms.length > 0) this.removeAccepted(follower, Math.min(...terms));
   }
 
   /** Forgets the messages to a node that has crashed, since it no longer answers them. */
   forgetFollower(follower: NodeId): void {
     for (const waiting of this.waiting.values()) waiting.delete(follower);
   }
+}
+
+function isSameAppend(one: UnansweredAppend, other: UnansweredAppend): boolean {
+  return one.endIndex === other.endIndex && one.previousIndex === other.previousIndex &&
+    one.previousTerm === other.previousTerm;
 }

@@ -15,17 +15,18 @@ function endsOf(unanswered: UnansweredAppends, term: number): number[] {
   return unanswered.removeAccepted("n2", term).map(({ endIndex }) => endIndex);
 }
 
-Deno.test("UnansweredAppends treats one success as the answer to all earlier messages", () => {
+Deno.test("UnansweredAppends lets each success refer to any message, until all have a reply", () => {
   const unanswered = new UnansweredAppends();
   unanswered.receive("n2", append(1, 1));
   unanswered.receive("n2", append(1, 3));
   unanswered.receive("n3", append(1, 5));
 
   deepEqual(endsOf(unanswered, 1), [1, 3]);
+  deepEqual(endsOf(unanswered, 1), [1, 3]);
   deepEqual(endsOf(unanswered, 1), []);
 });
 
-Deno.test("UnansweredAppends treats a rejection as the answer to the oldest message", () => {
+Deno.test("UnansweredAppends counts a refusal for the oldest term, and does not guess its message", () => {
   const unanswered = new UnansweredAppends();
   unanswered.receive("n2", append(1, 4));
   unanswered.receive("n2", append(2, 3));
@@ -34,7 +35,8 @@ Deno.test("UnansweredAppends treats a rejection as the answer to the oldest mess
   unanswered.removeRefused("n2", 2);
 
   deepEqual(endsOf(unanswered, 1), []);
-  deepEqual(endsOf(unanswered, 2), [3]);
+  deepEqual(endsOf(unanswered, 2), [3, 1]);
+  deepEqual(endsOf(unanswered, 2), []);
 });
 
 Deno.test("UnansweredAppends deletes a node's messages when it crashes", () => {
