@@ -292,15 +292,21 @@ function performAwait(world: World, rest: string): boolean {
   const untilMs = world.nowMs + ANSWER_MS_MAX;
   const hasAnswered = () =>
     messagesOnLink(world, from, to).some(({ causeStep }) => causeStep >= sinceStep);
-  while (!hasAnswered() && !world.isOver && world.isRunning(from)) {
-    const nextEvent = findOwnNextEvent(world, from);
+  if (!giveTimeToAnswer(world, from, hasAnswered)) world.advanceTo(untilMs);
+  return true;
+}
+
+/** Handles a node's own events for as long as an answer may take. Returns whether it got done. */
+function giveTimeToAnswer(world: World, node: number, isDone: () => boolean): boolean {
+  const untilMs = world.nowMs + ANSWER_MS_MAX;
+  while (!isDone() && !world.isOver && world.isRunning(node)) {
+    const nextEvent = findOwnNextEvent(world, node);
     if (nextEvent === undefined || nextEvent.atMs > untilMs) break;
     world.advanceTo(nextEvent.atMs);
     if (nextEvent.kind === "timer") world.fire(nextEvent);
     else deliverOrDrop(world, nextEvent);
   }
-  if (!hasAnswered()) world.advanceTo(untilMs);
-  return true;
+  return isDone();
 }
 
 /**
@@ -313,9 +319,15 @@ export function awaitReaction(world: World, node: number): void {
   const isNew = ({ causeStep }: PendingEvent) => causeStep >= lastStep;
   const [timer] = [...timers.values()].filter(isNew).sort((one, other) => one.atMs - other.atMs);
   if (timer === undefined || timer.atMs > world.nowMs + ANSWER_MS_MAX) return;
-  if (world.nodes.some((_, to) => [...world.messagesOn(node, to).values()].some(isNew))) return;
+  if (hasJustSent(world, node)) return;
   world.advanceTo(timer.atMs);
   world.fire(timer);
+}
+
+/** Returns whether a message from a node's last step is in flight. */
+function hasJustSent(world: World, node: number): boolean {
+  const isNew = ({ causeStep }: PendingEvent) => causeStep >= world.states[node].lastStep;
+  return world.nodes.some((_, to) => [...world.messagesOn(node, to).values()].some(isNew));
 }
 
 /** Returns the node's next timer or message to itself. */
@@ -332,11 +344,13 @@ function performExchange(world: World, rest: string): boolean {
   const stepsMax = world.step + EXCHANGED_MESSAGES_MAX;
   const untilMs = world.nowMs + EXCHANGE_MS_MAX;
   const handledSteps = new Set<number>();
+  const syncs = new PendingSyncs(world);
   while (!world.isOver && world.step < stepsMax) {
     const message = oldestMessage(world, isWithinGroup);
     if (message !== undefined) {
       deliverOrDrop(world, message);
       handledSteps.add(world.step);
+      syncs.recordDelivery(message.node);
       continue;
     }
     // A node may set a timer when a message arrives, and reply when it fires.
@@ -345,12 +359,43 @@ function performExchange(world: World, rest: string): boolean {
       .flatMap((node) => [...world.states[node].timers.values()])
       .filter(({ causeStep, atMs }) => handledSteps.has(causeStep) && atMs <= untilMs)
       .sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
-    if (timer === undefined) break;
-    world.advanceTo(timer.atMs);
-    world.fire(timer);
-    handledSteps.add(world.step);
+    if (timer !== undefined) {
+      world.advanceTo(timer.atMs);
+      world.fire(timer);
+      handledSteps.add(world.step);
+    } else if (!syncs.awaitNext()) break;
   }
   return true;
+}
+
+/**
+ * The nodes of an exchange that have met a message with silence while a write had no sync. They may
+ * sync and answer at the next tick of a timer that they set long ago.
+ */
+class PendingSyncs {
+  readonly #waiting = new Set<number>();
+  /** The nodes that did not sync when they had the time. */
+  readonly #lazy = new Set<number>();
+
+  constructor(readonly world: World) {}
+
+  recordDelivery(node: number): void {
+    const { world } = this;
+    if (world.states[node].lastStep !== world.step || this.#isSynced(node)) return;
+    if (!this.#lazy.has(node) && !hasJustSent(world, node)) this.#waiting.add(node);
+  }
+
+  /** Gives one of them time to sync. Returns false if there is none. */
+  awaitNext(): boolean {
+    const [node] = this.#waiting;
+    if (!this.#waiting.delete(node)) return false;
+    if (!giveTimeToAnswer(this.world, node, () => this.#isSynced(node))) this.#lazy.add(node);
+    return true;
+  }
+
+  #isSynced(node: number): boolean {
+    return this.world.states[node].process.unsynced.size === 0;
+  }
 }
 
 function performMessageAction(

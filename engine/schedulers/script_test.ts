@@ -1,4 +1,4 @@
-import { deepEqual, equal, throws } from "node:assert/strict";
+import { deepEqual, equal, ok, throws } from "node:assert/strict";
 import type { Command, Context, Node, NodeId } from "../types.ts";
 import { trustedGuest } from "../world/trusted_guest.ts";
 import { World } from "../world/world.ts";
@@ -276,6 +276,34 @@ Deno.test("await and exchange give a node time to answer with a timer", () => {
   equal(play("exchange n1 n2").step, 4);
   const reacted = play("await n1\ndeliver n1>n2\nawait n2\nawait n2");
   deepEqual([reacted.step, reacted.nowMs], [3, 5]);
+});
+
+Deno.test("exchange waits for a node that syncs at its next tick, but only once for one that never does", () => {
+  const stepsOf = (syncs: boolean) => {
+    const spawn = (context: Context): Node => ({
+      onStart: () => context.setTimer("tick", 40),
+      onMessage: () => context.write("key", 1),
+      onTimer() {
+        context.setTimer("tick", 40);
+        if (syncs && context.id === "n1") return context.sync();
+        if (syncs) context.sync();
+        context.send(context.peers[0], "again");
+      },
+      onCommand: () => context.send("n2", "question"),
+    });
+    const world = new World({
+      nodes: ["n1", "n2"],
+      spawn,
+      guest: trustedGuest(() => ({})),
+      seed: 1,
+    });
+    runScript(world, "command n1 {}\nexchange n1 n2");
+    return world.step;
+  };
+
+  // The command, and then a message and a tick for each node.
+  equal(stepsOf(true), 5);
+  ok(stepsOf(false) < 10);
 });
 
 Deno.test("runScript() can pick a message, name a command, wait, and crash a node inside a handler", () => {
