@@ -1,8 +1,8 @@
 import type { DeclaredWorld } from "../declared_world.ts";
+import { ActingLeaders } from "./acting_leaders.ts";
 import { isDone } from "./answer_after_apply.ts";
-import { RAFT_ADAPTER } from "./raft_adapter.ts";
-import { readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
+import { ShortReigns } from "./short_reigns.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 import {
   type ClientCommand,
@@ -28,7 +28,8 @@ export interface RaftSwarmOptions<Setup extends SwarmSetup>
 
 /**
  * Creates the swarm of a Raft cluster whose clients send each command once. Runs that recover end
- * as `watchProgress` expects: every node gets a command `RECOVERY_MS` after the faults.
+ * as `watchProgress` expects: every node gets a command `RECOVERY_MS` after the faults. Some runs are
+ * `ShortReigns`.
  *
  * A command counts toward the world's backlog until it is refused, or until every node has applied
  * it or a later one. So the backlog also limits how far a follower falls behind.
@@ -38,32 +39,14 @@ export function planRaftSwarm<Setup extends SwarmSetup>(
   options: RaftSwarmOptions<Setup>,
 ): Plan {
   const { recovers = true } = options;
+  const mayCutOff = world.faults.includes("loss") && world.faults.includes("delay");
   return planSwarm(world, {
     ...options,
     createClients: (context) => new RaftClients(context, options),
+    createSteering: mayCutOff ? (run) => new ShortReigns(run) : undefined,
     warmUpMs: RAFT_TIMING.electionMsMax / 2,
     recovery: recovers ? { forMs: RECOVERY_MS, thenMs: DONE_WITHIN_MS } : undefined,
   });
-}
-
-/** Finds the nodes that act as leaders, including those that do not know of a later term yet. */
-export class ActingLeaders {
-  /** By node: the term in which it sends AppendEntries. */
-  readonly #terms = new Map<NodeId, number>();
-
-  get nodes(): NodeId[] {
-    return [...this.#terms.keys()];
-  }
-
-  observe({ node }: Moment, observation: Observation): void {
-    if (observation.kind === "crash") this.#terms.delete(node);
-    if (observation.kind !== "send") return;
-    const message = readRaft(RAFT_ADAPTER, observation.message);
-    if (message?.kind === "append") this.#terms.set(node, message.term);
-    else if (message !== undefined && message.term > (this.#terms.get(node) ?? Infinity)) {
-      this.#terms.delete(node);
-    }
-  }
 }
 
 class RaftClients<Setup extends SwarmSetup> implements Clients {
@@ -136,3 +119,8 @@ class RaftClients<Setup extends SwarmSetup> implements Clients {
     }
   }
 }
+
+export {
+  /** @deprecated Import it from `acting_leaders.ts`. */
+  ActingLeaders,
+};

@@ -24,7 +24,12 @@ import {
   type RunKind,
   type RunSize,
 } from "./swarm/run_sizes.ts";
-import { type Recovery, SwarmRun, type SwarmRunSpec } from "./swarm/swarm_run.ts";
+import {
+  type Recovery,
+  SwarmRun,
+  type SwarmRunOptions,
+  type SwarmRunSpec,
+} from "./swarm/swarm_run.ts";
 
 export type { ClientCommand, ClientContext, Clients } from "./swarm/clients.ts";
 
@@ -43,6 +48,8 @@ export interface SwarmOptions<Setup extends SwarmSetup> {
   readonly setUp: (nodes: readonly NodeId[], random: Random) => Setup;
   /** Creates the clients of a run. Required if the world has commands. */
   readonly createClients?: (context: ClientContext<Setup>) => Clients;
+  /** If set, this chooses the faults of some runs, and when their commands arrive. */
+  readonly createSteering?: SwarmRunOptions["createSteering"];
   /** Time that the cluster needs before it can handle commands. Default: 0. */
   readonly warmUpMs?: number;
   /** Default: runs end while there are faults. */
@@ -101,6 +108,7 @@ const RUN_WORK_MAX: Readonly<Record<RunKind, number>> = {
   "long outage": 15_000,
   "many commands": 15_000,
   "fault pair": 8_000,
+  steered: 4_000,
 };
 
 /** Maximum number of shapes that faults are drawn for. The first ones are the most common. */
@@ -124,7 +132,7 @@ type SwarmRunsOptions<Setup extends SwarmSetup> = SwarmOptions<Setup> & {
   readonly monitors: readonly MonitorFactory[];
 };
 
-type SizedSpec = SwarmRunSpec & RunSize & { readonly kind: RunKind };
+type SizedSpec = SwarmRunSpec & RunSize & { readonly kind: RunKind; readonly isSteered: boolean };
 
 class SwarmRuns<Setup extends SwarmSetup> {
   readonly #options: SwarmRunsOptions<Setup>;
@@ -140,7 +148,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
 
   constructor(options: SwarmRunsOptions<Setup>) {
     this.#options = options;
-    this.#shares = listRunKinds(options.world);
+    this.#shares = listRunKinds(options.world, options.createSteering !== undefined);
     const { source, literals } = options.runContext.guest;
     this.#constants = readProgramConstants(source, literals);
   }
@@ -192,7 +200,8 @@ class SwarmRuns<Setup extends SwarmSetup> {
     const messageFaults = kind === "fault pair"
       ? drawFaultPair(world, { ...size, shapes: this.#shapes }, random)
       : undefined;
-    return withSize({ seed, kind, recovers, steadyCount, messageFaults, workMax, constants }, size);
+    const spec = { seed, kind, recovers, steadyCount, messageFaults, workMax, constants };
+    return withSize({ ...spec, isSteered: kind === "steered" }, size);
   }
 
   /** Returns the kind of run that is furthest behind its share of the work. */
@@ -236,6 +245,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
         spec,
         recovery,
         warmUpMs,
+        createSteering: spec.isSteered ? this.#options.createSteering : undefined,
         createWorld: (observer) => {
           const created = monitors.map((monitor) => monitor(runContext, scenario));
           return createWorld({ runContext, scenario, seed, monitors: created, recorder, observer });

@@ -152,9 +152,8 @@ export class Recorder {
 
   /** Called when a node crashes inside a handler, with the effects that do not happen. */
   tear(world: World, effects: readonly Effect[], torn: number): void {
-    // A `CrashChooser` decides only after the restart has been recorded.
-    const action = this.schedule.at(-1);
-    if (action?.kind === "restart") this.schedule[this.schedule.length - 1] = { ...action, torn };
+    // A `CrashChooser` decides only after the action has been recorded.
+    this.schedule.push({ ...this.schedule.pop(), torn } as Action);
     if (this.#draft === undefined) return;
     this.#draft.torn = true;
     this.#draft.prevented = effects.map((effect) =>

@@ -101,7 +101,7 @@ export interface PendingEvent {
   isQueued?: boolean;
 }
 
-/** Sees the effects of a restart, and returns how many happen before a crash, if there is one. */
+/** Sees the effects of a handler, and returns how many happen before a crash, if there is one. */
 export type CrashChooser = (effects: readonly Effect[]) => number | undefined;
 
 /** State of a node, for schedulers. */
@@ -269,11 +269,11 @@ export class World {
   // ---- Actions: each is one step ------------------------------------------------------------
 
   /** Delivers a message, which must be in the queue or have just been taken from it. */
-  deliver(message: PendingEvent, torn?: number): void {
+  deliver(message: PendingEvent, torn?: number | CrashChooser): void {
     this.#beginStep(message.node);
     this.#inFlight.remove(message);
     const from = this.nodes[message.from];
-    this.#options.recorder?.deliver(this, message, torn);
+    this.#options.recorder?.deliver(this, message, unlessChosenLater(torn));
     this.#observe(message.node, { kind: "deliver", from, message: message.payload });
     // Pass a copy: monitors and traces keep the original, which the program must not change.
     this.#run(message.node, "onMessage", torn, from, copyData(message.payload));
@@ -295,12 +295,12 @@ export class World {
   }
 
   /** Fires a timer. */
-  fire(timer: PendingEvent, torn?: number): void {
+  fire(timer: PendingEvent, torn?: number | CrashChooser): void {
     this.#beginStep(timer.node);
     const state = this.states[timer.node];
     timer.isGone = true;
     state.timers.delete(timer.name);
-    this.#options.recorder?.fire(this, timer, torn);
+    this.#options.recorder?.fire(this, timer, unlessChosenLater(torn));
     this.#observe(timer.node, { kind: "fire", timer: timer.name });
     this.#isIdle = true;
     this.#run(timer.node, "onTimer", torn, timer.name);
@@ -308,9 +308,9 @@ export class World {
   }
 
   /** Delivers a client's command to a node. */
-  command(node: number, command: Command, torn?: number): void {
+  command(node: number, command: Command, torn?: number | CrashChooser): void {
     this.#beginStep(node);
-    this.#options.recorder?.command(this, node, command, torn);
+    this.#options.recorder?.command(this, node, command, unlessChosenLater(torn));
     this.#observe(node, { kind: "command", command });
     this.#run(node, "onCommand", torn, copyData(command));
   }
@@ -729,6 +729,10 @@ export class World {
     this.#listeners[index].kinds = 0;
     this.#options.onViolation?.(this.#listeners[index].monitor);
   }
+}
+
+function unlessChosenLater(torn: number | CrashChooser | undefined): number | undefined {
+  return typeof torn === "function" ? undefined : torn;
 }
 
 function createListener(monitor: Monitor): Listener {

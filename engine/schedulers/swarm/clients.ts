@@ -80,17 +80,25 @@ export class CommandSource {
     return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
   }
 
+  get backlog(): number {
+    return this.#clients.countOpen?.() ?? this.#openIds.size;
+  }
+
   observe(moment: Moment, observation: Observation): void {
     this.#clients.observe?.(moment, observation);
     if (observation.kind === "reply") this.#openIds.delete(observation.id);
   }
 
-  /** Returns a command that its node can handle now, if there is one and the backlog has room. */
-  take(): AddressedCommand | undefined {
-    const openCount = this.#clients.countOpen?.() ?? this.#openIds.size;
-    if (openCount >= this.#backlogMax) return undefined;
-    const next = this.#waiting ?? this.#address(this.#clients.next());
-    if (next === undefined) return undefined;
+  /**
+   * Returns a command that its node can handle now, if there is one and the backlog has room.
+   *
+   * @param node index of the node that gets it. Default: the clients' choice.
+   */
+  take(node?: number): AddressedCommand | undefined {
+    if (this.backlog >= this.#backlogMax) return undefined;
+    const drawn = this.#waiting ?? this.#address(this.#clients.next());
+    if (drawn === undefined) return undefined;
+    const next = { ...drawn, node: node ?? drawn.node };
     this.#waiting = this.#canAct(next.node) ? undefined : next;
     if (this.#waiting !== undefined) return undefined;
     this.#openIds.set(next.command.id, next.node);

@@ -11,7 +11,7 @@ import {
 import type { SwarmRunSpec } from "./swarm_run.ts";
 
 /** A run is large in at most one way. Otherwise a few runs would use up the whole budget. */
-export type RunKind = "small" | "long outage" | "many commands" | "fault pair";
+export type RunKind = "small" | "long outage" | "many commands" | "fault pair" | "steered";
 
 export type RunSize = Pick<SwarmRunSpec, "commandCount" | "longOutageMs"> & {
   readonly nodeCount: number;
@@ -19,14 +19,19 @@ export type RunSize = Pick<SwarmRunSpec, "commandCount" | "longOutageMs"> & {
 
 const PAIR_DURATIONS_MS = [3_000, 3_000, 30_000];
 const PAIR_COMMANDS_MAX = 24;
+const STEERED_COMMANDS = [8, 48] as const;
 
 /** Returns the kinds of runs that a world allows, with their shares of the work. */
-export function listRunKinds(world: DeclaredWorld): Map<RunKind, number> {
+export function listRunKinds(
+  world: DeclaredWorld,
+  canSteer: boolean = false,
+): Map<RunKind, number> {
   const { commands, outageMsMax = OUTAGE_MS_MAX } = world;
   const shares = new Map<RunKind, number>([["small", 0.6]]);
   if (outageMsMax > SHORT_OUTAGE_MS_MAX) shares.set("long outage", 0.2);
   if ((commands?.countMax ?? 0) > MANY_COMMANDS_MIN) shares.set("many commands", 0.2);
   if (shares.has("long outage") && listFates(world).length > 0) shares.set("fault pair", 0.15);
+  if (canSteer) shares.set("steered", 0.4);
   return shares;
 }
 
@@ -55,6 +60,10 @@ export function drawRunSize(
     const commandCount = Math.min(PAIR_COMMANDS_MAX, Math.ceil(0.75 * countMax));
     const longOutageMs = Math.min(outageMsMax, random.pick(PAIR_DURATIONS_MS));
     return { ...size, commandCount, longOutageMs };
+  }
+  if (kind === "steered") {
+    const commandCount = Math.min(countMax, drawByMagnitude(random, ...STEERED_COMMANDS));
+    return { ...size, commandCount, nodeCount: Math.max(usual, size.nodeCount) };
   }
   if (kind === "many commands") {
     const range = [MANY_COMMANDS_MIN, countMax] as const;

@@ -50,6 +50,23 @@ export interface SwarmRunOptions {
   readonly warmUpMs: number;
   readonly createWorld: (observer: Monitor) => World;
   readonly createClients: (context: Omit<ClientContext<unknown>, "scenario">) => Clients;
+  /** If set, this run is steered. */
+  readonly createSteering?: (options: SteeringOptions) => Steering;
+}
+
+/** Takes the place of a run's random faults, with knowledge of the protocol. */
+export interface Steering {
+  observe(moment: Moment, observation: Observation): void;
+  /**
+   * Runs the part with faults, and leaves nothing held back. Returns false if the cluster is known to
+   * work again, which saves a recovery: that costs as much as many short runs.
+   */
+  steer(): boolean;
+}
+
+export interface SteeringOptions extends Pick<SwarmRunOptions, "declared" | "spec"> {
+  readonly world: World;
+  readonly commands: CommandSource;
 }
 
 /** Share of the runs with `messageFaults` that have no other faults. */
@@ -79,6 +96,7 @@ export class SwarmRun implements Monitor {
   readonly #outages: Outages;
   readonly #recoveryCrashes: CrashChooser;
   readonly #commands: CommandSource | undefined;
+  readonly #steering: Steering | undefined;
   readonly #pace: Pace;
   readonly #shapes: Shapes;
   /** By node and shape of its input: how often the node has handled that. */
@@ -122,6 +140,7 @@ export class SwarmRun implements Monitor {
       declared.commands?.backlogMax ?? Infinity,
       (pickNode) => options.createClients({ ...context, pickNode }),
     );
+    this.#steering = options.createSteering?.({ ...options, world, commands: this.#commands });
     this.#commandsLeft = commandCount;
     if (commandCount >= MANY_COMMANDS_MIN) this.#renewalCommand = commandCount;
     this.#nextCommandMs = this.#busyUntilMs = this.#pace.firstCommandMs;
@@ -132,6 +151,7 @@ export class SwarmRun implements Monitor {
   observe(moment: Moment, observation: Observation): undefined {
     // The nodes start while the world is created, before there are clients.
     this.#commands?.observe(moment, observation);
+    this.#steering?.observe(moment, observation);
     const { kind } = observation;
     if (kind === "setTimer" && observation.delayMs > 0) this.timerDelaysMs.add(observation.delayMs);
     else if (kind === "reply") this.#hasReplied = true;
@@ -141,10 +161,11 @@ export class SwarmRun implements Monitor {
   run(): void {
     const { world } = this;
     const { spec, recovery } = this.#options;
-    while (!world.isOver && world.work < spec.workMax && this.#advance());
+    const recovers = this.#steering?.steer() ?? spec.recovers;
+    while (!this.#steering && !world.isOver && world.work < spec.workMax && this.#advance());
     this.workWithFaults = world.work;
     this.#network.returnAll();
-    if (recovery !== undefined && spec.recovers && !world.isOver) this.#recover(recovery);
+    if (recovery !== undefined && recovers && !world.isOver) this.#recover(recovery);
     world.finish();
   }
 
