@@ -137,9 +137,14 @@ const createProgressCheck = (
   monitor: (_, { nodes }) => watchProgress(nodes, aspect),
 });
 
+interface MajorityScenario extends Scenario {
+  /** Number of nodes that run the program. Default: a bare majority. */
+  readonly aliveCount?: number;
+}
+
 /** Clusters with as many dead nodes as Raft tolerates, and one without any. */
 const MAJORITY_PLANS = [[2, 3], [3, 5], [3, 3]].map(([alive, count]): Plan => {
-  const scenario = clusterWithDeadNodes(count, alive);
+  const scenario: MajorityScenario = { ...clusterWithDeadNodes(count, alive), aliveCount: alive };
   const script = `run 1000ms\n${recoveryScript(scenario.nodes.slice(0, alive))}`;
   return scriptedPlan(`${alive} of ${count}`, scenario, script);
 });
@@ -242,10 +247,8 @@ export const REPLICATION_CHECKS: readonly Check[] = [
     name: "majority-is-enough",
     promise: "A majority of the nodes is enough to apply commands.",
     plans: [...MAJORITY_PLANS, LARGE_NUMBERS_PLAN],
-    monitor: (_, { nodes }) => {
-      const majority = majorityOf(nodes.length);
-      return watchProgress(nodes.slice(0, majority), "applied everywhere", nodes.slice(majority));
-    },
+    monitor: (_, { nodes, aliveCount = majorityOf(nodes.length) }: MajorityScenario) =>
+      watchProgress(nodes.slice(0, aliveCount), "applied everywhere", nodes.slice(aliveCount)),
   },
 ];
 
