@@ -6,6 +6,7 @@ import { Random } from "../world/random.ts";
 import type { CrashChooser, PendingEvent } from "../world/world.ts";
 import { ActingLeaders } from "./acting_leaders.ts";
 import { aimAtPromise } from "./broken_promises.ts";
+import { majorityOf } from "./raft_message.ts";
 
 const REIGNS_MAX = 10;
 /** Maximum time for which a leader stays after its last command. */
@@ -108,10 +109,8 @@ export class ShortReigns extends SteeredNetwork implements Steering {
     const { random, nodes } = this;
     const deposed = random.chance(0.85) ? this.#leader : undefined;
     const ignorant = random.chance(0.8) ? [this.#victim ?? [], this.#outsiders].flat() : [];
-    const order = new Set(
-      ignorant.concat(random.shuffle(nodes).filter((node) => node !== deposed)),
-    );
-    return this.drawQuorum([...order][0], [...order].slice(0, (nodes.length >> 1) + 1));
+    const others = random.shuffle(nodes).filter((node) => node !== deposed);
+    return [...new Set(ignorant.concat(others, nodes))].slice(0, majorityOf(nodes.length));
   }
 
   /** Lets only these nodes reach each other. What the others have missed comes late, or never. */

@@ -161,8 +161,9 @@ export class SwarmRun implements Monitor {
   run(): void {
     const { world } = this;
     const { spec, recovery } = this.#options;
-    const recovers = this.#steering?.steer() ?? spec.recovers;
-    while (!this.#steering && !world.isOver && world.work < spec.workMax && this.#advance());
+    let { recovers } = spec;
+    if (this.#steering !== undefined) recovers = this.#steering.steer();
+    else while (!world.isOver && world.work < spec.workMax && this.#advance());
     this.workWithFaults = world.work;
     this.#network.returnAll();
     if (recovery !== undefined && recovers && !world.isOver) this.#recover(recovery);
