@@ -30,7 +30,7 @@ export {
   proposeUnreplicated,
   replicate,
 } from "./script_steps.ts";
-export { withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
+export { withLoyalVoters, withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
 
 // Checks and monitors
 export { EndlessRefusal } from "./endless_refusal.ts";

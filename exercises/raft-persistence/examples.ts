@@ -16,6 +16,7 @@ import {
   watchProgress,
 } from "@/engine/raft/mod.ts";
 import { planEachCrash } from "@/exercises/raft-election/plan_each_crash.ts";
+import { LATE_SAVE_PLANS } from "./late_save_plans.ts";
 import { WORLD } from "./world.ts";
 
 export const EXPORTS = { RaftNode: "class" } as const;
@@ -281,7 +282,12 @@ export const suite: Suite = {
       plans: logPlans,
     },
     raftCheck(RAFT_PROPERTIES.applyInOrder, [acknowledgedEntryPlan, allCrashPlan, randomPlan]),
-    raftCheck(RAFT_PROPERTIES.answeredStays, [crashedLeaderPlan, allCrashPlan, randomPlan]),
+    raftCheck(RAFT_PROPERTIES.answeredStays, [
+      crashedLeaderPlan,
+      ...LATE_SAVE_PLANS,
+      allCrashPlan,
+      randomPlan,
+    ]),
     {
       name: "goes-on",
       promise: "After all faults have ended, new commands are applied on every node.",

@@ -5,6 +5,7 @@ import {
   dropInFlight,
   elect,
   recoveryScript,
+  withLoyalVoters,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
 import {
@@ -87,6 +88,7 @@ const scriptOverwrittenEntries = (before: string, after: string) => `
   command n1 "a"
   command n1 "b"
   deliver n1>n2 all
+  await n2 > n1
   ${before}
   ${dropInFlight("n1", "n3 n4 n5")}
   crash n1
@@ -168,7 +170,11 @@ const CRASH_PLANS: readonly Plan[] = [
   scriptedPlan("an old leader's entries", threeNodeScenario, OLD_LEADER_SCRIPT),
 ];
 
-export const CLUSTER_PLANS = [...CRASH_PLANS, ...CRASH_PLANS.map(withMoreHeartbeats)];
+export const CLUSTER_PLANS = [
+  ...CRASH_PLANS,
+  ...CRASH_PLANS.map(withMoreHeartbeats),
+  ...CRASH_PLANS.map(withLoyalVoters),
+];
 
 const LONG_LOG_SCRIPT = Array.from(
   { length: 130 },

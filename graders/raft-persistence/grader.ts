@@ -23,6 +23,7 @@ import {
   withRecoveryPhase,
 } from "@/engine/raft/mod.ts";
 import { EXPORTS } from "@/exercises/raft-persistence/examples.ts";
+import { LATE_SAVE_PLANS } from "@/exercises/raft-persistence/late_save_plans.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
 import { planTermEdges } from "@/graders/raft-election/batch_edges.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";
@@ -97,6 +98,7 @@ const SWARM = planLogSwarm(WORLD);
 
 const ALL_CLUSTER_PLANS = [
   ...CLUSTER_PLANS,
+  ...LATE_SAVE_PLANS,
   ...RANDOM_PLANS,
   SWARM,
   planSafetySwarm(WORLD),

@@ -6,6 +6,7 @@ import {
   elect,
   passSeconds,
   recoveryScript,
+  withLoyalVoters,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
 import { heartbeat, proposeUnreplicated, replicate } from "./leader_steps.ts";
@@ -69,6 +70,7 @@ const scriptOverwrittenEntries = (before: string, after: string) => `
   command n1 "a"
   command n1 "b"
   deliver n1>n2 all
+  await n2 > n1
   drop n1>n3 all ?
   drop n1>n4 all ?
   drop n1>n5 all ?
@@ -97,6 +99,7 @@ const scriptManyOverwrittenEntries = (before: string, after: string) => `
   ${scriptCommands(5)}
   urge n1 > n2 ?
   deliver n1>n2 all ?
+  await n2 > n1
   ${dropInFlight("n1", "n3 n4 n5")}
   ${before}
   ${elect("n3", "n4", "n5")}
@@ -361,6 +364,7 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   scriptedPlan("commands that look like nothing", threeNodeScenario, EMPTY_COMMANDS_SCRIPT),
   ...UNEQUAL_LOG_PLANS,
   ...UNEQUAL_LOG_PLANS.map(withMoreHeartbeats),
+  ...UNEQUAL_LOG_PLANS.map(withLoyalVoters),
   scriptedPlan(
     "a vote comes between an entry and its answer",
     threeNodeScenario,
@@ -408,6 +412,18 @@ const N1_FALLS_BEHIND_SCRIPT = `
 export const EQUAL_LOGS_PLAN = createRepairPlan("nothing to repair", elect("n1", "n2", "n3"));
 
 /**
+ * n1 and n2 win in turn, and nobody gets their entries: n1 has terms 1 and 3, and n2 has 2 and 4. A
+ * refusal that describes n1's last entry, and not the one that was asked for, never gets past them.
+ */
+const TWO_STALE_TERMS_PLAN = createRepairPlan(
+  "the follower has entries of two terms that the leader has not",
+  ["n1", "n2", "n1", "n2"].map((leader, turn) =>
+    elect(leader, "n3").repeat(turn === 0 ? 1 : 2) +
+    proposeUnreplicated(leader, "n1 n2 n3", `${turn + 1}`)
+  ).join("") + heartbeat("n2", "n3"),
+);
+
+/**
  * Three cases for fast log backtracking (MIT 6.824, "Raft (2)"). The terms in the logs of follower
  * and leader are: 4 5 5 and 4 6 6 6; 4 4 4 and 4 6 6 6; 4 and 4 6 6 6.
  */
@@ -436,6 +452,8 @@ export const REPAIR_PLANS: readonly Plan[] = [
     ${N1_FALLS_BEHIND_SCRIPT}
     `,
   ),
+  TWO_STALE_TERMS_PLAN,
+  withLoyalVoters(TWO_STALE_TERMS_PLAN),
   createRepairPlan(
     "the follower's log is shorter",
     `

@@ -8,7 +8,13 @@ import {
   PROFILES,
   scriptedPlan,
 } from "@/engine/mod.ts";
-import { dropInFlight, elect, planRaftSwarm, RECOVERY_MS } from "@/engine/raft/mod.ts";
+import {
+  dropInFlight,
+  elect,
+  planRaftSwarm,
+  RECOVERY_MS,
+  withLoyalVoters,
+} from "@/engine/raft/mod.ts";
 import { heartbeat } from "@/graders/raft-replication/leader_steps.ts";
 import {
   cluster,
@@ -277,6 +283,7 @@ const withoutRecovery = { settleMs: 0 };
 
 export const CLUSTER_PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
+  ...SCRIPTED_PLANS.map(withLoyalVoters),
   ...FIRST_SNAPSHOT_PLANS,
   scriptedPlan(
     "a candidate crashes after it has won",

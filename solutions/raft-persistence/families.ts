@@ -83,7 +83,7 @@ export default {
   },
   leader_forgets_entries: {
     does: "does not save a client's command when it appends it as leader",
-    mutants: ["never_saves_as_leader", "saves_before_it_appends"],
+    mutants: ["never_saves_as_leader", "saves_after_its_answer", "saves_before_it_appends"],
   },
   forgets_replaced_entries: {
     does: "does not save the change when conflicting entries are deleted or replaced",

@@ -694,6 +694,14 @@ export default {
     this.persist();`,
     ]],
   },
+  saves_after_its_answer: {
+    fails: "answered-stays",
+    why: "The leader saves a command only after it has applied it and answered its client.",
+    edits: [
+      ["this.persist();\n    this.sendAppends();", "this.sendAppends();"],
+      ["{ ok: true });", '{ ok: true });\n      if (this.role === "leader") this.persist();'],
+    ],
+  },
   saves_at_end_of_handler: {
     fails: "one-vote-per-term",
     why: "It saves only at the end of each handler, after it has sent its messages.",

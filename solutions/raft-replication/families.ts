@@ -123,6 +123,7 @@ export default {
       "drops_old_entries",
       "goes_back_ten_at_most",
       "hint_after_leaders_log",
+      "hint_from_log_end",
       "hint_own_term_wrong_side",
       "hint_plus_two",
       "hint_skips_too_far",

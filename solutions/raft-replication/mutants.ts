@@ -765,6 +765,22 @@ export default {
       "if (this.termAt(index) >= (conflictTerm as number)) return index + 1;",
     ]],
   },
+  hint_from_log_end: {
+    fails: "catches-up",
+    why:
+      "A refusal describes the follower's last entry, and not the one that the leader asked for.",
+    of: "variants/fast_backup",
+    edits: [
+      [
+        "this.termAt(prevLogIndex) || -1",
+        "this.termAt(prevLogIndex) && this.log.at(-1)!.term || -1",
+      ],
+      [
+        "Math.min(prevLogIndex, this.log.length + 1)",
+        "this.log.length + (conflictTerm < 0 ? 1 : 0)",
+      ],
+    ],
+  },
   hint_own_term_wrong_side: {
     fails: "catches-up",
     why:

@@ -65,6 +65,7 @@ export default [{
 }, {
   edits: [["stage 4:", `\n${LEAD}`]],
   slips: {
+    "saves after its answer": [[LEAD, "//"], ["{ ok: true });", "{ ok: true }); this.persist();"]],
     "saves before it appends": [[LEAD, "//"], [
       "this.log.push({",
       "this.persist(); this.log.push({",
