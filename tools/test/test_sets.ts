@@ -67,6 +67,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "tests/debugger/all_programs_test.ts",
     "tests/e2e",
     "tests/exercises/carried_programs_test.ts",
+    "tests/exercises/crossed_raft/all_designs_test.ts",
     "tests/exercises/grown_raft/later_parts_test.ts",
     "tests/exercises/inherited_mutants_test.ts",
     "tests/exercises/log_numbering/all_programs_test.ts",
