@@ -1325,6 +1325,8 @@ interface WorldOptions {
 	/** Sees all observations, but judges nothing. For schedulers that react to the run. */
 	readonly observer?: Pick<Monitor, "observe">;
 	readonly recorder?: Recorder;
+	/** Called with each monitor that reports a violation. */
+	readonly onViolation?: (monitor: Monitor) => void;
 	/**
 	 * Maximum number of steps in one `settle`, without idle ones; after that, it skips to its end.
 	 * Used for replays while shrinking. Default: no limit but `SETTLE_STEPS_MAX`.
@@ -1435,15 +1437,15 @@ export declare class World {
 	/** Adds an event to the queue that happens `inMs` from now. */
 	plan(kind: PendingEvent["kind"], node: number, inMs: number, payload?: Data): PendingEvent;
 	/** Delivers a message, which must be in the queue or have just been taken from it. */
-	deliver(message: PendingEvent, torn?: number): void;
+	deliver(message: PendingEvent, torn?: number | CrashChooser): void;
 	/** Loses a message. */
 	drop(message: PendingEvent): void;
 	/** Duplicates a message in the network, and returns the copy. */
 	duplicate(message: PendingEvent): PendingEvent;
 	/** Fires a timer. */
-	fire(timer: PendingEvent, torn?: number): void;
+	fire(timer: PendingEvent, torn?: number | CrashChooser): void;
 	/** Delivers a client's command to a node. */
-	command(node: number, command: Command, torn?: number): void;
+	command(node: number, command: Command, torn?: number | CrashChooser): void;
 	/** Crashes a node, which keeps only the data on its disk. */
 	crash(node: number, losesUnsynced: boolean): void;
 	/**
@@ -1680,6 +1682,8 @@ export interface RunContext {
 	readonly sample?: Sample;
 	/** Factor for the budgets of swarms. Default: 1. */
 	readonly effort?: number;
+	/** Called with each monitor that reports a violation, in any run. */
+	readonly onViolation?: (monitor: Monitor) => void;
 }
 interface Sample {
 	/**
@@ -2109,8 +2113,60 @@ export interface ClientContext<Setup> {
 	 */
 	pickNode(among?: readonly NodeId[]): NodeId;
 }
+declare class CommandSource {
+	#private;
+	/** Index of the node that ran the last handler. */
+	actingNode: number;
+	constructor(world: World, random: Random, backlogMax: number, createClients: (pickNode: ClientContext<unknown>["pickNode"]) => Clients);
+	/** True if a command has no answer yet, or the clients count it as open. */
+	get hasOpen(): boolean;
+	get backlog(): number;
+	observe(moment: Moment, observation: Observation): void;
+	/**
+	 * Returns a command that its node can handle now, if there is one and the backlog has room.
+	 *
+	 * @param node index of the node that gets it. Default: the clients' choice.
+	 */
+	take(node?: number): AddressedCommand | undefined;
+	/** Takes a command out of the backlog, since its node has crashed while handling it. */
+	forget({ id }: Command): void;
+	/** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
+	focusOnOldest(): void;
+	/**
+	 * Yields the commands for the recovered cluster. Send each before asking for the next. `chance` is
+	 * the probability that clients without `afterRecovery` have any.
+	 */
+	takeAfterRecovery(countMax: number, chance?: number): Generator<AddressedCommand>;
+}
+interface AddressedCommand {
+	/** Index of the node. */
+	readonly node: number;
+	readonly command: Command;
+}
+interface MessageFault {
+	readonly shape: number;
+	readonly fate: "lost" | "held" | "repeated";
+	/** Index of the only sender, or the only receiver, that is affected. Default: all are. */
+	readonly from?: number;
+	readonly to?: number;
+}
 /** Number of commands from which they follow each other closely, so that the run stays short. */
 export declare const MANY_COMMANDS_MIN = 16;
+interface SwarmRunSpec {
+	readonly seed: number;
+	readonly commandCount: number;
+	/** Duration of the run's long outage; 0 if it has none. */
+	readonly longOutageMs: number;
+	/** If set, the long outage consists of these faults, and the recovery follows it at once. */
+	readonly messageFaults?: readonly MessageFault[];
+	/** True if the run ends with a recovery. */
+	readonly recovers: boolean;
+	/** Number of commands that arrive at equal intervals after the faults, if any are open then. */
+	readonly steadyCount?: number;
+	/** Amount of work after which the faults end early: see `World.work`. */
+	readonly workMax: number;
+	readonly constants: ProgramConstants;
+}
 interface Recovery {
 	/** Time without faults and without new commands. */
 	readonly forMs: number;
@@ -2121,6 +2177,28 @@ interface Recovery {
 	 * an additional `forMs`. Monitors see a short `settle` before each. Default: 0.
 	 */
 	readonly steadyCommandsMax?: number;
+}
+interface SwarmRunOptions {
+	readonly declared: DeclaredWorld;
+	readonly spec: SwarmRunSpec;
+	readonly recovery?: Recovery;
+	readonly warmUpMs: number;
+	readonly createWorld: (observer: Monitor) => World;
+	readonly createClients: (context: Omit<ClientContext<unknown>, "scenario">) => Clients;
+	/** If set, this run is steered. */
+	readonly createSteering?: (options: SteeringOptions) => Steering;
+}
+interface Steering {
+	observe(moment: Moment, observation: Observation): void;
+	/**
+	 * Runs the part with faults, and leaves nothing held back. Returns false if the cluster is known to
+	 * work again, which saves a recovery: that costs as much as many short runs.
+	 */
+	steer(): boolean;
+}
+interface SteeringOptions extends Pick<SwarmRunOptions, "declared" | "spec"> {
+	readonly world: World;
+	readonly commands: CommandSource;
 }
 /** The cluster of one run. `faults` can set message delays and clocks, and nothing else. */
 export type SwarmSetup = Pick<Scenario, "nodes" | "spawn" | "faults">;
@@ -2136,6 +2214,8 @@ interface SwarmOptions<Setup extends SwarmSetup> {
 	readonly setUp: (nodes: readonly NodeId[], random: Random) => Setup;
 	/** Creates the clients of a run. Required if the world has commands. */
 	readonly createClients?: (context: ClientContext<Setup>) => Clients;
+	/** If set, this chooses the faults of some runs, and when their commands arrive. */
+	readonly createSteering?: SwarmRunOptions["createSteering"];
 	/** Time that the cluster needs before it can handle commands. Default: 0. */
 	readonly warmUpMs?: number;
 	/** Default: runs end while there are faults. */

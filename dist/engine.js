@@ -676,8 +676,7 @@ var Recorder = class {
   }
   /** Called when a node crashes inside a handler, with the effects that do not happen. */
   tear(world, effects, torn) {
-    const action = this.schedule.at(-1);
-    if (action?.kind === "restart") this.schedule[this.schedule.length - 1] = { ...action, torn };
+    this.schedule.push({ ...this.schedule.pop(), torn });
     if (this.#draft === void 0) return;
     this.#draft.torn = true;
     this.#draft.prevented = effects.map(
@@ -1496,7 +1495,7 @@ var World = class {
     this.#beginStep(message.node);
     this.#inFlight.remove(message);
     const from = this.nodes[message.from];
-    this.#options.recorder?.deliver(this, message, torn);
+    this.#options.recorder?.deliver(this, message, unlessChosenLater(torn));
     this.#observe(message.node, { kind: "deliver", from, message: message.payload });
     this.#run(message.node, "onMessage", torn, from, copyData(message.payload));
   }
@@ -1519,7 +1518,7 @@ var World = class {
     const state = this.states[timer.node];
     timer.isGone = true;
     state.timers.delete(timer.name);
-    this.#options.recorder?.fire(this, timer, torn);
+    this.#options.recorder?.fire(this, timer, unlessChosenLater(torn));
     this.#observe(timer.node, { kind: "fire", timer: timer.name });
     this.#isIdle = true;
     this.#run(timer.node, "onTimer", torn, timer.name);
@@ -1528,7 +1527,7 @@ var World = class {
   /** Delivers a client's command to a node. */
   command(node, command, torn) {
     this.#beginStep(node);
-    this.#options.recorder?.command(this, node, command, torn);
+    this.#options.recorder?.command(this, node, command, unlessChosenLater(torn));
     this.#observe(node, { kind: "command", command });
     this.#run(node, "onCommand", torn, copyData(command));
   }
@@ -1887,8 +1886,12 @@ var World = class {
     this.violations[index] = violation;
     this.#violationCount++;
     this.#listeners[index].kinds = 0;
+    this.#options.onViolation?.(this.#listeners[index].monitor);
   }
 };
+function unlessChosenLater(torn) {
+  return typeof torn === "function" ? void 0 : torn;
+}
 function createListener(monitor) {
   return { monitor, observe: monitor.observe, kinds: kindsOfMonitor(monitor) };
 }
@@ -2163,7 +2166,8 @@ function createWorld(options) {
     monitors,
     recorder,
     observer,
-    settleStepsMax
+    settleStepsMax,
+    onViolation: options.runContext.onViolation
   });
 }
 function addRunToStats(options, world) {
@@ -9087,6 +9091,36 @@ function formatRandomRuns(counts) {
   return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
 }
 
+// engine/schedulers/keep_violations.ts
+function runKeepingViolations(plan, { runContext, monitors, renewGuest }) {
+  const indexes = /* @__PURE__ */ new WeakMap();
+  const violatedIndexes = /* @__PURE__ */ new Set();
+  const onViolation = (monitor) => void violatedIndexes.add(indexes.get(monitor));
+  const watched = monitors.map((create, index) => (context, scenario) => {
+    const monitor = create(context, scenario);
+    indexes.set(monitor, index);
+    return monitor;
+  });
+  const result = runUntilLimit(plan, { ...runContext, onViolation }, watched);
+  let guest;
+  const found = monitors.map((monitor, index) => {
+    if (result.found[index] !== void 0 || !violatedIndexes.has(index)) {
+      return result.found[index];
+    }
+    guest ??= renewGuest();
+    return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
+  });
+  return { ...result, found };
+}
+function runUntilLimit(plan, runContext, monitors) {
+  try {
+    return plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
+  } catch (limit) {
+    if (!(limit instanceof LimitExceededError)) throw limit;
+    return { found: [], coverage: `a part of "${plan.name}"`, limit };
+  }
+}
+
 // engine/scoring/award_points.ts
 var POINTS_MAX = 100;
 var POINTS_PER_CHECK = 20;
@@ -9246,6 +9280,7 @@ var SuiteRun = class {
   #runContext;
   /** The program as the plans get it. Explanations have budgets of their own. */
   #limited;
+  #workMax;
   #checks;
   /** All plans, in execution order. */
   #plans;
@@ -9265,6 +9300,7 @@ var SuiteRun = class {
     this.#options = options;
     const { seed, only, sample, effort, moreRuns, workMax = SUITE_WORK_MAX } = options;
     this.#limited = limitWork(guest, workMax);
+    this.#workMax = workMax;
     const stats = { schedules: 0, events: 0, states: 0 };
     this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
     const isWanted = (plan) => moreRuns === void 0 || isRandomPlan(plan);
@@ -9331,11 +9367,12 @@ var SuiteRun = class {
     try {
       const result = this.#collectResult(plan, checks);
       this.#reportPlanResult(plan, checks, result);
+      if (result.limit !== void 0) throw result.limit;
       return result.exception === void 0 && this.#limited.hasWorkLeft();
     } catch (error) {
       if (!(error instanceof LimitExceededError)) throw error;
       const { message, position } = error;
-      for (const check2 of checks) {
+      for (const check2 of checks.filter(({ name }) => !this.#results.has(name))) {
         this.#report({ ...createRanOutResult(check2, message), ...position && { position } });
       }
       return false;
@@ -9356,11 +9393,13 @@ var SuiteRun = class {
     const monitors = checks.map(
       ({ monitor }) => runContext.seed === suiteContext.seed ? monitor : (context, scenario) => monitor({ ...context, seed: suiteContext.seed }, scenario)
     );
-    const result = plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
+    const renewGuest = () => limitWork(this.#runContext.guest, this.#workMax).guest;
+    const result = runKeepingViolations(plan, { runContext, monitors, renewGuest });
     if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
-    return hasWorkLeft() ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
+    return hasWorkLeft() || result.limit ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
   }
   #reportPlanResult(plan, checks, result) {
+    const isComplete = result.exception === void 0 && result.limit === void 0;
     checks.forEach((check2, index) => {
       this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
       const run = result.found[index];
@@ -9369,7 +9408,7 @@ var SuiteRun = class {
       }
       if (run !== void 0) {
         if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check2, run));
-      } else if (result.exception === void 0 && this.#lastPlanOf(check2) === plan) {
+      } else if (isComplete && this.#lastPlanOf(check2) === plan) {
         this.#reportPassed(check2);
       }
     });
@@ -9767,15 +9806,19 @@ function performAwait(world, rest) {
   const sinceStep = world.states[from].lastStep;
   const untilMs = world.nowMs + ANSWER_MS_MAX;
   const hasAnswered = () => messagesOnLink(world, from, to).some(({ causeStep }) => causeStep >= sinceStep);
-  while (!hasAnswered() && !world.isOver && world.isRunning(from)) {
-    const nextEvent = findOwnNextEvent(world, from);
+  if (!giveTimeToAnswer(world, from, hasAnswered)) world.advanceTo(untilMs);
+  return true;
+}
+function giveTimeToAnswer(world, node, isDone) {
+  const untilMs = world.nowMs + ANSWER_MS_MAX;
+  while (!isDone() && !world.isOver && world.isRunning(node)) {
+    const nextEvent = findOwnNextEvent(world, node);
     if (nextEvent === void 0 || nextEvent.atMs > untilMs) break;
     world.advanceTo(nextEvent.atMs);
     if (nextEvent.kind === "timer") world.fire(nextEvent);
     else deliverOrDrop(world, nextEvent);
   }
-  if (!hasAnswered()) world.advanceTo(untilMs);
-  return true;
+  return isDone();
 }
 function awaitReaction(world, node) {
   if (world.isOver || !world.isRunning(node)) return;
@@ -9783,9 +9826,13 @@ function awaitReaction(world, node) {
   const isNew = ({ causeStep }) => causeStep >= lastStep;
   const [timer] = [...timers.values()].filter(isNew).sort((one, other) => one.atMs - other.atMs);
   if (timer === void 0 || timer.atMs > world.nowMs + ANSWER_MS_MAX) return;
-  if (world.nodes.some((_, to) => [...world.messagesOn(node, to).values()].some(isNew))) return;
+  if (hasJustSent(world, node)) return;
   world.advanceTo(timer.atMs);
   world.fire(timer);
+}
+function hasJustSent(world, node) {
+  const isNew = ({ causeStep }) => causeStep >= world.states[node].lastStep;
+  return world.nodes.some((_, to) => [...world.messagesOn(node, to).values()].some(isNew));
 }
 function findOwnNextEvent(world, node) {
   const ownEvents = [...world.states[node].timers.values(), ...messagesOnLink(world, node, node)];
@@ -9797,21 +9844,48 @@ function performExchange(world, rest) {
   const stepsMax = world.step + EXCHANGED_MESSAGES_MAX;
   const untilMs = world.nowMs + EXCHANGE_MS_MAX;
   const handledSteps = /* @__PURE__ */ new Set();
+  const syncs = new PendingSyncs(world);
   while (!world.isOver && world.step < stepsMax) {
     const message = oldestMessage(world, isWithinGroup);
     if (message !== void 0) {
       deliverOrDrop(world, message);
       handledSteps.add(world.step);
+      syncs.recordDelivery(message.node);
       continue;
     }
     const timer = group.filter((node) => !world.states[node].isPaused).flatMap((node) => [...world.states[node].timers.values()]).filter(({ causeStep, atMs }) => handledSteps.has(causeStep) && atMs <= untilMs).sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
-    if (timer === void 0) break;
-    world.advanceTo(timer.atMs);
-    world.fire(timer);
-    handledSteps.add(world.step);
+    if (timer !== void 0) {
+      world.advanceTo(timer.atMs);
+      world.fire(timer);
+      handledSteps.add(world.step);
+    } else if (!syncs.awaitNext()) break;
   }
   return true;
 }
+var PendingSyncs = class {
+  constructor(world) {
+    this.world = world;
+  }
+  world;
+  #waiting = /* @__PURE__ */ new Set();
+  /** The nodes that did not sync when they had the time. */
+  #lazy = /* @__PURE__ */ new Set();
+  recordDelivery(node) {
+    const { world } = this;
+    if (world.states[node].lastStep !== world.step || this.#isSynced(node)) return;
+    if (!this.#lazy.has(node) && !hasJustSent(world, node)) this.#waiting.add(node);
+  }
+  /** Gives one of them time to sync. Returns false if there is none. */
+  awaitNext() {
+    const [node] = this.#waiting;
+    if (!this.#waiting.delete(node)) return false;
+    if (!giveTimeToAnswer(this.world, node, () => this.#isSynced(node))) this.#lazy.add(node);
+    return true;
+  }
+  #isSynced(node) {
+    return this.world.states[node].process.unsynced.size === 0;
+  }
+};
 function performMessageAction(world, kind, rest, torn) {
   const match = /^(\S+?)\s*>\s*(\S+?)(?:#(\d+)|( all))?$/.exec(rest);
   if (match === null) throw new SyntaxError(`expected "${kind} n1>n2", not "${kind} ${rest}"`);
@@ -10960,12 +11034,14 @@ function drawPace(random, { spec, warmUpMs }) {
 // engine/schedulers/swarm/run_sizes.ts
 var PAIR_DURATIONS_MS = [3e3, 3e3, 3e4];
 var PAIR_COMMANDS_MAX = 24;
-function listRunKinds(world) {
+var STEERED_COMMANDS = [8, 48];
+function listRunKinds(world, canSteer = false) {
   const { commands, outageMsMax = OUTAGE_MS_MAX } = world;
   const shares = /* @__PURE__ */ new Map([["small", 0.6]]);
   if (outageMsMax > SHORT_OUTAGE_MS_MAX) shares.set("long outage", 0.2);
   if ((commands?.countMax ?? 0) > MANY_COMMANDS_MIN) shares.set("many commands", 0.2);
   if (shares.has("long outage") && listFates(world).length > 0) shares.set("fault pair", 0.15);
+  if (canSteer) shares.set("steered", 0.4);
   return shares;
 }
 function drawRunSize(kind, world, random, constants) {
@@ -10987,6 +11063,10 @@ function drawRunSize(kind, world, random, constants) {
     const commandCount = Math.min(PAIR_COMMANDS_MAX, Math.ceil(0.75 * countMax));
     const longOutageMs = Math.min(outageMsMax, random.pick(PAIR_DURATIONS_MS));
     return { ...size, commandCount, longOutageMs };
+  }
+  if (kind === "steered") {
+    const commandCount = Math.min(countMax, drawByMagnitude(random, ...STEERED_COMMANDS));
+    return { ...size, commandCount, nodeCount: Math.max(usual, size.nodeCount) };
   }
   if (kind === "many commands") {
     const range = [MANY_COMMANDS_MIN, countMax];
@@ -11041,16 +11121,23 @@ var CommandSource = class {
   get hasOpen() {
     return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
   }
+  get backlog() {
+    return this.#clients.countOpen?.() ?? this.#openIds.size;
+  }
   observe(moment, observation) {
     this.#clients.observe?.(moment, observation);
     if (observation.kind === "reply") this.#openIds.delete(observation.id);
   }
-  /** Returns a command that its node can handle now, if there is one and the backlog has room. */
-  take() {
-    const openCount = this.#clients.countOpen?.() ?? this.#openIds.size;
-    if (openCount >= this.#backlogMax) return void 0;
-    const next = this.#waiting ?? this.#address(this.#clients.next());
-    if (next === void 0) return void 0;
+  /**
+   * Returns a command that its node can handle now, if there is one and the backlog has room.
+   *
+   * @param node index of the node that gets it. Default: the clients' choice.
+   */
+  take(node) {
+    if (this.backlog >= this.#backlogMax) return void 0;
+    const drawn = this.#waiting ?? this.#address(this.#clients.next());
+    if (drawn === void 0) return void 0;
+    const next = { ...drawn, node: node ?? drawn.node };
     this.#waiting = this.#canAct(next.node) ? void 0 : next;
     if (this.#waiting !== void 0) return void 0;
     this.#openIds.set(next.command.id, next.node);
@@ -11592,6 +11679,7 @@ var SwarmRun = class {
   #outages;
   #recoveryCrashes;
   #commands;
+  #steering;
   #pace;
   #shapes;
   /** By node and shape of its input: how often the node has handled that. */
@@ -11634,6 +11722,7 @@ var SwarmRun = class {
       declared.commands?.backlogMax ?? Infinity,
       (pickNode) => options.createClients({ ...context, pickNode })
     );
+    this.#steering = options.createSteering?.({ ...options, world, commands: this.#commands });
     this.#commandsLeft = commandCount;
     if (commandCount >= MANY_COMMANDS_MIN) this.#renewalCommand = commandCount;
     this.#nextCommandMs = this.#busyUntilMs = this.#pace.firstCommandMs;
@@ -11642,6 +11731,7 @@ var SwarmRun = class {
   }
   observe(moment, observation) {
     this.#commands?.observe(moment, observation);
+    this.#steering?.observe(moment, observation);
     const { kind } = observation;
     if (kind === "setTimer" && observation.delayMs > 0) this.timerDelaysMs.add(observation.delayMs);
     else if (kind === "reply") this.#hasReplied = true;
@@ -11650,10 +11740,12 @@ var SwarmRun = class {
   run() {
     const { world } = this;
     const { spec, recovery } = this.#options;
-    while (!world.isOver && world.work < spec.workMax && this.#advance()) ;
+    let { recovers } = spec;
+    if (this.#steering !== void 0) recovers = this.#steering.steer();
+    else while (!world.isOver && world.work < spec.workMax && this.#advance()) ;
     this.workWithFaults = world.work;
     this.#network.returnAll();
-    if (recovery !== void 0 && spec.recovers && !world.isOver) this.#recover(recovery);
+    if (recovery !== void 0 && recovers && !world.isOver) this.#recover(recovery);
     world.finish();
   }
   /** Handles the next command or event. Returns false at the end of the part with faults. */
@@ -11842,7 +11934,8 @@ var RUN_WORK_MAX = {
   small: 1e3,
   "long outage": 15e3,
   "many commands": 15e3,
-  "fault pair": 8e3
+  "fault pair": 8e3,
+  steered: 4e3
 };
 var SHAPES_MAX = 24;
 var RECOVERY_SHARE_MAX = 0.4;
@@ -11862,7 +11955,7 @@ var SwarmRuns = class {
   #constants;
   constructor(options) {
     this.#options = options;
-    this.#shares = listRunKinds(options.world);
+    this.#shares = listRunKinds(options.world, options.createSteering !== void 0);
     const { source, literals } = options.runContext.guest;
     this.#constants = readProgramConstants(source, literals);
   }
@@ -11908,7 +12001,8 @@ var SwarmRuns = class {
     const steadyCount = drawSteadyCount(steadyMax, random);
     const workMax = RUN_WORK_MAX[kind];
     const messageFaults = kind === "fault pair" ? drawFaultPair(world, { ...size, shapes: this.#shapes }, random) : void 0;
-    return withSize({ seed, kind, recovers, steadyCount, messageFaults, workMax, constants }, size);
+    const spec = { seed, kind, recovers, steadyCount, messageFaults, workMax, constants };
+    return withSize({ ...spec, isSteered: kind === "steered" }, size);
   }
   /** Returns the kind of run that is furthest behind its share of the work. */
   #chooseKind() {
@@ -11943,6 +12037,7 @@ var SwarmRuns = class {
         spec,
         recovery,
         warmUpMs,
+        createSteering: spec.isSteered ? this.#options.createSteering : void 0,
         createWorld: (observer) => {
           const created = monitors.map((monitor) => monitor(runContext, scenario));
           return createWorld({ runContext, scenario, seed, monitors: created, recorder, observer });
