@@ -24,7 +24,7 @@ class Answers {
   total = 0;
   countsFromMs = 0;
 
-  /** Starts counting again if the answer is a new one, since the repair is then getting on. */
+  /** Starts counting again if the answer is a new one, since the repair is making progress. */
   record(place: number, isAccepted: boolean, fairMs: number): void {
     const known = isAccepted ? this.accepted : this.refused;
     if (!known.has(place)) {

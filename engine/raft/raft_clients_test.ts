@@ -451,7 +451,7 @@ Deno.test("raftProgress() reports a flood of the same refusal before the run's s
   assert.equal(watch(goesOn("applied everywhere"), [...FIRST_REFUSAL, ...flood]), undefined);
 });
 
-Deno.test("raftProgress() ignores a burst of refusals, and a flood during which the repair gets on", () => {
+Deno.test("raftProgress() ignores a burst of refusals, and a flood during which the repair makes progress", () => {
   const burst = answersTo(5, { count: 5_000, gapMs: 0.02 });
   assert.equal(judgeAnswers(burst, answersTo(5, { fromMs: 300, gapMs: 20 })), undefined);
   for (const success of [true, false]) {

@@ -21,20 +21,22 @@ export function withMoreHeartbeats(plan: Plan): Plan {
  * Repeats a cluster's script for nodes that stay loyal to a leader, as with pre-votes or leases. They
  * refuse a candidate until their own timers have run out, so each voter times out before an election,
  * and its messages are lost. The script also gets more heartbeats, which repeat a split election.
+ * Returns no plan if the script has only one leader.
  */
-export function withLoyalVoters(plan: Plan): Plan {
+export function withLoyalVoters(plan: Plan): Plan[] {
   const { scenario, script = "" } = withMoreHeartbeats(plan) as ScriptedPlan;
-  let leader = "";
+  const leaders: string[] = [];
   const addTimeouts = (lines: string, node: string, voters: string): string => {
     // The same lines for the same node are a heartbeat, or a second try.
-    if (node === leader) return lines;
-    leader = node;
+    if (node === leaders.at(-1)) return lines;
+    leaders.push(node);
     return voters.split(" ").map((voter) =>
       `urge ${voter} > ${node} ?\n${dropInFlight(voter, `${node} ${voters}`)}`
     ).join("") + lines;
   };
   const longerScript = script.replace(/urge (\S+) > \S+\nexchange \1 (.*)/g, addTimeouts);
-  return scriptedPlan(`${plan.name}, after the voters' timeouts`, scenario, longerScript);
+  const name = `${plan.name}, after the voters' timeouts`;
+  return leaders.length < 2 ? [] : [scriptedPlan(name, scenario, longerScript)];
 }
 
 /**

@@ -92,7 +92,7 @@ export class ShortReigns extends SteeredNetwork implements Steering {
     this.#isAiming = false;
   }
 
-  /** Returns whether every node applies a new command. A leader that is about to fall loses one. */
+  /** Returns whether every node applies a new command. A stale leader may lose the first. */
   #probe(): boolean {
     const { commands } = this.#options;
     for (let number = 0; number < PROBES_MAX; number++) {

@@ -369,7 +369,7 @@ function performExchange(world: World, rest: string): boolean {
 }
 
 /**
- * The nodes of an exchange that have met a message with silence while a write had no sync. They may
+ * The nodes of an exchange that got a message, sent nothing, and have an unsynced write. They may
  * sync and answer at the next tick of a timer that they set long ago.
  */
 class PendingSyncs {

@@ -173,7 +173,7 @@ const CRASH_PLANS: readonly Plan[] = [
 export const CLUSTER_PLANS = [
   ...CRASH_PLANS,
   ...CRASH_PLANS.map(withMoreHeartbeats),
-  ...CRASH_PLANS.map(withLoyalVoters),
+  ...CRASH_PLANS.flatMap(withLoyalVoters),
 ];
 
 const LONG_LOG_SCRIPT = Array.from(

@@ -364,7 +364,7 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   scriptedPlan("commands that look like nothing", threeNodeScenario, EMPTY_COMMANDS_SCRIPT),
   ...UNEQUAL_LOG_PLANS,
   ...UNEQUAL_LOG_PLANS.map(withMoreHeartbeats),
-  ...UNEQUAL_LOG_PLANS.map(withLoyalVoters),
+  ...UNEQUAL_LOG_PLANS.flatMap(withLoyalVoters),
   scriptedPlan(
     "a vote comes between an entry and its answer",
     threeNodeScenario,
@@ -453,7 +453,6 @@ export const REPAIR_PLANS: readonly Plan[] = [
     `,
   ),
   TWO_STALE_TERMS_PLAN,
-  withLoyalVoters(TWO_STALE_TERMS_PLAN),
   createRepairPlan(
     "the follower's log is shorter",
     `

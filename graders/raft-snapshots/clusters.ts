@@ -283,7 +283,7 @@ const withoutRecovery = { settleMs: 0 };
 
 export const CLUSTER_PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
-  ...SCRIPTED_PLANS.map(withLoyalVoters),
+  ...SCRIPTED_PLANS.flatMap(withLoyalVoters),
   ...FIRST_SNAPSHOT_PLANS,
   scriptedPlan(
     "a candidate crashes after it has won",

@@ -18,7 +18,7 @@ export const MISTAKES: Record<string, Record<string, Mistake>> = {
       edits: [["if (this.termAt(index) === this.term) this.commit", "this.commit"]],
       whyHarmless: (uses) =>
         uses("no-op") && !uses("batches") &&
-        "A message reaches to the end of the log, so whoever confirms one has the no-op.",
+        "A message reaches to the end of the log, so a follower that confirms one has the no-op.",
     },
     "a leader counts a reply from an earlier term": {
       edits: [[
