@@ -37,7 +37,7 @@ const LOG_OPTIONS: Omit<RaftSwarmOptions<SwarmSetup>, "work"> = {
 /** Creates the swarm of a Raft whose state machine takes any command. */
 export function planLogSwarm(world: LogWorld): Plan {
   const commands = { ...world.commands, backlogMax: REPAIRABLE_BACKLOG };
-  return planRaftSwarm({ ...world, commands }, { ...LOG_OPTIONS, work: 120_000 });
+  return planRaftSwarm({ ...world, commands }, { ...LOG_OPTIONS, work: 110_000 });
 }
 
 /**

@@ -257,7 +257,7 @@ const drawBody = ({ random }: ClientContext<unknown>): Data =>
 
 export const SWARM_PLAN: Plan = planRaftSwarm(
   { ...WORLD, commands: { ...WORLD.commands, backlogMax: REPAIRABLE_BACKLOG } },
-  { work: 80_000, setUp: ({ length }) => cluster(length), createBody: createAssignment, drawBody },
+  { work: 72_000, setUp: ({ length }) => cluster(length), createBody: createAssignment, drawBody },
 );
 
 const SCRIPTED_PLANS: readonly Plan[] = PLAN_PAIRS.map(({ scriptPlan: plan }) => plan);
