@@ -248,6 +248,18 @@ export interface Violation {
 	readonly awaited?: AwaitedCall;
 	/** For a failure of progress: the step that made it impossible. The run opens there, without a question. */
 	readonly harmStep?: number;
+	/**
+	 * For a failure of progress: the steps in which the protocol got no further. The run opens at the
+	 * first that changes no field, or else at the last.
+	 */
+	readonly stuckSteps?: readonly number[];
+	/** For a failure of progress: another check that the run breaks, and that explains it. */
+	readonly underlyingCheck?: string;
+	/**
+	 * Creates a monitor that is too slow to watch every run. It sees the failing run once more, and the
+	 * result of its `finish`, if any, takes the place of this violation.
+	 */
+	readonly investigate?: () => Monitor;
 	/** The place in the program that threw an exception, if that is the violation. */
 	readonly position?: SourcePosition;
 	/** The exception, if a node's handler threw it. */
@@ -507,6 +519,8 @@ export interface Counterexample {
 	readonly exception?: NodeException;
 	/** For a failure of progress: what happened instead. */
 	readonly stall?: Stall;
+	/** True if the run breaks no rule, but reaches a limit. The culprit ends one round of its loop. */
+	readonly isEndless?: true;
 	/** The violation's operations, if it has any. */
 	readonly operations?: readonly ClientOperation[];
 	readonly firstNaN?: FirstNaN;
@@ -561,6 +575,10 @@ interface Stall {
 	readonly requestStep?: number;
 	/** See `Violation.harmStep`. */
 	readonly harmStep?: number;
+	/** See `Violation.stuckSteps`. */
+	readonly stuckSteps?: readonly number[];
+	/** See `Violation.underlyingCheck`. */
+	readonly underlyingCheck?: string;
 	/** The nodes' attempts with their answers, the most telling first. */
 	readonly exchanges?: readonly Exchange[];
 	/** Lost messages whose content never arrived. */
@@ -1684,6 +1702,8 @@ export interface RunContext {
 	readonly effort?: number;
 	/** Called with each monitor that reports a violation, in any run. */
 	readonly onViolation?: (monitor: Monitor) => void;
+	/** Creates a recorder for each run that has none, given the run's seed. */
+	readonly createRecorder?: (seed: number) => Recorder;
 }
 interface Sample {
 	/**
@@ -1841,6 +1861,8 @@ interface SuiteOptions {
 	 * which a half-written program may not handle yet. Default: none.
 	 */
 	readonly keepsScripts?: "all" | "stalls";
+	/** If true, a check whose run never comes to rest gets its beginning. That repeats its plan. */
+	readonly showsEndlessRun?: boolean;
 	/** Wraps the shrinking of a failure, so that callers can measure it. */
 	readonly timeShrinking?: <Result>(work: () => Result) => Result;
 }
@@ -2609,6 +2631,18 @@ interface LinearizableOptions<State, Input, Output> {
  * the first reply. A further reply to a read may have any value since the first command.
  */
 export declare function linearizable<State, Input, Output>(options: LinearizableOptions<State, Input, Output>): Monitor;
+/** An older write that a client sent again, after the write that a read has missed. */
+export interface RetriedWrite {
+	/** Such as `the command "b" (put seats = 7)`. */
+	readonly description: string;
+	readonly answeredStep: number;
+	readonly retryStep: number;
+}
+/**
+ * Adds a retry to the finding about a missed write. The answers alone cannot tell whether the newer
+ * write was lost, or the older one took effect twice.
+ */
+export declare function mentionRetry(missed: Violation, retried: RetriedWrite | undefined): Violation;
 interface SeenVersion {
 	readonly session: string;
 	readonly key: string;

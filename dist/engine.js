@@ -333,6 +333,8 @@ var LimitExceededError = class extends Error {
   position;
   name = "RanOut";
 };
+var EndlessRunError = class extends LimitExceededError {
+};
 var GuestExceptionError = class extends Error {
   constructor(message, position) {
     super(message);
@@ -1367,10 +1369,65 @@ function describeArgument(value) {
   return typeof value === "function" ? "a function" : String(value);
 }
 
+// engine/counterexamples/message_type.ts
+var TYPE_FIELDS = ["type", "kind", "op"];
+function splitMessage(message) {
+  const typeField = findTypeField(message);
+  if (typeField === void 0) return { content: message };
+  const { [typeField]: type, ...content } = Object(message);
+  return { type, content };
+}
+function findType(data) {
+  const typeField = findTypeField(data);
+  return typeField === void 0 ? typeof data : Object(data)[typeField];
+}
+function findTypeField(data) {
+  return TYPE_FIELDS.find((name) => typeof Object(data)[name] === "string");
+}
+
+// engine/counterexamples/name_node.ts
+function nameNode(trace, id) {
+  const role = findRole(trace, id);
+  return role === void 0 ? id : `${role} ${id}`;
+}
+function findRole({ roles }, id) {
+  return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
+}
+function joinNames(names) {
+  return joinWith("and", names);
+}
+function nameAnyOf(names) {
+  return joinWith("or", names);
+}
+function joinWith(conjunction, names) {
+  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} ${conjunction} ${names.at(-1)}`;
+}
+
+// engine/world/recent_inputs.ts
+var RECENT_COUNT = 200;
+var BUSY_SHARE_MIN = 0.1;
+var KINDS_MAX = 3;
+var NAME_CHARS_MAX = 40;
+function nameInput({ kind, name, payload }) {
+  const text = kind === "timer" ? name.replace(/\d+/g, "\u2026") : splitMessage(payload).type;
+  if (text === void 0) return "messages";
+  return `the ${kind} ${JSON.stringify(text.slice(0, NAME_CHARS_MAX))}`;
+}
+function groupBusyInputs(inputs) {
+  return [...groupBy_(inputs, nameInput).values()].sort((one, other) => other.length - one.length).filter(({ length }, rank) => rank === 0 || length >= BUSY_SHARE_MIN * inputs.length);
+}
+function describeInputs(inputs, nodes) {
+  const clauses = groupBusyInputs(inputs).slice(0, KINDS_MAX).map((group) => {
+    const list = (end) => joinNames(nodes.filter((_, index) => group.some((input) => input[end] === index)));
+    const place = group[0].kind === "timer" ? "at" : `from ${list("from")} to`;
+    return `${nameInput(group[0])} ${place} ${list("node")} (${group.length} times)`;
+  });
+  return clauses.length === 0 ? "" : ` In the end, they kept handling ${joinNames(clauses)}.`;
+}
+
 // engine/world/world.ts
 var NODES_MAX = 9;
 var IN_FLIGHT_MAX = 2e4;
-var TOO_MANY_MESSAGES_REASON = `Your nodes send more than they receive: over ${IN_FLIGHT_MAX / 1e3} thousand messages were under way at once. Most often each message is answered with several, and these with more.`;
 var SETTLE_STEPS_MAX = 15e4;
 var BUSY_STEPS_MAX = 75e3;
 var STEPS_PER_START = 4;
@@ -1414,6 +1471,9 @@ var World = class {
   /** By node: a time before which none of its timers is due. */
   #earliestDueMs;
   #moment = { node: "", step: 0, timeMs: 0, overdueMs: -Infinity };
+  /** The last messages and timers that nodes have handled, in no order. */
+  #recentInputs = [];
+  #inputCount = 0;
   #onReply;
   #violationCount = 0;
   #nextOrder = 0;
@@ -1493,6 +1553,7 @@ var World = class {
   /** Delivers a message, which must be in the queue or have just been taken from it. */
   deliver(message, torn) {
     this.#beginStep(message.node);
+    this.#recentInputs[this.#inputCount++ % RECENT_COUNT] = message;
     this.#inFlight.remove(message);
     const from = this.nodes[message.from];
     this.#options.recorder?.deliver(this, message, unlessChosenLater(torn));
@@ -1515,6 +1576,7 @@ var World = class {
   /** Fires a timer. */
   fire(timer, torn) {
     this.#beginStep(timer.node);
+    this.#recentInputs[this.#inputCount++ % RECENT_COUNT] = timer;
     const state = this.states[timer.node];
     timer.isGone = true;
     state.timers.delete(timer.name);
@@ -1615,7 +1677,8 @@ var World = class {
       const busySteps = this.step - this.idleSteps - busyStepsBefore;
       if (busySteps >= settleStepsMax) return false;
       if (busySteps < BUSY_STEPS_MAX && this.step - firstStep < SETTLE_STEPS_MAX) return true;
-      this.cutOff = `Your nodes ran out of steps: they took ${Math.round((this.step - firstStep) / 1e3)} thousand in one run, which was stopped after ${this.nowMs} ms of virtual time. Most often a timer sets several others, or a message is answered with several.`;
+      const thousands = Math.round((this.step - firstStep) / 1e3);
+      this.#stop(`Your nodes used up a run's ${thousands} thousand steps.`);
       return false;
     };
   }
@@ -1640,6 +1703,10 @@ var World = class {
     };
   }
   // ---- Internals ------------------------------------------------------------------------------
+  /** Ends the run at a limit. Returns the reason, with what the nodes were doing. */
+  #stop(reason) {
+    return this.cutOff = reason + describeInputs(this.#recentInputs, this.nodes);
+  }
   /**
    * Calls a monitor's `finish`. An exception of the program counts as a violation of this monitor:
    * it is not part of the schedule, and would not happen without the monitor.
@@ -1782,7 +1849,8 @@ var World = class {
       delayMs += random.between(link.slowMs[0], link.slowMs[1]);
     }
     if (this.#inFlight.count >= IN_FLIGHT_MAX) {
-      throw new LimitExceededError("output", TOO_MANY_MESSAGES_REASON);
+      const reason = `Your nodes had over ${IN_FLIGHT_MAX / 1e3} thousand messages under way.`;
+      throw new EndlessRunError("output", this.#stop(reason));
     }
     const ordinal = ++this.#ordinals[from * this.nodes.length + to];
     const message = this.#enqueue("message", to, this.nowMs + delayMs, {
@@ -2156,7 +2224,7 @@ function replayScenario(options) {
 }
 function createWorld(options) {
   const { runContext: { guest }, scenario: { nodes, spawn, faults }, seed, monitors } = options;
-  const { recorder, observer, settleStepsMax } = options;
+  const { recorder = options.runContext.createRecorder?.(seed), observer, settleStepsMax } = options;
   return new World({
     nodes,
     spawn,
@@ -2677,22 +2745,6 @@ var EVENTS_SHOWN = 30;
 var EVENTS_MAX = 5e3;
 var SHARED_RUN_BYTES_MAX = 2e6;
 
-// engine/counterexamples/message_type.ts
-var TYPE_FIELDS = ["type", "kind", "op"];
-function splitMessage(message) {
-  const typeField = findTypeField(message);
-  if (typeField === void 0) return { content: message };
-  const { [typeField]: type, ...content } = Object(message);
-  return { type, content };
-}
-function findType(data) {
-  const typeField = findTypeField(data);
-  return typeField === void 0 ? typeof data : Object(data)[typeField];
-}
-function findTypeField(data) {
-  return TYPE_FIELDS.find((name) => typeof Object(data)[name] === "string");
-}
-
 // engine/counterexamples/split_sentence.ts
 var PHRASE = /(\(?\b(?:step \d+|steps \d+(?:(?:, | and | to )\d+)*)\b[).,:;]*|[\w-]+)/i;
 var STEP = /(\(?)((?:steps? )?(\d+))([).,:;]*)/gi;
@@ -2713,6 +2765,12 @@ function listNamedNodes(sentence) {
       sentence.flatMap((part) => typeof part === "string" || isStepPart(part) ? [] : part.node)
     )
   ];
+}
+function joinSentence(sentence) {
+  return sentence.map((part) => {
+    if (typeof part === "string") return part;
+    return isStepPart(part) ? `${part.before ?? ""}${part.text}${part.after ?? ""}` : part.node;
+  }).join("");
 }
 function isStepPart(part) {
   return typeof part !== "string" && "step" in part;
@@ -3084,21 +3142,6 @@ function causalSlice(events, steps) {
     stepsToVisit.push(...event.causes);
   }
   return [...reached].sort((one, other) => one - other);
-}
-
-// engine/counterexamples/name_node.ts
-function nameNode(trace, id) {
-  const role = findRole(trace, id);
-  return role === void 0 ? id : `${role} ${id}`;
-}
-function findRole({ roles }, id) {
-  return roles && (Object.hasOwn(roles, id) ? roles[id] : roles.others);
-}
-function nameAnyOf(names) {
-  return joinWith("or", names);
-}
-function joinWith(conjunction, names) {
-  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} ${conjunction} ${names.at(-1)}`;
 }
 
 // engine/counterexamples/format_trace.ts
@@ -3665,6 +3708,26 @@ function shortenWaits(failing) {
 }
 
 // engine/counterexamples/split_schedule.ts
+function splitSchedule(run, { step, isInstead }) {
+  const { schedule, steps } = run;
+  const lastStep = isInstead ? step - 1 : step;
+  const nextIndex = steps.findIndex((each) => each > lastStep);
+  const before = nextIndex < 0 ? schedule : schedule.slice(0, nextIndex);
+  const after = schedule.filter((_, index) => steps[index] > step);
+  const settle = before.at(-1);
+  const settleStep = steps[before.length - 1];
+  const endStep = nextIndex < 0 ? run.events.length : steps[nextIndex] - 1;
+  if (settle?.kind !== "settle" || lastStep >= endStep) return { before, after };
+  const settleEvents = run.events.filter(
+    (event) => event.step > settleStep && event.step <= lastStep
+  );
+  const atMs = settleEvents.at(-1)?.timeMs ?? settle.atMs;
+  const forMs = Math.max(0, settle.atMs + settle.forMs - atMs);
+  return {
+    before: [...before.slice(0, -1), ...listSettleActions(run.world.nodes, settle, settleEvents)],
+    after: [{ kind: "settle", forMs, atMs }, ...after]
+  };
+}
 function unfoldSettle({ schedule, steps, events, world }) {
   const settle = schedule.at(-1);
   const settleEvents = events.filter((event) => event.step > steps.at(-1));
@@ -8513,6 +8576,7 @@ function belongsToProgram({ states, nodes }, { from, node, payload }) {
 var EXCHANGES_MAX = 5;
 var ANSWER_KINDS_MAX = 3;
 var LOSSES_MAX = 2;
+var LOOP_ROUNDS_MIN = 3;
 function listExchanges(messages, options) {
   const { fromStep, lastStep, waiting, silentNodes, wrappedNodes } = options;
   const lastSendSteps = new Map(messages.map((each) => [`${each.from} ${each.to}`, each.sentStep]));
@@ -8541,6 +8605,9 @@ function listExchanges(messages, options) {
     group[0][0].sentStep
   ];
   return groups.sort((one, other) => compareRanks(rank(other), rank(one))).slice(0, EXCHANGES_MAX).map((group) => createExchange(group, findSilence(group[0])));
+}
+function findAnsweredLoop([first]) {
+  return first?.count >= LOOP_ROUNDS_MIN && first.answers.length > 0 ? first : void 0;
 }
 function listLosses(messages) {
   return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
@@ -8636,7 +8703,7 @@ function findStall(options) {
   });
   const lines = traceLines(candidates.flatMap(({ steps }) => steps), options);
   const nodes = candidates.map(({ node, restartStep, lastStep, steps }) => {
-    const idleTimer = findIdleTimer(messageLog, node, tally2.fromStep);
+    const idleTimer = !findAnsweredLoop(tally2.exchanges) && findIdleTimer(messageLog, node, tally2.fromStep);
     return {
       node,
       ...restartStep !== void 0 && { restartStep },
@@ -8661,13 +8728,16 @@ function tallyRun({ messages }, waiting, { world, culprit, events = [] }) {
   });
   const wrappedNodes = world.nodes.filter((_, index) => world.states[index].provided?.types);
   const lastStep = world.step;
-  return {
+  const exchanges = listExchanges(messages, {
     fromStep,
-    exchanges: listExchanges(messages, { fromStep, lastStep, waiting, silentNodes, wrappedNodes }),
-    losses: listLosses(
-      messages.filter(({ from, to }) => !silentNodes.includes(from) && !silentNodes.includes(to))
-    )
-  };
+    lastStep,
+    waiting,
+    silentNodes,
+    wrappedNodes
+  });
+  const loop = findAnsweredLoop(exchanges);
+  const mayMatter = ({ from, to, type }) => loop === void 0 ? !silentNodes.includes(from) && !silentNodes.includes(to) : from === loop.from && loop.to.includes(to) && type === (splitMessage(loop.payload).type ?? "");
+  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter)) };
 }
 function findIdleTimer({ firings }, node, fromStep) {
   const ownFirings = firings.filter((each) => each.node === node && each.step >= fromStep);
@@ -8938,20 +9008,21 @@ function listen(original, run) {
 // engine/counterexamples/build_failure_report.ts
 var STALL_EVENTS_MAX = 300;
 var START_LENGTH_MAX = 2e4;
+var COUNT_OF_NODES = /\b(majority|quorum)\b|\b(of|all) (the )?\d (?!ms\b|seconds?\b)[a-z]+s\b/i;
 function buildFailureReport(options) {
   const { runContext, plan, check: check2, seed, declaredWorld, exports = {}, run } = options;
-  const { schedule, violation, world } = run;
-  const culprit = violation.steps.at(-1) ?? world.step;
-  const events = run.events.slice(0, countEventsToShow(violation, world));
+  const { schedule, world } = run;
   const repeatable = { runContext, scenario: scenarioOfRun(plan, seed), seed, schedule };
+  const { violation, events } = investigate(run, repeatable);
+  const culprit = violation.steps.at(-1) ?? world.step;
   const { monitor, plans = [] } = check2;
   const isInevitable = plans.find((each) => each.isInevitable !== void 0)?.isInevitable;
   const pointOfNoReturn = monitor && findPointOfNoReturn({ ...repeatable, steps: run.steps, monitor, isInevitable });
   const details = readViolationDetails(violation, events.length, world.nodes);
   const namedNodes = listNamedNodes(details.sentence);
   const idleNodes = findIdleNodes({ ...run, events });
-  const stallSteps = findStallSteps(violation, events);
-  const { requestStep = 0 } = stallSteps;
+  const stallDetails = readStallDetails(violation, events);
+  const { requestStep = 0 } = stallDetails;
   const stall = idleNodes && {
     ...findStall({
       ...repeatable,
@@ -8961,7 +9032,7 @@ function buildFailureReport(options) {
       events,
       suspects: [...idleNodes, ...namedNodes]
     }),
-    ...stallSteps
+    ...stallDetails
   };
   const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
   const firstNaN = findFirstNaN(events, start);
@@ -9006,6 +9077,14 @@ function buildFailureReport(options) {
     coverage: ""
   };
 }
+function investigate({ violation, world, events }, run) {
+  const count = countEventsToShow(violation, world);
+  const observer = violation.investigate?.();
+  if (observer !== void 0) replayUntil(world.step, run, { observer });
+  const better = observer?.finish?.();
+  const lastStep = Math.max(count, ...better?.otherSteps ?? []);
+  return better === void 0 || lastStep > Math.min(count + STALL_EVENTS_MAX, EVENTS_MAX) ? { violation, events: events.slice(0, count) } : { violation: better, events: recordEventsUntil(lastStep, run) };
+}
 function readViolationDetails(violation, eventCount, cluster = []) {
   const { label, position, exception } = violation;
   const sentence = splitViolation(violation, cluster);
@@ -9017,10 +9096,15 @@ function readViolationDetails(violation, eventCount, cluster = []) {
     ...exception && { exception }
   };
 }
-function findStallSteps({ awaited, harmStep }, events) {
+function readStallDetails({ awaited, harmStep, stuckSteps, underlyingCheck }, events) {
   if (harmStep !== void 0) return { harmStep };
   const first = awaited && events[awaited.sinceStep - 1];
-  return first?.kind === "command" ? { requestStep: first.step } : {};
+  return {
+    ...first?.kind === "command" && { requestStep: first.step },
+    // The protocol is stuck in a step that did happen, so no lost message explains it.
+    ...stuckSteps && { stuckSteps, losses: [] },
+    ...underlyingCheck && { underlyingCheck }
+  };
 }
 function extendToStall(counterexample, run) {
   const { trace, culprit, stall, namedSteps = [] } = counterexample;
@@ -9053,7 +9137,8 @@ function findLastNews(events) {
   return Math.max(0, ...[...bySort.values()].map(([first]) => first.step));
 }
 function listLanes(counterexample, namedNodes) {
-  const { trace, stall } = counterexample;
+  const { trace, stall, sentence = [] } = counterexample;
+  if (COUNT_OF_NODES.test(joinSentence(sentence))) return [...trace.nodes];
   const named = [
     ...namedNodes,
     ...stall?.nodes.map(({ node }) => node) ?? [],
@@ -9119,6 +9204,82 @@ function runUntilLimit(plan, runContext, monitors) {
     if (!(limit instanceof LimitExceededError)) throw limit;
     return { found: [], coverage: `a part of "${plan.name}"`, limit };
   }
+}
+
+// engine/counterexamples/report_endless_run.ts
+var NAMED_STEPS_MAX = 4;
+var InputRecorder = class extends Recorder {
+  constructor(guest, seed) {
+    super(guest, { eventsMax: 0 });
+    this.seed = seed;
+  }
+  seed;
+  inputs = /* @__PURE__ */ new Map();
+  world;
+  deliver(world, message, torn) {
+    super.deliver(this.world = world, message, torn);
+    this.inputs.set(world.step, message);
+  }
+  fire(world, timer, torn) {
+    super.fire(this.world = world, timer, torn);
+    this.inputs.set(world.step, timer);
+  }
+};
+function reportEndlessRun(options) {
+  const { runContext, plan, check: { name, promise, monitor }, reason } = options;
+  let last;
+  const createRecorder = (seed2) => last = new InputRecorder(runContext.guest, seed2);
+  runUntilLimit(plan, { ...runContext, createRecorder }, [monitor]);
+  const loop = last?.world?.cutOff === void 0 ? void 0 : findLoop(last.inputs);
+  if (last === void 0 || loop === void 0) return null;
+  const { seed } = last;
+  const base = { runContext, scenario: scenarioOfRun(plan, seed), seed };
+  try {
+    const events = recordEventsUntil(loop.nextStep + 1, { ...base, schedule: last.schedule });
+    const schedule = splitSchedule({ ...last, events, world: last.world }, {
+      step: loop.nextStep,
+      isInstead: false
+    }).before;
+    const violation = describeLoop(loop, reason);
+    const run = { ...replayScenario({ ...base, schedule }), violation };
+    const report = buildFailureReport({ ...options, check: { name, promise }, seed, run });
+    return { ...report.counterexample, isEndless: true };
+  } catch (error) {
+    if (error instanceof LimitExceededError) return null;
+    throw error;
+  }
+}
+function findLoop(inputs) {
+  const names = groupBusyInputs([...inputs.values()].slice(-RECENT_COUNT)).map(([input]) => nameInput(input));
+  const depths = /* @__PURE__ */ new Map();
+  let end = 0;
+  for (const [step, input] of inputs) {
+    if (step >= EVENTS_MAX || !names.includes(nameInput(input))) continue;
+    depths.set(step, 1 + (depths.get(input.causeStep) ?? 0));
+    if (nameInput(input) === names[0] && depths.get(step) > (depths.get(end) ?? 0)) end = step;
+  }
+  const chain = [];
+  for (let step = end; depths.has(step); step = inputs.get(step).causeStep) chain.unshift(step);
+  for (const hasContent of [true, false]) {
+    const keys = chain.map((step) => {
+      const input = inputs.get(step);
+      return `${input.node} ${nameInput(input)} ${hasContent && digest(input.payload)}`;
+    });
+    const next = keys.findIndex((key, place) => keys.indexOf(key) < place);
+    if (next < 0) continue;
+    const round = chain.slice(keys.indexOf(keys[next]), next);
+    return { originStep: inputs.get(chain[0]).causeStep, round, nextStep: chain[next] };
+  }
+}
+function describeLoop({ originStep, round, nextStep }, reason) {
+  const origin = originStep === 0 ? "when the nodes start" : `at step ${originStep}`;
+  const steps = round.length > NAMED_STEPS_MAX ? `steps ${round[0]} to ${round.at(-1)}` : `${round.length > 1 ? "steps" : "step"} ${joinNames(round.map(String))}`;
+  return {
+    message: `A loop begins ${origin}. One round of it takes ${steps}, and the next one starts at step ${nextStep}. ${reason}`,
+    steps: round,
+    otherSteps: [originStep, nextStep],
+    label: "and so on"
+  };
 }
 
 // engine/scoring/award_points.ts
@@ -9372,9 +9533,10 @@ var SuiteRun = class {
     } catch (error) {
       if (!(error instanceof LimitExceededError)) throw error;
       const { message, position } = error;
-      for (const check2 of checks.filter(({ name }) => !this.#results.has(name))) {
-        this.#report({ ...createRanOutResult(check2, message), ...position && { position } });
-      }
+      checks.filter(({ name }) => !this.#results.has(name)).forEach((check2, index) => {
+        const result = index === 0 && error instanceof EndlessRunError ? this.#explainCutOff(plan, check2, message) : createRanOutResult(check2, message);
+        this.#report({ ...result, ...position && { position } });
+      });
       return false;
     }
   }
@@ -9404,7 +9566,7 @@ var SuiteRun = class {
       this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
       const run = result.found[index];
       if (run === void 0 && result.cutOff !== void 0) {
-        this.#cutOffs.set(check2.name, result.cutOff);
+        this.#cutOffs.set(check2.name, { reason: result.cutOff, plan });
       }
       if (run !== void 0) {
         if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check2, run));
@@ -9449,6 +9611,15 @@ var SuiteRun = class {
       return this.#fitIn({ ...report, coverage: describeCoverage(this.#coverageOf(check2)) });
     });
   }
+  /** Returns the result of a check with a stopped run, and that run if it is wanted. */
+  #explainCutOff(plan, check2, reason) {
+    const result = createRanOutResult(check2, reason);
+    if (!this.#options.showsEndlessRun || reason === TOO_MUCH_WORK_MESSAGE) return result;
+    const { world: declaredWorld, exports } = this.#suite;
+    const runContext = { ...this.#runContext, stats: { ...this.#runContext.stats } };
+    const options = { runContext, plan, check: check2, declaredWorld, exports, reason };
+    return { ...result, counterexample: reportEndlessRun(options) };
+  }
   /** Removes the counterexample of a failure if there is no room for it. The check still fails. */
   #fitIn(failure) {
     const { culprit, schedule } = failure.counterexample;
@@ -9479,7 +9650,8 @@ var SuiteRun = class {
       ({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)
     );
     if (stoppedCheck !== void 0) {
-      this.#report(createRanOutResult(stoppedCheck, this.#cutOffs.get(stoppedCheck.name)));
+      const { plan, reason: reason2 } = this.#cutOffs.get(stoppedCheck.name);
+      this.#report(this.#explainCutOff(plan, stoppedCheck, reason2));
     }
     const stoppingResult = [...this.#results.values()].find(
       (result) => result.name === NO_EXCEPTION.name || result.verdict === "ran out"
@@ -9811,9 +9983,11 @@ function performAwait(world, rest) {
 }
 function giveTimeToAnswer(world, node, isDone) {
   const untilMs = world.nowMs + ANSWER_MS_MAX;
+  const hasStepsLeft = world.limitSteps();
   while (!isDone() && !world.isOver && world.isRunning(node)) {
     const nextEvent = findOwnNextEvent(world, node);
     if (nextEvent === void 0 || nextEvent.atMs > untilMs) break;
+    if (!hasStepsLeft()) throw new EndlessRunError("fuel", world.cutOff);
     world.advanceTo(nextEvent.atMs);
     if (nextEvent.kind === "timer") world.fire(nextEvent);
     else deliverOrDrop(world, nextEvent);
@@ -12998,6 +13172,19 @@ function formatData2(data) {
   return formatValue(canonicalText(data));
 }
 
+// engine/monitors/mention_retry.ts
+var RETRY_LABEL = "old value after a retry";
+function mentionRetry(missed, retried) {
+  if (retried === void 0) return missed;
+  const { description, answeredStep, retryStep } = retried;
+  return {
+    ...missed,
+    message: `${missed.message} The old value is that of ${description}, which was done at step ${answeredStep} and sent again at step ${retryStep}.`,
+    otherSteps: [...missed.otherSteps ?? [], answeredStep, retryStep],
+    label: RETRY_LABEL
+  };
+}
+
 // engine/monitors/monotonic_reads.ts
 function monotonicReads(options) {
   assertCallbacks("monotonicReads", options, ["read"]);
@@ -13079,6 +13266,7 @@ export {
   linearizable,
   listOperationSteps,
   markProvided,
+  mentionRetry,
   monotonicReads,
   performOnMessage,
   planBatchEdges,

@@ -128,5 +128,6 @@ export { durability } from "./monitors/durability.ts";
 export { eventually } from "./monitors/eventually.ts";
 export { exactlyOnce } from "./monitors/exactly_once.ts";
 export { linearizable } from "./monitors/linearizable.ts";
+export { mentionRetry, type RetriedWrite } from "./monitors/mention_retry.ts";
 export { monotonicReads } from "./monitors/monotonic_reads.ts";
 export { ReceiptLog } from "./monitors/receipt_log.ts";

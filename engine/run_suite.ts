@@ -1,6 +1,7 @@
 import { buildFailureReport, type FailedCheck } from "./counterexamples/build_failure_report.ts";
 import { describeCoverage } from "./counterexamples/describe_coverage.ts";
 import { EVENTS_MAX } from "./counterexamples/events_shown.ts";
+import { reportEndlessRun } from "./counterexamples/report_endless_run.ts";
 import { cutAtFailure, shrink, shrinkUnlessStalled } from "./counterexamples/shrink.ts";
 import { type KeptResult, runKeepingViolations } from "./schedulers/keep_violations.ts";
 import { isRandomPlan, sortPlansByCost } from "./schedulers/sort_plans_by_cost.ts";
@@ -19,7 +20,7 @@ import type {
 } from "./suite.ts";
 import { scenarioOfRun } from "./suite.ts";
 import type { CheckResult, Outcome, Stats } from "./types.ts";
-import { type Guest, LimitExceededError } from "./world/guest.ts";
+import { EndlessRunError, type Guest, LimitExceededError } from "./world/guest.ts";
 import {
   type LimitedGuest,
   limitWork,
@@ -84,6 +85,8 @@ export interface SuiteOptions {
    * which a half-written program may not handle yet. Default: none.
    */
   readonly keepsScripts?: "all" | "stalls";
+  /** If true, a check whose run never comes to rest gets its beginning. That repeats its plan. */
+  readonly showsEndlessRun?: boolean;
   /** Wraps the shrinking of a failure, so that callers can measure it. */
   readonly timeShrinking?: <Result>(work: () => Result) => Result;
 }
@@ -137,7 +140,7 @@ class SuiteRun {
   /**
    * By check: why one of its runs was stopped early. The check can still fail, but no longer pass.
    */
-  readonly #cutOffs = new Map<string, string>();
+  readonly #cutOffs = new Map<string, { readonly reason: string; readonly plan: Plan }>();
   /** Number of events in all plans except searches. */
   #eventsRun = 0;
   /** Size of all counterexamples, as JSON. */
@@ -233,9 +236,12 @@ class SuiteRun {
     } catch (error) {
       if (!(error instanceof LimitExceededError)) throw error;
       const { message, position } = error;
-      for (const check of checks.filter(({ name }) => !this.#results.has(name))) {
-        this.#report({ ...createRanOutResult(check, message), ...position && { position } });
-      }
+      checks.filter(({ name }) => !this.#results.has(name)).forEach((check, index) => {
+        const result = index === 0 && error instanceof EndlessRunError
+          ? this.#explainCutOff(plan, check, message)
+          : createRanOutResult(check, message);
+        this.#report({ ...result, ...position && { position } });
+      });
       return false;
     }
   }
@@ -271,7 +277,7 @@ class SuiteRun {
       this.#coverage.set(check.name, [...this.#coverageOf(check), result.coverage]);
       const run = result.found[index];
       if (run === undefined && result.cutOff !== undefined) {
-        this.#cutOffs.set(check.name, result.cutOff);
+        this.#cutOffs.set(check.name, { reason: result.cutOff, plan });
       }
       if (run !== undefined) {
         if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check, run));
@@ -326,6 +332,16 @@ class SuiteRun {
     });
   }
 
+  /** Returns the result of a check with a stopped run, and that run if it is wanted. */
+  #explainCutOff(plan: Plan, check: Check, reason: string): CheckResult {
+    const result = createRanOutResult(check, reason);
+    if (!this.#options.showsEndlessRun || reason === TOO_MUCH_WORK_MESSAGE) return result;
+    const { world: declaredWorld, exports } = this.#suite;
+    const runContext = { ...this.#runContext, stats: { ...this.#runContext.stats } };
+    const options = { runContext, plan, check, declaredWorld, exports, reason };
+    return { ...result, counterexample: reportEndlessRun(options) };
+  }
+
   /** Removes the counterexample of a failure if there is no room for it. The check still fails. */
   #fitIn(failure: CheckResult): CheckResult {
     const { culprit, schedule } = failure.counterexample!;
@@ -362,7 +378,8 @@ class SuiteRun {
     );
     // Report the stopped run only for the first of these checks. The others count as not judged.
     if (stoppedCheck !== undefined) {
-      this.#report(createRanOutResult(stoppedCheck, this.#cutOffs.get(stoppedCheck.name)!));
+      const { plan, reason } = this.#cutOffs.get(stoppedCheck.name)!;
+      this.#report(this.#explainCutOff(plan, stoppedCheck, reason));
     }
     const stoppingResult = [...this.#results.values()].find((result) =>
       result.name === NO_EXCEPTION.name || result.verdict === "ran out"

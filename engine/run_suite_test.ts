@@ -263,7 +263,7 @@ Deno.test("runSuite() never judges a run as complete if a limit ended it", () =>
 
   const [, cutOff, elsewhere] = result.checks;
   equal(cutOff.verdict, "ran out");
-  match(cutOff.message, /^Your nodes ran out of steps: they took 75 thousand in one run/);
+  match(cutOff.message, /^Your nodes used up a run's 75 thousand steps\. .* timer "tick …" at n1/);
   equal(elsewhere.verdict, "failed");
   equal(result.verdict, "failed");
 });

@@ -5,6 +5,7 @@ import type { Action, Context, Monitor, Node, NodeId, Schedule, Stats } from "./
 import type { FaultProfile } from "./world/fault_profile.ts";
 import type { Exports, Guest } from "./world/guest.ts";
 import type { Random } from "./world/random.ts";
+import type { Recorder } from "./world/recorder.ts";
 import type { World } from "./world/world.ts";
 
 /** A list of named checks over one program: an exercise's public examples, or its hidden grader. */
@@ -202,6 +203,8 @@ export interface RunContext {
   readonly effort?: number;
   /** Called with each monitor that reports a violation, in any run. */
   readonly onViolation?: (monitor: Monitor) => void;
+  /** Creates a recorder for each run that has none, given the run's seed. */
+  readonly createRecorder?: (seed: number) => Recorder;
 }
 
 /** Selects a few of a plan's random runs, which are repeated to confirm an earlier result. */

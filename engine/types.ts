@@ -233,6 +233,18 @@ export interface Violation {
   readonly awaited?: AwaitedCall;
   /** For a failure of progress: the step that made it impossible. The run opens there, without a question. */
   readonly harmStep?: number;
+  /**
+   * For a failure of progress: the steps in which the protocol got no further. The run opens at the
+   * first that changes no field, or else at the last.
+   */
+  readonly stuckSteps?: readonly number[];
+  /** For a failure of progress: another check that the run breaks, and that explains it. */
+  readonly underlyingCheck?: string;
+  /**
+   * Creates a monitor that is too slow to watch every run. It sees the failing run once more, and the
+   * result of its `finish`, if any, takes the place of this violation.
+   */
+  readonly investigate?: () => Monitor;
   /** The place in the program that threw an exception, if that is the violation. */
   readonly position?: SourcePosition;
   /** The exception, if a node's handler threw it. */
@@ -535,6 +547,8 @@ export interface Counterexample {
   readonly exception?: NodeException;
   /** For a failure of progress: what happened instead. */
   readonly stall?: Stall;
+  /** True if the run breaks no rule, but reaches a limit. The culprit ends one round of its loop. */
+  readonly isEndless?: true;
   /** The violation's operations, if it has any. */
   readonly operations?: readonly ClientOperation[];
   readonly firstNaN?: FirstNaN;
@@ -595,6 +609,10 @@ export interface Stall {
   readonly requestStep?: number;
   /** See `Violation.harmStep`. */
   readonly harmStep?: number;
+  /** See `Violation.stuckSteps`. */
+  readonly stuckSteps?: readonly number[];
+  /** See `Violation.underlyingCheck`. */
+  readonly underlyingCheck?: string;
   /** The nodes' attempts with their answers, the most telling first. */
   readonly exchanges?: readonly Exchange[];
   /** Lost messages whose content never arrived. */

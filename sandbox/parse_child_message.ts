@@ -264,6 +264,8 @@ const readStall = objectReader({
   fromStep: optionalField(readStep),
   requestStep: optionalField(readStep),
   harmStep: optionalField(readStep),
+  stuckSteps: optionalField(listReader(readStep, 1_000)),
+  underlyingCheck: optionalField(readName),
   exchanges: optionalField(listReader(readExchange, 1_000)),
   losses: optionalField(listReader(readLoss, 1_000)),
 });

@@ -10,13 +10,13 @@ import { causalSlice } from "./causal_slice.ts";
 import { EVENTS_MAX, EVENTS_SHOWN } from "./events_shown.ts";
 import { findFirstNaN } from "./find_first_nan.ts";
 import { findPointOfNoReturn } from "./find_point_of_no_return.ts";
-import { findStall, recordEventsUntil, type RepeatableRun } from "./find_stall.ts";
+import { findStall, recordEventsUntil, type RepeatableRun, replayUntil } from "./find_stall.ts";
 import { countRows } from "./fold_events.ts";
 import { listExplainedSteps } from "./kept_steps.ts";
 import { findType } from "./message_type.ts";
 import { recordFailureOutput } from "./record_output.ts";
 import { countEventsToShow, findIdleNodes } from "./replay_failure.ts";
-import { listNamedNodes, listNamedSteps, splitViolation } from "./split_sentence.ts";
+import { joinSentence, listNamedNodes, listNamedSteps, splitViolation } from "./split_sentence.ts";
 
 /** A failed check of the suite, or `NO_EXCEPTION`, which has no monitor. */
 export type FailedCheck =
@@ -40,13 +40,16 @@ const STALL_EVENTS_MAX = 300;
 /** Maximum length of the nodes' first state in a counterexample, as JSON. */
 const START_LENGTH_MAX = 20_000;
 
+/** Matches a finding that counts nodes. A reader can only follow it with a lane for each. */
+const COUNT_OF_NODES = /\b(majority|quorum)\b|\b(of|all) (the )?\d (?!ms\b|seconds?\b)[a-z]+s\b/i;
+
 /** Turns a failing run into a message for the learner and a counterexample that can be replayed. */
 export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const { runContext, plan, check, seed, declaredWorld, exports = {}, run } = options;
-  const { schedule, violation, world } = run;
-  const culprit = violation.steps.at(-1) ?? world.step;
-  const events = run.events.slice(0, countEventsToShow(violation, world));
+  const { schedule, world } = run;
   const repeatable = { runContext, scenario: scenarioOfRun(plan, seed), seed, schedule };
+  const { violation, events } = investigate(run, repeatable);
+  const culprit = violation.steps.at(-1) ?? world.step;
   const { monitor, plans = [] } = check;
   const isInevitable = plans.find((each) => each.isInevitable !== undefined)?.isInevitable;
   const pointOfNoReturn = monitor &&
@@ -54,8 +57,8 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const details = readViolationDetails(violation, events.length, world.nodes);
   const namedNodes = listNamedNodes(details.sentence);
   const idleNodes = findIdleNodes({ ...run, events });
-  const stallSteps = findStallSteps(violation, events);
-  const { requestStep = 0 } = stallSteps;
+  const stallDetails = readStallDetails(violation, events);
+  const { requestStep = 0 } = stallDetails;
   const stall = idleNodes && {
     ...findStall({
       ...repeatable,
@@ -65,7 +68,7 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
       events,
       suspects: [...idleNodes, ...namedNodes],
     }),
-    ...stallSteps,
+    ...stallDetails,
   };
   const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
   const firstNaN = findFirstNaN(events, start);
@@ -111,6 +114,21 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   };
 }
 
+/** Returns the best explanation of a failing run, with the events that it needs. */
+function investigate(
+  { violation, world, events }: FailureReportOptions["run"],
+  run: RepeatableRun,
+): { violation: Violation; events: readonly TraceEvent[] } {
+  const count = countEventsToShow(violation, world);
+  const observer = violation.investigate?.();
+  if (observer !== undefined) replayUntil(world.step, run, { observer });
+  const better = observer?.finish?.();
+  const lastStep = Math.max(count, ...better?.otherSteps ?? []);
+  return better === undefined || lastStep > Math.min(count + STALL_EVENTS_MAX, EVENTS_MAX)
+    ? { violation, events: events.slice(0, count) }
+    : { violation: better, events: recordEventsUntil(lastStep, run) };
+}
+
 type ViolationDetails =
   & Pick<Counterexample, "label" | "position" | "exception">
   & Required<Pick<Counterexample, "sentence" | "namedSteps">>;
@@ -132,13 +150,18 @@ export function readViolationDetails(
   };
 }
 
-function findStallSteps(
-  { awaited, harmStep }: Violation,
+function readStallDetails(
+  { awaited, harmStep, stuckSteps, underlyingCheck }: Violation,
   events: readonly TraceEvent[],
-): Pick<Stall, "requestStep" | "harmStep"> {
+): Partial<Stall> {
   if (harmStep !== undefined) return { harmStep };
   const first = awaited && events[awaited.sinceStep - 1];
-  return first?.kind === "command" ? { requestStep: first.step } : {};
+  return {
+    ...first?.kind === "command" && { requestStep: first.step },
+    // The protocol is stuck in a step that did happen, so no lost message explains it.
+    ...stuckSteps && { stuckSteps, losses: [] },
+    ...underlyingCheck && { underlyingCheck },
+  };
 }
 
 /**
@@ -180,9 +203,10 @@ function findLastNews(events: readonly TraceEvent[]): number {
   return Math.max(0, ...[...bySort.values()].map(([first]) => first.step));
 }
 
-/** Returns the nodes that take part in a run, and those that its explanation names or draws. */
+/** Returns the nodes that take part in a run, and those that its explanation names, counts or draws. */
 function listLanes(counterexample: Counterexample, namedNodes: readonly NodeId[]): NodeId[] {
-  const { trace, stall } = counterexample;
+  const { trace, stall, sentence = [] } = counterexample;
+  if (COUNT_OF_NODES.test(joinSentence(sentence))) return [...trace.nodes];
   const named = [
     ...namedNodes,
     ...stall?.nodes.map(({ node }) => node) ?? [],

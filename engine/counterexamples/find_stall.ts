@@ -14,10 +14,10 @@ import { describeNode, findFieldTypes, Recorder } from "../world/recorder.ts";
 import { toJson } from "../world/to_json.ts";
 import type { World } from "../world/world.ts";
 import { ActivityLog, type NodeActivity, shortenValue } from "./activity_log.ts";
-import { MessageLog } from "./message_log.ts";
-import { findType } from "./message_type.ts";
+import { type LoggedMessage, MessageLog } from "./message_log.ts";
+import { findType, splitMessage } from "./message_type.ts";
 import { replay } from "./replay.ts";
-import { listExchanges, listLosses } from "./tally_messages.ts";
+import { findAnsweredLoop, listExchanges, listLosses } from "./tally_messages.ts";
 
 /** Maximum number of nodes whose state a stall shows. */
 const NODES_MAX = 2;
@@ -68,7 +68,8 @@ export function findStall(options: StallOptions): Stall {
     });
   const lines = traceLines(candidates.flatMap(({ steps }) => steps), options);
   const nodes = candidates.map(({ node, restartStep, lastStep, steps }): StalledNode => {
-    const idleTimer = findIdleTimer(messageLog, node, tally.fromStep);
+    const idleTimer = !findAnsweredLoop(tally.exchanges) &&
+      findIdleTimer(messageLog, node, tally.fromStep);
     return {
       node,
       ...restartStep !== undefined && { restartStep },
@@ -100,13 +101,20 @@ function tallyRun(
   });
   const wrappedNodes = world.nodes.filter((_, index) => world.states[index].provided?.types);
   const lastStep = world.step;
-  return {
+  const exchanges = listExchanges(messages, {
     fromStep,
-    exchanges: listExchanges(messages, { fromStep, lastStep, waiting, silentNodes, wrappedNodes }),
-    losses: listLosses(
-      messages.filter(({ from, to }) => !silentNodes.includes(from) && !silentNodes.includes(to)),
-    ),
-  };
+    lastStep,
+    waiting,
+    silentNodes,
+    wrappedNodes,
+  });
+  const loop = findAnsweredLoop(exchanges);
+  const mayMatter = ({ from, to, type }: LoggedMessage): boolean =>
+    loop === undefined
+      ? !silentNodes.includes(from) && !silentNodes.includes(to)
+      : from === loop.from && loop.to.includes(to) &&
+        type === (splitMessage(loop.payload).type ?? "");
+  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter)) };
 }
 
 function findIdleTimer(
@@ -252,7 +260,8 @@ function clampMs(ms: number): number {
   return Math.min(Math.max(0, ms), Number.MAX_SAFE_INTEGER);
 }
 
-function replayUntil(
+/** Repeats a run up to a step, for an observer or a recorder. */
+export function replayUntil(
   lastStep: number,
   { runContext, scenario, seed, schedule }: RepeatableRun,
   watchers: { readonly observer?: Monitor; readonly recorder?: Recorder },

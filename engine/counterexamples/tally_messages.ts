@@ -8,6 +8,7 @@ import type { LoggedMessage } from "./message_log.ts";
 const EXCHANGES_MAX = 5;
 const ANSWER_KINDS_MAX = 3;
 const LOSSES_MAX = 2;
+const LOOP_ROUNDS_MIN = 3;
 
 export interface TallyOptions {
   /** The first step whose messages count. */
@@ -58,6 +59,14 @@ export function listExchanges(messages: Series, options: TallyOptions): Exchange
   ];
   return groups.sort((one, other) => compareRanks(rank(other), rank(one))).slice(0, EXCHANGES_MAX)
     .map((group) => createExchange(group, findSilence(group[0])));
+}
+
+/**
+ * Returns the most telling exchange if it repeats and gets answers. The nodes are then stuck in it,
+ * and other messages that never came do not explain the stall.
+ */
+export function findAnsweredLoop([first]: readonly Exchange[]): Exchange | undefined {
+  return first?.count >= LOOP_ROUNDS_MIN && first.answers.length > 0 ? first : undefined;
 }
 
 /** Returns the lost messages that were not sent again, first those without any successor. */

@@ -1,5 +1,6 @@
-import type { AwaitedCall, NodeId, Observation } from "../types.ts";
+import type { AwaitedCall, NodeId, Observation, Violation } from "../types.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
+import { REFUSAL_LABEL, withBrokenLink } from "./broken_link.ts";
 import { mapOfTerm, placeOf, type RaftAdapter, readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
 
@@ -72,6 +73,19 @@ export class EndlessRefusal {
     if (kind === "send" && message?.kind === "append reply") {
       return this.judgeAnswer(node, message.success, fairMs);
     }
+  }
+
+  /** Turns a clause about a follower into a violation. */
+  report(follower: NodeId, clause: string, healedStep: number): Violation {
+    const calmText = `There were no faults after step ${healedStep}.`;
+    return withBrokenLink({
+      message: `${calmText} But ${clause}.`,
+      steps: [healedStep],
+      nodes: this.listNodes(follower),
+      label: REFUSAL_LABEL,
+      idleNodes: [follower],
+      awaited: this.describeAwaited(follower, healedStep),
+    }, calmText);
   }
 
   /** Returns the nodes that the clause about a follower names. */

@@ -63,6 +63,7 @@ class LeaderReplies implements Monitor {
         nodes: [this.leader!],
         label: "client never answered",
         idleNodes: [this.leader],
+        stuckSteps: [step],
         awaited: { ...RAFT_CALLS.confirmation, target: id, nodes: [this.leader], sinceStep: step },
       };
     }

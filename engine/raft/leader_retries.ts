@@ -1,8 +1,14 @@
 import { joinNames } from "../counterexamples/name_node.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
-import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
+import {
+  formatSubmitted,
+  recordCommand,
+  type SubmittedCommands,
+  submittedIds,
+} from "./submitted_commands.ts";
 import { formatMs } from "../monitors/format_ms.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
+import { withBrokenLink } from "./broken_link.ts";
 import { FairTime } from "./fair_time.ts";
 import { type Append, type RaftAdapter, readRaft } from "./raft_message.ts";
 
@@ -67,7 +73,10 @@ class LeaderRetries implements Monitor {
       );
       if (lackingNodes.length === 0) continue;
       const idleNode = lackingNodes.includes(leader) ? leader : lackingNodes[0];
-      return {
+      const waitText = `There were no faults after step ${healedStep}, and the test waited ` +
+        `${formatMs(withinMs)} for ${joinNames(lackingNodes)} to apply the command ` +
+        `${formatSubmitted(this.submitted, id)}.`;
+      return withBrokenLink({
         message:
           `${leader}, the leader of term ${term}, first sent entry ${index} at step ${step}. ` +
           `There were no faults after step ${healedStep}, but ${formatMs(withinMs)} later ` +
@@ -77,7 +86,7 @@ class LeaderRetries implements Monitor {
         label: "entry not applied everywhere",
         idleNodes: lackingNodes,
         awaited: { ...RAFT_CALLS.apply(index), nodes: [idleNode], sinceStep: step },
-      };
+      }, waitText);
     }
   }
 

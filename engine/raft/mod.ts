@@ -33,6 +33,7 @@ export {
 export { withLoyalVoters, withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
 
 // Checks and monitors
+export { describeRecovery, withBrokenLink } from "./broken_link.ts";
 export { EndlessRefusal } from "./endless_refusal.ts";
 export { RAFT_CALLS } from "./awaited_calls.ts";
 export { FairTime } from "./fair_time.ts";

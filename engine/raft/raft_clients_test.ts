@@ -357,7 +357,7 @@ Deno.test("raftProgress() wants every late command applied or its client answere
 
   assert.match(
     judge()!.message,
-    /500 ms later, no node had applied n2's command, and its client had no answer\.$/,
+    /500 ms later, no node had applied the command that n2 got at step \d+, and its client had no answer\.$/,
   );
   assert.equal(judge(answers("n2", "b", false)), undefined);
   assert.equal(judge(applies("n1", 2, "do b")), undefined);

@@ -3,6 +3,7 @@ import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } f
 import { formatMs } from "../monitors/format_ms.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
+import { describeRecovery, withBrokenLink } from "./broken_link.ts";
 import { EndlessRefusal } from "./endless_refusal.ts";
 import { FairTime } from "./fair_time.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
@@ -49,7 +50,9 @@ export function raftProgress(options: RaftProgressOptions): Monitor {
 const ELECTIONS_SHOWN_MIN = 10;
 
 /** The missing progress. `words` is the end of the violation's sentence. */
-type Problem = { readonly words: string } & Pick<Violation, "label" | "idleNodes" | "awaited">;
+interface Problem extends Pick<Violation, "label" | "idleNodes" | "awaited" | "stuckSteps"> {
+  readonly words: string;
+}
 
 /** A command that arrived after the recovery, and what happened to it before its deadline. */
 interface LateCommand extends Moment {
@@ -183,15 +186,7 @@ class RaftProgress implements Monitor {
     if (this.options.aspect !== "applied everywhere") return;
     const { startStep, startMs } = this.fairTime;
     const words = this.endlessRefusal.observe(node, observation, timeMs - startMs);
-    if (words === undefined) return;
-    return {
-      message: `There were no faults after step ${startStep}. But ${words}.`,
-      steps: [startStep],
-      nodes: this.endlessRefusal.listNodes(node),
-      label: "refused again and again",
-      idleNodes: [node],
-      awaited: this.endlessRefusal.describeAwaited(node, startStep),
-    };
+    return words === undefined ? undefined : this.endlessRefusal.report(node, words, startStep);
   }
 
   private describeElections(): string {
@@ -200,18 +195,23 @@ class RaftProgress implements Monitor {
   }
 
   private report(sentText: string, problem: Problem, steps: readonly number[] = []): Violation {
-    const { nodes, withinMs, down = [] } = this.options;
+    const { nodes, afterMs, withinMs, down = [] } = this.options;
     const { startStep } = this.fairTime;
-    return {
+    const downText = down.length === 0
+      ? ""
+      : ` All that time, ${joinNames(down)} sent no messages.`;
+    const stall = {
       message: `There were no faults after step ${startStep}. ${sentText}. Another ` +
-        `${formatMs(withinMs)} later, ${problem.words}.${this.describeElections()}` +
-        (down.length === 0 ? "" : ` All that time, ${joinNames(down)} sent no messages.`),
+        `${formatMs(withinMs)} later, ${problem.words}.${this.describeElections()}${downText}`,
       steps: [startStep, ...steps],
       nodes: [...nodes, ...down],
       label: problem.label,
       idleNodes: problem.idleNodes,
       awaited: problem.awaited,
     };
+    const { stuckSteps } = problem;
+    if (stuckSteps !== undefined) return { ...stall, stuckSteps, otherSteps: stuckSteps };
+    return withBrokenLink(stall, describeRecovery(startStep, afterMs, withinMs) + downText);
   }
 
   /** Judges the first late commands of all nodes together. */
@@ -241,8 +241,10 @@ class RaftProgress implements Monitor {
       !isAtLeader && !isSurelyLogged && answer === undefined && holders.size === 0
     );
     return ignored && {
-      words: `no node had applied ${ignored.node}'s command, and its client had no answer`,
+      words: `no node had applied the command that ${ignored.node} got at step ${ignored.step}, ` +
+        "and its client had no answer",
       label: "command ignored",
+      stuckSteps: [ignored.step],
       idleNodes: [ignored.node],
       awaited: {
         what: "answer its client",

@@ -42,7 +42,8 @@ export function runKeepingViolations(
   return { ...result, found };
 }
 
-function runUntilLimit(
+/** Runs a plan, and returns the limit that the program exceeds instead of throwing it. */
+export function runUntilLimit(
   plan: Plan,
   runContext: RunContext,
   monitors: readonly MonitorFactory[],

@@ -87,7 +87,8 @@ export function replayScenario(
 /** Creates the world of a scenario, in its initial state. */
 export function createWorld(options: RunOptions): World {
   const { runContext: { guest }, scenario: { nodes, spawn, faults }, seed, monitors } = options;
-  const { recorder, observer, settleStepsMax } = options;
+  const { recorder = options.runContext.createRecorder?.(seed), observer, settleStepsMax } =
+    options;
   return new World({
     nodes,
     spawn,

@@ -1,5 +1,6 @@
 import { perform, performOnMessage } from "../counterexamples/replay.ts";
 import type { Command, NodeId } from "../types.ts";
+import { EndlessRunError } from "../world/guest.ts";
 import type { PendingEvent, World } from "../world/world.ts";
 
 /**
@@ -299,9 +300,12 @@ function performAwait(world: World, rest: string): boolean {
 /** Handles a node's own events for as long as an answer may take. Returns whether it got done. */
 function giveTimeToAnswer(world: World, node: number, isDone: () => boolean): boolean {
   const untilMs = world.nowMs + ANSWER_MS_MAX;
+  const hasStepsLeft = world.limitSteps();
   while (!isDone() && !world.isOver && world.isRunning(node)) {
     const nextEvent = findOwnNextEvent(world, node);
     if (nextEvent === undefined || nextEvent.atMs > untilMs) break;
+    // Timers without a delay keep the time from passing.
+    if (!hasStepsLeft()) throw new EndlessRunError("fuel", world.cutOff!);
     world.advanceTo(nextEvent.atMs);
     if (nextEvent.kind === "timer") world.fire(nextEvent);
     else deliverOrDrop(world, nextEvent);

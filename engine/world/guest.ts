@@ -132,6 +132,9 @@ export class LimitExceededError extends Error {
   }
 }
 
+/** The nodes exceeded a limit of one run, and not of a single handler. See `World.cutOff`. */
+export class EndlessRunError extends LimitExceededError {}
+
 /** A function of the program threw an exception. The message is safe to show. */
 export class GuestExceptionError extends Error {
   override name = "GuestThrew";

@@ -18,24 +18,20 @@ import { digest } from "./encode.ts";
 import { EventQueue } from "./event_queue.ts";
 import { type FaultProfile, faultsOfLink, type LinkFaults, NO_FAULTS } from "./fault_profile.ts";
 import { instantiateForNode } from "./fresh_instance.ts";
-import { type Exports, type Guest, GuestExceptionError, LimitExceededError } from "./guest.ts";
+import { EndlessRunError, type Exports, type Guest, GuestExceptionError } from "./guest.ts";
 import { MessagesInFlight } from "./messages_in_flight.ts";
 import { setNotation } from "./notation.ts";
 import { kindOfObservation, kindsOfMonitor } from "./observed_kinds.ts";
 import { Process } from "./process.ts";
 import { findProvidedCode } from "./provided_code.ts";
 import { Random } from "./random.ts";
+import { describeInputs, RECENT_COUNT } from "./recent_inputs.ts";
 import type { Recorder } from "./recorder.ts";
 
 /** Maximum number of nodes in a world. */
 export const NODES_MAX = 9;
 /** Maximum number of messages in flight. More indicates an endless loop of messages. */
 export const IN_FLIGHT_MAX = 20_000;
-const TOO_MANY_MESSAGES_REASON =
-  `Your nodes send more than they receive: over ${
-    IN_FLIGHT_MAX / 1e3
-  } thousand messages were under ` +
-  "way at once. Most often each message is answered with several, and these with more.";
 /**
  * Maximum number of steps in one `settle`: enough for seven nodes that check their clocks every
  * millisecond.
@@ -177,6 +173,9 @@ export class World {
   /** By node: a time before which none of its timers is due. */
   readonly #earliestDueMs: number[];
   readonly #moment = { node: "", step: 0, timeMs: 0, overdueMs: -Infinity };
+  /** The last messages and timers that nodes have handled, in no order. */
+  readonly #recentInputs: PendingEvent[] = [];
+  #inputCount = 0;
   #onReply: ((id: string) => void) | undefined;
   #violationCount = 0;
   #nextOrder = 0;
@@ -271,6 +270,7 @@ export class World {
   /** Delivers a message, which must be in the queue or have just been taken from it. */
   deliver(message: PendingEvent, torn?: number | CrashChooser): void {
     this.#beginStep(message.node);
+    this.#recentInputs[this.#inputCount++ % RECENT_COUNT] = message;
     this.#inFlight.remove(message);
     const from = this.nodes[message.from];
     this.#options.recorder?.deliver(this, message, unlessChosenLater(torn));
@@ -297,6 +297,7 @@ export class World {
   /** Fires a timer. */
   fire(timer: PendingEvent, torn?: number | CrashChooser): void {
     this.#beginStep(timer.node);
+    this.#recentInputs[this.#inputCount++ % RECENT_COUNT] = timer;
     const state = this.states[timer.node];
     timer.isGone = true;
     state.timers.delete(timer.name);
@@ -409,12 +410,8 @@ export class World {
       const busySteps = this.step - this.idleSteps - busyStepsBefore;
       if (busySteps >= settleStepsMax) return false;
       if (busySteps < BUSY_STEPS_MAX && this.step - firstStep < SETTLE_STEPS_MAX) return true;
-      this.cutOff =
-        `Your nodes ran out of steps: they took ${
-          Math.round((this.step - firstStep) / 1e3)
-        } thousand in ` +
-        `one run, which was stopped after ${this.nowMs} ms of virtual time. Most often a timer sets ` +
-        "several others, or a message is answered with several.";
+      const thousands = Math.round((this.step - firstStep) / 1e3);
+      this.#stop(`Your nodes used up a run's ${thousands} thousand steps.`);
       return false;
     };
   }
@@ -443,6 +440,11 @@ export class World {
   }
 
   // ---- Internals ------------------------------------------------------------------------------
+
+  /** Ends the run at a limit. Returns the reason, with what the nodes were doing. */
+  #stop(reason: string): string {
+    return this.cutOff = reason + describeInputs(this.#recentInputs, this.nodes);
+  }
 
   /**
    * Calls a monitor's `finish`. An exception of the program counts as a violation of this monitor:
@@ -606,7 +608,8 @@ export class World {
       delayMs += random.between(link.slowMs[0], link.slowMs[1]);
     }
     if (this.#inFlight.count >= IN_FLIGHT_MAX) {
-      throw new LimitExceededError("output", TOO_MANY_MESSAGES_REASON);
+      const reason = `Your nodes had over ${IN_FLIGHT_MAX / 1e3} thousand messages under way.`;
+      throw new EndlessRunError("output", this.#stop(reason));
     }
     const ordinal = ++this.#ordinals[from * this.nodes.length + to];
     const message = this.#enqueue("message", to, this.nowMs + delayMs, {

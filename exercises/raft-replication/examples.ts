@@ -1,4 +1,5 @@
 import {
+  combineMonitors,
   eventually,
   type Monitor,
   planWalks,
@@ -427,7 +428,11 @@ export const suite: Suite = {
       name: "sends-again",
       promise:
         "Even if messages are lost, every node gets the entries of a leader that stays, and applies them.",
-      monitor: (_, { nodes }) => leaderRetries(RAFT_ADAPTER, nodes, RECOVERY_MS),
+      monitor: combineMonitors(
+        (_, { nodes }) => leaderRetries(RAFT_ADAPTER, nodes, RECOVERY_MS),
+        // These runs have no late commands, so this only reports a flood of refusals.
+        (_, { nodes }) => watchProgress(nodes, "applied everywhere"),
+      ),
       plans: [lostMessagesPlan, otherTermPlan],
     },
     {

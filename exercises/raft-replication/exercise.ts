@@ -1,6 +1,7 @@
 import {
   CATCH_UP_HINTS,
   ENDLESS_REFUSALS,
+  NODE_BEHIND,
   REPLICATION_HINTS,
   RETRY_HINTS,
 } from "@/lib/check_hints/raft_hints.ts";
@@ -18,7 +19,8 @@ export default {
   checkHints: {
     ...REPLICATION_HINTS,
     "sends-again": [
-      { ...ENDLESS_REFUSALS, when: ["run: a follower whose last entry has another term"] },
+      ENDLESS_REFUSALS,
+      { ...NODE_BEHIND, when: ["run: a follower whose last entry has another term"] },
       ...RETRY_HINTS,
     ],
     "replicates": [

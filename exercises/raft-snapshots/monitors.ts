@@ -12,6 +12,7 @@ import {
   type Violation,
 } from "@/engine/mod.ts";
 import {
+  describeRecovery,
   DONE_WITHIN_MS,
   EndlessRefusal,
   joinNames,
@@ -21,6 +22,7 @@ import {
   RAFT_TIMING,
   raftMessageShape,
   RECOVERY_MS,
+  withBrokenLink,
 } from "@/engine/raft/mod.ts";
 import type { AppendEntries, InstallSnapshot, Message } from "./api.ts";
 import {
@@ -411,6 +413,8 @@ class RecoveryAfterFaults implements Monitor {
   indexBeforeCommands = 0;
   /** By node: the last snapshot that was sent to it after the faults, and how often. */
   readonly sentSnapshots = new Map<NodeId, { message: InstallSnapshot; count: number }>();
+  /** The last of the nodes that sent AppendEntries after the faults, if any did. */
+  leader: NodeId | undefined;
   readonly endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
 
   constructor(readonly nodes: readonly NodeId[]) {}
@@ -427,13 +431,8 @@ class RecoveryAfterFaults implements Monitor {
     }
     if (this.healedStep < 0) return;
     const refusalText = this.endlessRefusal.observe(node, observation, timeMs - this.healedMs);
-    if (refusalText !== undefined) {
-      const message = `There were no faults after step ${this.healedStep}. But ${refusalText}.`;
-      const nodes = this.endlessRefusal.listNodes(node);
-      const awaited = this.endlessRefusal.describeAwaited(node, this.healedStep);
-      return { message, steps: [this.healedStep], nodes, awaited };
-    }
-    if (observation.kind === "send") this.recordSnapshot(observation.to, observation.message);
+    if (refusalText) return this.endlessRefusal.report(node, refusalText, this.healedStep);
+    if (observation.kind === "send") this.recordSend(node, observation.to, observation.message);
     if (observation.kind !== "command") return;
     if (timeMs - this.healedMs < RECOVERY_MS) return;
     if (this.reachedNodes.size === 0) this.indexBeforeCommands = this.lastIndex();
@@ -452,7 +451,7 @@ class RecoveryAfterFaults implements Monitor {
     const idleNodes = nodes.filter((node) => this.machines.of(node).index < last);
     const behind = last > this.indexBeforeCommands ? idleNodes[0] : undefined;
     const index = behind ? this.machines.of(behind).index : last;
-    return {
+    return withBrokenLink({
       message:
         `There were no faults after step ${this.healedStep}. After ${formatMs(RECOVERY_MS)} ` +
         `(${RAFT_TIMING.progressWords}), clients sent a command to each of ${joinNames(nodes)}. ` +
@@ -462,11 +461,12 @@ class RecoveryAfterFaults implements Monitor {
       label: "command not applied everywhere",
       idleNodes,
       awaited: {
-        ...RAFT_CALLS.apply(index + 1),
-        nodes: behind ? [behind] : [],
+        // A single node leads without any message.
+        ...this.leader || nodes.length === 1 ? RAFT_CALLS.apply(index + 1) : RAFT_CALLS.heartbeat,
+        nodes: nodes.filter((node) => this.leader && node === (behind ?? this.leader)),
         sinceStep: this.healedStep,
       },
-    };
+    }, describeRecovery(this.healedStep, RECOVERY_MS, DONE_WITHIN_MS));
   }
 
   private describeLacking(): string | undefined {
@@ -481,7 +481,8 @@ class RecoveryAfterFaults implements Monitor {
       `and ${ahead}'s those up to ${last}${this.describeSnapshots(behind)}`;
   }
 
-  private recordSnapshot(to: NodeId, data: Data): void {
+  private recordSend(from: NodeId, to: NodeId, data: Data): void {
+    if (Object(data).type === "AppendEntries" && this.nodes.includes(from)) this.leader = from;
     const message = Object(data) as InstallSnapshot;
     if (message.type !== "InstallSnapshot") return;
     this.sentSnapshots.set(to, { message, count: (this.sentSnapshots.get(to)?.count ?? 0) + 1 });

@@ -131,6 +131,7 @@ function isStall(value: unknown): boolean {
     [value.lastStep, value.fromStep ?? 0, value.requestStep ?? 0, value.harmStep ?? 0].every(
       isNumber,
     ) &&
+    isList(value.stuckSteps ?? [], isNumber) && isText(value.underlyingCheck ?? "") &&
     isList(value.repeats, isRepeatedEvent) && isList(value.nodes, isStalledNode) &&
     isList(value.exchanges ?? [], isExchange) && isList(value.losses ?? [], isLoss);
 }

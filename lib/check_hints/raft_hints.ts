@@ -63,6 +63,12 @@ export const ENDLESS_REFUSALS: Hint = {
     "After a refusal, `nextIndex` must go back until the two logs agree. What keeps yours from getting there?",
 };
 
+export const NODE_BEHIND: Hint = {
+  when: ["label: command not applied everywhere"],
+  text:
+    "Look at the leader's last message to the node that is behind. Does it bring the missing entries and `leaderCommit`, and does that node use them?",
+};
+
 export const RETRY_HINTS: readonly Hint[] = [
   {
     when: ["lost: AppendEntries"],
@@ -84,11 +90,7 @@ export const CATCH_UP_HINTS: readonly (Hint | string)[] = [
       "No node sends heartbeats. Follow one election: why does the candidate not get enough votes, or not lead with them?",
   },
   ENDLESS_REFUSALS,
-  {
-    when: ["label: command not applied everywhere"],
-    text:
-      "Look at the leader's last message to the node that is behind. Does it bring the missing entries and `leaderCommit`, and does that node use them?",
-  },
+  NODE_BEHIND,
   "Follow the command: is it appended, sent, acknowledged, counted and committed? Find the first step that does not happen.",
 ];
 
@@ -300,7 +302,7 @@ export const REPLICATION_HINTS: CheckHints = {
   "answered-stays":
     "Was this entry really committed when the leader answered its client? If so, find the election or the message that removed it.",
   "catches-up": CATCH_UP_HINTS,
-  "sends-again": RETRY_HINTS,
+  "sends-again": [ENDLESS_REFUSALS, ...RETRY_HINTS],
   "answers-clients": [
     {
       when: ["label: client never answered"],
