@@ -1,12 +1,14 @@
 import {
   type Data,
   linearizable,
+  mentionRetry,
   type Model,
   type Moment,
   type Monitor,
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type RetriedWrite,
   selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
@@ -211,17 +213,26 @@ function findRepeatedPut(answer: Answer, writes: Writes): Violation | undefined 
   const confirmation = missed?.firstAnswer;
   // After a change of views, the write may have been lost instead.
   if (confirmation?.node !== answer.node || confirmation.viewNumber !== answer.viewNumber) return;
-  const repeated = writes.findLast((write) =>
-    write.command.op === "put" && (answer.value as string).startsWith(write.command.value) &&
-    isConfirmedBefore(write, missed!) && write.lastAskedStep > confirmation.step
-  );
-  return repeated && {
-    message: `${describeAnswer(answer)}, although it had confirmed ` +
-      `${describeCommand(missed!.command)} at step ${confirmation.step}. After that came a ` +
-      `retry of ${describeCommand(repeated.command)} at step ${repeated.lastAskedStep}.`,
-    steps: listSteps(confirmation.step, repeated.lastAskedStep, answer.step),
-    nodes: [answer.node],
+  const retried = findRetriedPut(answer, writes, missed!);
+  const message = `${describeAnswer(answer)}, although it had confirmed ` +
+    `${describeCommand(missed!.command)} at step ${confirmation.step}.`;
+  const steps = listSteps(confirmation.step, answer.step);
+  return retried && {
+    ...mentionRetry({ message, steps, nodes: [answer.node] }, retried),
     label: "write applied twice",
+  };
+}
+
+/** Finds an older `put` that the answer shows, and that was sent again after the missed write. */
+function findRetriedPut({ value }: Answer, writes: Writes, missed: Call): RetriedWrite | undefined {
+  const put = writes.findLast((write) =>
+    write.command.op === "put" && (value as string).startsWith(write.command.value) &&
+    isConfirmedBefore(write, missed) && write.lastAskedStep > missed.firstAnswer!.step
+  );
+  return put && {
+    description: describeCommand(put.command),
+    answeredStep: put.firstAnswer!.step,
+    retryStep: put.lastAskedStep,
   };
 }
 
@@ -246,14 +257,20 @@ function reportMissedWrite(answer: Answer, writes: Writes, logs: Logs): Violatio
   if (missed === undefined) return;
   const { node, step } = missed.firstAnswer!;
   const role = answer.isFromPrimary ? "was" : "was not";
+  const retried = answer.isFromPrimary ? findRetriedPut(answer, writes, missed) : undefined;
+  const missText = `${describeAnswer(answer)}. But ${node} had confirmed ` +
+    `${describeCommand(missed.command)} at step ${step}, before the client asked at step ` +
+    `${answer.call.askedStep}.`;
+  if (retried !== undefined) {
+    const steps = listSteps(step, answer.call.askedStep, answer.step);
+    return mentionRetry({ message: missText, steps, nodes: [answer.node, node] }, retried);
+  }
   const causes = [
     explainNewPrimary(answer.isFromPrimary ? node : answer.node, logs),
     answer.isFromPrimary ? explainLateMessage(missed, logs) : undefined,
   ].filter((cause) => cause !== undefined);
   return {
-    message: `${describeAnswer(answer)}. But ${node} had confirmed ` +
-      `${describeCommand(missed.command)} at step ${step}, before the client asked at step ` +
-      `${answer.call.askedStep}. The view service was in view ${answer.viewNumber}, and ` +
+    message: `${missText} The view service was in view ${answer.viewNumber}, and ` +
       `${answer.node} ${role} its primary.${causes.map(({ text }) => ` ${text}`).join("")}`,
     steps: listSteps(
       step,

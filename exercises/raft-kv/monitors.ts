@@ -6,12 +6,14 @@ import {
   formatMs,
   formatValue,
   linearizable,
+  mentionRetry,
   type Model,
   type Moment,
   type Monitor,
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type RetriedWrite,
   type Violation,
 } from "@/engine/mod.ts";
 import { FairTime, joinNames } from "@/engine/raft/mod.ts";
@@ -182,18 +184,21 @@ function checkPutOnce(read: Call, writes: readonly Call[]): Violation | undefine
   const { missedPut, oldPuts = [] } = findMissedPut(read, writes) ?? {};
   // Another node may just be behind. This one had the newer value, and went back.
   if (missedPut?.answeredBy !== read.answeredBy) return;
-  const retriedPut = oldPuts.find(({ lastAskedAt }) => lastAskedAt > missedPut.askedAt);
-  if (retriedPut === undefined) return;
-  const retryStep = retriedPut.steps.at(-1)!;
-  return {
-    message: `${describeAnswer(read)}, although it had confirmed ` +
-      `${describeCommand(missedPut.command)} at step ${missedPut.answeredStep}. The old value is ` +
-      `that of ${describeCommand(retriedPut.command)}, which was done at step ` +
-      `${retriedPut.answeredStep} and sent again at step ${retryStep}.`,
-    steps: listSteps(retriedPut.answeredStep, missedPut.answeredStep, retryStep, read.answeredStep),
-    nodes: [read.answeredBy!],
-    operations: listOperations([retriedPut, missedPut], read),
+  const retried = findRetriedPut(oldPuts, missedPut);
+  const message = `${describeAnswer(read)}, although it had confirmed ` +
+    `${describeCommand(missedPut.command)} at step ${missedPut.answeredStep}.`;
+  const steps = listSteps(missedPut.answeredStep, read.answeredStep);
+  return retried && {
+    ...mentionRetry({ message, steps, nodes: [read.answeredBy!] }, retried),
+    label: undefined,
+    operations: listOperations([retried, missedPut], read),
   };
+}
+
+/** Finds the old `put` that a client sent again after the missed one. */
+function findRetriedPut(oldPuts: readonly Call[], missed: Call): Call & RetriedWrite | undefined {
+  const put = oldPuts.find(({ lastAskedAt }) => lastAskedAt > missed.askedAt);
+  return put && { ...put, description: describeCommand(put.command), retryStep: put.steps.at(-1)! };
 }
 
 /** Checks that a read does not miss a write that was confirmed before the read began. */
@@ -202,7 +207,10 @@ export function noStaleReads(): Monitor {
     if (!isCounter(writes)) {
       const found = findMissedPut(read, writes);
       return found && {
-        ...reportMissedWrite(read, found.missedPut),
+        ...mentionRetry(
+          reportMissedWrite(read, found.missedPut),
+          findRetriedPut(found.oldPuts, found.missedPut),
+        ),
         operations: listOperations([...found.oldPuts, found.missedPut], read),
       };
     }

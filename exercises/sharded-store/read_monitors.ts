@@ -3,11 +3,13 @@ import {
   type Data,
   formatValue,
   linearizable,
+  mentionRetry,
   type Model,
   type Moment,
   type Monitor,
   type NodeId,
   type Observation,
+  type RetriedWrite,
   selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
@@ -74,7 +76,11 @@ export function noStaleReads(): Monitor {
   return new ReadMonitor((read, writes) => {
     if (!isCounter(writes)) {
       const missedPut = findMissedPut(read, writes);
-      return missedPut && reportMissedWrite(read, missedPut, "");
+      return missedPut &&
+        mentionRetry(
+          reportMissedWrite(read, missedPut, ""),
+          findRetriedPut(read, writes, missedPut),
+        );
     }
     const adds = writes.filter(({ answeredStep }) => answeredStep < read.firstSentStep);
     const sum = sumAmounts(adds);
@@ -122,23 +128,25 @@ function checkPutOnce(read: Read, writes: readonly Call[]): Violation | undefine
   const missedPut = findMissedPut(read, writes);
   // Another group may just have an old copy. This one had the newer value, and went back.
   if (missedPut?.answeredBy !== read.answeredBy) return;
-  const retried = listPutsOf(read.value, writes)
-    .find(({ lastSentStep }) => lastSentStep > missedPut.firstSentStep);
-  if (retried === undefined) return;
-  return {
-    message: `${describeAnswer(read)}, although it had confirmed ` +
-      `${describeCommand(missedPut.command)} at step ${missedPut.answeredStep}. The old value is ` +
-      `that of ${describeCommand(retried.command)}, which was done at step ` +
-      `${retried.answeredStep} and sent again at step ${retried.lastSentStep}.`,
-    steps: sortSteps(
-      retried.answeredStep,
-      missedPut.answeredStep,
-      retried.lastSentStep,
-      read.answeredStep,
-    ),
-    nodes: [read.answeredBy],
+  const retried = findRetriedPut(read, writes, missedPut);
+  const message = `${describeAnswer(read)}, although it had confirmed ` +
+    `${describeCommand(missedPut.command)} at step ${missedPut.answeredStep}.`;
+  const steps = sortSteps(missedPut.answeredStep, read.answeredStep);
+  return retried && {
+    ...mentionRetry({ message, steps, nodes: [read.answeredBy] }, retried),
     label: "an old value is back",
   };
+}
+
+/** Finds a `put` with the value that was read, which a client sent again after the missed one. */
+function findRetriedPut(
+  read: Read,
+  writes: readonly Call[],
+  missed: Call,
+): RetriedWrite | undefined {
+  const put = listPutsOf(read.value, writes)
+    .find(({ lastSentStep }) => lastSentStep > missed.firstSentStep);
+  return put && { ...put, description: describeCommand(put.command), retryStep: put.lastSentStep };
 }
 
 /** Returns whether the writes only make their key grow, so that its value shows what is missing. */
