@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
-import { changesBetween } from "@/engine/world/to_json.ts";
+import { changesBetween, toJson } from "@/engine/world/to_json.ts";
 import { createTestCounterexample, createTestEvent } from "../story/create_test_events.ts";
 import { fillBoard } from "./fill_board.ts";
 import { fitBoard } from "./fit_board.ts";
 import { planBoard } from "./plan_board.ts";
 
 /** Lays out the board of a run in which n1 has these fields, and n2 keeps the first ones. */
-function layOut([first, ...steps], { widthPx = 730, hasLog = false } = {}) {
+function layOut([first, ...steps], { widthPx = 730, hasLog = false, sentence } = {}) {
   const events = steps.map(({ fields, ...event }, place) =>
     createTestEvent(place + 1, {
       ...event,
@@ -16,7 +16,7 @@ function layOut([first, ...steps], { widthPx = 730, hasLog = false } = {}) {
     })
   );
   const start = ["n1", "n2"].map((node) => ({ node, fields: first, timers: [] }));
-  const run = createTestCounterexample(events, { start });
+  const run = createTestCounterexample(events, { start, sentence });
   return fitBoard(planBoard({ ...run, trace: { ...run.trace, hasLog } }), widthPx);
 }
 
@@ -131,4 +131,38 @@ Deno.test("a narrow board counts the columns and items that it leaves out", () =
   assert.equal(board.tables[0].headers.length + board.hiddenFields.length, 13);
   assert.ok(board.hiddenFields.length > 0 && board.hasHiddenChange);
   assert.equal(Number(/^\+(\d+)/.exec(items)[1]) + items.match(/item/g).length, 20);
+});
+
+Deno.test("an item that only leaves the recorded end of a list is not crossed out", () => {
+  const [first, fields] = [64, 65].map((length) =>
+    toJson({ seen: Array.from({ length }, (_, index) => `m${index}`) })
+  );
+
+  assert.deepEqual(readRow(layOut([first, { fields }]), 1).seen.match(/\w+\*/g), ["m64*"]);
+});
+
+Deno.test("a column that is empty at the failure gives way to one that is not", () => {
+  const states = [[], ["n2"], [], []].map((votes, step) => ({ votes, a: { b: { c: step } } }));
+  const layout = layOut([
+    states[0],
+    ...states.slice(1).concat(states[3]).map((fields) => ({ fields })),
+  ], { widthPx: 100 });
+
+  assert.deepEqual(layout.groups[0].shown.map(({ path }) => path[0]), ["a"]);
+});
+
+Deno.test("a long log shows the entry that the finding names", () => {
+  const list = Array.from({ length: 30 }, (_, index) => ({ term: 1, command: `c${index}` }));
+  const payload = {
+    type: "AppendEntries",
+    term: 1,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    entries: list,
+  };
+  const steps = [{ list: [] }, { fields: { list }, kind: "deliver", from: "n2", payload }];
+  const showsThird = (sentence) =>
+    "list 3" in readRow(layOut(steps, { hasLog: true, sentence }), 1);
+
+  assert.deepEqual([["n1 applied entry 3."], []].map(showsThird), [true, false]);
 });

@@ -68,8 +68,12 @@ function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayo
   const measured = columns.map((column) =>
     column.kind === "log" ? measureLog(column, states, plan) : measure(column, states, columns)
   );
+  const empty = measured.filter((column) => isEmptyAt(plan.subject.steps, column, group));
   // The keys of a map are shown or hidden together.
-  const byMap = Map.groupBy(measured, ({ map, path, inner }) => `${map ?? path} ${inner}`);
+  const byMap = Map.groupBy(
+    measured.filter((column) => !empty.includes(column)),
+    ({ map, path, inner }) => `${map ?? path} ${inner}`,
+  );
   const bundles = [...byMap.values()].sort(([one], [other]) =>
     rank(one, group) - rank(other, group)
   );
@@ -83,6 +87,11 @@ function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayo
       roomPx -= neededPx;
       part.forEach((column) => chosen.add(column));
     }
+  }
+  for (const column of measured.length - empty.length > chosen.size ? [] : empty) {
+    if (column.widthPx > roomPx) continue;
+    roomPx -= column.widthPx;
+    chosen.add(column);
   }
   const shown = widen(measured.filter((column) => chosen.has(column)), roomPx);
   const linesMax = Math.floor(LINES_MAX / plan.groups.flatMap(({ rows }) => rows).length);
@@ -99,6 +108,17 @@ function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayo
     isDiskApart,
     widthPx,
   };
+}
+
+/** Returns whether a column has nothing in any row, before and after each of some steps. */
+function isEmptyAt(steps: readonly number[], { kind, path }: Column, { rows }: NodeGroup): boolean {
+  const states = steps.flatMap((step) =>
+    rows.flatMap(({ history }) => history.slice(step - 1, step + 1))
+  );
+  return kind !== "log" && kind !== "timers" && states.length > 0 && states.every(({ fields }) => {
+    const value = readPart(fields, path);
+    return value === undefined || (isContainer(value) && Object.keys(value).length === 0);
+  });
 }
 
 /** Columns with a lower rank get their room first. */

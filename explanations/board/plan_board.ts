@@ -1,10 +1,11 @@
 /** Chooses the rows and columns of a run's board. They are the same at every step. */
-import type { Trace } from "@/engine/types.ts";
+import type { Counterexample, Trace } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import type { NodeView, RecordedRun } from "../state/cluster_state.ts";
+import type { NodeView } from "../state/cluster_state.ts";
 import { findLog, type Log } from "../state/find_log.ts";
 import { formatBriefly } from "../state/format_briefly.ts";
 import { listProgramHistories, type ProgramHistory } from "../state/program_history.ts";
+import { findSubject, type Subject } from "./find_subject.ts";
 import { type Copy, DISK_ONLY, listCopies, mirrorDisk } from "./mirror_disk.ts";
 import { isSameData, type Path, readPart } from "../state/parts.ts";
 import { type Column, splitFields } from "./split_fields.ts";
@@ -13,6 +14,7 @@ export interface BoardPlan {
   readonly trace: Trace;
   readonly histories: readonly ProgramHistory[];
   readonly groups: readonly NodeGroup[];
+  readonly subject: Subject;
   /** Returns undefined if the program has no log, or this state does not tell its indices. */
   readLog(state: NodeView): Log | undefined;
 }
@@ -37,7 +39,7 @@ const SAVED_CHARS_MAX = 50;
 /** A program with no more columns than this may keep most of its state on the disk. */
 const FEW_COLUMNS_MAX = 3;
 
-export function planBoard(run: RecordedRun): BoardPlan {
+export function planBoard(run: Counterexample): BoardPlan {
   const { trace } = run;
   const histories = listProgramHistories(run);
   const logField = findLog(trace, histories);
@@ -51,7 +53,7 @@ export function planBoard(run: RecordedRun): BoardPlan {
   for (const row of groups.flatMap(({ rows }) => rows)) {
     for (const disk of listShiftedDisks(row, readLog)) logs.set(disk, undefined);
   }
-  return { trace, histories, groups, readLog };
+  return { trace, histories, groups, subject: findSubject(run), readLog };
 }
 
 /**

@@ -25,13 +25,18 @@ export interface LogWindow {
   readonly isPartial: boolean;
 }
 
-/** Chooses the indices: all of them, or else those around the place at which the step works. */
+/** Chooses the indices: all of them, or else those around the step's work or the finding's entry. */
 export function openLogWindow(plan: BoardPlan, column: FittedColumn, step: number): LogWindow {
   const { count: indexCount, leastPx } = column.slots!;
   const roomPx = column.widthPx - SIZES.cell;
   const isPartial = roomPx < indexCount * leastPx;
   const count = isPartial ? Math.floor((roomPx - 2 * SIZES.more) / leastPx) : indexCount;
-  const last = Math.max(count, Math.min(indexCount, findFocus(plan, step) + 1));
+  const { steps, index: named } = plan.subject;
+  const focus = findFocus(plan, step) + 1;
+  const wanted = named && steps.includes(step)
+    ? Math.max(named, Math.min(focus, named + count - 1))
+    : focus;
+  const last = Math.max(count, Math.min(indexCount, wanted));
   const indices = Array.from({ length: count }, (_, place) => last - count + 1 + place);
   return { plan, column, indices, isPartial };
 }

@@ -1,9 +1,10 @@
 /** Reads the values of one row at one step, with what that step has changed. */
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { countParts, CUT, listParts } from "@/engine/world/to_json.ts";
+import { countParts, CUT } from "@/engine/world/to_json.ts";
 import { formatDataBriefly } from "../format_trace_data.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { formatBriefly, formatItems } from "../state/format_briefly.ts";
+import { matchItem } from "../state/match_item.ts";
 import type { BoardValue, Cell, Origin } from "./board.ts";
 import { measureItem, measureNode, SIZES } from "./fit_board.ts";
 import { type Copy, DISK_ONLY } from "./mirror_disk.ts";
@@ -63,15 +64,11 @@ function listItems(state: NodeView, path: Path): { locate: Locator; text: string
   const container = readPart(state.fields, path);
   if (!isContainer(container)) return [];
   const parts = formatItems(container, selectTypes(state.fieldTypes, ...path));
-  return parts.map(({ key, item, isPair, text }, place) => {
-    if (!Array.isArray(container)) return { text, locate: () => [...path, key] };
-    const isSameItem = (other: unknown) =>
-      isPair ? isSameData(readPart(other, ["0"]), readPart(item, ["0"])) : isSameData(other, item);
-    const rank = parts.slice(0, place).filter((other) => isSameItem(other.item)).length;
+  return parts.map(({ key, isPair, text }) => {
+    const identify = (item: unknown): unknown => isPair ? readPart(item, ["0"]) : item;
     const locate: Locator = ({ fields }) => {
-      const equal = listParts(Object(readPart(fields, path)))
-        .filter(([, other]) => isSameItem(other));
-      return equal[rank] && [...path, equal[rank][0]];
+      const match = matchItem(key, container, readPart(fields, path), identify);
+      return match === undefined ? undefined : [...path, match];
     };
     return { text, locate };
   });

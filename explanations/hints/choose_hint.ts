@@ -1,5 +1,6 @@
 /** Chooses the one hint that fits a failure. */
 import type { CheckHints, Hint, RunFact } from "@/engine/check_hints.ts";
+import { RETRY_LABEL } from "@/engine/monitors/mention_retry.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { LANGUAGE_HINTS } from "@/languages/hints.ts";
 import type { LanguageHints } from "@/languages/language.ts";
@@ -20,6 +21,11 @@ const INTERRUPTED_RECOVERY: Hint = {
     "during a restart must leave a disk that the next restart can use.",
 };
 
+const RETRIED_WRITE: Hint = {
+  when: [`label: ${RETRY_LABEL}`],
+  text: "Did the retry take effect a second time? If not, where did the newer value go?",
+};
+
 const MISSING_AFTER_CRASH: Hint = {
   when: ["own crash"],
   text:
@@ -34,19 +40,20 @@ export function chooseHint(
 ): string | undefined {
   const { nan, exceptions } = LANGUAGE_HINTS[language];
   const { name, message, counterexample, stage = Infinity, openRecipes = [] } = failure;
+  if (counterexample?.isEndless) return undefined;
   // A field that is NaN from the start often just means "not yet".
   const nanStep = counterexample?.firstNaN?.step;
   if (nan && nanStep !== undefined && (nanStep > 0 || message.includes("NaN"))) return nan;
 
   // A saved test has a name of its own, but its run names the check.
-  const checkName = counterexample?.check ?? name;
+  const checkName = counterexample?.stall?.underlyingCheck ?? counterexample?.check ?? name;
   const hasThrown = checkName === EXCEPTION_CHECK || counterexample?.position !== undefined ||
     counterexample?.exception !== undefined;
   const candidates = hasThrown
     ? listExceptionHints(hints ?? {}, counterexample?.exception?.text ?? message, exceptions)
     : listCheckHints(hints, checkName);
   const facts = counterexample ? listRunFacts(counterexample) : undefined;
-  return [INTERRUPTED_RECOVERY, ...candidates]
+  return [INTERRUPTED_RECOVERY, RETRIED_WRITE, ...candidates]
     .filter(({ fromStage = 1 }) => fromStage <= stage)
     .filter(({ fromStage = 1, needsRecipe }) => !needsRecipe || openRecipes.includes(fromStage))
     .find((hint) => fits(hint, facts))?.text;

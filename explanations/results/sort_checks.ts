@@ -1,8 +1,11 @@
+import { RETRY_LABEL } from "@/engine/monitors/mention_retry.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
 import { EXCEPTION_CHECK } from "@/lib/check_hints/check_hints.ts";
 import { isFault } from "../story/is_fault.ts";
 import { describeFailure } from "./describe_failure.ts";
+
+const ENDLESS_RUN_TITLE = "A run reaches its limit before it can finish.";
 
 /** Kinds of results, from the likeliest cause to the likeliest symptom. */
 const RESULT_ORDER = [
@@ -11,6 +14,8 @@ const RESULT_ORDER = [
   // One node goes wrong without any fault, while the test plays the others.
   "local failure",
   "broken rule",
+  // If the check for repeated writes fails too, that is the cause.
+  "write missed after a retry",
   // Almost any mistake can keep a cluster from making progress.
   "stalled cluster",
   "failure without a run",
@@ -37,6 +42,7 @@ function classifyResult(
   // A class can hide the names of checks.
   if (name === EXCEPTION_CHECK || run?.exception || run?.position) return "exception";
   if (run === null) return "failure without a run";
+  if (run.label === RETRY_LABEL) return "write missed after a retry";
   const { nodes, events, provided } = run.trace;
   const actors = nodes.filter((id) =>
     runsProgram(provided?.[id]) && events.some(({ node }) => node === id)
@@ -49,6 +55,8 @@ function classifyResult(
 /** Says that a limit belongs to no check: the grader reports it for those that happened to run. */
 function addLimitNote(check: CheckResult): CheckResult {
   if (check.verdict !== "ran out") return check;
+  // The run is about the limit alone, and so is its title.
+  if (check.counterexample?.isEndless) return { ...check, promise: ENDLESS_RUN_TITLE };
   return appendNote(
     check,
     "The limit applies to your whole program, so the cause may have nothing to do with this check.",

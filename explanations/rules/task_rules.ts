@@ -59,9 +59,10 @@ export function chooseTaskRule(
   allRules: readonly TaskRule[],
   { counterexample, stage = Infinity, openRecipes = [] }: Omit<Failure, "name" | "message">,
 ): string | undefined {
-  // An exception can end the run of any check, and breaks no rule.
-  if (counterexample === null || counterexample.exception !== undefined) return undefined;
-  const { check, plan, trace } = counterexample;
+  if (counterexample === null) return undefined;
+  const { check, plan, trace, exception, isEndless, stall } = counterexample;
+  // These can end the run of any check, whatever rule it tests.
+  if (exception !== undefined || isEndless || stall?.underlyingCheck) return undefined;
   const rules = allRules.filter((rule) =>
     !rule.needsRecipe || openRecipes.includes(rule.stage ?? 1)
   );

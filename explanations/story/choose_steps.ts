@@ -3,8 +3,10 @@ import { foldFailingRun, isFaultOrRepair } from "@/engine/counterexamples/fold_e
 import { listKeptSteps } from "@/engine/counterexamples/kept_steps.ts";
 import { findType } from "@/engine/counterexamples/message_type.ts";
 import type { TraceEvent } from "@/engine/types.ts";
+import { listFirstAnswers } from "./find_retry.ts";
 import { type IndexedRun, readLink } from "./indexed_run.ts";
 import { isUnseen } from "./is_unseen.ts";
+import { listTicks } from "./list_ticks.ts";
 import { listEndedFaults } from "./tell_faults.ts";
 
 /** Maximum number of steps of a run that has no folds. */
@@ -29,9 +31,11 @@ export function chooseSteps(
   const kept = counterexample.culprit > 0 ? listKeptSteps(counterexample, message) : new Set();
   const notable = listNotableEvents(run, message);
   const told = listToldEvents(run, required);
+  const ticks = listTicks(events);
   const candidates = told.filter((event) =>
     kept.has(event.step) ||
-    (!isUnseen(event, run) && (events.length <= UNFOLDED_STEPS_MAX || notable.has(event)))
+    (!isUnseen(event, run) && !ticks.has(event) &&
+      (events.length <= UNFOLDED_STEPS_MAX || notable.has(event)))
   );
   const shown = new Set([...required, ...candidates.map(({ step }) => step)]);
   const optional = candidates.filter(({ step }) => !required.has(step))
@@ -48,6 +52,7 @@ export function chooseSteps(
     const index = told.indexOf(events[step - 1]);
     rowCount -= [index - 1, index + 1].filter(isFolded).length;
   }
+  for (const step of listFirstAnswers(shown, run)) shown.add(step);
   // A fold of one step would save no row.
   const single = told.filter((event, index) =>
     !isFolded(index - 1) && !isFolded(index + 1) && !isUnseen(event, run)

@@ -3,28 +3,38 @@ import { isWrapperTimer, runsProgram } from "@/engine/world/provided_code.ts";
 
 /**
  * Returns the step at which a run opens, if possible one of the learner's program: the first NaN,
- * the step that did the harm, a timer that a stalled node ignores, the first step of a stall's
- * tallies, or else the failure. Returns 1 if nothing failed.
+ * the step that did the harm or got no further, a timer that a stalled node ignores, the first step
+ * of a stall's tallies, or else the failure. Returns 1 if nothing failed.
  */
-export function findStartStep({ trace, culprit, stall, firstNaN }: Counterexample): number {
-  const { events, provided = {} } = trace;
-  const isOwn = (step: number) => {
-    const { node = null, kind, payload } = events[step - 1] ?? {};
-    if (node === null) return stall?.losses?.some(({ lostStep }) => lostStep === step) ?? false;
-    const code = provided[node];
-    if (kind === "fire" && isWrapperTimer(code, String(payload))) return false;
-    return runsProgram(code) && !(stall && code?.staysDown);
-  };
+export function findStartStep(run: Counterexample): number {
+  const { trace: { events }, culprit, stall, firstNaN } = run;
   const steps = events.map(({ step }) => step);
   const candidates = [
     ...firstNaN ? [firstNaN.step] : [],
-    ...stall?.harmStep ? [stall.harmStep] : [],
+    stall?.harmStep ?? findStuckStep(run) ?? 0,
     ...stall ? listIgnoredTimers(events, culprit) : [],
     ...stall ? listStallSteps(stall) : [],
     ...steps.slice(0, culprit).reverse(),
     ...culprit > 0 ? steps.slice(culprit) : [],
   ];
-  return candidates.find(isOwn) ?? Math.min(events.length, Math.max(1, culprit));
+  return candidates.find((step) => isOwnStep(run, step)) ??
+    Math.min(events.length, Math.max(1, culprit));
+}
+
+/** Returns whether a step runs the learner's program, or loses a message that a stall lacks. */
+export function isOwnStep({ trace, stall }: Counterexample, step: number): boolean {
+  const { node = null, kind, payload } = trace.events[step - 1] ?? {};
+  if (node === null) return stall?.losses?.some(({ lostStep }) => lostStep === step) ?? false;
+  const code = trace.provided?.[node];
+  if (kind === "fire" && isWrapperTimer(code, String(payload))) return false;
+  return runsProgram(code) && !(stall && code?.staysDown);
+}
+
+/** Returns the step at which a protocol got no further, unless a NaN explains more. */
+export function findStuckStep({ trace, stall, firstNaN }: Counterexample): number | undefined {
+  const events = firstNaN ? [] : stall?.stuckSteps?.flatMap((step) => trace.events[step - 1] ?? []);
+  // A step that changes the node has done its part, such as storing a command for the next batch.
+  return (events?.find(({ changes }) => changes.length === 0) ?? events?.at(-1))?.step;
 }
 
 /**

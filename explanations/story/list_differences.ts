@@ -1,6 +1,8 @@
 /** Compares two states of a program by their shapes. It claims nothing about parts that a trace lacks. */
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { CUT } from "@/engine/world/to_json.ts";
+import { matchItem } from "../state/match_item.ts";
+import { readPart } from "../state/parts.ts";
 import { TraceValue } from "../trace_value.ts";
 
 /** A field, or a part of one. Its data is undefined while it does not exist or is unknown. */
@@ -46,12 +48,14 @@ function readKeyedParts(value: TraceValue): Parts | undefined {
 
 function compareParts(place: Place, oldParts: Parts, newParts: Parts): Difference[] {
   const keys = [...new Set([...oldParts.keys(), ...newParts.keys()])];
-  // A part that is missing may only be left out.
-  const known = keys.filter((key) => key !== CUT && (newParts.has(key) || !newParts.has(CUT)));
+  const [before, after] = [oldParts, newParts].map((parts) => Object.fromEntries(parts));
+  const known = keys.filter((key) => key !== CUT && readPart(after, [key]) !== CUT);
   const isCollection = place.keys.length > 0;
-  const removed = known.filter((key) => isCollection && !newParts.has(key));
-  const isSet = isCollection && !oldParts.has(CUT) && areAllMembers(newParts);
-  const added = known.filter((key) => isSet && !oldParts.has(key));
+  const removed = known.filter((key) =>
+    isCollection && matchItem(key, before, after) === undefined
+  );
+  const isSet = isCollection && areAllMembers(newParts);
+  const added = known.filter((key) => isSet && matchItem(key, after, before) === undefined);
   return [
     ...listResizes(place, removed.map(toKey), added.map(toKey)),
     ...known.filter((key) => !removed.includes(key) && !added.includes(key))
@@ -68,7 +72,10 @@ function areAllMembers(parts: Parts): boolean {
 
 function compareLists(place: Place): Difference[] {
   const [oldItems, newItems] = [place.before.items(), place.after.items()];
-  const [removed, added] = [subtract(oldItems, newItems), subtract(newItems, oldItems)];
+  const [removed, added] = [
+    subtract(place.before, place.after),
+    subtract(place.after, place.before),
+  ];
   const changed = [...oldItems.keys()].filter((index) => !newItems[index]?.equals(oldItems[index]));
   const isInPlace = oldItems.length === newItems.length && changed.length === removed.length;
   return isInPlace
@@ -95,14 +102,10 @@ function listResizes(place: Place, removed: TraceValue[], added: TraceValue[]): 
   return resizes.filter(({ items }) => items.length > 0);
 }
 
-/** Each of the other items cancels one that equals it. */
-function subtract(items: readonly TraceValue[], others: readonly TraceValue[]): TraceValue[] {
-  const rest = [...items];
-  for (const other of others) {
-    const index = rest.findIndex((item) => item.equals(other));
-    if (index >= 0) rest.splice(index, 1);
-  }
-  return rest;
+function subtract(list: TraceValue, { data: other }: TraceValue): TraceValue[] {
+  return list.items().filter((_, index) =>
+    matchItem(String(index), Object(list.data), other) === undefined
+  );
 }
 
 function isReplaced({ before, after }: Place): boolean {

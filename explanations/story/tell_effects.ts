@@ -12,6 +12,7 @@ import {
 } from "../sentence.ts";
 import { isDiskEffect } from "../state/cluster_state.ts";
 import { TraceValue } from "../trace_value.ts";
+import { readCommandId } from "./find_retry.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { isProvidedTraffic, isUnseen } from "./is_unseen.ts";
 import { findAppliedTerm } from "./tell_log.ts";
@@ -154,13 +155,6 @@ function tellReply(effect: TraceEffect, { run, event, isEvidence }: ToldStep): S
   const body = TraceValue.of(command ?? {}, isEvidence).field("body");
   return run.identify(run.vocabulary.reply?.(result, id, body), id) ??
     words`answers command ${id}${result.isUndefined ? "" : words` with ${result.quote()}`}`;
-}
-
-/** Returns the id under which a command is answered. The clients of a store choose their own. */
-export function readCommandId({ payload }: TraceEvent): string {
-  const { id, body } = Object(payload);
-  const ids = [Object(body).op && Object(body).id, id];
-  return ids.find((each) => typeof each === "string") ?? "";
 }
 
 function tellNote(effect: TraceEffect, { run, event, isEvidence }: ToldStep): Sentence {

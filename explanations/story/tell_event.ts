@@ -3,12 +3,13 @@ import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import type { TraceEvent } from "@/engine/types.ts";
 import { isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { tellCalls } from "../calls/tell_calls.ts";
-import { abridge, joinClauses, type Sentence, words } from "../sentence.ts";
+import { abridge, joinClauses, mentionStep, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { Emphasis } from "./find_emphasis.ts";
+import { findRetry, readCommandId } from "./find_retry.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { tellArrival } from "./tell_arrival.ts";
-import { readCommandId, tellEffects, tellTimers, type ToldStep } from "./tell_effects.ts";
+import { tellEffects, tellTimers, type ToldStep } from "./tell_effects.ts";
 import { tellCrash, tellNetworkEvent } from "./tell_faults.ts";
 import { tellChanges, tellDestruction, tellLostFields } from "./tell_fields.ts";
 import { tellAppending, tellLogDamage, tellLostEntries } from "./tell_log.ts";
@@ -135,8 +136,13 @@ function tellCommand({ run, event, isEvidence }: ToldStep, hasDeeds: boolean): S
   if (run.isScripted(event)) return hasDeeds ? [] : words`sends nothing`;
   const body = TraceValue.of(event, isEvidence).field("body");
   const id = readCommandId(event);
-  return run.identify(run.vocabulary.command?.(body, id), id) ??
+  const arrival = run.identify(run.vocabulary.command?.(body, id), id) ??
     words`gets command ${id}${body.isAbsent ? "" : words` (${body.quote()})`}`;
+  const retry = findRetry(event, run);
+  if (retry === undefined) return arrival;
+  const { firstStep, answeredStep } = retry;
+  const first = answeredStep === undefined ? "sent" : "answered";
+  return words`${arrival} as a retry, first ${first} at ${mentionStep(answeredStep ?? firstStep)}`;
 }
 
 function tellStayingDown({ run, event }: ToldStep): Sentence {

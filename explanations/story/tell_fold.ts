@@ -6,6 +6,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import { abridge, countTimes, formatSentence } from "../sentence.ts";
 import { type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
+import { findRetry } from "./find_retry.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 import { isProvidedTraffic, isUnseen } from "./is_unseen.ts";
 import { isPowerFailure } from "./tell_faults.ts";
@@ -51,11 +52,15 @@ function tellActivity(events: readonly TraceEvent[], run: IndexedRun): Sentence 
     return words`${run.vocabulary.background ?? "The provided code"} works in the background`;
   }
   const commands = events.filter((event) => event.kind === "command" && !run.isScripted(event));
+  const retryCount = commands.filter((event) => findRetry(event, run)).length;
+  const retries = retryCount === 0
+    ? ""
+    : ` (${retryCount} ${retryCount > 1 ? "retries" : "retry"})`;
   const traffic = tellTraffic(events, run);
   const [first = [], ...others] = [
     ...commands.length === 0
       ? []
-      : [words`${tellWho(commands, "get")} ${formatCount(commands.length, "command")}`],
+      : [words`${tellWho(commands, "get")} ${formatCount(commands.length, "command")}${retries}`],
     ...traffic.length > 0 ? traffic : tellFirings(events),
   ];
   if (others.length === 0) return first;

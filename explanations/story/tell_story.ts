@@ -4,6 +4,7 @@ import type { Counterexample } from "@/engine/types.ts";
 import { chooseSteps, listToldEvents } from "./choose_steps.ts";
 import { describeFailedEvent } from "./describe_failed_event.ts";
 import { findEmphasis } from "./find_emphasis.ts";
+import { listFirstAnswers } from "./find_retry.ts";
 import { findStartStep } from "./find_start_step.ts";
 import { expandSentence, fitSentence } from "./fit_sentence.ts";
 import { IndexedRun } from "./indexed_run.ts";
@@ -56,7 +57,7 @@ export function tellStory(counterexample: Counterexample, options: StoryOptions 
     cast: tellCast(run, isOthers),
     rows: [...rows, ...endRows],
     startStep,
-    namedSteps: required,
+    namedSteps: new Set([...required, ...listFirstAnswers(required, run)]),
     tellStep,
     tellFold,
   };

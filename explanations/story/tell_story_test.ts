@@ -319,3 +319,15 @@ Deno.test("a run quotes the starter's messages if the program gives them another
   assert.match(tellAnswer({ id: "t1" }), /sends back `\{id: "t1"\}`$/);
   assert.match(tellAnswer({ id: "t1", outcome: "commit" }), /sends back `/);
 });
+
+Deno.test("ticks that only count time are folded, even in a short run", () => {
+  const ticks = [25, 50, 75, 100].map((after) => ({
+    payload: "tick",
+    effects: [{ kind: "setTimer", name: "tick", payload: 25 }],
+    changes: [{ path: "quiet", before: after - 25, after }],
+  }));
+
+  const rows = tell(createRun("", [...ticks, { kind: "crash" }]));
+
+  assert.deepEqual(rows, ["n1 handles the timer `tick` 4 times", "n1 crashes"]);
+});
