@@ -208,3 +208,12 @@ Deno.test("a long loop keeps its first and last rounds, and a huge one says that
   assert.match(ask({ kind: "stall" }).notice!, /only the steps before step 2/);
   assert.match(tell({ kind: "stall" })[0], /did not run on n1 before step 2/);
 });
+
+Deno.test("the note that stores the arriving message is marked, also inside a helper", () => {
+  const source = PROGRAM.replace("if (message.round > 0)", "this.keep(from, message.round);\n")
+    .replace("  ask() {", "keep(node, round) { this.newest = round; this.asker = node; }\nask() {");
+
+  const { notes } = open(ROUND_TRIP, source).ask({ kind: "values", step: 3 }).steps[0];
+
+  assert.deepEqual(notes.filter(({ storesMessage }) => storesMessage).map(spell), ["newest = 1"]);
+});

@@ -92,6 +92,8 @@ export interface Note {
    * higher for the notes that led to it. Absent for the others.
    */
   readonly distance?: number;
+  /** True for the last note of a step that puts a part of its message into a field. */
+  readonly storesMessage?: true;
 }
 
 export interface ShownValue {

@@ -85,6 +85,7 @@ const readNote = objectReader({
   ),
   remark: textField,
   distance: numberField,
+  storesMessage: optionalField(choiceReader(true)),
 });
 
 const readStatement = objectReader({

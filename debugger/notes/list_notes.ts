@@ -10,6 +10,7 @@ import {
   type Turn,
 } from "../recording/recording.ts";
 import { isClutter } from "./clutter.ts";
+import { findStore } from "./find_store.ts";
 import {
   isCondition,
   isRecord,
@@ -31,6 +32,7 @@ export function describeStep(
   const reports = turns.flatMap(({ reports }) => reports);
   const noted = reports.filter(hasNote);
   const kept = new Set(thinOut(noted));
+  const store = findStore(turns[0], (report) => kept.has(report));
   const rounds = new Rounds();
   const notes = reports.flatMap((report) => {
     rounds.follow(report);
@@ -40,6 +42,7 @@ export function describeStep(
       ...createNote(report),
       within: rounds.listAround(report),
       ...distance !== undefined && { distance },
+      ...report === store && { storesMessage: true as const },
     };
   });
   const ran = reports.filter(({ kind }) => kind === "statement").map(({ code }) => code.id);

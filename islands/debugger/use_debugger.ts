@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { chooseFirstView } from "@/debugger/choose_first_view.ts";
 import type { DebugQuestion, Link } from "@/debugger/protocol.ts";
 import type { Origin } from "@/explanations/board/board.ts";
 import { ANSWER_PANEL, type Panels, RULE_PANEL } from "../trace_viewer/use_panels.ts";
@@ -76,9 +77,9 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
     inquiries.findLast(({ question }) => question.kind !== "stall")?.question,
   ]);
   useEffect(() => {
-    const link = answer?.links[answer.focus];
-    const staysAtBranch = answer === stall?.answer && run.startRow !== undefined;
-    if (link && !staysAtBranch && steps?.selectionCount === countAtQuestion) choose(link);
+    if (answer === undefined || steps?.selectionCount !== countAtQuestion) return;
+    if (answer !== stall?.answer) choose(answer.links[answer.focus]);
+    else if (run.startRow === undefined) choose(chooseFirstView(run.counterexample, answer).place);
   }, [answer]);
 
   const [showsAll, setShowsAll] = useState(false);
@@ -141,11 +142,13 @@ function useInquiries(run: DebuggedRun, recording: Recording) {
   const [inquiries, setInquiries] = useState<readonly Inquiry[]>([]);
   const [stall, setStall] = useState<Reply>();
   useEffect(() => {
-    if (run.counterexample.culprit === 0 || !canDebug(run)) return;
+    const { counterexample } = run;
+    if (counterexample.culprit === 0 || counterexample.isEndless || !canDebug(run)) return;
     const question = { kind: "stall" } as const;
     recording.request(question).then((reply) => {
+      const { answer } = chooseFirstView(counterexample, reply.answer);
       // Most failures are no stalls, and have no answer. A stall says why it has none.
-      if (!reply.answer && !(reply.notice && run.counterexample.stall)) return;
+      if (!answer && (reply.answer || !reply.notice || !counterexample.stall)) return;
       setInquiries((all) => [{ question, reply }, ...all]);
       setStall(reply);
     });

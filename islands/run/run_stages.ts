@@ -70,7 +70,11 @@ function runInOrder(parts: readonly Suite[], stages: readonly Stage[], guest: Gu
   for (const [passedCount, part] of parts.entries()) {
     const isLast = passedCount === parts.length - 1;
     const keepsScripts = isLast ? undefined : chooseKeptScripts([stages[passedCount]]);
-    const result = runSuite(part, guest, { seed: PUBLIC_CHECK_SEED, keepsScripts });
+    const result = runSuite(part, guest, {
+      seed: PUBLIC_CHECK_SEED,
+      keepsScripts,
+      showsEndlessRun: true,
+    });
     stats = addStats(stats, result.stats);
     const checks = [
       ...new Map([...passedChecks, ...result.checks].map((each) => [each.name, each])).values(),

@@ -12,6 +12,7 @@ import { readWarningsField } from "@/engine/world/guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { Program } from "@/languages/language.ts";
 import { translateResult } from "@/languages/translate_result.ts";
+import { withdrawPasses } from "@/explanations/results/withdraw_passes.ts";
 import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
 import type {
@@ -194,11 +195,15 @@ function runPublicChecks(
       // A slower language has used much of the time already, and learners should not wait longer.
       startMs: runtime.language.cpuFactor > 1 ? requestMs : undefined,
     };
+    const firstOptions = { seed: PUBLIC_CHECK_SEED, onCheck, showsEndlessRun: true };
     const result: SeedsResult & { readonly stages?: StagesResult } = staging === undefined
-      ? tryOtherSeeds(suite, runSuite(suite, guest, { seed: PUBLIC_CHECK_SEED, onCheck }), options)
+      ? tryOtherSeeds(suite, runSuite(suite, guest, firstOptions), options)
       : runStages(suite, staging, options);
     const stage = result.stages && { stage: result.stages.passedCount + 1 };
-    const checks = [...savedResults, ...result.checks].map((check) => ({ ...check, ...stage }));
+    const checks = withdrawPasses([...savedResults, ...result.checks]).map((check) => ({
+      ...check,
+      ...stage,
+    }));
     const stats = { schedules: 0, events: 0, states: 0 };
     const output = checks.some(({ counterexample }) => counterexample !== null)
       ? undefined

@@ -63,7 +63,7 @@ export function tryOtherSeeds(
       ? firstSeed
       : PUBLIC_CHECK_SEED + round;
     const only = passed.map(({ name }) => name);
-    const newResult = runSuite(suite, guest, { seed, only, keepsScripts });
+    const newResult = runSuite(suite, guest, { seed, only, keepsScripts, showsEndlessRun: true });
     stats = addStats(stats, newResult.stats);
     if (newResult.verdict !== "passed") failedSeed ??= seed;
     checks = addFailures(checks, newResult.checks);

@@ -18,8 +18,8 @@ import {
 import { pairAllEvents } from "./pair_events.ts";
 
 interface ComparisonProps {
-  /** The submission for which the run was found; undefined for a run in the browser. */
-  readonly submission: string | undefined;
+  /** The submission for which the run was found. Only the server has a correct program. */
+  readonly submission: string;
   readonly counterexample: Counterexample;
 }
 
@@ -34,17 +34,11 @@ export function RunComparison({ submission, counterexample }: ComparisonProps) {
   const [correctEvents, setCorrectEvents] = useState<readonly TraceEvent[]>();
   const [status, setStatus] = useState("Running a correct program with the same events…");
   useEffect(() => {
-    if (submission === undefined) return;
     readReferenceRun(submission, counterexample.check).then(
       setCorrectEvents,
       (error) => setStatus(error instanceof ApiError ? error.message : String(error)),
     );
   }, []);
-  if (submission === undefined) {
-    return (
-      <p class="text-sm">Submit your program to compare its failed runs with a correct one.</p>
-    );
-  }
   return (
     <section aria-label="Compared with a correct program">
       {correctEvents === undefined

@@ -45,9 +45,10 @@ export interface RunPanelsProps extends BranchProps {
 export function RunPanels(props: RunPanelsProps) {
   const { branches, replayer, submission, listPrograms, steps, story, rule, output } = props;
   const { promise, message, counterexample, language, judgements, isDemo, source } = branches.run;
-  const { culprit, trace: { events, slug } } = counterexample;
-  const canSave = culprit > 0 && !props.isExample;
-  const canCompare = branches.depth === 0 && canSave;
+  const { culprit, isEndless, trace: { events, slug } } = counterexample;
+  // Only the beginning of an endless run is kept, so no check can judge it.
+  const canSave = culprit > 0 && !props.isExample && !isEndless;
+  const canCompare = branches.depth === 0 && canSave && submission !== undefined;
   const shared = { promise, message, counterexample, language };
   const { items, result } = useRunActions(shared, { ...props, canSave });
   const contents = {
@@ -57,20 +58,27 @@ export function RunPanels(props: RunPanelsProps) {
     ...rule && { [RULE_PANEL]: <QuotedRule rule={rule} /> },
     ...output && { [OUTPUT_PANEL]: <ProgramOutput output={output} /> },
     [DATA_PANEL]: steps.endRow ? <FinalStates run={counterexample} /> : <StepDetails {...props} />,
-    "What if": (
-      <WhatIf
-        branches={branches}
-        replayer={replayer}
-        event={events[steps.row]}
-        listPrograms={listPrograms}
-        steps={steps}
-        story={story}
-      />
-    ),
+    ...!isEndless && {
+      "What if": (
+        <WhatIf
+          branches={branches}
+          replayer={replayer}
+          event={events[steps.row]}
+          listPrograms={listPrograms}
+          steps={steps}
+          story={story}
+        />
+      ),
+    },
     ...canCompare && {
       "Compare runs": <RunComparison submission={submission} counterexample={counterexample} />,
     },
-    "Checks": <CheckStrip judgements={judgements} events={events} steps={steps} isDemo={isDemo} />,
+    ...!isEndless &&
+      {
+        "Checks": (
+          <CheckStrip judgements={judgements} events={events} steps={steps} isDemo={isDemo} />
+        ),
+      },
   };
   return (
     <Dock

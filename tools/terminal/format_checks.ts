@@ -36,7 +36,9 @@ export interface ChecksFormat extends FailureFormat {
 export function listCheckParts(checks: readonly CheckResult[], format: ChecksFormat): ReportPart[] {
   const { isUnfolded, printedFailure } = format;
   const sorted = sortChecks(checks);
-  const failures = sorted.filter(({ verdict }) => verdict === "failed");
+  const failures = sorted.filter(({ verdict, counterexample }) =>
+    verdict === "failed" || counterexample?.isEndless
+  );
   if (isUnfolded || failures.length === 0) {
     const untold = failures.filter(({ name }) => name !== printedFailure?.name);
     return [

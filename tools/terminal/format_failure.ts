@@ -53,9 +53,12 @@ export function listFailureParts(check: CheckResult, format: FailureFormat): Rep
 
 function formatHeadline(check: CheckResult, format: FailureFormat): string {
   const { name, promise, counterexample } = check;
-  const head = `${createPaint(format.hasColor)("✗", "red")} `;
+  const paint = createPaint(format.hasColor);
+  const [sign, title] = counterexample?.isEndless
+    ? [paint("!", "yellow"), promise]
+    : [paint("✗", "red"), `${name}: ${promise}`];
   return joinLines([
-    wrapText(`${name}: ${promise}`, format, { head, color: "bold" }),
+    wrapText(title, format, { head: `${sign} `, color: "bold" }),
     wrapText(describeFailure(check), format),
     counterexample ? wrapText(formatSentence(describeFirstNaN(counterexample)), format) : "",
   ]);

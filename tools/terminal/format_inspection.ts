@@ -58,8 +58,8 @@ function createValuesPart(
 }
 
 /**
- * Returns the notes that are worth their room, the best first: the nearest causes, and then the other
- * notes of their calls and rounds.
+ * Returns the notes that are worth their room, the best first: the one that stores the message, the
+ * nearest causes, and then the other notes of their calls and rounds.
  */
 function rankNotes(notes: readonly Note[]): Note[] {
   const end = notes.findLastIndex(({ distance }) => distance !== undefined) + 1 || notes.length;
@@ -73,7 +73,8 @@ function rankNotes(notes: readonly Note[]): Note[] {
     .sort((one, other) => (one.distance ?? notes.length) - (other.distance ?? notes.length));
   // One round of each line comes before a second one of any.
   const firsts = [...Map.groupBy(sorted, ({ site }) => site).values()].map(([first]) => first);
-  return sorted.length > 0 ? [...new Set([...firsts, ...sorted])] : notes.slice(-1);
+  const stores = notes.filter(({ storesMessage }) => storesMessage);
+  return [...new Set([...stores, ...firsts, ...sorted.length > 0 ? sorted : notes.slice(-1)])];
 }
 
 /** Says a remark once for consecutive notes that have it. */

@@ -1,3 +1,4 @@
+import { chooseFirstView } from "@/debugger/choose_first_view.ts";
 import type {
   Answer,
   DebugQuestion,
@@ -7,7 +8,6 @@ import type {
 } from "@/debugger/protocol.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
-import { findStartStep } from "@/explanations/story/find_start_step.ts";
 
 /** What the debugger has recorded about a failed check. */
 export interface Inspection {
@@ -28,15 +28,14 @@ export async function inspectFailure(
   checks: readonly CheckResult[],
   askDebugger: AskDebugger,
 ): Promise<Inspection | undefined> {
-  const run = sortChecks(checks).find(({ verdict }) => verdict === "failed")?.counterexample;
+  const run = sortChecks(checks).at(0)?.counterexample;
   if (!run) return undefined;
   const { check, plan, seed, schedule } = run;
   const stepCount = run.trace.events.length;
   const ask = (question: DebugQuestion) =>
     askDebugger({ claim: { check, plan, seed, schedule }, stepCount, question });
-  const first = await ask({ kind: "stall" });
-  const answer = first?.answer;
-  const step = answer?.links[answer.focus]?.step ?? (stepCount === 0 ? 0 : findStartStep(run));
+  const first = run.isEndless ? undefined : await ask({ kind: "stall" });
+  const { place: { step }, answer } = chooseFirstView(run, first?.answer);
   const isOpening = (values: StepValues) => values.step === step;
   const reply = first?.steps.some(isOpening) ? first : await ask({ kind: "values", step });
   const steps = reply?.steps.filter(isOpening) ?? [];
