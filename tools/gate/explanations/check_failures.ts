@@ -58,8 +58,8 @@ export function findUnlistedSteps({ name, counterexample }: CheckResult): string
 
 /** A violation must list its nodes, so that it does not need the fallback for plain sentences. */
 function findNodesWithoutLane({ suite, guest, check }: FailedProgram): string[] {
-  const { seed, schedule, trace, exception } = check.counterexample!;
-  if (exception !== undefined) return [];
+  const { seed, schedule, trace, exception, isEndless } = check.counterexample!;
+  if (exception !== undefined || isEndless) return [];
   const { check: { monitor }, plan } = findPlan(suite, check.counterexample!)!;
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed, slug: suite.slug, stats };

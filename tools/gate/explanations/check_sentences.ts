@@ -55,6 +55,11 @@ export function findFalseClaims(message: string, run: RawRun, readme: string): s
       (step, node) =>
         +step === 0 || [events[+step - 1]?.node, events[+step - 1]?.from].includes(node),
     ),
+    ...find(/One round of it takes steps? (\d+).*? next one starts at step (\d+)/g, (...steps) => {
+      const [one, next] = steps.map((step) => events[+step - 1]);
+      return one.node === next?.node && one.kind === next.kind &&
+        typeOf(one.payload) === typeOf(next.payload);
+    }),
     ...find(/no faults after step (\d+)/g, (step) => isFaultless(step)),
     ...find(/no faults for (\d+) ms after step (\d+)/g, (ms, step) => isFaultless(step, +ms)),
     ...find(

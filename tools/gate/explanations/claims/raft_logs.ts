@@ -130,7 +130,7 @@ export const LOG_CLAIMS: readonly Claim[] = [
       !run.has("apply", { step: below(step), command: isCommand(value) }),
   ),
   claim(
-    "{node}, … applied command {id} at step {step}, but never told its client",
+    "{node}(, …)? applied command {id} at step {step}, but never told its client",
     ({ node, step, id }, run) =>
       run.has("apply", { node, step }) && !run.has("reply", { node, id, result: { ok: true } }),
   ),
@@ -159,6 +159,58 @@ export const LOG_CLAIMS: readonly Claim[] = [
     ({ node, peer, term, index, count }, run) =>
       run.list("send", { node: peer, to: node, message: { term, prevLogIndex: index } }).length >=
         count && run.list("send", { node, message: REFUSAL }).length >= count,
+  ),
+  claim(
+    "At step {step}, {node} learned that {peer} had refused to append after entry {index}, but none of its next {count} tries",
+    ({ node, peer, step, index, count }, run) => {
+      const tries = listAppends(run, { node, to: peer, step: above(step - 1) });
+      return run.has("deliver", { node, from: peer, step, message: REFUSAL }) &&
+        run.has("deliver", { node: peer, step: below(step), message: { prevLogIndex: index } }) &&
+        tries.length === count && tries.every(({ prevLogIndex }) => prevLogIndex >= index);
+    },
+  ),
+  claim(
+    "At step {step}, {node} got a command, but none of its next {count} AppendEntries(, from step {earlier} on,)? had",
+    ({ node, step, earlier = step, count }, run) =>
+      run.has("command", { node, step }) && listAppends(run, { node, step: earlier }).length > 0 &&
+      [step, earlier].every((from) => {
+        const later = listAppends(run, { node, step: above(from - 1) });
+        return later.length === count && later.every(({ entries }) => entries.length === 0);
+      }),
+  ),
+  claim(
+    "{node} had applied entry {index}, but neither at step {step} nor later did it send {peer} a commit index above {number}",
+    ({ node, peer, step, index, number }, run) =>
+      index > number && run.has("apply", { node, index, step: below(step) }) &&
+      listAppends(run, { node, to: peer, step }).length > 0 &&
+      listAppends(run, { node, to: peer, step: above(step - 1) })
+        .every(({ leaderCommit }) => leaderCommit <= number),
+  ),
+  claim(
+    "At step {step}, {node} got {peer}'s vote( {word})?, but no node went on to lead",
+    ({ node, peer, step, word }, run) => {
+      const message = word ? { type: "RequestVote" } : { voteGranted: true };
+      return run.has("deliver", { node, from: peer, step, message }) &&
+        listAppends(run, { step: above(step - 1) }).length === 0;
+    },
+  ),
+  claim(
+    "{node} applied {value} <{id}> as entry {index} at step {step}",
+    ({ node, step, index, id, value }, run) =>
+      run.has("command", { command: { id, body: value } }) &&
+      run.has("apply", { node, step, index, command: isCommand(value) }),
+  ),
+  claim(
+    "the command that {node} got at step {step}, and its client had no answer",
+    ({ node, step }, run) =>
+      run.list("command", { node, step }).some(({ command }) =>
+        !run.within(step, 3_000).has("reply", { id: command.id })
+      ),
+  ),
+  claim(
+    "after step {step}, and the test waited {ms} for {nodes} to apply the command {value}",
+    ({ nodes, step, ms, value }, run) =>
+      !run.within(step, ms).has("apply", { node: oneOf(nodes), command: isCommand(value) }),
   ),
   claim(
     "after step {step}… All that time, {nodes} sent no messages",
@@ -206,6 +258,14 @@ export const LOG_CLAIMS: readonly Claim[] = [
         .length === count,
   ),
 ];
+
+function listAppends(
+  run: Facts,
+  sends: Pattern,
+): { prevLogIndex: number; leaderCommit: number; entries: readonly unknown[] }[] {
+  return run.list("send", { ...sends, message: { type: "AppendEntries" } })
+    .map(({ message }) => Object(message));
+}
 
 /** Returns whether a follower has "received", "accepted" or "confirmed" an entry at a step. */
 function isReceipt({ word, step, index, term, value }: Blanks, run: Facts): boolean {

@@ -31,7 +31,7 @@ export const STORE_CLAIMS: readonly Claim[] = [
     ({ step, earlier }, run) => earlier < step && run.has("command", { step }),
   ),
   claim(
-    '(had sent|retry of) the command "{id}" <…> at step {earlier}(, and again at step {step})?',
+    'had sent the command "{id}" <…> at step {earlier}(, and again at step {step})?',
     ({ step, earlier, id }, run) =>
       [earlier, step].every((step) => run.has("command", { step, command: { body: { id } } })),
   ),

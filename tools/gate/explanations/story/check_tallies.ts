@@ -2,7 +2,7 @@
 import type { TraceEvent } from "@/engine/types.ts";
 import { typeOf } from "../check_sentences.ts";
 import { type Claim, claim, listFalseClaims, removeClaims } from "../claims/claim.ts";
-import { matches, oneOf, type Pattern } from "../facts.ts";
+import { below, matches, oneOf, type Pattern } from "../facts.ts";
 import type { RawMessage, RawRun } from "../raw_run.ts";
 import { simplifyName } from "../shown_values.ts";
 import { MESSAGE_CLAIMS } from "./message_claims.ts";
@@ -52,6 +52,15 @@ const SPAN_CLAIMS: readonly Claim<Span>[] = [
     "({nodes}|{number} nodes) gets? {count} command",
     ({ nodes, count }, span) =>
       countEvents(span, { kind: "command", node: nodes && oneOf(nodes) }) === count,
+  ),
+  claim(
+    "<{count} retr(y|ies)>",
+    ({ count }, { events, run }) =>
+      events.filter(({ kind, step, payload }) => {
+        const { id = null } = Object(Object(payload).body);
+        return kind === "command" &&
+          run.facts.has("command", { step: below(step), command: { body: { id } } });
+      }).length === count,
   ),
   claim(
     "({nodes}|{number} nodes) handles? (the timer `{text}`|timers) ({count} times|{word})",

@@ -169,6 +169,15 @@ const EFFECT_CLAIMS: readonly Claim<RawStep>[] = [
       matches(event.payload, { body: { op: oneOf([word, { read: "get", set: "put" }[word]]) } }),
   ),
   claim(
+    "as a retry, first {word} at step {step}",
+    ({ word, step }, { run: { facts }, payload, step: retryStep }) => {
+      const { id } = Object(Object(payload).body);
+      const sent = facts.list("command", { command: { body: { id } } });
+      const [first] = word === "sent" ? sent : facts.list("reply", { id });
+      return id !== undefined && first?.step === step && step < retryStep;
+    },
+  ),
+  claim(
     "^rejects an update",
     (_, event) => hasEffect(event, { kind: "note", name: "refuses" }),
   ),
