@@ -9079,7 +9079,7 @@ function buildFailureReport(options) {
 }
 function investigate({ violation, world, events }, run) {
   const count = countEventsToShow(violation, world);
-  const observer = violation.investigate?.();
+  const observer = violation.investigate?.(violation);
   if (observer !== void 0) replayUntil(world.step, run, { observer });
   const better = observer?.finish?.();
   const lastStep = Math.max(count, ...better?.otherSteps ?? []);

@@ -244,7 +244,7 @@ export interface Violation {
    * Creates a monitor that is too slow to watch every run. It sees the failing run once more, and the
    * result of its `finish`, if any, takes the place of this violation.
    */
-  readonly investigate?: () => Monitor;
+  readonly investigate?: (violation: Violation) => Monitor;
   /** The place in the program that threw an exception, if that is the violation. */
   readonly position?: SourcePosition;
   /** The exception, if a node's handler threw it. */

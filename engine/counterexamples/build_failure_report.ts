@@ -120,7 +120,7 @@ function investigate(
   run: RepeatableRun,
 ): { violation: Violation; events: readonly TraceEvent[] } {
   const count = countEventsToShow(violation, world);
-  const observer = violation.investigate?.();
+  const observer = violation.investigate?.(violation);
   if (observer !== undefined) replayUntil(world.step, run, { observer });
   const better = observer?.finish?.();
   const lastStep = Math.max(count, ...better?.otherSteps ?? []);

@@ -32,12 +32,22 @@ interface Apply extends Moment {
 }
 
 /**
- * Lets a stall begin with its broken link, if it has one.
+ * Lets a stall begin with its broken link, if it has one. The stall must have `nodes` and `awaited`.
  *
  * @param waitText the rest of the finding in that case: how long the check has waited.
  */
 export function withBrokenLink(stall: Violation, waitText: string): Violation {
-  return { ...stall, investigate: () => new LinkFinder(stall, waitText) };
+  const linked: LinkedStall = { ...stall, waitText, investigate };
+  return linked;
+}
+
+interface LinkedStall extends Violation {
+  readonly waitText: string;
+}
+
+/** This is no closure, so that equal runs have equal violations. */
+function investigate(stall: Violation): Monitor {
+  return new LinkFinder(stall as LinkedStall);
 }
 
 /** Returns the `waitText` of a check that sends its commands after a recovery. */
@@ -56,7 +66,7 @@ class LinkFinder implements Monitor {
   readonly #ballots: (Moment & { readonly from: NodeId; readonly noun: string })[] = [];
   #endMs = 0;
 
-  constructor(readonly stall: Violation, readonly waitText: string) {}
+  constructor(readonly stall: LinkedStall) {}
 
   observe(moment: Moment, observation: Observation): undefined {
     this.#reigns.observe(moment, observation);
@@ -84,7 +94,7 @@ class LinkFinder implements Monitor {
     return {
       ...this.stall,
       ...link,
-      message: `${link.message} ${this.waitText}`,
+      message: `${link.message} ${this.stall.waitText}`,
       nodes: [...this.stall.nodes!, ...link.nodes!],
       otherSteps: link.otherSteps ?? link.stuckSteps,
     };
