@@ -126,7 +126,7 @@ test("the menu of a run works with the keyboard", async (page) => {
 
   await press("Enter", item("What if"));
   await assertPartAccessible(page, "main");
-  await press("ArrowDown", item("Compare runs"));
+  await press("ArrowDown", item("Checks"));
   await press("End", item("Save as test"));
   await press("ArrowDown", item("What if"));
   await press("Escape", closedButton);
