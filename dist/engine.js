@@ -13179,7 +13179,7 @@ function mentionRetry(missed, retried) {
   const { description, answeredStep, retryStep } = retried;
   return {
     ...missed,
-    message: `${missed.message} The old value is that of ${description}, which was done at step ${answeredStep} and sent again at step ${retryStep}.`,
+    message: `${missed.message} That answer fits ${description}, which was done at step ${answeredStep} and sent again at step ${retryStep}.`,
     otherSteps: [...missed.otherSteps ?? [], answeredStep, retryStep],
     label: RETRY_LABEL
   };

@@ -20,7 +20,7 @@ export function mentionRetry(missed: Violation, retried: RetriedWrite | undefine
   const { description, answeredStep, retryStep } = retried;
   return {
     ...missed,
-    message: `${missed.message} The old value is that of ${description}, which was done at step ` +
+    message: `${missed.message} That answer fits ${description}, which was done at step ` +
       `${answeredStep} and sent again at step ${retryStep}.`,
     otherSteps: [...missed.otherSteps ?? [], answeredStep, retryStep],
     label: RETRY_LABEL,

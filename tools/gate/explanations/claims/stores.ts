@@ -36,7 +36,7 @@ export const STORE_CLAIMS: readonly Claim[] = [
       [earlier, step].every((step) => run.has("command", { step, command: { body: { id } } })),
   ),
   claim(
-    'that of the command "{id}" <…>, which was done at step {earlier} and … at step {step}',
+    'fits the command "{id}" <…>, which was done at step {earlier} and … at step {step}',
     ({ step, earlier, id }, run) =>
       run.has("reply", { id, step: earlier }) &&
       run.has("command", { step, command: { body: { id } } }),
