@@ -114,6 +114,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/progress/tracks/:track": "anyone",
   "/progress/delete": "own",
   "/progress/export": "own",
+  "/progress/project": "own",
   "/search": "anyone",
   "/student-view": "anyone",
   "/submissions/:id": "own",

@@ -19,7 +19,7 @@ function readSettings(path: string): Record<string, unknown> {
     if (name === "lint.per-file-ignores") settings.lint = { ignore: value };
     else settings[name.replace("per-file-", "")] = value;
   }
-  if (path.startsWith("languages/")) settings["line-length"] = RUNTIME_LINE_LENGTH;
+  if (/^(?:languages|project)\//.test(path)) settings["line-length"] = RUNTIME_LINE_LENGTH;
   return settings;
 }
 

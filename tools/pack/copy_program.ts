@@ -32,6 +32,7 @@ const PROGRAM_FILES = [
   ...LANGUAGES.map(locateScores),
   "languages",
   "lib",
+  "project",
   "routes",
   "sandbox",
   "solutions",

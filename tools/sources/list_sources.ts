@@ -17,12 +17,12 @@ export async function listProject(folder = "."): Promise<string[]> {
 
 /**
  * Lists all TypeScript files of the project, without programs for exercises, and without the
- * examples, which have their own packages.
+ * examples and the project for learners, which have their own packages.
  */
 export async function listSources(): Promise<string[]> {
   const paths = await listProject();
   return paths.filter((path) =>
-    /\.tsx?$/.test(path) && !isExerciseProgram(path) && !path.startsWith("examples/")
+    /\.tsx?$/.test(path) && !isExerciseProgram(path) && !/^(?:examples|project)\//.test(path)
   );
 }
 

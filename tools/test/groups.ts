@@ -27,7 +27,7 @@ export interface TestGroup {
 }
 
 const { bubblewrap, prlimit, ps, node, chromium, firefox, webkit, xvfb } = TEST_PROGRAMS;
-const { nice, renice, openssl, pgbouncer, sh, script } = TEST_PROGRAMS;
+const { nice, renice, openssl, pgbouncer, sh, script, npm, python } = TEST_PROGRAMS;
 const SANDBOX_TOOLS = [bubblewrap, prlimit, nice, renice];
 
 /** All groups, fastest first. */
@@ -116,6 +116,12 @@ export const TEST_GROUPS: readonly TestGroup[] = [
     permissions: createSitePermissions,
     programs: [...SANDBOX_TOOLS, ps, node, sh, script],
     sharesResources: true,
+  },
+  {
+    name: "project",
+    folders: ["tests/project"],
+    permissions: createSitePermissions,
+    programs: [node, npm, python, sh],
   },
   {
     name: "outages",

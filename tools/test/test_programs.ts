@@ -18,6 +18,8 @@ export const TEST_PROGRAMS = {
   renice: { names: ["renice"], debianPackages: ["bsdutils"], isOptional: true },
   ps: { names: ["ps"], debianPackages: ["procps"] },
   node: { names: ["node"], debianPackages: ["nodejs"] },
+  npm: { names: ["npm"], debianPackages: ["npm"] },
+  python: { names: ["python3"], debianPackages: ["python3"] },
   sh: { names: ["sh"], debianPackages: ["dash"] },
   script: { names: ["script"], debianPackages: ["bsdutils"] },
   openssl: { names: ["openssl"], debianPackages: ["openssl"], variable: "OPENSSL" },

@@ -50,6 +50,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "tests/package",
     "tests/platform",
     "tests/postgres",
+    "tests/project",
     "tests/python",
     "tests/rafts",
     "tests/releases",
@@ -81,6 +82,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "tests/kill",
     "tests/load",
     "tests/outages",
+    "tests/project/all_variants_test.ts",
     "tests/releases/released_exercises_test.ts",
   ],
 };

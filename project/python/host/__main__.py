@@ -1,0 +1,97 @@
+"""`python3 -m host` runs all nodes of cluster.json as processes. `python3 -m host n2` runs one."""
+
+import asyncio
+import json
+import os
+import pickle
+import signal
+import sys
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from .advice import STALL_ADVICE, stop
+from .client import Client
+from .disk import Disk
+from .http import serve_http
+from .machine import Machine
+from .network import Cluster, Network
+from .programs import call
+from .replica import Replica
+
+DATA = Path("data")
+SECRET_BYTES = 32
+# Every new leader commits an entry, so a node that has none after this time is stuck.
+FIRST_ENTRY_SECONDS_MAX = 10
+
+
+async def run_node(id: str, cluster: Cluster, secret: bytes) -> None:
+    def receive(channel: str, sender: str, message: Any) -> None:
+        if channel == "raft":
+            call(replica.raft, "on_message", sender, message)
+        elif channel == "store":
+            call(replica.store, "on_message", sender, message)
+        elif channel == "command":
+            replica.store.on_command(message)
+        elif channel == "answer":
+            client.on_answer(sender, *message)
+
+    def warn_if_stuck() -> None:
+        if not replica.history:
+            replica.say(f"has applied no entry so far. {STALL_ADVICE}")
+
+    sys.excepthook = lambda _type, error, _traceback: stop(id, error)
+    loop = asyncio.get_running_loop()
+    loop.set_exception_handler(
+        lambda _loop, event: stop(id, event.get("exception") or RuntimeError(event["message"]))
+    )
+    # Listen first. A second copy of this node then fails before it touches the first one's file.
+    network = Network(id, cluster, secret)
+    await network.listen(lambda packet: receive(*pickle.loads(packet)))
+    machine = Machine(network, Disk(DATA / id))
+    client = Client(machine)
+    replica = Replica(machine)
+    host, port = cluster[id]["host"], cluster[id]["httpPort"]
+    serve_http((host, port), client, replica)
+
+    replica.say(f"is process {os.getpid()}, at http://{host}:{port}")
+    loop.call_later(FIRST_ENTRY_SECONDS_MAX, warn_if_stuck)
+    await asyncio.gather(*map(network.stay_connected, cluster))
+
+
+async def run_child(id: str) -> None:
+    child = await asyncio.create_subprocess_exec(sys.executable, "-m", "host", id)
+    try:
+        await child.wait()
+        print(f"{id} is down. To restart it, run: python3 -m host {id}", flush=True)
+    finally:
+        with suppress(ProcessLookupError):
+            child.kill()
+        await child.wait()
+
+
+async def run_all_nodes(cluster: Cluster) -> None:
+    await asyncio.gather(*map(run_child, cluster))
+
+
+def read_secret() -> bytes:
+    """Returns the secret with which the nodes sign their packets. The first start creates it."""
+    DATA.mkdir(mode=0o700, exist_ok=True)
+    with suppress(FileExistsError), (DATA / "secret").open("xb") as file:
+        file.write(os.urandom(SECRET_BYTES))
+    secret = (DATA / "secret").read_bytes()
+    if len(secret) < SECRET_BYTES:
+        sys.exit("data/secret is too short. Try again. If that doesn't help, delete the file.")
+    return secret
+
+
+cluster: Cluster = json.loads(Path("cluster.json").read_text())
+secret = read_secret()
+signal.signal(signal.SIGTERM, signal.default_int_handler)  # `kill` works like Ctrl+C.
+with suppress(KeyboardInterrupt):
+    if len(sys.argv) == 1:
+        asyncio.run(run_all_nodes(cluster))
+    elif sys.argv[1] in cluster:
+        asyncio.run(run_node(sys.argv[1], cluster, secret))
+    else:
+        sys.exit(f"There is no node {sys.argv[1]}. Choose one of: {', '.join(cluster)}")

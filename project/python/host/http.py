@@ -1,0 +1,75 @@
+"""The store's front door: each HTTP request becomes a command."""
+
+import asyncio
+import json
+import os
+import re
+from contextlib import suppress
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from threading import Thread
+
+from store.api import Add, Command, Get, Put
+
+from .advice import STALL_ADVICE
+from .client import Client
+from .replica import Replica
+
+KEY = re.compile(r"[\w.-]{1,100}", re.ASCII)
+NUMBER = re.compile(rb"-?\d{1,10}")
+BODY_BYTES_MAX = 100
+
+Response = tuple[int, dict[str, object]]
+
+
+def serve_http(address: tuple[str, int], client: Client, replica: Replica) -> None:
+    loop = asyncio.get_running_loop()
+
+    class Handler(BaseHTTPRequestHandler):
+        """Each request has a thread. Raft and the store only ever run in the event loop's."""
+
+        def serve(self) -> None:
+            length = self.headers.get("Content-Length", "")
+            is_short = length.isdecimal() and int(length) <= BODY_BYTES_MAX
+            body = self.rfile.read(int(length)) if is_short else b""
+            responding = respond(self, body.strip(), client, replica)
+            status, content = asyncio.run_coroutine_threadsafe(responding, loop).result()
+            with suppress(ConnectionError):  # The caller has given up.
+                self.send_response_only(status)
+                self.send_header("Content-Type", "application/json")
+                self.end_headers()
+                self.wfile.write(f"{json.dumps(content)}\n".encode())
+
+        do_GET = do_PUT = do_POST = do_DELETE = serve
+
+    server = ThreadingHTTPServer(address, Handler)
+    Thread(target=server.serve_forever, daemon=True).start()
+
+
+async def respond(
+    request: BaseHTTPRequestHandler, body: bytes, client: Client, replica: Replica
+) -> Response:
+    # Any web page that you visit could send requests to 127.0.0.1. Browsers mark its writes.
+    if "Origin" in request.headers:
+        return 403, {"error": "Web pages may not use this store."}
+    method, key = request.command, request.path[1:]
+    if key == "" and method == "GET":
+        status = {"term": replica.term, "isLeader": replica.is_leader}
+        return 200, {"pid": os.getpid(), **status, "entries": len(replica.history)}
+    if not KEY.fullmatch(key):
+        return 400, {"error": "A key has 1 to 100 letters, digits, _, . or -."}
+    id = client.create_id()
+    if method == "GET":
+        return await ask(client, Get(id, key))
+    if method not in ("PUT", "POST"):
+        return 405, {"error": "Use GET to read, PUT to set, or POST to add."}
+    if not NUMBER.fullmatch(body):
+        return 400, {"error": "Send an integer of up to 10 digits."}
+    if method == "PUT":
+        return await ask(client, Put(id, key, int(body)))
+    return await ask(client, Add(id, key, int(body)))
+
+
+async def ask(client: Client, command: Command) -> Response:
+    if answer := await client.ask(command):
+        return 200, answer
+    return 504, {"error": f"No node answered. A write may still take effect. {STALL_ADVICE}"}

@@ -1,0 +1,42 @@
+"""Loads and calls your two programs, with the liberties that the simulator gave them."""
+
+import inspect
+import sys
+from enum import Enum
+from importlib import import_module
+from typing import Any
+
+RAFT_MESSAGES = ("RequestVote", "AppendEntries", "InstallSnapshot")
+
+
+def load_class(folder: str, name: str) -> Any:
+    """Both programs import `api`, and each means the file in its own folder."""
+    sys.modules["api"] = import_module(f"{folder}.api")
+    return getattr(import_module(f"{folder}.{folder}"), name)
+
+
+def create_raft(context: object) -> Any:
+    """A Raft that began as an election takes a log. Any other second parameter has a default."""
+    cls = load_class("raft", "RaftNode")
+    parameters = inspect.signature(cls).parameters.values()
+    needs_log = sum(each.default is each.empty for each in parameters) > 1
+    return cls(context, []) if needs_log else cls(context)
+
+
+def call(program: object, handler: str, *arguments: object) -> None:
+    """Calls a handler, unless the program has left it out."""
+    if hasattr(program, handler):
+        getattr(program, handler)(*arguments)
+
+
+def find_raft_type(message: object) -> str | None:
+    """Returns the name that the Raft paper has for a message, whose class may be your own."""
+    names = [getattr(message, "type", None), *(cls.__name__ for cls in type(message).__mro__)]
+    return next((name for name in names if str(name).removesuffix("Reply") in RAFT_MESSAGES), None)
+
+
+def equate_with_value(name: object) -> None:
+    """If an enum names a timer, lets `on_timer` compare it with either a member or its string."""
+    if isinstance(name, Enum) and not isinstance(name, str) and isinstance(name.value, str):
+        cls: Any = type(name)
+        cls.__eq__ = lambda member, other: other is member or other == member.value

@@ -1,0 +1,58 @@
+/** The store's front door: each HTTP request becomes a command. */
+import { once } from "node:events";
+import { createServer, type IncomingMessage } from "node:http";
+import process from "node:process";
+import { text } from "node:stream/consumers";
+import type { Command } from "../store/api.ts";
+import { STALL_ADVICE } from "./advice.ts";
+import type { Client } from "./client.ts";
+import type { Cluster } from "./network.ts";
+import type { Replica } from "./replica.ts";
+
+const KEY = /^[\w.-]{1,100}$/;
+const NUMBER = /^-?\d{1,10}$/;
+const BODY_BYTES_MAX = 100;
+
+type Response = [status: number, body: object];
+type Node = { readonly client: Client; readonly replica: Replica };
+
+export async function serveHttp({ host, httpPort }: Cluster[string], node: Node): Promise<void> {
+  const server = createServer(async (request, response) => {
+    const [status, body] = await respond(request, node);
+    response.writeHead(status, { "Content-Type": "application/json" });
+    response.end(`${JSON.stringify(body)}\n`);
+  });
+  await once(server.listen(httpPort, host), "listening");
+}
+
+async function respond(request: IncomingMessage, { client, replica }: Node): Promise<Response> {
+  // Any web page that you visit could send requests to 127.0.0.1. Browsers mark its writes.
+  if (request.headers.origin) return [403, { error: "Web pages may not use this store." }];
+  const key = request.url!.slice(1);
+  if (key === "" && request.method === "GET") {
+    const { term, isLeader, history } = replica;
+    return [200, { pid: process.pid, term, isLeader, entries: history.length }];
+  }
+  if (!KEY.test(key)) return [400, { error: "A key has 1 to 100 letters, digits, _, . or -." }];
+  const id = client.createId();
+  if (request.method === "GET") return await ask(client, { id, op: "get", key });
+  if (request.method !== "PUT" && request.method !== "POST") {
+    return [405, { error: "Use GET to read, PUT to set, or POST to add." }];
+  }
+  const number = await readNumber(request);
+  if (number === undefined) return [400, { error: "Send an integer of up to 10 digits." }];
+  if (request.method === "PUT") return await ask(client, { id, op: "put", key, value: number });
+  return await ask(client, { id, op: "add", key, amount: number });
+}
+
+async function readNumber(request: IncomingMessage): Promise<number | undefined> {
+  const isShort = Number(request.headers["content-length"]) <= BODY_BYTES_MAX;
+  const body = isShort ? await text(request).catch(() => "") : "";
+  return NUMBER.test(body.trim()) ? Number(body) : undefined;
+}
+
+async function ask(client: Client, command: Command): Promise<Response> {
+  const answer = await client.ask(command);
+  if (answer !== undefined) return [200, answer];
+  return [504, { error: `No node answered. A write may still take effect. ${STALL_ADVICE}` }];
+}

@@ -1,0 +1,58 @@
+/** `npm start` runs all nodes of cluster.json, each in its own process. `npm start n2` runs one. */
+import { fork } from "node:child_process";
+import { readFileSync } from "node:fs";
+import process from "node:process";
+import type { Message } from "../raft/api.ts";
+import type { Command } from "../store/api.ts";
+import { STALL_ADVICE, stop } from "./advice.ts";
+import { decode } from "./bytes.ts";
+import { Client } from "./client.ts";
+import { Disk } from "./disk.ts";
+import { serveHttp } from "./http.ts";
+import { Machine, type Packet } from "./machine.ts";
+import { type Cluster, Network } from "./network.ts";
+import { Replica } from "./replica.ts";
+
+/** Every new leader commits an entry, so a node that has none after this time is stuck. */
+const FIRST_ENTRY_SECONDS_MAX = 10;
+
+async function runNode(id: string, cluster: Cluster): Promise<void> {
+  process.on("uncaughtException", (error) => stop(id, error));
+  process.on("disconnect", () => process.exit()); // The process that started all nodes has ended.
+
+  function receive([channel, from, message]: Packet): void {
+    if (channel === "raft") replica.raft.onMessage?.(from, message as Message);
+    if (channel === "store") replica.store.onMessage?.(from, message);
+    if (channel === "command") replica.store.onCommand(message as Command);
+    if (channel === "answer") client.onAnswer(from, message as { id: string });
+  }
+
+  // Listen first. A second copy of this node then fails before it touches the first one's file.
+  const network = new Network(id, cluster);
+  await network.listen((bytes) => receive(decode(bytes) as Packet));
+  const machine = new Machine(network, new Disk(`data/${id}`));
+  const client = new Client(machine);
+  const replica = new Replica(machine);
+  await serveHttp(cluster[id], { client, replica });
+
+  replica.say(`is process ${process.pid}, at http://${cluster[id].host}:${cluster[id].httpPort}`);
+  setTimeout(() => {
+    if (replica.history.length === 0) replica.say(`has applied no entry so far. ${STALL_ADVICE}`);
+  }, FIRST_ENTRY_SECONDS_MAX * 1000);
+}
+
+function runAllNodes(script: string, cluster: Cluster): void {
+  for (const id of Object.keys(cluster)) {
+    const child = fork(script, [id]);
+    child.on("exit", () => console.log(`${id} is down. To restart it, run: npm start ${id}`));
+  }
+}
+
+const cluster: Cluster = JSON.parse(readFileSync("cluster.json", "utf8"));
+const [, script, id] = process.argv;
+if (id === undefined) runAllNodes(script, cluster);
+else if (Object.hasOwn(cluster, id)) await runNode(id, cluster);
+else {
+  console.error(`There is no node ${id}. Choose one of: ${Object.keys(cluster).join(", ")}`);
+  process.exitCode = 1;
+}

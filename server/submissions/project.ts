@@ -1,0 +1,118 @@
+/** The project that a learner takes home: their Raft and their store, with a host from `project/`. */
+import { strToU8, zipSync } from "fflate";
+import { getLanguage, type LanguageName, locateFiles } from "@/languages/languages.ts";
+import { listFolder } from "@/lib/hash_files.ts";
+import { REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
+import { ROOT } from "@/lib/root.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { whyNotShareable } from "./shares/why_not_shareable.ts";
+
+/** Name of the ZIP file, and of the folder in it. */
+export const PROJECT_NAME = "my-raft-store";
+
+/** All exercises whose solutions a project gives away. */
+const REVEALED_SLUGS = ["raft-election", "raft-replication", ...REAL_RAFT_SLUGS, STORE_SLUG];
+
+interface Pass {
+  readonly id: string;
+  readonly slug: string;
+  readonly language: LanguageName;
+}
+
+/** The passes that make up a learner's project, or the reason why there is none. */
+export type ProjectOffer =
+  | { readonly state: "ready"; readonly raft: Pass; readonly store: Pass }
+  | { readonly state: "no raft" | "no store" | "mixed languages" };
+
+export interface Project {
+  readonly language: LanguageName;
+  readonly raft: string;
+  readonly store: string;
+  /** False if a class of the learner forbids sharing one of the programs. */
+  readonly mayPublish: boolean;
+}
+
+/** Chooses the latest passes of a Raft and a store that are in the same language. */
+export async function findProjectOffer(
+  db: Database,
+  learnerId: string | undefined,
+): Promise<ProjectOffer> {
+  const passes = learnerId === undefined ? [] : await db.selectFrom("submissions")
+    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
+    .where("submissions.learner_id", "=", learnerId)
+    .where("submissions.slug", "in", [...REAL_RAFT_SLUGS, STORE_SLUG])
+    .where("verdicts.verdict", "=", "passed")
+    .orderBy("submissions.id", "desc")
+    .select(["submissions.id", "submissions.slug", "submissions.language"])
+    .execute();
+  const rafts = passes.filter(({ slug }) => slug !== STORE_SLUG);
+  const stores = passes.filter(({ slug }) => slug === STORE_SLUG);
+  for (const { language } of passes) {
+    const raft = rafts.find((pass) => pass.language === language);
+    const store = stores.find((pass) => pass.language === language);
+    if (raft !== undefined && store !== undefined) return { state: "ready", raft, store };
+  }
+  if (rafts.length === 0) return { state: "no raft" };
+  return { state: stores.length === 0 ? "no store" : "mixed languages" };
+}
+
+/** Returns undefined if the learner has no project yet. */
+export async function loadProject(db: Database, learnerId: string): Promise<Project | undefined> {
+  const offer = await findProjectOffer(db, learnerId);
+  if (offer.state !== "ready") return undefined;
+  const readSource = async ({ id }: Pass): Promise<string> =>
+    (await db.selectFrom("submissions").where("id", "=", id).select("source")
+      .executeTakeFirstOrThrow()).source;
+  const reasons = await Promise.all(
+    REVEALED_SLUGS.map((slug) => whyNotShareable(db, { learnerId, slug })),
+  );
+  return {
+    language: offer.raft.language,
+    raft: await readSource(offer.raft),
+    store: await readSource(offer.store),
+    mayPublish: reasons.every((reason) => reason === undefined),
+  };
+}
+
+export function zipProject({ language: name, raft, store, mayPublish }: Project): Uint8Array {
+  const language = getLanguage(name);
+  const { extension } = language;
+  const read = (path: string): string => Deno.readTextFileSync(`${ROOT}/${path}`);
+  const template = readTemplate(`project/${name}`);
+  const readme = template["README.md"].replace("<!-- tour.md -->\n", () => read("project/tour.md"));
+  const files = {
+    ...template,
+    "README.md": `${readme}\n${describeOwnership(mayPublish)}`,
+    ".gitignore": "data/\nnode_modules/\n__pycache__/\n",
+    "cluster.json": read("project/cluster.json"),
+    [`raft/raft${extension}`]: raft,
+    // The last part's API includes those of the others.
+    [`raft/api${extension}`]: read(locateFiles(REAL_RAFT_SLUGS.at(-1)!, language).api),
+    [`store/store${extension}`]: store,
+    [`store/api${extension}`]: read(locateFiles(STORE_SLUG, language).api),
+  };
+  return zipSync(Object.fromEntries(
+    Object.entries(files).map(([path, text]) => [`${PROJECT_NAME}/${path}`, strToU8(text)]),
+  ));
+}
+
+/** Returns the texts of a folder's files and of those in its `host/`, by path within it. */
+function readTemplate(folder: string): Record<string, string> {
+  const paths = ["", "host/"].flatMap((prefix) =>
+    listFolder(`${ROOT}/${folder}/${prefix}`).filter(({ isDirectory }) => !isDirectory)
+      .map(({ name }) => prefix + name)
+  );
+  return Object.fromEntries(
+    paths.map((path) => [path, Deno.readTextFileSync(`${ROOT}/${folder}/${path}`)]),
+  );
+}
+
+function describeOwnership(mayPublish: boolean): string {
+  const advice = mayPublish
+    ? "Extend it, put it in a repository, and show it to people."
+    : "**Keep this project private.** It solves exercises for which your class doesn't allow\n" +
+      "sharing right now. Ask your instructor before you show it to anyone.";
+  return "## Whose code this is\n\n" +
+    "Your two programs are yours. The other files come from Truthlab, under the MIT license.\n\n" +
+    `${advice}\n`;
+}
