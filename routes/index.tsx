@@ -17,7 +17,7 @@ import {
   type Stop,
   sumMinutes,
 } from "@/lib/path.ts";
-import { RAFT_TRACK } from "@/server/chapter/course_plan.ts";
+import { RAFT_TRACK } from "@/server/path/course_plan.ts";
 import { readExampleFailure } from "@/server/exercises/read_example_failure.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { locateEntrance, outlineTracks } from "@/server/path/track_outlines.ts";

@@ -14,7 +14,7 @@ import WelcomeBack from "@/islands/WelcomeBack.tsx";
 import { CitedSources } from "@/components/CitedSources.tsx";
 import { LearnCommand } from "@/components/LearnCommand.tsx";
 import { PageHead } from "@/components/Page.tsx";
-import { TRACKS } from "@/server/chapter/course_plan.ts";
+import { TRACKS } from "@/server/path/course_plan.ts";
 import {
   listSections,
   listTerms,

@@ -6,7 +6,7 @@ import { importFile } from "@/lib/import_file.ts";
 import type { StopId } from "@/lib/path.ts";
 import { ROOT } from "@/lib/root.ts";
 import type { FrontMatter, Heading, Question, Source, Term } from "@/lib/section.ts";
-import { rankInCourse } from "./places.ts";
+import { rankInCourse } from "@/server/path/places.ts";
 
 export interface Section extends Omit<FrontMatter, "sources" | "questions"> {
   readonly slug: string;

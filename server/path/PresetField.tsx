@@ -1,5 +1,5 @@
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
-import { isCoreExercise } from "@/server/chapter/places.ts";
+import { isCoreExercise } from "./places.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 
 /** Returns the exercises of a preset. Any value other than "core" stands for all of them. */

@@ -1,8 +1,8 @@
 import { BREAK_TASKS } from "@/islands/raft_lab/break_tasks.ts";
 import { ADDED_TRACK, anchorOfTask, type Place, type Stop, type StopId } from "@/lib/path.ts";
 import { WARM_UP_MINUTES, WARM_UP_TITLES } from "@/lib/warm_ups.ts";
-import { CORE, REFERENCE_SLUGS, type TrackPlan, TRACKS } from "@/server/chapter/course_plan.ts";
-import { finishIdOf, PLACES } from "@/server/chapter/places.ts";
+import { CORE, REFERENCE_SLUGS, type TrackPlan, TRACKS } from "./course_plan.ts";
+import { finishIdOf, PLACES } from "./places.ts";
 import { listSections, type Section } from "@/server/chapter/sections.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";

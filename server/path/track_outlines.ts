@@ -1,6 +1,6 @@
 import type { TrackOutline } from "@/islands/path/TrackPitch.tsx";
 import type { Stop } from "@/lib/path.ts";
-import { type TrackPlan, TRACKS } from "@/server/chapter/course_plan.ts";
+import { type TrackPlan, TRACKS } from "./course_plan.ts";
 
 /** Describes the tracks after the core, for a learner who is choosing one. */
 export function outlineTracks(stops: readonly Stop[]): TrackOutline[] {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { listCorrectAnswers } from "@/components/question_texts.ts";
 import { FORMER_SECTIONS } from "@/lib/former_sections.ts";
 import { anchorOfTask, listSteps, type Stop } from "@/lib/path.ts";
-import { TRACKS } from "@/server/chapter/course_plan.ts";
+import { TRACKS } from "@/server/path/course_plan.ts";
 import { listSections, listTerms } from "@/server/chapter/sections.ts";
 import { listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import { withFakeSite } from "../server/with_fake_site.ts";

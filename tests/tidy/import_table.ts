@@ -46,8 +46,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   audit: ["audit.ts"],
   // Saving a staff form without overwriting a colleague's change.
   forms: ["SeenField.tsx", "posted_form.ts", "save_form.ts"],
-  // The sections, and the order of the course.
-  chapter: ["course_plan.ts", "places.ts", "sections.ts"],
+  chapter: ["sections.ts"],
   // The learner behind a request.
   learners: "all",
   exercises: [
@@ -135,6 +134,9 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   // Settings, startup, middleware, access rules and metrics.
   site: [],
 };
+
+/** The order of the course. It imports no subject, so that all of them may import it. */
+const COURSE_PLAN = ["server/path/course_plan.ts", "server/path/places.ts"];
 
 const RULES: Readonly<Record<string, Rule>> = {
   lib: {
@@ -320,6 +322,8 @@ function findComplaint(
 }
 
 function findSubjectComplaint(path: string, targetPath: string): string | undefined {
+  if (COURSE_PLAN.includes(targetPath)) return undefined;
+  if (COURSE_PLAN.includes(path)) return "the course plan may import no subject";
   const [own, other] = [path, targetPath].map(subfolderOf);
   const names = Object.keys(SUBJECTS);
   const unknown = [own, other].find((name) => !names.includes(name));

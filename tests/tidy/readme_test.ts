@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { ROOT } from "@/lib/root.ts";
-import { PLACES } from "@/server/chapter/places.ts";
+import { PLACES } from "@/server/path/places.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 
 const README = await Deno.readTextFile("README.md");

@@ -5,7 +5,7 @@ import { TextField } from "@/components/Field.tsx";
 import ExercisePresets from "@/islands/ExercisePresets.tsx";
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
 import { CORE_ID } from "@/lib/path.ts";
-import { isCoreExercise, PLACES, rankInCourse } from "@/server/chapter/places.ts";
+import { isCoreExercise, PLACES, rankInCourse } from "@/server/path/places.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { columnTitleOf } from "@/server/exercises/gradebook_columns.ts";
 import type { StoredCohort } from "../cohorts.ts";
