@@ -1,4 +1,5 @@
-import { isInTextOf, type StopId } from "@/lib/path.ts";
+import { isInTextOf, isStep, type LearnerStop, type StopId } from "@/lib/path.ts";
+import { saveStopSkipped } from "./chapter/progress.ts";
 import { ContinueLink } from "./path/ContinueLink.tsx";
 import { type NextStop, planNextStop } from "./path/next_stop.ts";
 import { Provisional } from "./path/Provisional.tsx";
@@ -18,22 +19,32 @@ export default function Continue({ after, rendered, isSkip = false }: {
   const next = isPathKnown ? planNextStop(stops, after) : rendered;
   const isOnThisPage = isPathKnown && next !== undefined && isInTextOf(next, after);
   const stopsElsewhere = stops.filter((stop) => !isInTextOf(stop, after));
+  /** Counts a skip for each open stop that a link leaves behind. */
+  const leave = (isLeft: (stop: LearnerStop) => boolean) => (): void => {
+    for (const stop of stops.filter(isLeft)) {
+      if (isStep(stop) && !stop.isDone) saveStopSkipped(stop.id);
+    }
+  };
+  const leaveStop = leave(({ id }) => id === after);
+  const leavePage = leave((stop) => stop.id === after || isInTextOf(stop, after));
+  const Link = isSkip ? SkipLink : ContinueLink;
   return (
     <Provisional until={isLoaded}>
-      {isSkip ? <SkipLink next={next} /> : <ContinueLink next={next} />}
+      <Link next={next} onClick={leaveStop} />
       {isOnThisPage && (
         <span class="mt-3 block">
-          <SkipLink next={planNextStop(stopsElsewhere, after)} />
+          <SkipLink next={planNextStop(stopsElsewhere, after)} onClick={leavePage} />
         </span>
       )}
     </Provisional>
   );
 }
 
-function SkipLink({ next }: { next: NextStop | undefined }) {
+function SkipLink({ next, onClick }: { next: NextStop | undefined; onClick: () => void }) {
   return (
     <a
       href={next?.href ?? "/chapter"}
+      onClick={onClick}
       aria-current={false}
       class="touch font-sans text-[0.9375rem] text-muted underline decoration-line underline-offset-4 hover:text-ink"
     >

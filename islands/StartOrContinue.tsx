@@ -10,7 +10,7 @@ export default function StartOrContinue({ core }: { core: readonly LearnerStop[]
   const { stops, isLoaded } = usePath(core);
   return (
     <Provisional until={isLoaded}>
-      {stops.some(({ isDone }) => isDone)
+      {stops.some(({ isDone, workedAt }) => isDone || workedAt !== undefined)
         ? <ContinueLink next={planNextStop(stops)} />
         : <ButtonLink href={core[0].href}>Start the course</ButtonLink>}
     </Provisional>

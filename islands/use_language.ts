@@ -43,6 +43,10 @@ export function readLanguage(): LanguageName {
   return isLanguageName(language) ? language : DEFAULT_LANGUAGE.name;
 }
 
+export function hasChosenLanguage(): boolean {
+  return "language" in document.documentElement.dataset;
+}
+
 /** Returns the language that is used where only some are allowed: the chosen one, or else the first. */
 export function findUsedLanguage(
   choice: LanguageName,

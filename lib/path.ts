@@ -14,6 +14,9 @@ export const CORE_ID = "core";
 /** The track for the sections and exercises that a site has added. It has no finish. */
 export const ADDED_TRACK = { id: "more", title: "More from this site" } as const;
 
+/** The lesson in which learners run their Raft as real processes. */
+export const FINALE_ID: StopId = "section/run-it-for-real";
+
 /** Where a stop stands in the course. */
 export interface Place {
   /** Slug of its lesson, which may be in an earlier track. */
@@ -37,7 +40,7 @@ export interface Place {
 export interface Stop extends Place {
   readonly id: StopId;
   readonly kind: StopKind;
-  readonly label: "Read" | "Play" | "Break" | "Build" | "Finish";
+  readonly label: "Read" | "Play" | "Break" | "Build" | "Run" | "Finish";
   readonly title: string;
   /** One sentence that says what it is about. */
   readonly about: string;
@@ -50,6 +53,12 @@ export interface LearnerStop extends Stop {
   readonly isDone: boolean;
   /** When it was done, in ISO format. Missing if nothing recorded that. */
   readonly doneAt?: string;
+  /** When the learner last edited or submitted their program for it, in ISO format. */
+  readonly workedAt?: string;
+  /** Name of that program's language. */
+  readonly workedIn?: string;
+  /** Number of times that the learner has moved on without doing it. */
+  readonly skipCount?: number;
   /** True if every class that assigns it has excused the learner. */
   readonly isExcused?: boolean;
   /** True if every class that still requires it has closed it, or not opened it yet. */
@@ -121,31 +130,62 @@ export function isOnTrack(stop: LearnerStop, trackId: string | undefined): boole
  * @param currentId the stop that the learner is at. Default: where they left off.
  */
 export function findNextStop(
+  allStops: readonly LearnerStop[],
+  currentId?: StopId,
+): LearnerStop | undefined {
+  const stops = closePostponedStops(allStops, currentId);
+  const current = stops.find(({ id }) => id === currentId);
+  const others = stops.filter((stop) => stop !== current);
+  const resumed = findUnfinishedWork(allStops, currentId) ?? findStopToResume(others, stops);
+  // A lesson that the learner looked up for a task of a later track leads back to that task.
+  const isLookUp = currentId === `section/${resumed?.section}` && resumed?.track !== current?.track;
+  if (current === undefined || isLookUp) return resumed ?? others.find(isOpenStep);
+  const [ahead, skipped] = splitOpenStops(stops, current);
+  const otherTracks = stops.filter((stop) => !isOnTrack(stop, trackAt(current)));
+  return ahead[0] ?? skipped[0] ?? findStopToResume(otherTracks, stops) ?? others.find(isOpenStep);
+}
+
+/**
+ * A skipped stop comes up once more, at its track's finish. If the learner skips it again, it waits
+ * until all other stops have had their turn, so that Continue never circles among a few of them.
+ */
+function closePostponedStops(stops: readonly LearnerStop[], currentId?: StopId): LearnerStop[] {
+  const turn = ({ skipCount = 0 }: LearnerStop): number => Math.max(skipCount, 1);
+  const open = stops.filter((stop) => isOpenStep(stop) && stop.id !== currentId);
+  const currentTurn = Math.min(...open.map(turn));
+  return stops.map((stop) => turn(stop) > currentTurn ? { ...stop, isClosed: true } : stop);
+}
+
+/** Returns the program that the learner worked on last, if it is open and they have done nothing since. */
+function findUnfinishedWork(
   stops: readonly LearnerStop[],
   currentId?: StopId,
 ): LearnerStop | undefined {
-  const current = stops.find(({ id }) => id === currentId);
-  if (current === undefined) return findStopToResume(stops);
-  // A lesson that the learner looked up for a task of a later track leads back to that task.
-  const resumed = findStopToResume(stops.filter((stop) => stop !== current));
-  if (currentId === `section/${resumed?.section}` && resumed?.track !== current.track) {
-    return resumed;
-  }
-  const [ahead, skipped] = splitOpenStops(stops, current);
-  const otherTracks = stops.filter((stop) => !isOnTrack(stop, trackAt(current)));
-  return ahead[0] ?? skipped[0] ?? findStopToResume(otherTracks);
+  const [latest] = sortLatestFirst(
+    stops.filter((stop) => stop.id !== currentId && (stop.isDone || isAvailable(stop))),
+  );
+  return latest?.workedAt !== undefined && !latest.isDone ? latest : undefined;
 }
 
 /** Resumes the unfinished track that the learner last worked on, or else begins the next one. */
-function findStopToResume(stops: readonly LearnerStop[]): LearnerStop | undefined {
-  const latestFirst = stops.filter((stop) => stop.isDone && isStep(stop))
-    .sort((one, other) => (one.doneAt ?? "").localeCompare(other.doneAt ?? "")).reverse();
-  for (const done of latestFirst) {
-    const open = splitOpenStops(stops, done).flat();
+function findStopToResume(
+  stops: readonly LearnerStop[],
+  allStops: readonly LearnerStop[],
+): LearnerStop | undefined {
+  const isFinished = ({ track }: LearnerStop): boolean => isTrackFinished(allStops, track!);
+  for (const done of sortLatestFirst(stops.filter((stop) => stop.isDone && isStep(stop)))) {
+    // A closed exercise keeps its track's finish open for good, which is no reason to return there.
+    const open = splitOpenStops(stops, done).flat()
+      .filter((stop) => isStep(stop) || isFinished(stop));
     const unreadText = open.find(({ id }) => isInTextOf(done, id));
     if (open.length > 0) return unreadText ?? open.find(isStep) ?? open[0];
   }
-  return stops.find((stop) => isOpen(stop) && !isTrackFinished(stops, stop.track!));
+  return stops.find((stop) => isOpenStep(stop) && !isFinished(stop));
+}
+
+function sortLatestFirst(stops: readonly LearnerStop[]): LearnerStop[] {
+  const timeOf = (stop: LearnerStop): string => (stop.isDone ? stop.doneAt : stop.workedAt) ?? "";
+  return stops.toSorted((one, other) => timeOf(one).localeCompare(timeOf(other))).reverse();
 }
 
 /** Returns the open stops of the learner's track: those ahead of them, and those they skipped. */
@@ -164,4 +204,8 @@ function splitOpenStops(
 
 function isOpen(stop: LearnerStop): boolean {
   return !stop.isDone && !stop.isOptional && isAvailable(stop);
+}
+
+function isOpenStep(stop: LearnerStop): boolean {
+  return isOpen(stop) && isStep(stop);
 }

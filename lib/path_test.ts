@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { findNextStop } from "./path.ts";
+import fc from "fast-check";
+import { findNextStop, isAvailable, isStep, isTrackFinished } from "./path.ts";
 
 const TRACKS = {
   core: ["section/a", "warm-up/a", "break/a", "find/a", "section/b", "exercise/b", "finish"],
@@ -9,6 +10,10 @@ const TRACKS = {
 
 /** @param done the stops that the learner did, the latest last. */
 function findNext(done, current = undefined, changes = {}) {
+  return findNextStop(createStops(done, changes), current)?.id;
+}
+
+function createStops(done, changes) {
   const stops = Object.entries(TRACKS).flatMap(([track, ids]) =>
     ids.map((id) => {
       const [kind, section] = id.split("/");
@@ -30,7 +35,7 @@ function findNext(done, current = undefined, changes = {}) {
     })
   );
   const reference = { id: "section/z", kind: "section", section: "z", isOptional: true };
-  return findNextStop([...stops, reference], current)?.id;
+  return [...stops, reference];
 }
 
 Deno.test("Continue leaves out what is done, and what is optional", () => {
@@ -76,7 +81,51 @@ Deno.test("Continue never leads to excused or closed work", () => {
     const changes = { "exercise/c": { [mark]: true } };
     const done = [...TRACKS.core, "section/c", "section/d"];
     assert.equal(findNext([], "section/c", changes), "section/d");
-    assert.equal(findNext(done, undefined, changes), "finish/one");
+    assert.equal(findNext(done, "section/d", changes), "finish/one");
     assert.equal(findNext(done, "finish/one", changes), "section/e");
   }
+});
+
+Deno.test("Continue leads back to the program that the learner worked on last", () => {
+  const at = (ms) => ({ workedAt: new Date(ms).toISOString() });
+  const changes = { "exercise/b": at(5), "exercise/e": at(9), "find/a": at(0) };
+  assert.equal(findNext(["section/a"], undefined, changes), "exercise/e");
+  changes["exercise/e"].isClosed = true;
+  assert.equal(findNext(["section/a"], undefined, changes), "exercise/b");
+  assert.equal(findNext(["section/a", "section/c"], undefined, { "find/a": at(0) }), "exercise/c");
+});
+
+const IDS = Object.values(TRACKS).flat();
+const STEPS = IDS.filter((id) => !id.startsWith("finish"));
+
+Deno.test("Continue reaches every open stop, whatever is done, closed, excused or skipped", () => {
+  const marks = fc.constantFrom({}, { isClosed: true }, { isExcused: true }, { workedAt: "2000" });
+  const learners = fc.record({
+    done: fc.shuffledSubarray(IDS),
+    changes: fc.dictionary(fc.constantFrom(...STEPS), marks),
+    // The learner never does these, and always moves on.
+    refused: fc.subarray(STEPS),
+    start: fc.constantFrom(undefined, ...IDS),
+  });
+  const walk = ({ done, changes, refused, start }) => {
+    const stops = createStops(done, changes);
+    const unseen = new Set(
+      stops.filter((stop) => isStep(stop) && isAvailable(stop) && !stop.isDone),
+    );
+    let next = findNextStop(stops, start);
+    for (let clicks = 0; next !== undefined && clicks < 4 * IDS.length; clicks++) {
+      const stop = stops.find(({ id }) => id === next.id);
+      assert.ok(isAvailable(stop) && !stop.isDone);
+      unseen.delete(stop);
+      const isRefused = refused.includes(stop.id);
+      if (isStep(stop) ? !isRefused : isTrackFinished(stops, stop.track)) {
+        Object.assign(stop, { isDone: true, doneAt: new Date(1e12 + clicks).toISOString() });
+      }
+      next = findNextStop(stops, stop.id);
+      if (isRefused) stop.skipCount = (stop.skipCount ?? 0) + 1;
+    }
+    assert.deepEqual([...unseen].filter(({ id }) => id !== start), []);
+    if (refused.length === 0) assert.equal(next, undefined);
+  };
+  fc.assert(fc.property(learners, walk), { numRuns: 5_000 });
 });

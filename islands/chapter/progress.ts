@@ -3,7 +3,7 @@ import type { StopId } from "@/lib/path.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { readVisits, type Visits } from "./visits.ts";
 
-/** A reader's progress, stored only in this browser. */
+/** A reader's progress in this browser. An account keeps it too: see `islands/sync/`. */
 export interface ChapterReadingProgress {
   /** Sections by slug: true if read, false if the reader marked it as unread. */
   readonly read: Readonly<Record<string, boolean>>;
@@ -14,6 +14,8 @@ export interface ChapterReadingProgress {
   readonly doneStops: readonly string[];
   /** When sections and those stops were done, by stop, in ISO format. */
   readonly doneAt: Readonly<Record<string, string>>;
+  /** How often the reader has moved on from a stop without doing it. */
+  readonly skipCounts?: Readonly<Record<string, number>>;
   /** Id of the track that the reader entered by way of a lesson of the core. */
   readonly enteredTrack?: string;
 }
@@ -98,11 +100,18 @@ export function saveStopDone(id: StopId, storage?: BrowserStorage): void {
   }), storage);
 }
 
+export function saveStopSkipped(id: StopId): void {
+  changeProgress(({ skipCounts, ...progress }) => ({
+    ...progress,
+    skipCounts: { ...skipCounts, [id]: (skipCounts?.[id] ?? 0) + 1 },
+  }));
+}
+
 /** Reads stored progress. Ignores values with the wrong shape, maybe from another version. */
 function readProgress(value: unknown): ChapterReadingProgress {
-  const { read, answers, visits, doneStops, doneAt, enteredTrack } = (value ?? {}) as Partial<
-    Record<keyof ChapterReadingProgress, unknown>
-  >;
+  const { read, answers, visits, doneStops, doneAt, skipCounts, enteredTrack } =
+    (value ?? {}) as Partial<Record<keyof ChapterReadingProgress, unknown>>;
+  const counts = Object.entries(skipCounts ?? {}).filter(([, count]) => Number.isInteger(count));
   const isFlag = (entry: [string, unknown]): entry is [string, boolean] =>
     typeof entry[1] === "boolean";
   const isTime = (entry: [string, unknown]): entry is [string, string] =>
@@ -120,6 +129,7 @@ function readProgress(value: unknown): ChapterReadingProgress {
     visits: readVisits(visits),
     doneStops: Array.isArray(doneStops) ? doneStops.filter((id) => typeof id === "string") : [],
     doneAt: Object.fromEntries(Object.entries(doneAt ?? {}).filter(isTime)),
+    ...counts.length > 0 && { skipCounts: Object.fromEntries(counts) },
     ...typeof enteredTrack === "string" && { enteredTrack },
   };
 }

@@ -1,12 +1,15 @@
 import type { NextStop } from "./next_stop.ts";
 
 /** The button that leads to the next stop. Without one, it leads to the table of contents. */
-export function ContinueLink(
-  { next, prefix = "Continue" }: { next: NextStop | undefined; prefix?: string },
-) {
+export function ContinueLink({ next, prefix = "Continue", onClick }: {
+  next: NextStop | undefined;
+  prefix?: string;
+  onClick?: () => void;
+}) {
   return (
     <a
       href={next?.href ?? "/chapter"}
+      onClick={onClick}
       // The target can be further down on the same page, which does not make it the current page.
       aria-current={false}
       class="not-printed inline-flex max-w-full items-center justify-between gap-5 rounded-lg bg-accent px-5 py-3 text-left font-sans text-accent-ink hover:bg-accent/90"

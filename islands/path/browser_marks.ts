@@ -20,7 +20,7 @@ export const DETECT_PROGRESS_SCRIPT = `{
 /** Adds what only the browser knows: more stops that are done, and the track that the learner came for. */
 export function addBrowserMarks<Stop extends LearnerStop>(
   stops: readonly Stop[],
-  { read, doneStops, doneAt, enteredTrack }: ChapterReadingProgress = loadProgress(),
+  { read, doneStops, doneAt, skipCounts, enteredTrack }: ChapterReadingProgress = loadProgress(),
 ): Stop[] {
   const marked = stops.map((stop) => ({
     ...stop,
@@ -28,6 +28,7 @@ export function addBrowserMarks<Stop extends LearnerStop>(
       ? read[stop.section!] === true
       : stop.isDone || doneStops.includes(stop.id),
     doneAt: stop.doneAt ?? doneAt[stop.id],
+    skipCount: skipCounts?.[stop.id],
   }));
   if (enteredTrack === undefined || hasReadUpToEntrance(marked, enteredTrack)) return marked;
   return marked.map((stop) => stop.entranceOf === enteredTrack ? { ...stop, enteredTrack } : stop);

@@ -34,6 +34,7 @@ function describeTurn(
   currentId?: StopId,
 ): string | undefined {
   if (isInTextOf(next, currentId)) return "Still open on this page";
+  if (currentId === undefined && next.workedAt !== undefined) return "Back to your program";
   const current = stops.find(({ id }) => id === currentId);
   if (current === undefined || current.track !== next.track) {
     return stops.find(({ track }) => track === trackAt(next))?.trackTitle;

@@ -1,9 +1,9 @@
 import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ExerciseHelp } from "@/components/failure/FailureHelp.tsx";
-import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
+import { DEFAULT_LANGUAGE, isLanguageName, type LanguageName } from "@/languages/languages.ts";
 import { type ExerciseFiles, loadExerciseFiles } from "../run/load_exercise_files.ts";
-import { findUsedLanguage, useLanguage } from "../use_language.ts";
+import { findUsedLanguage, hasChosenLanguage, useLanguage } from "../use_language.ts";
 import { type Beginning, chooseBeginning } from "./earlier_part.ts";
 import { useModule } from "./use_module.ts";
 import type { ExerciseWork } from "./use_workspace.ts";
@@ -32,7 +32,15 @@ export interface WorkInLanguage {
 /** Follows the learner's choice of a language. The page brings only the default language's files. */
 export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
   const { slug, starter, apiSource } = exercise;
-  const language = findUsedLanguage(useLanguage()[0], exercise.languages);
+  const [choice, chooseLanguage] = useLanguage();
+  const language = findUsedLanguage(choice, exercise.languages);
+  useEffect(() => {
+    // A browser in which nobody has chosen a language opens the program that the learner has begun.
+    const { workedIn } = exercise;
+    if (!hasChosenLanguage() && isLanguageName(workedIn) && workedIn !== DEFAULT_LANGUAGE.name) {
+      chooseLanguage(workedIn);
+    }
+  }, []);
   const [filesByLanguage, setFiles] = useState<Partial<Record<LanguageName, ProgramFiles>>>(() => ({
     [DEFAULT_LANGUAGE.name]: addPrograms(
       { starter, api: apiSource },

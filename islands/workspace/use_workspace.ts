@@ -43,6 +43,8 @@ export interface ExerciseWork {
   readonly apiSource: string;
   /** Program of the latest submission in each language. */
   readonly sourceByLanguage: Partial<Record<LanguageName, string>>;
+  /** Language of the latest draft or submission. */
+  readonly workedIn?: string;
   /** Set if the exercise continues another one. */
   readonly earlierPart?: EarlierPart;
   readonly afterPass: AfterPass;

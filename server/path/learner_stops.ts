@@ -4,7 +4,7 @@ import type { RequestContext } from "@/server/learners/request_context.ts";
 import { countOpenMistakes, mistakeResultName } from "@/server/practice/mistake_access.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";
 import { listTaskRuns } from "@/server/practice/task_runs.ts";
-import { listExerciseProgress } from "@/server/submissions/exercise_progress.ts";
+import { listExerciseProgress, readLatestWork } from "@/server/submissions/exercise_progress.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listStops } from "./stops.ts";
@@ -38,12 +38,14 @@ export async function loadLearnerPath(state: PathContext["state"]): Promise<Lear
   const assignments = await listAssignments(db, learner.id, results);
   const passedSlugs = results.filter(({ isPassed }) => isPassed).map(({ slug }) => slug);
   const puzzleCounts = await countOpenMistakes(state, passedSlugs);
+  const latestWork = await readLatestWork(db, learner.id);
   return {
     assignments,
     stops: stops.map((stop) => ({
       ...stop,
       isDone: doneTimes.has(stop.id),
       doneAt: doneTimes.get(stop.id),
+      ...latestWork.get(stop.id.replace("exercise/", "")),
       puzzleCount: puzzleCounts.get(stop.id.replace("exercise/", "")),
       ...markAssigned(stop, assignments.filter(({ slug }) => stop.id === `exercise/${slug}`)),
     })),

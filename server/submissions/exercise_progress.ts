@@ -75,6 +75,19 @@ export function computeExerciseProgress(slug: string, rows: {
   };
 }
 
+/** Returns the time and language of a learner's latest draft or submission, by exercise. */
+export async function readLatestWork(
+  db: Database,
+  learnerId: string,
+): Promise<Map<string, { workedAt: string; workedIn: string }>> {
+  const submissions = db.selectFrom("submissions").where("learner_id", "=", learnerId)
+    .select(["slug", "created_at as workedAt", "language as workedIn"]);
+  const rows = await db.selectFrom("drafts").where("learner_id", "=", learnerId)
+    .select(["slug", "updated_at as workedAt", "language as workedIn"])
+    .unionAll(submissions).orderBy("workedAt").execute();
+  return new Map(rows.map(({ slug, ...work }) => [slug, work]));
+}
+
 /** Returns how many runs the learner's latest passing program went through; 0 if there is none. */
 export async function countPassedRuns(
   db: Database,

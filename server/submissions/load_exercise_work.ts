@@ -62,6 +62,7 @@ export async function loadExerciseWork(
     starter,
     apiSource: api,
     sourceByLanguage: await readNewestSources(grading, attempts),
+    workedIn: stops.find(({ id }) => id === `exercise/${slug}`)?.workedIn,
     earlierPart: await loadEarlierPart(db, learner?.id, listEarlierParts(exercises, exercise)),
     afterPass: planAfterPass(exercise, exercises, stops),
     hints: {
