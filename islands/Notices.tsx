@@ -1,5 +1,6 @@
 import { OfflineNotice } from "./offline/OfflineNotice.tsx";
 import { OwnerNotice } from "./owner/OwnerNotice.tsx";
+import { SyncNotice } from "./sync/SyncNotice.tsx";
 
 /** The notices at the foot of every page. As one island, they take one request. */
 export default function Notices({ account }: {
@@ -9,6 +10,7 @@ export default function Notices({ account }: {
   return (
     <>
       <OwnerNotice account={account} />
+      <SyncNotice />
       <OfflineNotice />
     </>
   );

@@ -7,10 +7,9 @@ import { loadProgress, saveAnswer, type StoredAnswer } from "./chapter/progress.
 import { getQuestionElementId, type QuestionProps } from "./chapter/QuestionParts.tsx";
 import { ChoiceQuestion } from "./chapter/ChoiceQuestion.tsx";
 import { OrderingQuestion } from "./chapter/OrderingQuestion.tsx";
+import { useSyncCount } from "./sync/use_sync_count.ts";
 
-/**
- * A question of the chapter, with feedback after the answer. The answer is stored in this browser.
- */
+/** A question of the chapter, with feedback after the answer. The answer is stored. */
 export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
   question: Question;
   /**
@@ -27,11 +26,12 @@ export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
   const [isScriptLoaded, setScriptLoaded] = useState(false);
   const [answer, setAnswer] = useState<StoredAnswer>();
   const [wantsSolution, setWantsSolution] = useState(false);
+  const syncCount = useSyncCount(`reading|answers|${key}`);
   useEffect(() => {
     const savedAnswer = loadProgress().answers[key];
     if ((savedAnswer?.at ?? 0) >= (ignoreAnswersBeforeMs ?? 0)) setAnswer(savedAnswer);
     setScriptLoaded(true);
-  }, []);
+  }, [syncCount]);
   const card = useRef<HTMLElement>(null);
   const hadFocus = useRef(false);
   const changeAnswer = (newAnswer: StoredAnswer | undefined) => {
@@ -102,7 +102,7 @@ function OpenQuestion({ question, answer, onAnswer }: QuestionProps) {
   return (
     <>
       <label for={id} class="mt-4 block text-sm text-muted">
-        Your answer, kept in this browser only
+        Your answer. Only you can see it.
       </label>
       <textarea
         id={id}

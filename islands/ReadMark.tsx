@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { loadProgress, saveSectionRead } from "./chapter/progress.ts";
+import { useSyncCount } from "./sync/use_sync_count.ts";
 
 /** Stretches the window upward, so that an element counts as seen after a jump past it. */
 const ABOVE_WINDOW = "1000000px 0px 0px 0px";
@@ -20,6 +21,7 @@ export default function ReadMark({ slug, endId }: {
     saveSectionRead(slug, isNowRead);
     setIsRead(isNowRead);
   };
+  const syncCount = useSyncCount(`reading|read|${slug}`);
   useEffect(() => {
     const savedMark = loadProgress().read[slug];
     if (savedMark !== undefined) {
@@ -43,7 +45,7 @@ export default function ReadMark({ slug, endId }: {
     // A quick reader can leave before the observer has reported.
     addEventListener("pagehide", markIfAtEnd);
     return stopWatching;
-  }, []);
+  }, [syncCount]);
   return (
     <p
       ref={mark}

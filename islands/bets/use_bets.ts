@@ -1,18 +1,23 @@
 import { useEffect, useState } from "preact/hooks";
+import { useSyncCount } from "../sync/use_sync_count.ts";
 import { type Bets, type BetTime, loadBets, saveBets } from "./bets.ts";
 
 /** Returns the bets stored in this browser, with functions to place a bet and to delete all. */
 export function useBets() {
   const [bets, setBets] = useState<Bets>({});
-  useEffect(() => setBets(loadBets()), []);
+  const syncCount = useSyncCount("bets");
+  useEffect(() => setBets(loadBets()), [syncCount]);
   const changeBets = (next: Bets) => {
     saveBets(next);
     setBets(next);
   };
   return {
     bets,
-    place: (key: string, when: BetTime, confidence: number) =>
-      changeBets({ ...bets, [key]: { ...bets[key], [when]: confidence } }),
+    place(key: string, when: BetTime, confidence: number) {
+      // Another tab may have stored more bets.
+      const all = { ...bets, ...loadBets() };
+      changeBets({ ...all, [key]: { ...all[key], [when]: confidence } });
+    },
     forget: () => changeBets({}),
   };
 }

@@ -1,10 +1,12 @@
 import { useState } from "preact/hooks";
+import { isAccount } from "@/lib/page_owner.ts";
 import {
   changeProgress,
   type ChapterReadingProgress,
   loadProgress,
   NO_PROGRESS,
 } from "../chapter/progress.ts";
+import { getPageOwner } from "../owner/page_owner.ts";
 
 /** Offers to delete the reading progress, and then to restore it. Works only in a browser. */
 export function DeleteProgress() {
@@ -15,11 +17,12 @@ export function DeleteProgress() {
     setDeleted(deleted === undefined ? progress : undefined);
     changeProgress(() => deleted ?? NO_PROGRESS);
   };
+  const place = isAccount(getPageOwner().learnerId) ? "in your account" : "only in this browser";
   return (
     <p class="mt-6 text-sm text-muted">
       <span role="status">
         {deleted === undefined
-          ? "Your reading progress is stored only in this browser."
+          ? `Your reading progress is stored ${place}.`
           : "Your progress was deleted."}
       </span>{" "}
       <button type="button" onClick={deleteOrRestore} class="underline underline-offset-4">

@@ -2,6 +2,7 @@ import { h, render } from "preact";
 import { findNextStop, trackAt } from "@/lib/path.ts";
 import { PROGRESS_EVENT } from "../chapter/progress.ts";
 import { addBrowserMarks, recallServerMarks, saveServerMarks } from "../path/browser_marks.ts";
+import { SYNCED_EVENT } from "../sync/use_sync_count.ts";
 import { addBrowserResults } from "./add_browser_results.ts";
 import { Contents } from "./Contents.tsx";
 import type { ContentsData } from "./contents_data.ts";
@@ -23,6 +24,7 @@ export function showContents(root: HTMLElement, contents: ContentsData): void {
   unfold(root, next && trackAt(next));
   root.classList.remove("provisional");
   addEventListener(PROGRESS_EVENT, update);
+  addEventListener(SYNCED_EVENT, update);
   addEventListener("hashchange", () => unfold(root));
   root.addEventListener("toggle", () => rememberOpenParts(root), { capture: true });
   // Some browsers keep even an uncacheable page for "Back", with the results that it had then.

@@ -19,7 +19,7 @@ import { useRecallProgress } from "./recall_cards/use_recall_progress.ts";
 export const about: FigureDescription = {
   title: "Test what you remember",
   inWords:
-    "Twenty cards ask about the main ideas of the course and some of its terms. If the reader knew a card, it comes back after 1 day, then after 3, 7 and 16. If not, it comes back after three other cards. The results are stored in the browser. When no card is due, the figure shows the reader's bets from the beginning of the course, and the reader can bet again.",
+    "Twenty cards ask about the main ideas of the course and some of its terms. If the reader knew a card, it comes back after 1 day, then after 3, 7 and 16. If not, it comes back after three other cards. The results are stored. When no card is due, the figure shows the reader's bets from the beginning of the course, and the reader can bet again.",
 };
 
 const FIGURE_ID = "figure-recall-cards";

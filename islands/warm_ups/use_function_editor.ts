@@ -4,8 +4,9 @@ import { loadProgress } from "../chapter/progress.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { translateText } from "../run/format_call.ts";
 import { loadImage } from "../run/load_image.ts";
+import { useSyncCount } from "../sync/use_sync_count.ts";
 import { readLanguage } from "../use_language.ts";
-import { createDrafts } from "../workspace/drafts.ts";
+import { createDrafts, nameStoredProgram } from "../workspace/drafts.ts";
 import type { FunctionEditor } from "./create_function_editor.ts";
 import type { WarmUpState } from "./use_warm_up.ts";
 import { createFunctionCode } from "./warm_up.ts";
@@ -41,6 +42,7 @@ export function useFunctionEditor(state: WarmUpState): FunctionEditorState {
     loadImage(language).catch(() => {});
   };
   const run = () => void runFunction(latestSource.current);
+  const syncCount = useSyncCount(`warm-ups|${nameStoredProgram(warmUp.name, language)}`);
 
   useEffect(() => {
     // The first rendering has the default language, whatever the learner has chosen.
@@ -67,7 +69,7 @@ export function useFunctionEditor(state: WarmUpState): FunctionEditorState {
       editor?.destroy();
       setEditor(undefined);
     };
-  }, [language]);
+  }, [language, syncCount]);
   const replace = editor?.replace ?? onChange;
   return { parent, isLoaded: editor !== undefined, label, source, isSaved, replace, run };
 }

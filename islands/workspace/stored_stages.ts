@@ -5,10 +5,12 @@ import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 const STORAGE_KEY = "truthlab:stages";
 
 export type ProgressByLanguage = Readonly<Partial<Record<LanguageName, StageProgress>>>;
+/** By the exercise's slug. */
+export type AllStageProgress = Readonly<Record<string, ProgressByLanguage>>;
 
 /** Returns how far the learner's programs for an exercise have got in this browser. */
 export function readStageProgress(slug: string): ProgressByLanguage {
-  return readAll()[slug] ?? {};
+  return readAllStages()[slug] ?? {};
 }
 
 export function writeStageProgress(
@@ -16,16 +18,19 @@ export function writeStageProgress(
   language: LanguageName,
   progress: StageProgress,
 ): void {
-  const all = readAll();
+  const all = readAllStages();
+  writeAllStages({ ...all, [slug]: { ...all[slug], [language]: progress } });
+}
+
+export function writeAllStages(all: AllStageProgress): void {
   try {
-    const json = JSON.stringify({ ...all, [slug]: { ...all[slug], [language]: progress } });
-    getLearnerStorage().setItem(STORAGE_KEY, json);
+    getLearnerStorage().setItem(STORAGE_KEY, JSON.stringify(all));
   } catch {
     // Without storage, the next Run finds the stage again.
   }
 }
 
-function readAll(): Readonly<Record<string, ProgressByLanguage>> {
+export function readAllStages(): AllStageProgress {
   try {
     return JSON.parse(getLearnerStorage().getItem(STORAGE_KEY) ?? "{}") ?? {};
   } catch {

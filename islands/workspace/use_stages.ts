@@ -7,6 +7,7 @@ import {
   type StageProgress,
 } from "@/lib/stages/stage_progress.ts";
 import type { Staging } from "../run/protocol.ts";
+import { useSyncCount } from "../sync/use_sync_count.ts";
 import { type ProgressByLanguage, readStageProgress, writeStageProgress } from "./stored_stages.ts";
 import type { ExerciseWork } from "./use_workspace.ts";
 
@@ -25,6 +26,7 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
   /** Reading the whole task leaves the chosen stage, and so the next Run, as it was. */
   const [showsWhole, setShowsWhole] = useState(false);
   const [focusRequests, setFocusRequests] = useState(0);
+  const syncCount = useSyncCount(`stages|${slug}|${language}`);
   useLayoutEffect(() => {
     if (stages.length === 0) return;
     const hasPassed = attempts.some((each) =>
@@ -35,7 +37,7 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
     setProgress(stored);
     setReached(Math.min(stored.bestCount + 1, stages.length));
     setChosen(Math.min(stored.passedCount + 1, stages.length));
-  }, [language]);
+  }, [language, syncCount]);
   const shown: number | "whole" = showsWhole ? "whole" : chosen;
   const current = Math.max(reached, chosen);
   const show = (stage: number | "whole"): void => {
@@ -65,7 +67,11 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
       setFocusRequests(focusRequests + 1);
     },
     /** Records how far the program from the earlier part gets, and leaves the text where it is. */
-    recordArrival: (passedCount: number): void => void store(passedCount, true),
+    recordArrival(passedCount: number): void {
+      // Meanwhile, the account may have brought the progress of another browser.
+      const { bestCount } = readStageProgress(slug)[language] ?? progress;
+      if (bestCount <= progress.bestCount) store(passedCount, true);
+    },
     /** Records how far a run got, and returns the headline of its result. */
     record(passedCount: number, isUntouched = false): string {
       const next = store(passedCount, isUntouched);

@@ -15,6 +15,7 @@ export interface ExportSources {
 
 /** Tables with data that is private to the learner, such as sign-in methods. */
 const TABLES_NOT_FOR_STAFF = [
+  "progress",
   "tokens",
   "passwords",
   "passkeys",

@@ -10,6 +10,7 @@ import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
 import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
+import { copyProgress } from "./account_progress.ts";
 
 /**
  * Tables whose rows move from the anonymous learner to the account. They cannot conflict with the
@@ -55,6 +56,8 @@ const DELETED_TABLES = [
   "cohort_assistants",
   // `mergeLearners` copies runs that are better than the account's.
   "task_runs",
+  // `copyProgress` adds it to the account's.
+  "progress",
 ] as const satisfies readonly (keyof Schema)[];
 
 /** All tables that a merge handles. A test compares them with the schema. */
@@ -103,6 +106,7 @@ export async function dissolveLearner(
   intoId: string,
 ): Promise<void> {
   await mergeDrafts(transaction, fromId, intoId);
+  await copyProgress(transaction, fromId, intoId);
   for (const run of await listTaskRuns(transaction, fromId)) {
     await storeTaskRun(transaction, { ...run, learner_id: intoId });
   }

@@ -53,6 +53,7 @@ import * as finalGradesAndReasons from "./migrations/0050_final_grades_and_reaso
 import * as sampleClasses from "./migrations/0051_sample_classes.ts";
 import * as waitingScores from "./migrations/0052_waiting_scores.ts";
 import * as archivedStudents from "./migrations/0053_archived_students.ts";
+import * as progress from "./migrations/0054_progress.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -114,6 +115,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0051_sample_classes": sampleClasses,
   "0052_waiting_scores": waitingScores,
   "0053_archived_students": archivedStudents,
+  "0054_progress": progress,
 };
 
 /**

@@ -68,6 +68,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/api/exercises/:slug/hints": "own",
   "/api/owner": "anyone",
   "/api/path": "anyone",
+  "/api/progress": "account",
   "/api/shares": "anyone",
   "/api/shares/:id/plays": "anyone",
   "/api/passkeys": "anyone",

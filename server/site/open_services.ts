@@ -16,6 +16,7 @@ import { waitForDatabase } from "@/server/db/wait_for_database.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { startGradingService } from "@/server/submissions/grading_service.ts";
 import { createShareService } from "@/server/submissions/shares/shares.ts";
+import { createProgressService } from "@/server/accounts/account_progress.ts";
 import { createTaskRunService } from "@/server/practice/task_runs.ts";
 import type { Services } from "./state.ts";
 import { createMetrics } from "./metrics.ts";
@@ -55,6 +56,7 @@ export async function openServices(settings: Settings, database?: Database): Pro
     shares: createShareService(db, limits),
     readRoster: readRosterInChild,
     taskRuns: createTaskRunService(db, limits),
+    progress: createProgressService(db, limits),
     ...await openArchiveServices({ db, dataDir, deleteLearner: deleteLearnerRows, log }),
     clientInfo,
     sessions: await createSessionService({ db, dataDir, isSecure }),

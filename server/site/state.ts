@@ -3,6 +3,7 @@ import type { ArchiveServices } from "@/server/archives/archive_imports.ts";
 import type { readRoster } from "@/server/classes/roster/read_roster.ts";
 import type { CommonServices, RequestState } from "@/server/learners/request_context.ts";
 import type { PlatformIntegration } from "@/server/lti/platform_integration.ts";
+import type { ProgressService } from "@/server/accounts/account_progress.ts";
 import type { TaskRunService } from "@/server/practice/task_runs.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import type { HeldBuild } from "./hold_build.ts";
@@ -18,6 +19,7 @@ export interface Services extends CommonServices, AccountServices, ArchiveServic
   readonly build?: HeldBuild;
   readonly readRoster: typeof readRoster;
   readonly taskRuns: TaskRunService;
+  readonly progress: ProgressService;
   readonly metrics: Metrics;
   /** True if learners can get notifications by e-mail. */
   readonly sendsMail: boolean;

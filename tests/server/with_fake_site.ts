@@ -18,6 +18,7 @@ import type { Database } from "@/server/db/schema.ts";
 import type { GradingService, Submission } from "@/server/submissions/grading_service.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { createShareService } from "@/server/submissions/shares/shares.ts";
+import { createProgressService } from "@/server/accounts/account_progress.ts";
 import { createTaskRunService } from "@/server/practice/task_runs.ts";
 import { createMetrics } from "@/server/site/metrics.ts";
 import type { Services } from "@/server/site/state.ts";
@@ -162,6 +163,7 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
       shares: createShareService(db, limits),
       readRoster,
       taskRuns: createTaskRunService(db, limits),
+      progress: createProgressService(db, limits),
       ...await openArchiveServices({
         db,
         dataDir,

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { useSyncCount } from "../../sync/use_sync_count.ts";
 import { RECALL_CARDS } from "./cards.ts";
 import {
   answerCard,
@@ -25,12 +26,13 @@ function currentDay(): number {
 export function useRecallProgress(onLoad: (next: string | undefined) => void) {
   const [progress, setProgress] = useState(NO_RECALL_PROGRESS);
   const [today, setToday] = useState(0);
+  const syncCount = useSyncCount("recall");
   useEffect(() => {
     const storedProgress = loadRecallProgress();
     setProgress(storedProgress);
     setToday(currentDay());
     onLoad(chooseNextCard(storedProgress, CARD_KEYS, currentDay()));
-  }, []);
+  }, [syncCount]);
   return {
     dueCount: listDueCards(progress, CARD_KEYS, today).length,
     /** The next card that is due. */
@@ -38,7 +40,10 @@ export function useRecallProgress(onLoad: (next: string | undefined) => void) {
     /** Stores an answer. Returns the card's new box, and the next card. */
     answer(key: string, wasKnown: boolean) {
       const day = currentDay();
-      const newProgress = answerCard(progress, { key, wasKnown, today: day });
+      // Another tab may have stored more answers.
+      const stored = loadRecallProgress();
+      const latest = stored.asked >= progress.asked ? stored : progress;
+      const newProgress = answerCard(latest, { key, wasKnown, today: day });
       saveRecallProgress(newProgress);
       setProgress(newProgress);
       setToday(day);

@@ -14,6 +14,7 @@ import { createTicketService } from "@/server/http/tickets.ts";
 import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
 import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
 import { createScoreSender } from "@/server/lti/send_scores.ts";
+import { createProgressService } from "@/server/accounts/account_progress.ts";
 import { createTaskRunService } from "@/server/practice/task_runs.ts";
 import { createApp } from "@/server/site/app.ts";
 import { createMetrics } from "@/server/site/metrics.ts";
@@ -95,6 +96,7 @@ async function openServices(db: Database, dataDir: string, host: string) {
     shares: createShareService(db, limits),
     readRoster,
     taskRuns: createTaskRunService(db, limits),
+    progress: createProgressService(db, limits),
     ...await openArchiveServices({ db, dataDir, deleteLearner: deleteLearnerRows, log: () => {} }),
     metrics: createMetrics(),
     sendsMail: false,

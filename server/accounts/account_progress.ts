@@ -1,0 +1,77 @@
+/** The progress that an account keeps for its browsers. Only the learner ever sees it. */
+import {
+  adoptValues,
+  listValues,
+  mergeProgress,
+  PROGRESS_BYTES_MAX,
+  type SyncedProgress,
+} from "@/lib/synced_progress.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import type { RateLimiter } from "@/server/http/rate_limiter.ts";
+import { formatSizeLimit } from "@/server/http/read_body.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+
+/** A page saves at most once a second. */
+const SAVE_RATE = { name: "progress", burst: 120, perMinute: 60 };
+
+export interface ProgressService {
+  read(learnerId: string): Promise<SyncedProgress>;
+  /**
+   * Merges a browser's changes into the account's progress, and returns the result.
+   *
+   * @throws RequestError if that would be too large, or the learner saves too often.
+   */
+  merge(learnerId: string, changes: SyncedProgress): Promise<SyncedProgress>;
+}
+
+export function createProgressService(db: Database, limits: RateLimiter): ProgressService {
+  return {
+    read: (learnerId) => readProgress(db, learnerId),
+    async merge(learnerId, changes) {
+      const retryAfterSeconds = await limits.take(SAVE_RATE, learnerId);
+      if (retryAfterSeconds > 0) {
+        const message = "Your progress was saved too often. Send it again later.";
+        throw new RequestError(429, "too-many", message, retryAfterSeconds);
+      }
+      return await inTransaction(db, async (transaction) => {
+        const merged = mergeProgress(await readProgress(transaction, learnerId), changes);
+        if (new Blob([JSON.stringify(merged)]).size > PROGRESS_BYTES_MAX) {
+          const limit = formatSizeLimit(PROGRESS_BYTES_MAX);
+          throw new RequestError(
+            413,
+            "too-large",
+            `An account keeps at most ${limit} of progress.`,
+          );
+        }
+        await writeProgress(transaction, learnerId, merged);
+        return merged;
+      });
+    },
+  };
+}
+
+/** Adds the progress of one account to that of another, as part of a transaction. */
+export async function copyProgress(db: Database, fromId: string, intoId: string): Promise<void> {
+  const values = listValues(await readProgress(db, fromId));
+  if (Object.keys(values).length === 0) return;
+  const kept = await readProgress(db, intoId);
+  await writeProgress(db, intoId, mergeProgress(kept, adoptValues(kept, values)));
+}
+
+async function readProgress(db: Database, learnerId: string): Promise<SyncedProgress> {
+  const row = await db.selectFrom("progress").where("learner_id", "=", learnerId).select("json")
+    .executeTakeFirst();
+  return JSON.parse(row?.json ?? "{}");
+}
+
+async function writeProgress(
+  db: Database,
+  learnerId: string,
+  progress: SyncedProgress,
+): Promise<void> {
+  const json = JSON.stringify(progress);
+  await db.insertInto("progress").values({ learner_id: learnerId, json })
+    .onConflict((conflict) => conflict.column("learner_id").doUpdateSet({ json }))
+    .execute();
+}
