@@ -64,6 +64,13 @@ Deno.test("a store on the learner's Raft answers curl, survives kills, and is li
   assert.match(output, /next write: \d+ ms, \d+ ms, \d+ ms\n\nLinearizable/);
 });
 
+Deno.test("a node that catches up through a snapshot says so", async () => {
+  const raft = "solutions/raft-snapshots/solution.ts";
+  const { output } = await startProgram("--store", STORE, "--raft", raft).ended;
+
+  assert.match(output, /n\d catches up through a snapshot/);
+});
+
 const FORGETFUL_RAFTS = [
   ["saves nothing", /this\.context\.save\(/, "void (", /forgotten its term|write was missing/],
   ["never syncs", /context\.save\(/, "context.write(", /forgotten its term|write was missing/],

@@ -42,6 +42,8 @@ export interface ClusterOptions {
 }
 
 const FIRST_STATUS: NodeStatus = { role: "follower", term: 0, log: [] };
+/** Some Rafts send snapshots all the time. After a process's first, only large ones are announced. */
+const CATCH_UP_ENTRIES_MIN = 10;
 
 /** Three processes that run a store, with their files in a new folder, and their client. */
 export class Cluster {
@@ -163,7 +165,11 @@ export class Cluster {
       this.hasStarted ||= this.nodes.every(({ port }) => port !== undefined);
       this.#sharePorts();
     } else {
-      const { role, term } = report.status;
+      const { role, term, snapshotEntries = 0 } = report.status;
+      const before = node.status.snapshotEntries ?? 0;
+      if (snapshotEntries >= before + (before === 0 ? 1 : CATCH_UP_ENTRIES_MIN)) {
+        this.announce(`${node.id} catches up through a snapshot`);
+      }
       const isNews = role !== node.status.role || term !== node.status.term;
       node.status = report.status;
       if (isNews && role === "leader") this.announce(`${node.id} leads term ${term}`);

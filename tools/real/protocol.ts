@@ -65,6 +65,8 @@ export interface NodeStatus {
   readonly term: number;
   /** The entries that the store has applied, as runs of the same term. */
   readonly log: readonly { readonly term: number; readonly length: number }[];
+  /** Number of entries that the process has got from other nodes' snapshots. */
+  readonly snapshotEntries?: number;
 }
 
 /** The reason why a run cannot go on. */

@@ -47,6 +47,7 @@ export interface OwnRaftOptions {
 export class OwnRaft implements ReplicatedLog {
   role: Role = "follower";
   term: number;
+  snapshotEntries: number | undefined;
   readonly #options: OwnRaftOptions;
   readonly #raft: Node;
   /** Makes the ids of commands differ from those before a restart. */
@@ -93,6 +94,8 @@ export class OwnRaft implements ReplicatedLog {
 
   onStart(): void {
     this.#options.program.call(() => this.#raft.onStart?.());
+    // Until now, a snapshot could only come from the node's own disk.
+    this.snapshotEntries = 0;
   }
 
   onMessage(from: NodeId, message: Data): void {
@@ -154,6 +157,7 @@ export class OwnRaft implements ReplicatedLog {
       );
     }
     const lines = history.slice(this.#history.length).split("\n").slice(0, -1);
+    if (this.snapshotEntries !== undefined) this.snapshotEntries += lines.length;
     for (const line of lines) this.#receiveCommitted(JSON.parse(line));
   }
 

@@ -5,6 +5,7 @@ import type { Role } from "../protocol.ts";
 export interface ReplicatedLog {
   readonly role: Role;
   readonly term: number;
+  readonly snapshotEntries?: number;
   /** Returns whether the store may act as the leader. */
   isLeader(): boolean;
   append(entry: Data): void;

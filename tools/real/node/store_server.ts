@@ -26,7 +26,8 @@ export class StoreServer {
   }
 
   get status(): NodeStatus {
-    return { role: this.#log.role, term: this.#log.term, log: this.#applied };
+    const { role, term, snapshotEntries } = this.#log;
+    return { role, term, log: this.#applied, snapshotEntries };
   }
 
   start(): void {
