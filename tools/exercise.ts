@@ -46,6 +46,7 @@ async function writeExercise(
   }
   const { continues } = exercises.find((each) => each.slug === slug)!;
   const first = await chooseFirstProgram({
+    slug,
     folder,
     languageOption: options.language,
     languages: await listLanguagesOf(ROOT, slug),

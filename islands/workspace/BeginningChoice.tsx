@@ -1,6 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { Button, ButtonLink } from "@/components/Button.tsx";
-import { type EarlierPart, explainChoice, START_LABELS } from "./earlier_part.ts";
+import {
+  type EarlierPart,
+  explainChoice,
+  explainWaiting,
+  START_LABELS,
+  WAITING_LABEL,
+} from "./earlier_part.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -20,6 +26,17 @@ export function BeginningChoice({ workspace, files, part, reset }: BeginningChoi
     action();
     (program.editor.current ?? program.textarea.current)?.focus();
   };
+  const waitingSource = part.programs.find((each) => each.language === language)?.waitingSource;
+  const hasNotBegun = carry.state === "empty" || carry.state === "untouched";
+  if (waitingSource !== undefined && hasNotBegun && waitingSource !== program.read()) {
+    return (
+      <Choice text={explainWaiting(part)}>
+        <Button type="button" onClick={thenEdit(() => program.replace(waitingSource))}>
+          {WAITING_LABEL}
+        </Button>
+      </Choice>
+    );
+  }
   if (kind === "pass") {
     const hasOtherDraft = carry.state === "from starter" && !hasPassed;
     if (!hasOtherDraft && carry.state !== "empty") return null;

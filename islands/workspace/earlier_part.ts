@@ -11,10 +11,13 @@ export interface EarlierProgram {
   readonly language: LanguageName;
   readonly source: string;
   readonly hasPassed: boolean;
+  /** A later submission, or this one, if it is still being graded. */
+  readonly waitingSource?: string;
 }
 
 /** The exercise that another one continues, and a learner's work on it. */
 export interface EarlierPart extends Part {
+  /** The newest comes first. */
   readonly programs: readonly EarlierProgram[];
   /** This part or one before it, if the learner has not passed it and can still earn points. */
   readonly gradedPart?: Part;
@@ -32,6 +35,8 @@ export const START_LABELS: Readonly<Record<Beginning["kind"], string>> = {
   starter: "Start from ours",
 };
 
+export const WAITING_LABEL = "Continue with your latest submission";
+
 export const SPOILER_WARNING =
   "You can start from ours instead, but it shows the answer to that part.";
 
@@ -43,6 +48,11 @@ export function chooseBeginning(part: EarlierPart | undefined, language: Languag
   return program === undefined
     ? { kind: "nothing", source: "" }
     : { kind: "attempt", source: program.source };
+}
+
+export function explainWaiting({ title }: Part): string {
+  return `This part continues your program from “${title}”. Your latest submission of it is ` +
+    "still being graded, but you don't have to wait.";
 }
 
 /** Says why a learner has to choose how to begin. */

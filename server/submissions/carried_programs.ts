@@ -22,14 +22,16 @@ export async function loadEarlierPart(
   if (parts.length === 0) return undefined;
   const [{ slug, title }] = parts;
   if (learnerId === undefined) return { slug, title, programs: [] };
-  const programs = await Promise.all(
+  const found = await Promise.all(
     LANGUAGES.map(({ name: language }) => findEarlierProgram(db, { learnerId, slug, language })),
   );
+  const newestFirst = found.filter((program) => program !== undefined)
+    .sort((one, other) => one.id < other.id ? 1 : -1);
   const graded = await findGradedPart(db, learnerId, parts);
   return {
     slug,
     title,
-    programs: programs.filter((program) => program !== undefined),
+    programs: newestFirst.map(({ id: _, ...program }) => program),
     gradedPart: graded && { slug: graded.slug, title: graded.title },
   };
 }
@@ -59,7 +61,7 @@ interface ProgramQuery {
 async function findEarlierProgram(
   db: Database,
   { learnerId, slug, language, beforeId }: ProgramQuery,
-): Promise<EarlierProgram | undefined> {
+): Promise<EarlierProgram & { readonly id: string } | undefined> {
   const latest = db.selectFrom("submissions")
     .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .where("submissions.learner_id", "=", learnerId)
@@ -67,11 +69,14 @@ async function findEarlierProgram(
     .where("submissions.language", "=", language)
     .$if(beforeId !== undefined, (query) => query.where("submissions.id", "<", beforeId!))
     .orderBy("submissions.id", "desc")
-    .select("submissions.source")
+    .select(["submissions.id", "submissions.source", "verdicts.verdict"])
     .limit(1);
   const pass = await latest.where("verdicts.verdict", "=", "passed").executeTakeFirst();
-  const found = pass ?? await latest.executeTakeFirst();
-  return found && { language, source: found.source, hasPassed: pass !== undefined };
+  const newest = await latest.executeTakeFirst();
+  if (newest === undefined) return undefined;
+  const { id, source } = pass ?? newest;
+  const waiting = newest.verdict === null && { waitingSource: newest.source };
+  return { id, language, source, hasPassed: pass !== undefined, ...waiting };
 }
 
 async function findGradedPart(

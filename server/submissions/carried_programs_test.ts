@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { chooseBeginning } from "@/islands/workspace/earlier_part.ts";
+import { newId } from "@/lib/new_id.ts";
 import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { listEarlierParts, listExercises } from "@/server/exercises/exercises.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { loadEarlierPart } from "./carried_programs.ts";
+import { enqueueSubmission } from "./queue/queue.ts";
 
 const EXERCISES = await listExercises(Deno.cwd());
 const ELECTION = { learnerId: "ada", slug: "raft-election" };
@@ -25,6 +27,20 @@ Deno.test("the next part begins with the learner's latest pass in the same langu
     assert.deepEqual(await begin(db, "raft-replication"), { kind: "pass", source: "second" });
     assert.equal((await begin(db, "raft-replication", "python")).kind, "starter");
     assert.equal((await begin(db, "raft-persistence")).kind, "starter");
+  }));
+
+Deno.test("the newest pass comes first, and a program that is being graded is offered too", () =>
+  withDatabase(async (db) => {
+    await storeGraded(db, { ...ELECTION, source: "older", verdict: "passed" });
+    const id = await storeGraded(db, { ...ELECTION, source: "newer", verdict: "passed" });
+    await db.updateTable("submissions").set({ language: "python" }).where("id", "=", id).execute();
+    const waiting = { id: newId(), learnerName: "ada", source: "waiting", createdAt: "" };
+    await enqueueSubmission(db, { ...ELECTION, ...waiting });
+
+    assert.deepEqual((await loadEarlierPart(db, "ada", [ELECTION])).programs, [
+      { language: "python", source: "newer", hasPassed: true },
+      { language: "typescript", source: "older", hasPassed: true, waitingSource: "waiting" },
+    ]);
   }));
 
 Deno.test("no later starter is offered while an earlier part earns a student points", () =>

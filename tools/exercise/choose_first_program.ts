@@ -1,4 +1,4 @@
-/** Finds the program for the new folder of an exercise that continues another one. */
+/** Finds the learner's own program for an exercise's new folder. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import process from "node:process";
@@ -6,12 +6,15 @@ import {
   chooseBeginning,
   type EarlierPart,
   explainChoice,
+  explainWaiting,
   type Part,
   SPOILER_WARNING,
   START_LABELS,
+  WAITING_LABEL,
 } from "@/islands/workspace/earlier_part.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { readProgram } from "../grade/read_program.ts";
+import type { FoundProgram } from "../real/find_programs.ts";
 import { askToChoose, type Option } from "../terminal/ask_to_choose.ts";
 import { type CarriedProgram, findExerciseFolder, isUntouchedCopy } from "./exercise_folder.ts";
 import { chooseLanguage, nameProgramFile } from "./program_file.ts";
@@ -20,9 +23,12 @@ export interface EarlierPartSite {
   /** Returns undefined if the learner is not signed in, or the site does not answer. */
   fetchIfSignedIn(): Promise<EarlierPart | undefined>;
   signInAndFetch(): Promise<EarlierPart | undefined>;
+  /** Returns the latest draft or submission of the exercise itself. Does not sign in. */
+  fetchBegun(languages: readonly LanguageName[]): Promise<FoundProgram | undefined>;
 }
 
 export interface FirstProgramRequest {
+  readonly slug: string;
   readonly folder: string;
   /** The value of `--language`. */
   readonly languageOption: string | undefined;
@@ -35,6 +41,8 @@ export interface FirstProgramRequest {
   readonly readStarter: (slug: string, language: LanguageName) => Promise<string | undefined>;
   /** Undefined in a checkout. */
   readonly site?: EarlierPartSite;
+  /** False for a script, which gets no offers. Default: whether the input is a terminal. */
+  readonly isTerminal?: boolean;
   /** Default: `askToChoose`. */
   readonly ask?: typeof askToChoose;
 }
@@ -48,33 +56,59 @@ export interface FirstProgram {
 type Search = FirstProgramRequest & { readonly earlier: Part };
 
 /**
- * Takes the learner's pass from the site, or else their program from the earlier part's folder, or
- * else asks. Returns undefined if they choose to do the earlier part first.
+ * Offers the program that the learner has begun on the site. Otherwise takes their pass of the
+ * earlier part, or else the program in its folder, or else asks. Returns undefined if they choose
+ * to do the earlier part first.
  */
 export async function chooseFirstProgram(
   request: FirstProgramRequest,
 ): Promise<FirstProgram | undefined> {
-  const { folder, languageOption, earlier, site } = request;
+  const { folder, languageOption, earlier, site, isTerminal = process.stdin.isTTY } = request;
   const language = chooseLanguage(languageOption, folder);
   const hasProgram = existsSync(locateProgram(folder, language));
-  if (earlier === undefined || hasProgram || !request.languages.includes(language)) {
-    return { language };
-  }
+  if (hasProgram || !request.languages.includes(language)) return { language };
   const languages = languageOption === undefined ? request.languages : [language];
-  return await findProgram({ ...request, earlier, languages }, await site?.fetchIfSignedIn());
+  const begun = isTerminal ? await offerBegunProgram({ ...request, languages }) : undefined;
+  if (begun !== undefined || earlier === undefined) return begun ?? { language };
+  const search = { ...request, earlier, languages, isTerminal };
+  return await findProgram(search, await site?.fetchIfSignedIn());
+}
+
+async function offerBegunProgram(
+  { slug, languages, site, readStarter, ask = askToChoose }: FirstProgramRequest,
+): Promise<FirstProgram | undefined> {
+  const begun = await site?.fetchBegun(languages);
+  if (begun === undefined) return undefined;
+  const { source, language } = begun;
+  if (source === await readStarter(slug, language)) return undefined;
+  const question = `You have begun this exercise on the site, in ${getLanguage(language).title}.`;
+  const isWanted = await ask(question, [[true, "Continue with that program"], [
+    false,
+    "Start over",
+  ]]);
+  const carried = { source, origin: "your program from the site", isOwnWork: true };
+  return isWanted ? { language, carried } : undefined;
 }
 
 async function findProgram(
   search: Search,
   part: EarlierPart | undefined,
 ): Promise<FirstProgram | undefined> {
-  const local = await findLocalProgram(search);
-  const passes =
-    part?.programs.filter(({ language, hasPassed }) =>
-      hasPassed && search.languages.includes(language)
-    ) ?? [];
-  const pass = passes.find(({ language }) => language === local?.language) ?? passes.at(0);
-  if (pass === undefined) return local ?? await askHowToBegin(search, part);
+  const programs = part?.programs.filter(({ language }) => search.languages.includes(language));
+  const pass = programs?.find(({ hasPassed }) => hasPassed);
+  const waiting = programs?.find(({ waitingSource }) => waitingSource !== undefined);
+  if (waiting !== undefined && search.isTerminal) {
+    const { language, waitingSource } = waiting;
+    const { ask = askToChoose, earlier: { slug } } = search;
+    const options = [[true, WAITING_LABEL], [false, "Start from something else"]] as const;
+    if (await ask(explainWaiting(search.earlier), options)) {
+      const origin = `your latest submission of ${slug}`;
+      return { language, carried: { source: waitingSource!, origin } };
+    }
+  }
+  if (pass === undefined) {
+    return await findLocalProgram(search) ?? await askHowToBegin(search, part);
+  }
   const origin = `your last pass of ${search.earlier.slug}`;
   return { language: pass.language, carried: { source: pass.source, origin } };
 }

@@ -19,7 +19,12 @@ async function begin({ folders = [], part, isSignedIn = part !== undefined, answ
         commandName: "learn",
       },
       readStarter: () => "# starter",
-      site: { fetchIfSignedIn: () => isSignedIn ? part : undefined, signInAndFetch: () => part },
+      site: {
+        fetchIfSignedIn: () => isSignedIn ? part : undefined,
+        signInAndFetch: () => part,
+        fetchBegun: () => rest.begun,
+      },
+      isTerminal: false,
       ask(_, options) {
         labels.push(options.at(-1)[1]);
         return answer;
@@ -66,4 +71,17 @@ Deno.test("a learner without a program for the earlier part is asked", async () 
   );
   assert.equal((await begin({ part: PASS, isSignedIn: false, answer: "fetch" }))[1], "# pass");
   assert.equal(await begin({ answer: "earlier" }), undefined);
+});
+
+Deno.test("a terminal is offered a begun program and a waiting one, and a script neither", async () => {
+  const begun = { language: "python", source: "# begun" };
+  const waiting = { ...earlier, programs: [{ ...PASS.programs[0], waitingSource: "# waiting" }] };
+  const accept = { isTerminal: true, answer: true };
+
+  assert.equal((await begin({ ...accept, part: PASS, begun }))[1], "# begun");
+  assert.equal((await begin({ ...accept, part: waiting }))[1], "# waiting");
+  assert.equal((await begin({ ...accept, part: waiting, begun, answer: false }))[1], "# pass");
+  assert.deepEqual(await begin({ part: waiting, begun }), ["python", "# pass"]);
+  const folders = [folder("two", "# draft")];
+  assert.deepEqual(await begin({ ...accept, folders, begun }), ["python", undefined]);
 });

@@ -26,6 +26,8 @@ export interface CarriedProgram {
   readonly source: string;
   /** Says where it comes from. Undefined for an empty file. */
   readonly origin?: string;
+  /** True if it is work on this exercise, and no copy from the earlier part. */
+  readonly isOwnWork?: boolean;
 }
 
 export interface FolderContent {
@@ -92,7 +94,9 @@ export async function writeExerciseFolder(
     const path = join(folder, programFile);
     const isNew = await createFileIfMissing(path, carried?.source ?? starter);
     if (isNew) delete hashes[programFile];
-    if (isNew && carried?.origin !== undefined) hashes[programFile] = await sha256(carried.source);
+    if (isNew && carried?.origin !== undefined && !carried.isOwnWork) {
+      hashes[programFile] = await sha256(carried.source);
+    }
     await writeFile(join(folder, RECORD_FILE), `${JSON.stringify({ slug, hashes }, null, 2)}\n`);
     return { path, isNew, isCarried: programFile in hashes, outdated };
   } catch (error) {
@@ -112,7 +116,7 @@ export function describeWrittenExercise(
     : `Copied ${carried.origin} to ${path}.\nRead ${
       pathOf("README.md")
     }, and then extend your program.`;
-  const mayCarry = continues !== undefined && !isCarried;
+  const mayCarry = continues !== undefined && !isCarried && !carried?.isOwnWork;
   return [
     isNew ? news : `Kept the existing ${path}.`,
     ...mayCarry

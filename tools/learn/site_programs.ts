@@ -25,16 +25,20 @@ interface Draft {
 /** Fetches the programs that the learner wrote on a site. Signs in at the first request. */
 export function createSitePrograms(server: string): SitePrograms {
   let signedIn: ReturnType<typeof ensureSignedIn> | undefined;
-  async function get<Body>(path: string): Promise<Body | undefined> {
+  return readPrograms(async (path) => {
     signedIn ??= ensureSignedIn(server, "To fetch your programs");
-    return await fetchJson(
-      (await signedIn).site,
-      path,
-      "try again later, or name a file with --store",
-    );
-  }
+    const advice = "try again later, or name a file with --store";
+    return await fetchJson((await signedIn).site, path, advice);
+  });
+}
+
+function readPrograms(
+  get: <Body>(path: string) => Promise<Body | undefined>,
+  languages: readonly LanguageName[] = LANGUAGES.map(({ name }) => name),
+): SitePrograms {
   const listAttempts = async (slug: string) =>
-    await get<Attempt[]>(`/api/exercises/${slug}/attempts`) ?? [];
+    (await get<Attempt[]>(`/api/exercises/${slug}/attempts`) ?? [])
+      .filter(({ language }) => languages.includes(getLanguage(language).name));
   async function fetchSubmission(attempt: Attempt | undefined, origin: string) {
     const submission = attempt && await get<{ source: string }>(`/api/submissions/${attempt.id}`);
     const language = getLanguage(attempt?.language).name;
@@ -43,7 +47,7 @@ export function createSitePrograms(server: string): SitePrograms {
   /** Each language has a draft of its own. */
   async function fetchNewestDraft(slug: string) {
     let newest: (Draft & { readonly language: LanguageName }) | undefined;
-    for (const { name: language } of LANGUAGES) {
+    for (const language of languages) {
       const draft = await get<Draft>(`/api/exercises/${slug}/draft?language=${language}`);
       if (draft?.source && (newest === undefined || draft.updatedAt! > newest.updatedAt!)) {
         newest = { ...draft, language };
@@ -70,7 +74,7 @@ export function createSitePrograms(server: string): SitePrograms {
   };
 }
 
-/** Fetches the learner's work on the part before an exercise. */
+/** Fetches the learner's work on an exercise, and on the part before it. */
 export function createEarlierPartSite(server: string, slug: string): EarlierPartSite {
   const fetchPart = (site: SiteLogin, advice: string) =>
     fetchJson<EarlierPart>(site, `/api/exercises/${slug}/earlier-part`, advice);
@@ -82,6 +86,14 @@ export function createEarlierPartSite(server: string, slug: string): EarlierPart
       return await fetchPart({ server, token }, "looking on this computer instead").catch((
         error: Error,
       ) => void console.log(error.message));
+    },
+    async fetchBegun(languages) {
+      const token = await findToken(server);
+      if (token === undefined) return undefined;
+      const get = <Body>(path: string) =>
+        fetchJson<Body>({ server, token }, path, "going on without them");
+      return await readPrograms(get, languages).fetchLatest(slug)
+        .catch((error: Error) => void console.log(error.message));
     },
     async signInAndFetch() {
       const { site } = await ensureSignedIn(server, "To fetch your program");
