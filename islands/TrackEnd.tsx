@@ -1,25 +1,26 @@
 import { useEffect } from "preact/hooks";
 import { ButtonLink } from "@/components/Button.tsx";
 import type { Achievement } from "@/lib/achievement.ts";
-import { CORE_ID, isTrackFinished, type LearnerStop, listSteps } from "@/lib/path.ts";
+import { CORE_ID, FINALE_ID, isTrackFinished, type LearnerStop, listSteps } from "@/lib/path.ts";
 import { saveStopDone } from "./chapter/progress.ts";
 import Continue from "./Continue.tsx";
 import { countDone, describeTrack, formatTimeLeft } from "./path/describe_progress.ts";
-import { RAFT_EXERCISE } from "./own_raft/own_raft_setup.ts";
+import { RAFT_EXERCISE, RAFT_PARTS_IN_LAB } from "./own_raft/own_raft_setup.ts";
 import { CourseRaft, OwnRaft } from "./own_raft/OwnRaft.tsx";
 import { planNextStop } from "./path/next_stop.ts";
+import { ProjectOffer, type ProjectState } from "./path/ProjectOffer.tsx";
 import { TrackChoice, type TrackOutline } from "./path/TrackPitch.tsx";
 import { TrackStory } from "./path/TrackStory.tsx";
 import { usePath } from "./path/use_path.ts";
 
-const REAL_RUN_ID = "section/run-it-for-real";
-
 /** The end of the core or of a track: what the learner built and broke, and what comes next. */
-export default function TrackEnd({ track, otherTracks, renderedStops, achievements }: {
+export default function TrackEnd({ track, otherTracks, renderedStops, achievements, project }: {
   track: TrackOutline;
   otherTracks: readonly TrackOutline[];
   renderedStops: readonly LearnerStop[];
   achievements: readonly Achievement[];
+  /** Only for the track that ends with the learner's own Raft. */
+  project?: ProjectState;
 }) {
   const { stops, isLoaded } = usePath(renderedStops);
   const steps = listSteps(stops, track.id);
@@ -33,6 +34,12 @@ export default function TrackEnd({ track, otherTracks, renderedStops, achievemen
   return (
     <div class={isLoaded ? "" : "provisional"}>
       <Opening track={track} stops={stops} />
+      {project !== undefined && (
+        <ProjectOffer
+          project={project}
+          finale={stops.find(({ id }) => id === FINALE_ID)!}
+        />
+      )}
       <section class="mt-10">
         <h2 class="text-2xl tracking-tight">What you built and broke</h2>
         <TrackStory
@@ -70,8 +77,9 @@ function Opening({ track, stops }: { track: TrackOutline; stops: readonly Learne
     stop.track === track.id && stop.kind === "exercise" && !stop.isOptional
   );
   const hasBuiltAll = programs.every(({ isDone }) => isDone);
-  const realRun = steps.find(({ id }) => id === REAL_RUN_ID);
-  const hasRaft = stops.some(({ id, isDone }) => isDone && id === `exercise/${RAFT_EXERCISE}`);
+  const realRun = steps.find(({ id }) => id === FINALE_ID);
+  const raft = (isCore ? [RAFT_EXERCISE] : RAFT_PARTS_IN_LAB)
+    .findLast((slug) => stops.some(({ id, isDone }) => isDone && id === `exercise/${slug}`));
   return (
     <header class="mt-4 flex flex-col gap-x-10 gap-y-5 lg:flex-row lg:items-center">
       <div class="grow">
@@ -80,7 +88,7 @@ function Opening({ track, stops }: { track: TrackOutline; stops: readonly Learne
         </h1>
         <p class="mt-4 max-w-[56ch] font-serif text-xl leading-relaxed text-muted">
           {hasBuiltAll && `You've built ${track.goal}. `}
-          {isCore && hasRaft && !hasBuiltAll && "You wrote Raft's election. "}
+          {isCore && raft !== undefined && !hasBuiltAll && "You wrote Raft's election. "}
           {!isFinished &&
             `You've done ${countDone(steps)} of the ${steps.length} steps. This page ` +
               "collects what you build and break along the way. "}
@@ -91,7 +99,9 @@ function Opening({ track, stops }: { track: TrackOutline; stops: readonly Learne
         )}
       </div>
       {(isCore || realRun !== undefined) && (
-        <div class="min-w-0 shrink-0 lg:w-[30rem]">{hasRaft ? <OwnRaft /> : <CourseRaft />}</div>
+        <div class="min-w-0 shrink-0 lg:w-[30rem]">
+          {raft === undefined ? <CourseRaft /> : <OwnRaft slug={raft} />}
+        </div>
       )}
     </header>
   );

@@ -4,6 +4,7 @@ import { getLanguage } from "@/languages/languages.ts";
 import type { Simulation } from "../figures/kit/scene/simulation.ts";
 import { useScene } from "../figures/kit/scene/use_scene.ts";
 import type { Recording } from "../raft_lab/recording.ts";
+import { locateOwnProgram } from "../raft_lab/runs_in_lab.ts";
 import { useRecordedScene } from "../raft_lab/use_recorded_scene.ts";
 import { ImageDownload } from "../run/ImageDownload.tsx";
 import { ClusterFigure } from "./ClusterFigure.tsx";
@@ -18,10 +19,16 @@ import { type PassedProgram, useOwnRaft } from "./use_own_raft.ts";
 
 const LINK_CLASS = "underline underline-offset-4 hover:text-ink";
 
-/** Five servers that run the learner's passing program of the election exercise. */
-export function OwnRaft() {
+/** Five servers that run the learner's passing program of a Raft exercise. */
+export function OwnRaft({ slug = RAFT_EXERCISE }: { slug?: string }) {
   const [tryCount, setTryCount] = useState(0);
-  return <LoadedRaft key={tryCount} retry={() => setTryCount(tryCount + 1)} />;
+  return (
+    <LoadedRaft
+      key={`${slug} ${tryCount}`}
+      slug={slug}
+      retry={() => setTryCount(tryCount + 1)}
+    />
+  );
 }
 
 /** The same figure with the course's Raft, and a note that says so. */
@@ -38,8 +45,8 @@ export function CourseRaft() {
   );
 }
 
-function LoadedRaft({ retry }: { retry: () => void }) {
-  const { program, recording, failure } = useOwnRaft();
+function LoadedRaft({ slug, retry }: { slug: string; retry: () => void }) {
+  const { program, recording, failure } = useOwnRaft(slug);
   if (program === null) return <CourseRaft />;
   return (
     <>
@@ -47,7 +54,7 @@ function LoadedRaft({ retry }: { retry: () => void }) {
       {program !== undefined && recording === undefined && (
         <ImageDownload language={program.language} class="mt-3" />
       )}
-      <Note>{program !== undefined && <Origin program={program} />}</Note>
+      <Note>{program !== undefined && <Origin slug={slug} program={program} />}</Note>
     </>
   );
 }
@@ -101,16 +108,17 @@ function Failure({ reason, retry }: { reason: string; retry: () => void }) {
   );
 }
 
-function Origin({ program: { id, language, hasOtherDraft } }: { program: PassedProgram }) {
+function Origin({ slug, program }: { slug: string; program: PassedProgram }) {
+  const { id, language, hasOtherDraft } = program;
   return (
     <>
       Each server runs{" "}
       <a href={`/submissions/${id}`} class={LINK_CLASS}>
         your {getLanguage(language).title} program that passed
       </a>{" "}
-      the election exercise.{hasOtherDraft &&
+      the {slug.replace("raft-", "")} exercise.{hasOtherDraft &&
         " Your draft is different, and runs here once it passes, too."} You can also{" "}
-      <a href="/lab?program=own" class={LINK_CLASS}>cut links in the lab</a>.
+      <a href={locateOwnProgram(slug)} class={LINK_CLASS}>cut links in the lab</a>.
     </>
   );
 }

@@ -9,8 +9,10 @@ import type { Goal, Simulation } from "../figures/kit/scene/simulation.ts";
 import type { SceneSetup } from "../figures/kit/scene/use_scene.ts";
 import type { Recording } from "../raft_lab/recording.ts";
 
-/** The exercise whose programs the figure runs. */
+/** The first exercise whose programs the figure runs. */
 export const RAFT_EXERCISE = "raft-election";
+/** All such exercises, in order. Like the lab, the figure does not support snapshots. */
+export const RAFT_PARTS_IN_LAB = [RAFT_EXERCISE, "raft-replication", "raft-persistence"];
 
 /** Virtual time at which a run ends. Each action makes the worker repeat the whole run so far. */
 export const RUN_MS_MAX = 20_000;

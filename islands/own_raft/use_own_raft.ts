@@ -7,7 +7,7 @@ import { startWorker } from "../run/start_worker.ts";
 import { readLanguage } from "../use_language.ts";
 import { findPassedAttempt, readAttempt } from "../workspace/api_client.ts";
 import { createDrafts } from "../workspace/drafts.ts";
-import { IDLE_SETUP, RAFT_EXERCISE } from "./own_raft_setup.ts";
+import { IDLE_SETUP } from "./own_raft_setup.ts";
 
 /** A submission that has passed. */
 export interface PassedProgram {
@@ -28,17 +28,17 @@ export interface OwnRaftState {
 }
 
 /** Fetches the learner's passing Raft from the server, and starts it in a worker. */
-export function useOwnRaft(): OwnRaftState {
+export function useOwnRaft(slug: string): OwnRaftState {
   const [state, setState] = useState<OwnRaftState>({});
   useEffect(() => {
     let client: RunClient | undefined;
     let isClosed = false;
     const start = async () => {
-      const program = await fetchPassedProgram();
+      const program = await fetchPassedProgram(slug);
       if (isClosed) return;
       setState({ program });
       if (program === null) return;
-      client = new RunClient(() => startWorker(RAFT_EXERCISE, program.language));
+      client = new RunClient(() => startWorker(slug, program.language));
       const { source, language } = program;
       const recording = new Recording({ client, source, language, setup: IDLE_SETUP });
       await recording.record([], 0);
@@ -53,11 +53,11 @@ export function useOwnRaft(): OwnRaftState {
   return state;
 }
 
-async function fetchPassedProgram(): Promise<PassedProgram | null> {
-  const attempt = await findPassedAttempt(RAFT_EXERCISE, readLanguage());
+async function fetchPassedProgram(slug: string): Promise<PassedProgram | null> {
+  const attempt = await findPassedAttempt(slug, readLanguage());
   if (attempt === undefined) return null;
   const { id, language } = attempt;
   const source = await readAttempt(id);
-  const draft = createDrafts(RAFT_EXERCISE, getLearnerStorage, language).read() ?? source;
+  const draft = createDrafts(slug, getLearnerStorage, language).read() ?? source;
   return { id, language, source, hasOtherDraft: draft !== source };
 }

@@ -11,6 +11,7 @@ import { ContinueLink } from "../path/ContinueLink.tsx";
 import { planNextStop } from "../path/next_stop.ts";
 import { UnlockedPuzzles } from "../path/UnlockedPuzzles.tsx";
 import { usePath } from "../path/use_path.ts";
+import { AccountAdvice } from "./AccountAdvice.tsx";
 import type { ExerciseWork } from "./use_workspace.ts";
 
 /** Says that the learner has passed the exercise, and leads on. */
@@ -69,6 +70,7 @@ export function PassNote({ exercise, isNew, deepCheck }: {
           </ButtonLink>
         )}
       </div>
+      {!exercise.hasAccount && <AccountAdvice />}
       {stop !== undefined && <UnlockedPuzzles stop={stop} class="mt-3 text-[0.9375rem]" />}
       {hasQuestions && (
         <p class="mt-3 text-[0.9375rem]">
@@ -82,32 +84,26 @@ export function PassNote({ exercise, isNew, deepCheck }: {
   );
 }
 
-/** Leads along the track, and offers the next part of the learner's program. */
+/** The pass's one main button, which leads along the track. */
 function WayOn(
   { exercise: { slug, nextStop, afterPass: { nextPart } } }: { exercise: ExerciseWork },
 ) {
   const { stops } = usePath();
-  const alongTrack = <Continue after={`exercise/${slug}`} rendered={nextStop} />;
-  if (nextPart === undefined) return alongTrack;
   const next = planNextStop(stops, `exercise/${slug}`) ?? nextStop;
-  const lesson = stops.find(({ kind, track }) => kind === "section" && track === nextPart.track);
-  const toPart = (
-    <ContinueLink prefix="Next part" next={{ ...nextPart, turn: "Builds on your program" }} />
-  );
-  if (next?.id === nextPart.id) return toPart;
-  const own = stops.find(({ id }) => id === `exercise/${slug}`);
-  const leavesTrack = own?.track !== nextPart.track && next?.track !== nextPart.track;
-  if (!leavesTrack) return <div class="ways-on">{alongTrack}{toPart}</div>;
+  if (nextPart !== undefined && next?.id === nextPart.id) {
+    return (
+      <ContinueLink prefix="Next part" next={{ ...nextPart, turn: "Builds on your program" }} />
+    );
+  }
   return (
-    <div class="ways-on">
-      {toPart}
-      {lesson?.isDone === false && (
-        <p class="text-[0.9375rem]">
-          Its lessons begin with{" "}
-          <a href={lesson.href} class="underline underline-offset-4">{lesson.title}</a>.
+    <div class="w-full">
+      <Continue after={`exercise/${slug}`} rendered={nextStop} />
+      {nextPart !== undefined && (
+        <p class="mt-2 text-[0.9375rem]">
+          Or go straight to the next part of your program:{" "}
+          <a href={nextPart.href} class="underline underline-offset-4">{nextPart.title}</a>.
         </p>
       )}
-      {alongTrack}
     </div>
   );
 }
@@ -126,7 +122,10 @@ function Finale({ store }: { store: LearnerStop }) {
           </>
         )}
         With Node 20 or later, this command starts your Raft and your store as three processes on
-        your machine. Then press <kbd>k</kbd> to kill the leader.
+        your machine. Then press <kbd>k</kbd> to kill the leader. You can also{" "}
+        <a href="/progress/tracks/raft#project" class="underline underline-offset-4">
+          take both home as a project
+        </a>.
       </p>
       {origin !== undefined && <LearnCommand origin={origin} args={FINALE_ARGUMENTS} />}
     </div>

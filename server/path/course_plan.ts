@@ -128,10 +128,10 @@ export const RAFT_TRACK: TrackPlan = {
       { slug: "leader-reads", tasks: ["exercise/raft-kv"] },
       { slug: "raft-snapshots", tasks: ["exercise/raft-snapshots"] },
       { slug: "testing" },
-      { slug: "run-it-for-real" },
       { slug: "raft-members" },
       { slug: "reality-check" },
       { slug: "kubernetes" },
+      { slug: "run-it-for-real" },
     ],
   }],
 };

@@ -1,5 +1,12 @@
 import { BREAK_TASKS } from "@/islands/raft_lab/break_tasks.ts";
-import { ADDED_TRACK, anchorOfTask, type Place, type Stop, type StopId } from "@/lib/path.ts";
+import {
+  ADDED_TRACK,
+  anchorOfTask,
+  FINALE_ID,
+  type Place,
+  type Stop,
+  type StopId,
+} from "@/lib/path.ts";
 import { WARM_UP_MINUTES, WARM_UP_TITLES } from "@/lib/warm_ups.ts";
 import { CORE, REFERENCE_SLUGS, type TrackPlan, TRACKS } from "./course_plan.ts";
 import { finishIdOf, PLACES } from "./places.ts";
@@ -61,10 +68,12 @@ function chooseHref({ id, kind, href }: Stop, { slug, embeddedExercises }: Secti
 }
 
 function createSectionStop({ slug, title, summary, minutes, hasFigure }: Section): Stop {
+  const id = `section/${slug}` as const;
+  const label = hasFigure && !REFERENCE_SLUGS.includes(slug) ? "Play" : "Read";
   return {
-    id: `section/${slug}`,
+    id,
     kind: "section",
-    label: hasFigure && !REFERENCE_SLUGS.includes(slug) ? "Play" : "Read",
+    label: id === FINALE_ID ? "Run" : label,
     title,
     about: summary,
     href: `/chapter/${slug}`,

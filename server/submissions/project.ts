@@ -1,5 +1,6 @@
 /** The project that a learner takes home: their Raft and their store, with a host from `project/`. */
 import { strToU8, zipSync } from "fflate";
+import type { ProjectPart, ProjectState } from "@/islands/path/ProjectOffer.tsx";
 import { getLanguage, type LanguageName, locateFiles } from "@/languages/languages.ts";
 import { listFolder } from "@/lib/hash_files.ts";
 import { REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
@@ -13,17 +14,6 @@ export const PROJECT_NAME = "my-raft-store";
 /** All exercises whose solutions a project gives away. */
 const REVEALED_SLUGS = ["raft-election", "raft-replication", ...REAL_RAFT_SLUGS, STORE_SLUG];
 
-interface Pass {
-  readonly id: string;
-  readonly slug: string;
-  readonly language: LanguageName;
-}
-
-/** The passes that make up a learner's project, or the reason why there is none. */
-export type ProjectOffer =
-  | { readonly state: "ready"; readonly raft: Pass; readonly store: Pass }
-  | { readonly state: "no raft" | "no store" | "mixed languages" };
-
 export interface Project {
   readonly language: LanguageName;
   readonly raft: string;
@@ -33,10 +23,10 @@ export interface Project {
 }
 
 /** Chooses the latest passes of a Raft and a store that are in the same language. */
-export async function findProjectOffer(
+export async function findProjectState(
   db: Database,
   learnerId: string | undefined,
-): Promise<ProjectOffer> {
+): Promise<ProjectState> {
   const passes = learnerId === undefined ? [] : await db.selectFrom("submissions")
     .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .where("submissions.learner_id", "=", learnerId)
@@ -50,26 +40,26 @@ export async function findProjectOffer(
   for (const { language } of passes) {
     const raft = rafts.find((pass) => pass.language === language);
     const store = stores.find((pass) => pass.language === language);
-    if (raft !== undefined && store !== undefined) return { state: "ready", raft, store };
+    // An island takes only plain objects, and SQLite's rows have no prototype.
+    if (raft && store) return { state: "ready", raft: { ...raft }, store: { ...store } };
   }
-  if (rafts.length === 0) return { state: "no raft" };
-  return { state: stores.length === 0 ? "no store" : "mixed languages" };
+  return { state: rafts.length > 0 && stores.length > 0 ? "mixed languages" : "incomplete" };
 }
 
 /** Returns undefined if the learner has no project yet. */
 export async function loadProject(db: Database, learnerId: string): Promise<Project | undefined> {
-  const offer = await findProjectOffer(db, learnerId);
-  if (offer.state !== "ready") return undefined;
-  const readSource = async ({ id }: Pass): Promise<string> =>
+  const found = await findProjectState(db, learnerId);
+  if (found.state !== "ready") return undefined;
+  const readSource = async ({ id }: ProjectPart): Promise<string> =>
     (await db.selectFrom("submissions").where("id", "=", id).select("source")
       .executeTakeFirstOrThrow()).source;
   const reasons = await Promise.all(
     REVEALED_SLUGS.map((slug) => whyNotShareable(db, { learnerId, slug })),
   );
   return {
-    language: offer.raft.language,
-    raft: await readSource(offer.raft),
-    store: await readSource(offer.store),
+    language: found.raft.language,
+    raft: await readSource(found.raft),
+    store: await readSource(found.store),
     mayPublish: reasons.every((reason) => reason === undefined),
   };
 }

@@ -42,10 +42,10 @@ export async function checkSections(exercises: readonly string[]): Promise<Secti
     sections.push(parseSection(path, await Deno.readTextFile(path)));
   }
   const slugs = sections.map(({ slug }) => slug);
-  const games = (await listStops([])).filter(({ kind }) => kind === "break" || kind === "find").map(
-    ({ id }) => id,
-  );
-  const pages = [...await listPages(), ...games.map((id) => `/${id}`)];
+  const stops = await listStops([]);
+  const games = stops.filter(({ kind }) => kind === "break" || kind === "find").map(({ id }) => id);
+  const trackEnds = stops.filter(({ kind }) => kind === "finish").map(({ href }) => href);
+  const pages = [...await listPages(), ...games.map((id) => `/${id}`), ...trackEnds];
   const complaints = [
     ...misplacedFiles.map((path) =>
       `${path}: this folder is only for sections, with names like vector_clocks.mdx`

@@ -63,7 +63,7 @@ async def respond(
     if method not in ("PUT", "POST"):
         return 405, {"error": "Use GET to read, PUT to set, or POST to add."}
     if not NUMBER.fullmatch(body):
-        return 400, {"error": "Send an integer of up to 10 digits."}
+        return 400, {"error": "Send an integer of up to 10 digits, with a Content-Length."}
     if method == "PUT":
         return await ask(client, Put(id, key, int(body)))
     return await ask(client, Add(id, key, int(body)))

@@ -16,7 +16,7 @@ def load_class(folder: str, name: str) -> Any:
 
 
 def create_raft(context: object) -> Any:
-    """A Raft that began as an election takes a log. Any other second parameter has a default."""
+    """The election exercise gave the constructor a log. If it still requires one, it's empty."""
     cls = load_class("raft", "RaftNode")
     parameters = inspect.signature(cls).parameters.values()
     needs_log = sum(each.default is each.empty for each in parameters) > 1

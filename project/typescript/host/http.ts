@@ -11,6 +11,7 @@ import type { Replica } from "./replica.ts";
 
 const KEY = /^[\w.-]{1,100}$/;
 const NUMBER = /^-?\d{1,10}$/;
+const NUMBER_ADVICE = "Send an integer of up to 10 digits, with a Content-Length.";
 const BODY_BYTES_MAX = 100;
 
 type Response = [status: number, body: object];
@@ -40,7 +41,7 @@ async function respond(request: IncomingMessage, { client, replica }: Node): Pro
     return [405, { error: "Use GET to read, PUT to set, or POST to add." }];
   }
   const number = await readNumber(request);
-  if (number === undefined) return [400, { error: "Send an integer of up to 10 digits." }];
+  if (number === undefined) return [400, { error: NUMBER_ADVICE }];
   if (request.method === "PUT") return await ask(client, { id, op: "put", key, value: number });
   return await ask(client, { id, op: "add", key, amount: number });
 }

@@ -38,7 +38,7 @@ export class Replica {
       // A command's id begins with the node at which its client waits.
       reply: (id, value) => machine.send(id.split(":")[0], "answer", { id, value }),
     });
-    // A Raft that began as an election takes a log. Any other second parameter keeps its default.
+    // The election exercise gave the constructor a log. If it still requires one, it's empty.
     const log = RaftNode.length === 1 ? undefined : [];
     this.raft = new (RaftNode as RaftNodeClass)({
       ...machine.createContext("raft", (name) => this.raft.onTimer?.(name)),

@@ -7,7 +7,7 @@ import type { Section, SectionTags } from "@/server/chapter/sections.ts";
 /** Link targets other than sections. */
 export interface LinkTargets {
   readonly exercises: readonly string[];
-  /** Paths of the games, and of pages without parameters. */
+  /** Paths of the games, the tracks' ends, and pages without parameters. */
   readonly pages: readonly string[];
 }
 
