@@ -102,7 +102,7 @@ function OpenQuestion({ question, answer, onAnswer }: QuestionProps) {
   return (
     <>
       <label for={id} class="mt-4 block text-sm text-muted">
-        Your answer. Only you can see it.
+        Your answer, which instructors don't see
       </label>
       <textarea
         id={id}

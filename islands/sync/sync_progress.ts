@@ -7,7 +7,7 @@ import {
   mergeProgress,
   recordValues,
   type SyncedProgress,
-} from "@/lib/synced_progress.ts";
+} from "./synced_progress.ts";
 import { getLearnerStorage, STORED_EVENT } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { KEEPALIVE_BYTES_MAX } from "../workspace/draft_sync.ts";

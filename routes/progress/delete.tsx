@@ -110,9 +110,10 @@ function ConfirmationForm(
       <div class="prose mt-4">
         <p>
           This permanently deletes your drafts, your attempts with their verdicts and points,
-          comments and checkoffs, memberships of classes, tokens, shared links, and your account if
-          you have one. Attempts that count for a class are deleted too, and grading of unfinished
-          ones stops. Your drafts, marks and answers are also removed from this browser.
+          comments and checkoffs, your progress, memberships of classes, tokens, shared links, and
+          your account if you have one. Attempts that count for a class are deleted too, and grading
+          of unfinished ones stops. Your drafts, marks and answers are also removed from this
+          browser.
         </p>
         <h2>What stays</h2>
         <DeletionRemains {...remains} />

@@ -5,7 +5,7 @@ import {
   mergeProgress,
   PROGRESS_BYTES_MAX,
   type SyncedProgress,
-} from "@/lib/synced_progress.ts";
+} from "@/islands/sync/synced_progress.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
