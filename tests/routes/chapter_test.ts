@@ -100,7 +100,8 @@ Deno.test("a lesson links to all its tasks, and is labeled Play only if it has a
     for (const { href, section, label, track } of stops.filter(({ kind }) => kind === "section")) {
       const html = await read(href);
 
-      assert.equal(label, track && /<figure[^>]* id="figure-/.test(html) ? "Play" : "Read", href);
+      const expected = track && /<figure[^>]* id="figure-/.test(html) ? "Play" : "Read";
+      assert.equal(label, href === "/chapter/run-it-for-real" ? "Run" : expected, href);
       for (const task of stops.filter((stop) => stop.section === section && stop.href !== href)) {
         assert.ok(html.includes(` id="${anchorOfTask(task.id)}"`), `${href} lacks ${task.id}`);
       }
