@@ -130,8 +130,9 @@ function readSource(base: string | null): unknown {
 /**
  * Merges a value that an anonymous learner has stored in this browser into the value of their
  * account. Both are JSON. Combines lists, without duplicates, and merges objects field by field. If
- * both objects have a field, the account's value wins. But if that field is an object too, such as
- * the answers to all questions, its own fields are merged, and the anonymous learner's values win.
+ * both objects have a field, the account's value wins. But two lists are combined there too. And if
+ * the field is an object, such as the answers to all questions, its own fields are merged, and the
+ * anonymous learner's values win.
  */
 export function mergeValues(accountText: string, anonymousText: string): string {
   const [accountValue, anonymousValue] = [parseJson(accountText), parseJson(anonymousText)];
@@ -146,6 +147,9 @@ export function mergeValues(accountText: string, anonymousText: string): string 
   const mergedEntries = Object.entries(anonymousValue).map(([name, value]) => {
     const accountPart = accountValue[name];
     if (accountPart === undefined) return [name, value];
+    if (Array.isArray(accountPart) && Array.isArray(value)) {
+      return [name, [...new Set([...accountPart, ...value])]];
+    }
     return [
       name,
       isRecord(accountPart) && isRecord(value) ? { ...accountPart, ...value } : accountPart,

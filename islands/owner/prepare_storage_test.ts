@@ -192,3 +192,7 @@ Deno.test("mergeValues() keeps the account's own value if two values cannot be m
   assert.equal(mergeValues("7", "8"), "7");
   assert.deepEqual(merge({ asked: 50 }, { asked: 3 }), { asked: 50 });
 });
+
+Deno.test("an account that this browser knows also gets the warm-ups done while signed out", () => {
+  assert.deepEqual(merge({ doneStops: ["a"] }, { doneStops: ["a", "b"] }).doneStops, ["a", "b"]);
+});

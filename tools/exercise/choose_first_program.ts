@@ -84,7 +84,7 @@ async function offerBegunProgram(
   const question = `You have begun this exercise on the site, in ${getLanguage(language).title}.`;
   const isWanted = await ask(question, [[true, "Continue with that program"], [
     false,
-    "Start over",
+    "Start from the beginning",
   ]]);
   const carried = { source, origin: "your program from the site", isOwnWork: true };
   return isWanted ? { language, carried } : undefined;
