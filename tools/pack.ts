@@ -36,7 +36,6 @@ const PACKAGE_FILES = [
   "tools/commands.mjs",
   "tools/new/template",
   "tools/truthlab.mjs",
-  "LICENSE",
   "README.md",
   "package.json",
 ];

@@ -75,6 +75,7 @@ export function zipProject({ language: name, raft, store, mayPublish }: Project)
     "README.md": `${readme}\n${describeOwnership(mayPublish)}`,
     ".gitignore": "data/\nnode_modules/\n__pycache__/\n",
     "cluster.json": read("project/cluster.json"),
+    "host/LICENSE": read("LICENSE"),
     [`raft/raft${extension}`]: raft,
     // The last part's API includes those of the others.
     [`raft/api${extension}`]: read(locateFiles(REAL_RAFT_SLUGS.at(-1)!, language).api),
@@ -103,6 +104,6 @@ function describeOwnership(mayPublish: boolean): string {
     : "**Keep this project private.** It solves exercises for which your class doesn't allow\n" +
       "sharing right now. Ask your instructor before you show it to anyone.";
   return "## Whose code this is\n\n" +
-    "Your two programs are yours. The other files come from Truthlab, under the MIT license.\n\n" +
+    "Your two programs are yours. The other files come from Truthlab, under the\nMIT license in `host/LICENSE`.\n\n" +
     `${advice}\n`;
 }

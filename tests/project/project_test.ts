@@ -78,7 +78,7 @@ Deno.test({
   async fn() {
     await using project = await openProject(readSolutions(LANGUAGES[1]));
     const sources = new Map(
-      (await listProject(project.cwd)).filter((path) => /host\/|api\.py$/.test(path))
+      (await listProject(project.cwd)).filter((path) => /(?:host\/.*|api)\.py$/.test(path))
         .map((path) => [path.slice(project.cwd.length + 1), Deno.readTextFileSync(path)]),
     );
     const script = new Function(`return ${await readPyrightScript(".")}`)();

@@ -22,6 +22,8 @@ export const bundleSite: BuildStep = {
     "languages",
     "lib",
     "main.ts",
+    // Not imported, but a change must lead to a new copy of the built site.
+    "project",
     "routes",
     "sandbox",
     "server",

@@ -22,6 +22,7 @@ const PROGRAM_FILES = [
   "_fresh/roster",
   "_fresh/styles",
   "_fresh/workers",
+  "LICENSE",
   "debugger",
   "deno.json",
   "deno.lock",

@@ -39,7 +39,7 @@ def serve_http(address: tuple[str, int], client: Client, replica: Replica) -> No
                 self.end_headers()
                 self.wfile.write(f"{json.dumps(content)}\n".encode())
 
-        do_GET = do_PUT = do_POST = do_DELETE = serve
+        do_GET = do_PUT = do_POST = do_PATCH = do_DELETE = serve
 
     server = ThreadingHTTPServer(address, Handler)
     Thread(target=server.serve_forever, daemon=True).start()
