@@ -156,7 +156,7 @@ function closePostponedStops(stops: readonly LearnerStop[], currentId?: StopId):
   return stops.map((stop) => turn(stop) > currentTurn ? { ...stop, isClosed: true } : stop);
 }
 
-/** Returns the program that the learner worked on last, if it is open and they have done nothing since. */
+/** Returns the open program that the learner worked on last, unless they did something since. */
 function findUnfinishedWork(
   stops: readonly LearnerStop[],
   currentId?: StopId,

@@ -82,10 +82,10 @@ async function offerBegunProgram(
   const { source, language } = begun;
   if (source === await readStarter(slug, language)) return undefined;
   const question = `You have begun this exercise on the site, in ${getLanguage(language).title}.`;
-  const isWanted = await ask(question, [[true, "Continue with that program"], [
-    false,
-    "Start from the beginning",
-  ]]);
+  const isWanted = await ask(question, [
+    [true, "Continue with that program"],
+    [false, "Start from the beginning"],
+  ]);
   const carried = { source, origin: "your program from the site", isOwnWork: true };
   return isWanted ? { language, carried } : undefined;
 }
