@@ -1,6 +1,5 @@
 import { OfflineNotice } from "./offline/OfflineNotice.tsx";
 import { OwnerNotice } from "./owner/OwnerNotice.tsx";
-import { SyncNotice } from "./sync/SyncNotice.tsx";
 
 /** The notices at the foot of every page. As one island, they take one request. */
 export default function Notices({ account }: {
@@ -10,7 +9,6 @@ export default function Notices({ account }: {
   return (
     <>
       <OwnerNotice account={account} />
-      <SyncNotice />
       <OfflineNotice />
     </>
   );

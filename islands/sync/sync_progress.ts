@@ -10,13 +10,14 @@ import {
 } from "./synced_progress.ts";
 import { getLearnerStorage, STORED_EVENT } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
-import { KEEPALIVE_BYTES_MAX } from "../workspace/draft_sync.ts";
 import { readValues, writeValues } from "./progress_values.ts";
 import { SYNCED_EVENT } from "./use_sync_count.ts";
 
 /** Key of the browser's copy. Its values tell what has changed since the last synchronization. */
 const COPY_KEY = "truthlab:synced";
 const SEND_DELAY_MS = 1_000;
+/** Browsers finish 64 KB of requests after a page has closed, and a draft may need most of that. */
+const KEEPALIVE_BYTES_MAX = 4_000;
 
 /**
  * Synchronizes now, after each change, and when the learner returns to the page. Whatever a failed

@@ -32,7 +32,7 @@ export interface DraftSyncOptions {
 }
 
 /** Limit for requests with `keepalive`, which complete even if the page is closed. */
-export const KEEPALIVE_BYTES_MAX = 60_000;
+const KEEPALIVE_BYTES_MAX = 60_000;
 
 /**
  * Synchronizes a draft between the browser and the server. It never overwrites changes without

@@ -68,7 +68,7 @@ test(
     await page.locator(".cm-content").waitFor();
     await page.getByRole("tab", { name: "Result" }).click();
     await page.getByText("This is your last submission").waitFor();
-    await page.getByRole("link", { name: "Next part: Raft: crash and restart" }).click();
+    await page.locator(".pass-note").getByRole("link", { name: "Raft: crash and restart" }).click();
 
     await page.getByText("already passes stages 1 and 2").waitFor();
     await appendText(page, "// more");
