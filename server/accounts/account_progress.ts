@@ -60,9 +60,9 @@ export async function copyProgress(db: Database, fromId: string, intoId: string)
 }
 
 async function readProgress(db: Database, learnerId: string): Promise<SyncedProgress> {
-  const row = await db.selectFrom("progress").where("learner_id", "=", learnerId).select("json")
+  const row = await db.selectFrom("progress").where("learner_id", "=", learnerId).select("entries")
     .executeTakeFirst();
-  return JSON.parse(row?.json ?? "{}");
+  return JSON.parse(row?.entries ?? "{}");
 }
 
 async function writeProgress(
@@ -70,8 +70,8 @@ async function writeProgress(
   learnerId: string,
   progress: SyncedProgress,
 ): Promise<void> {
-  const json = JSON.stringify(progress);
-  await db.insertInto("progress").values({ learner_id: learnerId, json })
-    .onConflict((conflict) => conflict.column("learner_id").doUpdateSet({ json }))
+  const entries = JSON.stringify(progress);
+  await db.insertInto("progress").values({ learner_id: learnerId, entries })
+    .onConflict((conflict) => conflict.column("learner_id").doUpdateSet({ entries }))
     .execute();
 }

@@ -138,7 +138,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     exportedColumns: ["id", "kind", "slug", "promise", "content", "language", "created_at"],
   },
   task_runs: { ...ROWS_OF_LEARNER, exportedColumns: ["task", "steps", "actions", "created_at"] },
-  progress: { ...ROWS_OF_LEARNER, exportedColumns: ["json"] },
+  progress: { ...ROWS_OF_LEARNER, exportedColumns: ["entries"] },
   tokens: { ...ROWS_OF_LEARNER, exportedColumns: ["name", "created_at", "used_at"] },
   passwords: { ...ROWS_OF_LEARNER, exportedColumns: ["email", "changed_at"] },
   passkeys: { ...ROWS_OF_LEARNER, exportedColumns: ["name", "created_at", "used_at"] },

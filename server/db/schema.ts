@@ -26,8 +26,8 @@ export interface Schema extends PlatformTables {
   hints: HintTable;
   shares: ShareTable;
   task_runs: TaskRunTable;
-  /** The `SyncedProgress` of accounts. */
-  progress: { learner_id: string; json: string };
+  /** The `SyncedProgress` of accounts, as JSON. */
+  progress: { learner_id: string; entries: string };
   cohorts: CohortTable;
   cohort_exercises: CohortExerciseTable;
   section_due_times: SectionDueTimeTable;

@@ -11,6 +11,6 @@ export async function up(db: Kysely<never>): Promise<void> {
       id,
       (column) => column.notNull().primaryKey().references("learners.id").onDelete("cascade"),
     )
-    .addColumn("json", "text", (column) => column.notNull())
+    .addColumn("entries", "text", (column) => column.notNull())
     .execute();
 }
