@@ -55,7 +55,7 @@ for (const language of LANGUAGES) {
     assert.equal((await put("seats", "many")).status, 400);
     assert.equal((await put("a/b", "1")).status, 400);
     assert.equal((await put("seats", "1", { Origin: "https://example.org" })).status, 403);
-    assert.equal(await project.start("n1"), 1);
+    assert.equal(await project.start("n1")(), 1);
     assert.match(project.text(), /Is n1 running already\?/);
     assert.match((await put("seats", "1")).error, /No node answered/);
     await waitUntil("n1 warns", () => project.text().includes("n1 has applied no entry"));
@@ -65,7 +65,7 @@ for (const language of LANGUAGES) {
     const raft = solutions.raft.replace("context.random()", "context.missing()");
     await using project = await openProject({ ...solutions, raft });
 
-    assert.equal(await project.start("n2"), 1);
+    assert.equal(await project.start("n2")(), 1);
     assert.match(project.text(), /missing[^]*n2 has stopped.*Differences from the simulator/);
   });
 }

@@ -27,12 +27,18 @@ export async function openProject({ language, raft, store }) {
   await Deno.writeTextFile(`${cwd}/cluster.json`, JSON.stringify(cluster));
 
   const outputs = [];
-  const run = (command) => {
+  /** Starts a command. Returns a function that waits for its exit code. */
+  const spawn = (command) => {
     const options = { args: ["-c", command], cwd, stdout: "piped", stderr: "piped" } as const;
     const child = new Deno.Command("sh", { ...options, stdin: "null" }).spawn();
-    outputs.push(collectOutput(child));
-    return Promise.all([child.status, outputs.at(-1).ended]).then(([{ code }]) => code);
+    const output = collectOutput(child);
+    outputs.push(output);
+    return async () => {
+      await waitUntil(`"${command}" ends`, output.hasEnded);
+      return (await child.status).code;
+    };
   };
+  const run = (command) => spawn(command)();
   const text = () => outputs.map((output) => output.text()).join("");
   const killed = new Set();
   const kill = async (node = "n\\d") => {
@@ -46,8 +52,8 @@ export async function openProject({ language, raft, store }) {
     run,
     text,
     kill,
-    /** Starts all nodes, or one. Resolves with the exit code. */
-    start: (node = "") => run(`${START[language]} ${node}`),
+    /** Starts all nodes, or one. Returns a function that waits for the exit code. */
+    start: (node = "") => spawn(`${START[language]} ${node}`),
     async request(node, path, init = {}) {
       const url = `http://127.0.0.1:${cluster[node].httpPort}/${path}`;
       const response = await fetch(url, { ...init, signal: AbortSignal.timeout(PATIENCE_MS) });
@@ -82,7 +88,12 @@ export async function killAndCheck(project) {
   const history = [];
   const work = (count) => runClients(project, history, count);
   const readStatus = (node) => project.request(node, "").catch(() => ({}));
-  const cluster = project.start();
+  const waitForCluster = project.start();
+  // Two nodes could do all the work, and a third that starts late would escape the kill.
+  await waitUntil("all nodes run", () => {
+    assert.doesNotMatch(project.text(), /has stopped|in use/);
+    return NODES.every((node) => project.text().includes(`${node} is process`));
+  });
   await work(20);
   const leader = await waitUntil("a node leads", async () => {
     const statuses = await Promise.all(NODES.map(readStatus));
@@ -90,12 +101,12 @@ export async function killAndCheck(project) {
   });
   await Promise.all([work(40), project.kill(leader)]);
   const { entries } = await readStatus(NODES.find((node) => node !== leader));
-  const restarted = project.start(leader);
+  const waitForRestarted = project.start(leader);
   await waitUntil("it catches up", async () => (await readStatus(leader)).entries >= entries);
   await work(10);
   const lastWork = work(30);
   await project.kill();
-  await Promise.all([cluster, restarted]);
+  await Promise.all([waitForCluster(), waitForRestarted()]);
   project.start();
   await lastWork;
   return checkHistory(history).kind;
