@@ -81,7 +81,8 @@ export async function readLatestWork(
   learnerId: string,
 ): Promise<Map<string, { workedAt: string; workedIn: string }>> {
   const submissions = db.selectFrom("submissions").where("learner_id", "=", learnerId)
-    .select(["slug", "created_at as workedAt", "language as workedIn"]);
+    .groupBy(["slug", "language"])
+    .select(({ fn }) => ["slug", fn.max("created_at").as("workedAt"), "language as workedIn"]);
   const rows = await db.selectFrom("drafts").where("learner_id", "=", learnerId)
     .select(["slug", "updated_at as workedAt", "language as workedIn"])
     .unionAll(submissions).orderBy("workedAt").execute();

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { saveDraft } from "./drafts.ts";
@@ -6,6 +7,7 @@ import {
   computeExerciseProgress,
   formatDuration,
   listExerciseProgress,
+  readLatestWork,
 } from "./exercise_progress.ts";
 import { enqueueSubmission } from "./queue/queue.ts";
 
@@ -98,3 +100,25 @@ Deno.test("formatDuration() names the two largest units", () => {
   assert.equal(formatDuration((3 * 24 * 60 + 61) * minute), "3 days 1 hour");
   assert.equal(formatDuration((24 * 60 + 5) * minute), "1 day");
 });
+
+Deno.test("the latest work is the newest draft or submission, in any language", () =>
+  withDatabase(async (db) => {
+    const work = { learnerId: "ada", slug: "gcounter" };
+    for (const created_at of ["2026-01-01", "2026-03-01"]) {
+      const id = await storeGraded(db, work);
+      await db.updateTable("submissions").set({ created_at }).where("id", "=", id).execute();
+    }
+    const draft = {
+      learner_id: "ada",
+      slug: "gcounter",
+      language: "python",
+      source: "",
+      version: 1,
+    };
+    await db.insertInto("drafts").values({ ...draft, updated_at: "2026-02-01" }).execute();
+    const readWork = async () => (await readLatestWork(db, "ada")).get("gcounter");
+
+    assert.deepEqual(await readWork(), { workedAt: "2026-03-01", workedIn: "typescript" });
+    await db.updateTable("drafts").set({ updated_at: "2026-04-01" }).execute();
+    assert.deepEqual(await readWork(), { workedAt: "2026-04-01", workedIn: "python" });
+  }));
