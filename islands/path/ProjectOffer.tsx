@@ -30,8 +30,8 @@ export function ProjectOffer({ project, finale }: { project: ProjectState; final
       <p class="mt-2 max-w-[64ch] text-muted">
         {project.state === "ready" && (
           <>
-            You get the {link(`/submissions/${project.raft.id}`, "Raft")} and the{" "}
-            {link(`/submissions/${project.store.id}`, "store")} that you passed last in{" "}
+            You get your latest passing {link(`/submissions/${project.raft.id}`, "Raft")} and{" "}
+            {link(`/submissions/${project.store.id}`, "store")} in{" "}
             {getLanguage(project.raft.language).title}. The README says how to start them.
           </>
         )}
@@ -44,8 +44,8 @@ export function ProjectOffer({ project, finale }: { project: ProjectState; final
         )}
         {project.state === "mixed languages" && (
           <>
-            The download needs both in one language, and your Raft and your store are in different
-            ones. You can still {link(finale.href, "run them together with our command")}.
+            Your Raft and your store are in different languages, and the download needs them in the
+            same one. You can still {link(finale.href, "run them together with our command")}.
           </>
         )}
       </p>

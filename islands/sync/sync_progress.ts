@@ -42,7 +42,7 @@ export function syncProgress(onTooLarge: (isTooLarge: boolean) => void): void {
     // After a sign-out, the learner's data may have been deleted from the browser.
     if (getPageOwner().ownership !== "own") return;
     const news = findNews(mergeIntoBrowser(account), account);
-    clearTimeout(timer); // The news include all that has been stored so far.
+    clearTimeout(timer); // This request covers everything stored so far.
     if (Object.keys(news).length > 0) await exchange(news);
   };
   addEventListener(STORED_EVENT, () => {

@@ -122,7 +122,8 @@ function Finale({ store }: { store: LearnerStop }) {
           </>
         )}
         With Node 20 or later, this command starts your Raft and your store as three processes on
-        your machine. Then press <kbd>k</kbd> to kill the leader. You can also{" "}
+        your machine. Then press <kbd>k</kbd>{" "}
+        to kill the leader. If they're in the same language, you can also{" "}
         <a href="/progress/tracks/raft#project" class="underline underline-offset-4">
           take both home as a project
         </a>.

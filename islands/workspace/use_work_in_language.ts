@@ -35,7 +35,7 @@ export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
   const [choice, chooseLanguage] = useLanguage();
   const language = findUsedLanguage(choice, exercise.languages);
   useEffect(() => {
-    // A browser in which nobody has chosen a language opens the program that the learner has begun.
+    // On a new device, default to the language that the learner last used for this exercise.
     const { workedIn } = exercise;
     if (!hasChosenLanguage() && isLanguageName(workedIn) && workedIn !== DEFAULT_LANGUAGE.name) {
       chooseLanguage(workedIn);

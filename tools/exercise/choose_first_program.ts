@@ -81,7 +81,9 @@ async function offerBegunProgram(
   if (begun === undefined) return undefined;
   const { source, language } = begun;
   if (source === await readStarter(slug, language)) return undefined;
-  const question = `You have begun this exercise on the site, in ${getLanguage(language).title}.`;
+  const question = `You've already started this exercise on the site, in ${
+    getLanguage(language).title
+  }.`;
   const isWanted = await ask(question, [
     [true, "Continue with that program"],
     [false, "Start from the beginning"],

@@ -38,7 +38,9 @@ export function listWaysOn(
     addCommand("Or run it on ours", "real --raft ours");
   }
   if (slug === STORE_SLUG || REAL_RAFT_SLUGS.includes(slug)) {
-    ways.push(`Once both have passed, take them home:\n  ${siteUrl}/progress/tracks/raft#project`);
+    ways.push(
+      `Once both have passed in the same language, take them home:\n  ${siteUrl}/progress/tracks/raft#project`,
+    );
   }
   return ways;
 }

@@ -61,7 +61,7 @@ The first command writes an exercise to a folder, and runs its public checks whe
 program. The second one submits your program, and waits for the verdict. SLUG is the exercise, such
 as vector-clock. Both also work inside the exercise's folder, and keep the files that you changed.
 An exercise that continues another one begins with a copy of your program for that one. Once you
-are signed in, the command also offers a program that you have begun on the site.
+are signed in, the command also offers a program that you started on the site.
 The first submission signs you in through your browser. logout signs you out, and revokes the token.
 real runs your store from raft-kv as three processes on this machine: see real --help.
 A result takes at most 60 lines. --unfold prints every failure, with all steps and data.
