@@ -1,6 +1,7 @@
 import type { CheckResult } from "@/engine/types.ts";
 import type { Limit } from "@/engine/world/guest.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
+import { measureCpuMs } from "./measure_cpu.ts";
 import {
   type ChildLaunch,
   createChildCommand,
@@ -39,9 +40,14 @@ export interface JobSignals {
   readonly abandon: AbortSignal;
 }
 
+/** Returns the CPU time of a child process so far. Undefined if this machine cannot measure it. */
+export type CpuMeter = () => Promise<number | undefined>;
+
 /** The means to follow and control a child process's job. */
 export interface ChildHooks {
   readonly signals?: JobSignals;
+  /** Called before the child process gets its job. */
+  readonly onChild?: (meter: CpuMeter) => void;
   /** Called when the child process has read its job. */
   readonly onAccepted?: () => void;
   /** Called when a check has failed, and the verdict is not coming soon. */
@@ -69,6 +75,9 @@ export class ChildProcess {
   readonly #stderrText: Promise<string>;
   #alarm: ReturnType<typeof setTimeout> | undefined;
   #hasAcceptedJob = false;
+  #hasEnded = false;
+  /** The highest CPU time that was reported or measured. */
+  #cpuMs = 0;
   #wallMs: number;
   #priorityChange: Promise<unknown> | undefined;
   /**
@@ -105,6 +114,7 @@ export class ChildProcess {
     const signals: AbortSignal[] = Object.values(hooks.signals ?? {});
     const obey = () => this.#obeySignals(hooks.signals);
     for (const signal of signals) signal.addEventListener("abort", obey);
+    hooks.onChild?.(() => this.#measureCpuMs());
     try {
       await this.#sendJob(job);
       const outcome = await this.#readResults(job, hooks);
@@ -117,11 +127,17 @@ export class ChildProcess {
     } finally {
       for (const signal of signals) signal.removeEventListener("abort", obey);
       clearTimeout(this.#alarm);
+      this.#hasEnded = true;
       this.kill();
       await this.#process.status;
       await this.#stderrText;
       await this.#priorityChange;
     }
+  }
+
+  async #measureCpuMs(): Promise<number | undefined> {
+    const measuredMs = this.#hasEnded ? 0 : await measureCpuMs(this.#process.pid, this.#osSandbox);
+    return measuredMs === undefined ? undefined : this.#cpuMs = Math.max(this.#cpuMs, measuredMs);
   }
 
   /** A process obeys once it has accepted its job. Before that, it may not have its own session. */
@@ -229,6 +245,7 @@ export class ChildProcess {
       if (!(error instanceof ShapeError)) throw error;
       return { nonce: job.nonce, kind: "our fault", reason: `An answer's ${error.message}` };
     }
+    if (message && "cpuMs" in message) this.#cpuMs = Math.max(this.#cpuMs, message.cpuMs ?? 0);
     if (message?.kind === "check") onCheck?.(message.check, message.cpuMs ?? 0);
     else if (message?.kind === "slow") onSlow?.();
     else if (message?.kind !== "accepted") return message;

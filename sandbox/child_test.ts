@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { MEMORY_BYTES_MAX } from "@/languages/python/runtime/machine.ts";
 import { listDescendants } from "@/tests/support/list_processes.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
-import { ChildProcess, type JobOutcome, type JobSignals } from "./child.ts";
+import { type ChildHooks, ChildProcess, type CpuMeter, type JobOutcome } from "./child.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
 import {
   createChildCommand,
@@ -31,7 +31,7 @@ async function run(
   script: string,
   osSandbox: OsSandbox,
   customLimits: Partial<ProcessLimits> = {},
-  signals?: JobSignals,
+  hooks: ChildHooks = {},
 ): Promise<JobOutcome> {
   const bundle = await Deno.makeTempFile({ suffix: ".js" });
   await Deno.writeTextFile(bundle, ACCEPT_JOB_SCRIPT + script);
@@ -43,7 +43,7 @@ async function run(
       limits: { ...limits, ...customLimits },
     };
     const job = { nonce: "n", slug: "x", source: "", seed: 1 };
-    return await new ChildProcess(options).run(job, { signals });
+    return await new ChildProcess(options).run(job, hooks);
   } finally {
     await Deno.remove(bundle);
   }
@@ -499,10 +499,10 @@ Deno.test({
     for (const osSandbox of [localSandbox, { ...noSandbox, hasCpuLimit: true }]) {
       const abandon = new AbortController();
       const signals = { lowerPriority: AbortSignal.abort(), abandon: abandon.signal };
-      const late = await run(forever, osSandbox, { wallMs: 10 }, signals);
+      const late = await run(forever, osSandbox, { wallMs: 10 }, { signals });
       assert.match((late as { reason: string }).reason, /^No result after 0.24 seconds/);
 
-      const outcome = run(forever, osSandbox, { heapMb: 77 }, signals);
+      const outcome = run(forever, osSandbox, { heapMb: 77 }, { signals });
       await waitUntil("all its processes have the lowest priority", async () => {
         const own = (await listDescendants(Deno.pid)).filter(({ command }) =>
           command.includes("heap-size=77")
@@ -510,6 +510,27 @@ Deno.test({
         return own.length > 0 && own.every(({ niceness }) => niceness === 19);
       }).finally(() => abandon.abort());
       assert.equal((await outcome).kind, "abandoned");
+    }
+  },
+});
+
+Deno.test({
+  name: "the CPU time of a silent child process is measured, without that of others",
+  ignore: !localSandbox.hasLimits,
+  async fn() {
+    for (const osSandbox of [localSandbox, { ...noSandbox, hasCpuLimit: true }]) {
+      const abandon = new AbortController();
+      const signals = { lowerPriority: new AbortController().signal, abandon: abandon.signal };
+      const meters: CpuMeter[] = [];
+      const outcomes = ["setInterval(() => {}, 1_000);", "for (;;);"].map((script, index) =>
+        run(script, osSandbox, { cpuSeconds: 60 }, { signals, onChild: (m) => meters[index] = m })
+      );
+      await waitUntil("the busy one has used 2 s", async () => (await meters[1]?.())! >= 2_000)
+        .finally(() => meters[0]().finally(() => abandon.abort()));
+      await Promise.all(outcomes);
+
+      const [idleMs, busyMs] = await Promise.all(meters.map((measure) => measure()));
+      assert.ok(idleMs! < 1_500 && busyMs! >= 2_000, `${idleMs} and ${busyMs} ms`);
     }
   },
 });

@@ -19,6 +19,7 @@ import {
 import { type Arrival, chooseSubmissionId, stampArrival } from "./arrival.ts";
 import { ROOT } from "@/lib/root.ts";
 import { StartError } from "@/lib/start_error.ts";
+import { GRADING_NICENESS } from "@/sandbox/wrap_command.ts";
 import { startRegradeApplier } from "./regrades/apply_regrades.ts";
 import { assertLanguageAllowed, assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
 import { type Draft, readDraft, writeDraft } from "./drafts.ts";
@@ -252,7 +253,7 @@ function toGraderOptions(
     root,
     warmCount: workerCount,
     workerCount,
-    niceness: CHILD_NICENESS,
+    niceness: GRADING_NICENESS,
     requiresOsSandbox,
     cacheDir: `${dataDir}/cache`,
     log,
@@ -283,7 +284,7 @@ function openReplays(
     root,
     log,
     run: grader.replay,
-    makeQuestions: openQuestionMaker({ root, niceness: CHILD_NICENESS, requiresOsSandbox }),
+    makeQuestions: openQuestionMaker({ root, niceness: GRADING_NICENESS, requiresOsSandbox }),
     countReplay: (learnerId) => ignoreFullDisk(() => limits.countAction("plays", learnerId)),
   });
 }
@@ -324,9 +325,6 @@ function listLanguages(grader: Grader, slug: string): LanguageName[] {
     grader.hashesOf(name).graders.has(slug)
   );
 }
-
-/** Niceness of child processes: page requests have priority over grading. */
-const CHILD_NICENESS = 10;
 
 /**
  * Returns the default number of workers: one per core, but at least two, since a single submission

@@ -1,6 +1,6 @@
 /**
- * Runs first in each site and grader that a test starts. Their child processes would get between a
- * tenth and a seventieth of a busy core, so the test would depend on an idle machine. Here they have
+ * Runs first in each site and grader that a test starts. Their child processes would get as little
+ * as a seventieth of a busy core, so the test would depend on an idle machine. Here they have
  * the niceness 0, or 1 in place of the lowest priority.
  */
 

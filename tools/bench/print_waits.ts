@@ -5,6 +5,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
+import { GRADING_NICENESS as niceness } from "@/sandbox/wrap_command.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
@@ -28,7 +29,7 @@ const { slug, stuck, ordinary, gapMs, cpuSeconds, slowAfterMs }: WaitScenario = 
 Object.assign(DEFAULT_LIMITS, { cpuSeconds });
 const dataDir = await Deno.makeTempDir();
 const db = await openDatabase(dataDir);
-const grader = await openGrader({ root: Deno.cwd(), slugs: [slug], warmCount: 2, niceness: 10 });
+const grader = await openGrader({ root: Deno.cwd(), slugs: [slug], warmCount: 2, niceness });
 const listeners = new Map<unknown, () => void>();
 const hub = new SubmissionProgressHub({ db, log });
 const workers = startGradingWorkers({ db, grader, hub, log, workerCount: 2, slowAfterMs });

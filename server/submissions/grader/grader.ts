@@ -9,7 +9,7 @@ import { sha256 } from "@/lib/hash_files.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import type { ChildCounts } from "@/sandbox/child_pool.ts";
-import type { JobOutcome, JobSignals } from "@/sandbox/child.ts";
+import type { ChildHooks, JobOutcome } from "@/sandbox/child.ts";
 import { describeMissingSandbox, describeOsSandbox } from "@/sandbox/describe_os_sandbox.ts";
 import { detectOsSandbox, requireOsSandbox } from "@/sandbox/os_sandbox.ts";
 import type { ChildJob, ChildReplay } from "@/sandbox/protocol.ts";
@@ -72,7 +72,8 @@ export interface GradingProgress {
   readonly failed?: { readonly name: string; readonly promise: string };
 }
 
-export interface GradeOptions {
+/** The hooks apply to all child processes of the grading. */
+export interface GradeOptions extends Pick<ChildHooks, "signals" | "onChild"> {
   /** Default: TypeScript. */
   readonly language?: LanguageName;
   readonly seed?: number;
@@ -97,8 +98,6 @@ export interface GradeOptions {
    * by then. A slower language gets more.
    */
   readonly firstLookMs?: number;
-  /** Apply to all child processes of the grading. */
-  readonly signals?: JobSignals;
 }
 
 type SeededReplay = ChildReplay & Pick<GradeOptions, "seed">;
@@ -263,12 +262,12 @@ async function gradeProgram(
   options: GradeOptions,
 ): Promise<SubmissionVerdict> {
   const { seed = HIDDEN_SUITE_SEED, only, judgesAllChecks } = options;
-  const { onProgress, onCpu, onFirstFailure, firstLookMs, signals } = options;
+  const { onProgress, onCpu, onFirstFailure, firstLookMs, signals, onChild } = options;
   const startMs = performance.now();
   const header = await createHeader({ slug, source, language });
   const selectedSummary = selectChecks(await summaryOf(slug), only);
   const verifiedOutcome = await gradeAndVerify({
-    run: (job, hooks) => language.run("verdict", job, { ...hooks, signals }),
+    run: (job, hooks) => language.run("verdict", job, { ...hooks, signals, onChild }),
     job: { slug, source, seed, only, judgesAllChecks },
     firstLookMs: firstLookMs && firstLookMs * getLanguage(language.name).cpuFactor,
     summary: selectedSummary,

@@ -1,6 +1,5 @@
 /** Takes one leased job to its verdict, or back to its queue. */
 import { type Attributes, type Span, SpanStatusCode, trace } from "@opentelemetry/api";
-import type { JobSignals } from "@/sandbox/child.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type GradeOptions, type Grader, GradingAbortedError } from "../grader/grader.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
@@ -33,7 +32,9 @@ export interface JobServices {
   readonly log: (line: Record<string, unknown>) => void;
 }
 
-export type Grading = (signals: JobSignals) => Promise<SubmissionVerdict>;
+export type Grading = (
+  hooks: Pick<GradeOptions, "signals" | "onChild">,
+) => Promise<SubmissionVerdict>;
 
 /** The worker that has leased a job. */
 export interface JobOwner {
@@ -67,7 +68,7 @@ export async function gradeJob(
         onCpu: (times) => cpuMs = times,
         ...await planFirstFailure(services, job),
       };
-      const grading: Grading = (signals) => grader.grade(slug, source, { ...options, signals });
+      const grading: Grading = (hooks) => grader.grade(slug, source, { ...options, ...hooks });
       const verdict = await owner.supervise(job, grading);
       span.setAttributes(createSpanAttributes(verdict));
       const finding = job.countsDeepCheck && verdict.verdict === "passed"

@@ -1,12 +1,13 @@
 /**
  * Decides which programs are graded when. There are two lanes with equally many workers, which
- * bounds memory. Each job starts in the fast lane. If it runs long, it is marked as slow, and its
- * worker trades places with an idle one of the slow lane, where it goes on at the lowest priority.
+ * bounds memory. Each job starts in the fast lane. If it uses much CPU time, it is marked as slow, and
+ * its worker trades places with an idle one of the slow lane, where it goes on at the lowest priority.
  * If that lane is full and others wait, the job returns to the queue, to start over in the slow lane.
  * Nothing interrupts a job there, so each gets its verdict.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { getLanguage } from "@/languages/languages.ts";
+import type { CpuMeter } from "@/sandbox/child.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 import { gradeJob, type Grading, type JobOwner, type JobServices } from "./grade_job.ts";
 import { LEASE_MS, markSlow } from "./leases.ts";
@@ -16,7 +17,7 @@ import { VerdictStore } from "./verdict_store.ts";
 
 /** Polling interval of an idle worker, for slow jobs and those whose lease has expired. */
 const POLL_MS = 1_000;
-/** Time after which a grading is slow. Half of it would catch most correct Rafts in Python. */
+/** CPU time after which a grading is slow. Half of it would catch most correct Rafts in Python. */
 export const SLOW_AFTER_MS = 30_000;
 /** Number of times within that period that a worker checks whether its job should give way. */
 const CHECKS_UNTIL_SLOW = 30;
@@ -80,6 +81,10 @@ interface Place {
 interface RunningJob {
   readonly job: WorkerJob;
   readonly startMs: number;
+  /** One for each of its child processes. */
+  readonly meters: CpuMeter[];
+  /** Its CPU time at the last measurement. */
+  cpuMs: number;
   readonly lowerPriority: AbortController;
   readonly abandon: AbortController;
   isMarkedSlow: boolean;
@@ -93,6 +98,8 @@ class Worker implements JobOwner {
   #state: "idle" | "claiming" | "grading" | "overdue" = "idle";
   /** The submission for which it has dropped a job. */
   #nextJob: WorkerJob | undefined;
+  /** True if no other worker has graded since this one began its job. */
+  #isAlone = false;
   #hasWork = false;
   #endWait: () => void = () => {};
   /** The last error, to log a repeated one only once. */
@@ -157,10 +164,16 @@ class Worker implements JobOwner {
     const ended = new AbortController();
     const isMarkedSlow = this.lane === "slow";
     if (isMarkedSlow) lowerPriority.abort();
-    const running = { job, startMs: performance.now(), lowerPriority, abandon, isMarkedSlow };
+    const others = this.#team.workers.filter((other) => other !== this);
+    this.#isAlone = !others.some((other) => ["grading", "overdue"].includes(other.#state));
+    for (const other of others) other.#isAlone = false;
+    const meters: CpuMeter[] = [];
+    const startMs = performance.now();
+    const running = { job, startMs, meters, cpuMs: 0, lowerPriority, abandon, isMarkedSlow };
     const watching = this.#watch(running, ended.signal);
     try {
-      return await grading({ lowerPriority: lowerPriority.signal, abandon: abandon.signal });
+      const signals = { lowerPriority: lowerPriority.signal, abandon: abandon.signal };
+      return await grading({ signals, onChild: (meter) => meters.push(meter) });
     } finally {
       ended.abort();
       await watching;
@@ -205,9 +218,8 @@ class Worker implements JobOwner {
 
   async #giveWayIfDue(running: RunningJob): Promise<void> {
     const { db, hub, log, slowAfterMs } = this.#team;
-    const { job, startMs, lowerPriority, abandon } = running;
-    const elapsedMs = performance.now() - startMs;
-    if (elapsedMs >= slowAfterMs && !running.isMarkedSlow) {
+    const { job, lowerPriority, abandon } = running;
+    if (!running.isMarkedSlow && await hasUsedCpu(running, slowAfterMs)) {
       await markSlow(db, job.queue.table, job.id);
       running.isMarkedSlow = true;
       hub.reportChange();
@@ -216,9 +228,11 @@ class Worker implements JobOwner {
     if (this.lane === "fast" && (running.isMarkedSlow || await this.#holdsUpAuthor(job))) {
       this.#moveToSlowLane(job);
     }
-    if (!running.isMarkedSlow) return;
+    // At the lowest priority, a lone job would only give way to the machine's other programs.
+    if (!running.isMarkedSlow || this.lane === "slow" && this.#isAlone) return;
     if (this.lane === "slow") return lowerPriority.abort();
-    if (elapsedMs < this.#computeOverdueMs(job)) return;
+    // Dropping a job wastes its work, so a program must not get this far just for its language.
+    if (!await hasUsedCpu(running, slowAfterMs * getLanguage(job.language).cpuFactor)) return;
     this.#state = "overdue";
     const mayBeFree = (other: Worker) =>
       other.#state === "claiming" || other.#state === "idle" && other.lane === "fast";
@@ -245,16 +259,6 @@ class Worker implements JobOwner {
     other.wake();
   }
 
-  /**
-   * Returns the time after which a job may be dropped. That wastes its work, so an ordinary program
-   * must not get this far, even in a slow language or with fewer cores than workers.
-   */
-  #computeOverdueMs({ language }: WorkerJob): number {
-    const { slowAfterMs, workerCount } = this.#team;
-    const workersPerCore = Math.max(1, workerCount / navigator.hardwareConcurrency);
-    return slowAfterMs * getLanguage(language).cpuFactor * workersPerCore;
-  }
-
   #listOthers(lane: Lane): Worker[] {
     return this.#team.workers.filter((other) => other !== this && other.lane === lane);
   }
@@ -266,4 +270,15 @@ class Worker implements JobOwner {
     }
     this.#lastError = error;
   }
+}
+
+/** Returns whether a job has used some CPU time. Where that is unknown, elapsed time counts. */
+async function hasUsedCpu(running: RunningJob, limitMs: number): Promise<boolean> {
+  const elapsedMs = performance.now() - running.startMs;
+  // Measuring starts a process, which most jobs never need.
+  if (elapsedMs >= limitMs && running.cpuMs < limitMs) {
+    const timesMs = await Promise.all(running.meters.map((measure) => measure()));
+    running.cpuMs = timesMs.reduce((sum: number, ms) => sum + (ms ?? elapsedMs), 0);
+  }
+  return running.cpuMs >= limitMs;
 }

@@ -22,7 +22,10 @@ interface WorkerTest {
   readonly db: Database;
   submit(id: string, learnerId?: string): Promise<void>;
   start(grade: Grader["grade"], count?: number, checkSlice?: Grader["checkSlice"]): GradingWorkers;
-  /** Grades at once, except for programs named "slow…", which stay in `held` until they end. */
+  /**
+   * Grades at once, except for programs named "slow…", which stay in `held` until they end. Those
+   * named "slow stalled…" get no CPU time.
+   */
   readonly holdSlow: Grader["grade"];
   readonly held: Map<string, { finish(): void; end(): void; isLow(): boolean }>;
   /** Resolves with the first log line about an event, or the given number of them. */
@@ -42,8 +45,12 @@ async function withWorkers(
     waitUntil(`${event} is logged`, () => lines.filter((line) => line.event === event)[count - 1]);
   const log = (line: Line) => void lines.push(line);
   const held: WorkerTest["held"] = new Map();
-  const holdSlow: Grader["grade"] = async (slug, source, { signals } = {}) => {
+  const holdSlow: Grader["grade"] = async (slug, source, { signals, onChild } = {}) => {
     if (!source.startsWith("slow")) return verdictOf(slug, "passed");
+    onChild!(() => {
+      log({ event: "measured" });
+      return Promise.resolve(source.includes("stalled") ? slowAfterMs / 2 : NEVER_MS);
+    });
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const end = () => reject(new GradingAbortedError("abandoned", ""));
     signals!.abandon.onabort = end;
@@ -375,6 +382,34 @@ Deno.test("a slow program goes on at a low priority, and the next is set aside o
     assert.deepEqual(listPriorities(context), ["slow2 low"]);
     held.get("slow2")!.finish();
     await logged("graded", 3);
+  }, SOON_MS));
+
+Deno.test("a program that gets no CPU time is not slow, however long it takes", () =>
+  withWorkers(async (context) => {
+    const { db, submit, start, logged, holdSlow } = context;
+    await submit("slow stalled");
+    await submit("t1", "bob");
+    start(holdSlow);
+
+    await logged("measured", 5);
+
+    assert.deepEqual(await listUngradedSubmissions(db), [
+      { id: "slow stalled", state: "running" },
+      { id: "t1", state: "queued" },
+    ]);
+  }, SOON_MS));
+
+Deno.test("a slow program keeps its priority until another is graded", () =>
+  withWorkers(async (context) => {
+    const { submit, start, logged, held, holdSlow } = context;
+    await submit("slow1");
+    start(holdSlow);
+    await logged("slow");
+    assert.deepEqual(listPriorities(context), ["slow1 normal"]);
+
+    await submit("t1", "bob");
+
+    await waitUntil("it gives way", () => held.get("slow1")!.isLow());
   }, SOON_MS));
 
 Deno.test("many slow programs take bounded room, and hold up nobody after a restart", () =>
