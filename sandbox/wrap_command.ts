@@ -79,11 +79,10 @@ export const THREADS_MAX = 128;
 /** Sets that limit inside the sandbox. Set outside, it would count all processes of the user. */
 const INNER_PRLIMIT = "/usr/bin/prlimit";
 
-/**
- * Pages go before gradings, but a grading still gets 39% of a core that another program keeps busy.
- * At a niceness of 10, it would get 10%.
- */
-export const GRADING_NICENESS = 2;
+/** Pages go before gradings, but a grading still gets 44% of a core that another program keeps busy. */
+export const GRADING_NICENESS = 1;
+/** In a rush, gradings fill every core, and pages need a greater lead. A grading then gets 10%. */
+export const RUSH_NICENESS = 10;
 export const LOWEST_NICENESS = 19;
 
 /** The file descriptor from which bubblewrap reads the filter. */

@@ -15,7 +15,7 @@ export class BackgroundRuns {
   }
 
   /** Slow gradings do not count, or else they would hold up everybody's hints. */
-  get #areAllGrading(): boolean {
+  get areAllGrading(): boolean {
     const urgent = [...this.#gradings].filter(({ lowerPriority }) => !lowerPriority?.aborted);
     return urgent.length >= this.#workerCount;
   }
@@ -28,7 +28,7 @@ export class BackgroundRuns {
     const grading = { lowerPriority };
     this.#gradings.add(grading);
     // A low priority frees no memory.
-    if (this.#areAllGrading) this.#abandonJobs();
+    if (this.areAllGrading) this.#abandonJobs();
     const verdict = await grade().finally(() => this.#gradings.delete(grading));
     // Its learner waits for the mistake's name next, and a slice can take over a minute.
     if (verdict.verdict === "failed" && this.#sliceCount > 0) this.#abandonJobs();
@@ -38,7 +38,7 @@ export class BackgroundRuns {
   /** Returns a function that runs jobs unless all workers grade. */
   createRun(language: LanguageGrader): GradingJob["run"] {
     return async (job, hooks) =>
-      this.#areAllGrading ? { kind: "abandoned" } : await language.run("background", job, hooks);
+      this.areAllGrading ? { kind: "abandoned" } : await language.run("background", job, hooks);
   }
 
   /** Like `createRun`, for the deep check, whose jobs also give way to naming. */

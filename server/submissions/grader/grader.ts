@@ -54,7 +54,7 @@ export interface GraderOptions {
   readonly warmCount?: number;
   /** Number of programs that are graded at once. Background work gives way to the last one. */
   readonly workerCount?: number;
-  /** Niceness of the child processes, from 0 to 19. */
+  /** Niceness of the child processes, from 0 to 19. Unless it is 0, it rises while all workers grade. */
   readonly niceness?: number;
   /** Niceness of those that name mistakes or run the deep check. Default: 19. */
   readonly backgroundNiceness?: number;
@@ -208,7 +208,9 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
     hashesOf: (language) => find(language).hashes,
     grade(slug, source, options = {}) {
       const language = find(options.language);
-      const grade = () => gradeProgram({ slug, source, language, summaryOf, log }, options);
+      const run: GradingJob["run"] = (job, hooks) =>
+        language.run(workerCount > 1 && background.areAllGrading ? "rush" : "verdict", job, hooks);
+      const grade = () => gradeProgram({ slug, source, language, summaryOf, log }, run, options);
       return background.makeWayFor(grade, options.signals?.lowerPriority);
     },
     checkSlice(slug, source, options) {
@@ -259,6 +261,7 @@ interface GradingContext extends GradedProgram {
 
 async function gradeProgram(
   { slug, source, language, summaryOf, log }: GradingContext,
+  run: GradingJob["run"],
   options: GradeOptions,
 ): Promise<SubmissionVerdict> {
   const { seed = HIDDEN_SUITE_SEED, only, judgesAllChecks } = options;
@@ -267,7 +270,7 @@ async function gradeProgram(
   const header = await createHeader({ slug, source, language });
   const selectedSummary = selectChecks(await summaryOf(slug), only);
   const verifiedOutcome = await gradeAndVerify({
-    run: (job, hooks) => language.run("verdict", job, { ...hooks, signals, onChild }),
+    run: (job, hooks) => run(job, { ...hooks, signals, onChild }),
     job: { slug, source, seed, only, judgesAllChecks },
     firstLookMs: firstLookMs && firstLookMs * getLanguage(language.name).cpuFactor,
     summary: selectedSummary,

@@ -5,14 +5,14 @@ import type { ChildHooks, ChildOptions, JobOutcome } from "@/sandbox/child.ts";
 import { ChildPool } from "@/sandbox/child_pool.ts";
 import { DEFAULT_LIMITS, type ProcessLimits, SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
 import type { ChildJob } from "@/sandbox/protocol.ts";
-import { LOWEST_NICENESS } from "@/sandbox/wrap_command.ts";
+import { LOWEST_NICENESS, RUSH_NICENESS } from "@/sandbox/wrap_command.ts";
 import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders.ts";
 
 /**
- * "replay" has less CPU time than "verdict". "background" has a verdict's limits and the lowest
- * priority, and takes none of the processes that were started in advance.
+ * "replay" has less CPU time than "verdict". "rush" and "background" have a verdict's limits with a
+ * lower and the lowest priority, and take none of the processes that were started in advance.
  */
-type PoolName = "verdict" | "replay" | "background";
+type PoolName = "verdict" | "rush" | "replay" | "background";
 
 /** The part of a grader that differs by language: limits, image, API files and hashes. */
 export interface LanguageGrader {
@@ -57,6 +57,7 @@ export async function openLanguageGrader(
   };
   const pools = {
     verdict: openPool(DEFAULT_LIMITS, warmCount),
+    rush: openPool(DEFAULT_LIMITS, 0, child.niceness && RUSH_NICENESS),
     replay: openPool(SHORT_CPU_LIMITS, Math.min(1, warmCount)),
     background: openPool(DEFAULT_LIMITS, 0, backgroundNiceness),
   };
