@@ -28,6 +28,7 @@ export interface ClusterRunOptions {
 
 /** The effects of one call of a handler, and the node's state after it. */
 export interface HandlerCall {
+  readonly node: NodeId;
   readonly effects: readonly Effect[];
   /** State of the node, as far as the lab shows it. */
   readonly state: ShownRaftState;
@@ -130,7 +131,8 @@ class CallRecorder implements Monitor {
       effects: call.effects.flatMap(toTraceEffects),
       state: this.#results[place].state,
     })));
-    return this.#calls.map(({ effects, threw }, place) => ({
+    return this.#calls.map(({ node, effects, threw }, place) => ({
+      node,
       effects,
       state: { ...elections[place], ...logs[place] },
       ...threw !== undefined && { threw },

@@ -58,7 +58,9 @@ Deno.test("each task that was added later has its date", () => {
 Deno.test("recordDailyRun() refuses runs that are invalid or too long", () => {
   const [task] = tasks;
 
-  assert.ok(recordDailyRun(task, { actions: task.run, untilMs: 2_000 })!.length > 10);
+  const calls = recordDailyRun(task, { actions: task.run, untilMs: 2_000 })!;
+  assert.ok(calls.length > 10);
+  assert.deepEqual(calls.slice(0, 3).map(({ node }) => node), ["n1", "n2", "n3"]);
   for (const untilMs of [-1, 0.5, NaN, 1e9]) {
     assert.equal(recordDailyRun(task, { actions: "", untilMs }), undefined);
   }
