@@ -43,7 +43,8 @@ async function submit(site: TestSite, source: string): Promise<Response> {
 
 /** Runs a command with the real file system, changed by the given options. */
 function sandboxWith(...options: string[]): CommandWrapper {
-  return ["bwrap", "--die-with-parent", "--dev-bind", "/", "/", ...options];
+  // For root, bubblewrap would otherwise need CAP_SYS_ADMIN, which a container lacks.
+  return ["bwrap", "--unshare-user", "--die-with-parent", "--dev-bind", "/", "/", ...options];
 }
 
 Deno.test("a port in use is reported in one line", () =>
