@@ -2,6 +2,10 @@ import type { App } from "fresh";
 import type { State } from "@/server/site/state.ts";
 import { createApp } from "@/server/site/app.ts";
 import { listSections } from "@/server/chapter/sections.ts";
+import {
+  describeMissingExercises,
+  listMissingExercises,
+} from "@/server/classes/missing_exercises.ts";
 import { ROOT } from "@/lib/root.ts";
 import { holdBuild } from "@/server/site/hold_build.ts";
 import { WARM_UP_REQUEST } from "@/server/site/log_requests.ts";
@@ -37,8 +41,14 @@ export async function start(): Promise<void> {
       platforms && startScoreSender({ ...services, platforms }),
       mail && startMailSender(services, mail),
     ];
-    await serve(handler, { ...settings, grading: services.grading });
+    const { db, grading } = services;
+    const slugs = (await grading.exercises()).map(({ slug }) => slug);
+    const missing = await listMissingExercises(db, slugs, "all");
+    const warnings = settings.warnings.concat(
+      missing.length > 0 ? describeMissingExercises(missing) : [],
+    );
+    await serve(handler, { ...settings, warnings, grading });
     await Promise.all(senders.map((sender) => sender?.close()));
-    await services.db.destroy();
+    await db.destroy();
   });
 }

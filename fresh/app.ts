@@ -10,7 +10,6 @@ import type { Method, Middleware } from "./types.ts";
 export type ListenOptions = Partial<Deno.ServeTcpOptions>;
 
 export interface FreshConfig {
-  readonly basePath?: string;
   readonly mode?: "development" | "production";
 }
 
@@ -40,11 +39,7 @@ export class App<State> {
   readonly #registrations: RouteRegistration<State>[] = [];
 
   constructor(config: FreshConfig = {}) {
-    this.config = {
-      root: ROOT,
-      basePath: config.basePath ?? "",
-      mode: config.mode ?? "production",
-    };
+    this.config = { root: ROOT, mode: config.mode ?? "production" };
   }
 
   /** Adds middlewares for all requests. */

@@ -14,7 +14,6 @@ export const NONCE_KEY = Symbol("nonce");
 
 export interface ResolvedFreshConfig {
   readonly root: string;
-  readonly basePath: string;
   readonly mode: "development" | "production";
 }
 

@@ -26,7 +26,7 @@ async function get(files: Record<string, string>, pattern: string): Promise<Resp
       },
       route: pattern,
       params: {},
-      config: { root: folder, basePath: "", mode: "production" },
+      config: { root: folder, mode: "production" },
       build: EMPTY_BUILD,
       next: () => renderRoute(ctx, foundRoute.route),
     });

@@ -41,6 +41,7 @@ async function gradeUntilStopped(): Promise<void> {
   });
   await new Promise<void>((resolve) => {
     listenForStop(resolve);
+    for (const warning of settings.warnings) console.log(`Warning: ${warning}`);
     // Print this last: a script that waits for the line may stop the process at once.
     const advice = grading.sandboxAdvice;
     if (advice !== undefined) console.log(`The sandbox is incomplete: ${advice}`);

@@ -41,6 +41,7 @@ export const SETTINGS_VARIABLES = [
   "SITE_OPERATOR",
   "SITE_HELP",
   "LOG_FILE",
+  "EXERCISES_DIR",
 ];
 
 /** Variables that the PostgreSQL driver reads for all that the address leaves out. */

@@ -113,13 +113,21 @@ function run(name, args) {
   if (isForAuthors && listSlugs(own).length === 0) {
     fail(`${own} has no exercises: create one with "truthlab new exercise SLUG"`, EXIT_USAGE);
   }
-  ignoreHangUpWithoutTerminal();
-  const installation = { home: PACKAGE, deno: findDeno(), own };
-  if (isForAuthors || (build === "grader" && !isHelp)) {
-    return runWithoutSite(name, args, installation);
+  if (installed.isService && own !== undefined && listSlugs(own).length === 0) {
+    console.error(
+      `Warning: EXERCISES_DIR is ignored, since ${join(own, "exercises")} has no exercise. ` +
+        'Set it to the folder that contains "exercises", "graders" and "solutions".',
+    );
   }
   if (needsOwn) mkdirSync(own, { recursive: true });
+  ignoreHangUpWithoutTerminal();
+  const installation = { home: PACKAGE, deno: findDeno(), own };
   const acceptsAnyExercises = isHelp || installed.ignoresExercises;
+  const skipsBuild = installed.writesExercises &&
+    !existsSync(locateBuild({ home: PACKAGE, acceptsAnyExercises }));
+  if (isForAuthors || skipsBuild || (build === "grader" && !isHelp)) {
+    return runWithoutSite(name, args, installation);
+  }
   const root = findProgram({ ...installation, acceptsAnyExercises });
   runBundled(name, { args }, { root, deno: installation.deno, cwd: needsOwn ? own : undefined });
 }
@@ -146,8 +154,8 @@ async function runWithoutSite(name, givenArgs, installation) {
   if (build !== undefined) buildGrader(workspace, deno);
   const { flags, env } = getDenoOptions(workspace);
   // The arguments of `grade` and `replay` name files in the current folder.
-  const authorFolder = writesExercises ? own : workspace;
-  const cwd = authorHelp === undefined ? undefined : authorFolder;
+  const authorFolder = writesExercises && existsSync(own ?? "") ? own : workspace;
+  const cwd = build === "grader" && authorHelp === undefined ? undefined : authorFolder;
   const program = (path) => join(workspace, path);
   const child = start(name, call, { deno, flags, program, env, cwd, stderr: "pipe" });
   createInterface({ input: child.stderr })
@@ -155,7 +163,8 @@ async function runWithoutSite(name, givenArgs, installation) {
 }
 
 function runBundled(name, call, { root, deno, cwd }) {
-  const env = { ...process.env, DATA_DIR: dataDir() };
+  // The build has these exercises. A site that still sees the variable warns that it is ignored.
+  const env = { ...process.env, DATA_DIR: dataDir(), EXERCISES_DIR: undefined };
   const program = (path) => join(root, "_fresh/commands", `${basename(path, ".ts")}.js`);
   if (COMMANDS[name].installed.isService) {
     // See `analyzeBundle` in tools/build/bundle_site.ts.

@@ -79,6 +79,7 @@ export async function serve(
     token,
     database: databaseUrl && removeUrlSecrets(databaseUrl),
     dataDir,
+    warnings: options.warnings,
     isOpenToNetwork: !options.isMembersOnly && (options.trustsProxy || !isLoopback(server)),
   };
   const text = Deno.stdout.isTerminal() ? formatStartForTerminal(facts) : formatStartForLog(facts);

@@ -7,10 +7,7 @@ import { StartError } from "@/lib/start_error.ts";
 import { type Operator, readOperator } from "./operator_settings.ts";
 import { writeLog } from "./write_log.ts";
 
-/**
- * Settings of the site, from environment variables. EXERCISES_DIR, the folder of a site's own
- * exercises, is not among them: only `tools/truthlab.mjs` reads it.
- */
+/** Settings of the site, from environment variables. */
 export interface Settings {
   readonly hostname: string;
   readonly port: number;
@@ -43,6 +40,8 @@ export interface Settings {
   readonly metricsToken?: string;
   /** Path of the log file, or "-" for standard output. Default: see `setLogDestination`. */
   readonly logFile?: string;
+  /** One for each setting that has no effect, with what to do instead. */
+  readonly warnings: readonly string[];
 }
 
 type Environment = Pick<Deno.Env, "get">;
@@ -75,7 +74,25 @@ export function readSettings(env: Environment = Deno.env): Settings {
     rates: readRates(env.get("SUBMISSIONS_PER_MINUTE")),
     logFile: readPathSetting("LOG_FILE", env),
     metricsToken: readMetricsToken(env.get("METRICS_TOKEN")),
+    warnings: describeIgnoredSettings(env),
   };
+}
+
+function describeIgnoredSettings(env: Environment): string[] {
+  const sitePath = URL.parse(env.get("SITE_URL") ?? "")?.pathname ?? "/";
+  const hasProviderOptions = env.get("OIDC_NAME") || env.get("OIDC_HOSTS");
+  return [
+    // `tools/truthlab.mjs` builds these exercises into the site, and then removes the variable.
+    env.get("EXERCISES_DIR") &&
+    'EXERCISES_DIR is ignored, since only the installed "truthlab" command reads it. Copy your ' +
+      'exercises into the clone instead: see "Add your own exercises" in docs/settings.md.',
+    sitePath !== "/" &&
+    `The path "${sitePath}" in SITE_URL is ignored. The site does not work below a path: give it ` +
+      "a host name of its own.",
+    hasProviderOptions && !env.get("OIDC_ISSUER") &&
+    "OIDC_NAME and OIDC_HOSTS are ignored. For single sign-on, also set OIDC_ISSUER, " +
+      "OIDC_CLIENT_ID and OIDC_CLIENT_SECRET.",
+  ].flatMap((warning) => warning || []);
 }
 
 /** Reads a setting that is 0 or 1. Rejects other values such as "no", which could be misread. */

@@ -73,3 +73,13 @@ Deno.test("readSettings() ignores the HOST that conda's compilers set", () => {
     "lab-linux-3",
   ]);
 });
+
+Deno.test("readSettings() warns of settings that have no effect", () => {
+  const mail = { SMTP_URL: "smtp://localhost", MAIL_FROM: "a@b.example" };
+  const warn = (env: Record<string, string>) => settingsOf(env).warnings.join();
+
+  assert.equal(warn({ ...mail, SITE_URL: "https://b.example/", EXERCISES_DIR: "" }), "");
+  assert.match(warn({ ...mail, SITE_URL: "https://b.example/lab" }), /host name of its own/);
+  assert.match(warn({ EXERCISES_DIR: "own" }), /Copy your exercises into the clone/);
+  assert.match(warn({ OIDC_NAME: "Campus" }), /also set OIDC_ISSUER/);
+});

@@ -13,6 +13,8 @@ export interface StartFacts {
   readonly dataDir: string;
   /** True if other machines can reach the site, and it is not closed. */
   readonly isOpenToNetwork?: boolean;
+  /** Problems that do not keep the site from starting. */
+  readonly warnings?: readonly string[];
 }
 
 const OPEN_SITE_NOTE = "Anybody who can reach this site can run programs on it. " +
@@ -31,6 +33,7 @@ export function formatStartForTerminal(facts: StartFacts): string {
     `Sandbox: ${facts.sandboxLayers}`,
     facts.sandboxAdvice !== undefined && `To do: ${facts.sandboxAdvice}`,
     facts.isOpenToNetwork && OPEN_SITE_NOTE,
+    ...facts.warnings?.map((warning) => `Warning: ${warning}`) ?? [],
     `The data is in "${facts.database ?? facts.dataDir}". Press Ctrl-C to stop.`,
   ]);
 }
@@ -45,6 +48,7 @@ export function formatStartForLog(facts: StartFacts): string {
     `  Sandbox: ${facts.sandboxLayers}`,
     sandboxAdvice !== undefined && `  The sandbox is incomplete: ${sandboxAdvice}`,
     facts.isOpenToNetwork && `  ${OPEN_SITE_NOTE}`,
+    ...facts.warnings?.map((warning) => `  Warning: ${warning}`) ?? [],
     database !== undefined && `  Database: ${database}`,
     `  Data: ${facts.dataDir}. Stop with Ctrl-C.`,
   ]);

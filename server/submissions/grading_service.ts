@@ -232,6 +232,7 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     endSubscriptions: () => [hub, cohortFeed, regradeFeed].forEach((each) => each.close()),
     ready: createReadinessCheck({
       db,
+      slugs: grader.slugs,
       findChildFault: workerCount > 0 ? grader.fault : undefined,
       findVerdictFault: gradingWorkers.findVerdictFault,
     }),

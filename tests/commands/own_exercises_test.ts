@@ -125,6 +125,14 @@ const STEPS = {
     await Deno.remove(draft);
   },
 
+  async "new builds no site"() {
+    const { output } = await truthlab("new exercise hello");
+
+    assert.match(output, /then run: truthlab check/);
+    assert.ok(existsSync(`${own}/graders/hello`) && existsSync(`${own}/.truthlab/docs/writing.md`));
+    assert.ok(!existsSync(`${home}/truthlab/built`));
+  },
+
   async "score and hunt work on the author's programs"() {
     assert.match((await truthlab(`score ${SLUG}`)).output, /^\d programs: all graded as expected/m);
     const { output } = await truthlab(`hunt --effort 0 ${SLUG}`);

@@ -73,6 +73,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "cohort_staff.ts",
     "cohorts.ts",
     "load_cohort.ts",
+    "missing_exercises.ts",
     "run_cohort_change.ts",
     "staff_invitations.ts",
     "studying_staff.ts",

@@ -11,6 +11,7 @@ import { addDependents, listSlugs } from "./find_exercises.mjs";
  * @returns {{ slugs: string[], args: readonly string[] }} `args` name the default exercises too.
  */
 export function selectExercises(name, args, { exercises, own, input }) {
+  if (name === "new") return { slugs: [], args };
   if (name === "replay") return { slugs: selectReplayed(args, [...exercises.keys()], input), args };
   const named = args.filter((arg) => exercises.has(arg));
   if (name === "grade" || name === "mutant") return { slugs: named, args };

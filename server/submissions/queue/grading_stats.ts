@@ -28,12 +28,12 @@ export async function readGradingStats(
   { db, hub, grader, dataDir }: {
     readonly db: Database;
     readonly hub: Pick<SubmissionProgressHub, "size">;
-    readonly grader: Pick<Grader, "childCounts">;
+    readonly grader: Pick<Grader, "childCounts" | "slugs">;
     readonly dataDir: string;
   },
 ): Promise<GradingStats> {
   const [{ queued, running, oldestQueued }, storage] = await Promise.all([
-    measureQueue(db),
+    measureQueue(db, grader.slugs),
     measureStorage(db, dataDir),
   ]);
   const oldestWaitMs = oldestQueued === null

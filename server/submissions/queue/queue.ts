@@ -277,10 +277,16 @@ export interface QueueStats {
   readonly oldestQueued: string | null;
 }
 
-/** Measures the length of the queue. */
-export async function measureQueue(db: Database): Promise<QueueStats> {
-  const { queued, all, oldest } = await db.selectFrom("submissions")
+/**
+ * Measures the length of the queue.
+ *
+ * @param slugs the site's exercises. Submissions to others wait until their exercise is back, and do
+ * not count. Default: all count.
+ */
+export async function measureQueue(db: Database, slugs?: readonly string[]): Promise<QueueStats> {
+  const { queued, all, oldest } = await db.selectFrom("submissions as waiting")
     .where("state", "<>", DONE_STATE)
+    .$if(slugs !== undefined, (rows) => rows.where(UNINDEXED_SLUG, "in", slugs!))
     .select((each) => [
       each.fn.countAll().as("all"),
       each.fn.countAll().filterWhere("state", "=", "queued").as("queued"),

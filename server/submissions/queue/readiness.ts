@@ -1,3 +1,7 @@
+import {
+  describeMissingExercises,
+  listMissingExercises,
+} from "@/server/classes/missing_exercises.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";
 import { isAnybodyGrading, probeStorage, wasVerdictRejected } from "./heartbeats.ts";
@@ -11,13 +15,15 @@ export interface Readiness {
   /** The current fault of this process, if any. */
   readonly fault?: "cannot-store" | "cannot-grade";
   /** A long wait, a past fault, or one of other processes. This process should still get requests. */
-  readonly warning?: "no-grader" | "verdict-not-stored" | "long-wait";
+  readonly warning?: "no-grader" | "verdict-not-stored" | "long-wait" | "exercise-missing";
   /** Description of the fault or warning, and how the operator can fix it. */
   readonly reason?: string;
 }
 
 export interface ReadinessOptions {
   readonly db: Database;
+  /** The site's exercises. Default: it has every exercise. */
+  readonly slugs?: readonly string[];
   /** Returns why child processes cannot start, if so. Undefined if this process does not grade. */
   readonly findChildFault?: () => string | undefined;
   /** Returns why a finished verdict of this process waits to be stored, if one does. */
@@ -33,13 +39,13 @@ const LONG_WAIT_MS = 120_000;
 
 /** Returns a function that checks whether submissions can be stored and graded. */
 export function createReadinessCheck(
-  { db, findChildFault, findVerdictFault, now = Date.now }: ReadinessOptions,
+  { db, slugs, findChildFault, findVerdictFault, now = Date.now }: ReadinessOptions,
 ): () => Promise<Readiness> {
   let probedAtMs = -Infinity;
   const check = async (): Promise<Readiness> => {
     let waiting = 0;
     try {
-      const { queued, running, oldestQueued } = await measureQueue(db);
+      const { queued, running, oldestQueued } = await measureQueue(db, slugs);
       waiting = queued + running;
       if (Math.abs(now() - probedAtMs) >= PROBE_VALID_MS) {
         await probeStorage(db);
@@ -52,7 +58,12 @@ export function createReadinessCheck(
       if (!isGrading) return { ok: true, waiting, ...NO_GRADER };
       if (await wasVerdictRejected(db, now())) return { ok: true, waiting, ...REJECTED_VERDICT };
       const waitedMs = oldestQueued === null ? 0 : now() - Date.parse(oldestQueued);
-      return { ok: true, waiting, ...waitedMs > LONG_WAIT_MS ? LONG_WAIT : {} };
+      if (waitedMs > LONG_WAIT_MS) return { ok: true, waiting, ...LONG_WAIT };
+      // An archived class must not keep a warning on for good.
+      const missing = slugs === undefined ? [] : await listMissingExercises(db, slugs, "active");
+      if (missing.length === 0) return { ok: true, waiting };
+      const reason = describeMissingExercises(missing);
+      return { ok: true, waiting, warning: "exercise-missing", reason };
     } catch (error) {
       return describeStorageFault(findStorageFault(error) ?? "", waiting);
     }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { sql } from "kysely";
 import { isPostgres } from "@/server/db/in_transaction.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import {
@@ -71,4 +72,18 @@ Deno.test("a submission that has waited for two minutes causes a warning", () =>
     assert.deepEqual([ok, warning], [true, "long-wait"]);
     await reportRejectedVerdict(db);
     assert.equal((await checkAt(Date.now())).warning, "verdict-not-stored", "it hides no fault");
+  }));
+
+Deno.test("a missing exercise causes a warning while a class uses it, but no long wait", () =>
+  withDatabase(async (db) => {
+    await joinClass(db, "ada", { slug: "gone", solutionsOpen: "never", dueAt: null });
+    const submission = { id: "s1", learnerId: "ada", learnerName: "Ada", slug: "gone", source: "" };
+    await enqueueSubmission(db, { ...submission, createdAt: new Date(0).toISOString() });
+    const check = createReadinessCheck({ db, slugs: ["x"], findChildFault: () => undefined });
+
+    const { ok, warning, reason } = await check();
+    assert.deepEqual([ok, warning], [true, "exercise-missing"]);
+    assert.match(reason!, /lacks: gone\./);
+    await db.updateTable("cohorts").set({ archived_at: "2026-12-01" }).execute();
+    assert.deepEqual(await check(), { ok: true, waiting: 0 });
   }));
