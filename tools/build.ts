@@ -18,8 +18,7 @@ await runCommand({
   help: HELP,
   async run() {
     const startMs = performance.now();
-    const completedSteps = await build(Deno.cwd()).catch(explainBuildError);
-    await stopBundler();
+    const completedSteps = await build(Deno.cwd()).finally(stopBundler).catch(explainBuildError);
     await analyzeBundle(locateProgram("start"));
     showProgressLine("", process.stderr);
     if (completedSteps.length === 0) return;

@@ -38,8 +38,7 @@ await runCommand({
     "Builds the site. With --copy, it also copies it, and prints the path of the copy's program.",
   options: { copy: { type: "boolean" } },
   async run({ copy }) {
-    await build(Deno.cwd()).catch(explainBuildError);
-    await stopBundler();
+    await build(Deno.cwd()).finally(stopBundler).catch(explainBuildError);
     showProgressLine("Preparing the site", process.stderr);
     const program = copy ? await copySite().catch(explainBuildError) : locateProgram("start");
     await analyzeBundle(program);

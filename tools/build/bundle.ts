@@ -32,6 +32,8 @@ export async function bundleSources(
 
 /** Stops esbuild's process, which would keep this one from exiting. */
 export async function stopBundler(): Promise<void> {
+  // With an open context, esbuild can print a deadlock as it ends.
+  await Promise.allSettled([...buildContexts.values()].map(async (each) => (await each).dispose()));
   buildContexts = new Map();
   await stop();
 }

@@ -1,3 +1,5 @@
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
 import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createCommandOptions } from "./command_options.ts";
@@ -31,6 +33,8 @@ export const bundleSite: BuildStep = {
   ],
 
   async run(root) {
+    // A grader that throws must do so here. In the bundle, its error would name neither file nor line.
+    await Promise.all((await listExerciseSlugs(root)).map((slug) => readSuiteSummary(root, slug)));
     await bundleSources(bundleSite.sources, {
       ...createCommandOptions(root, ["main.ts"]),
       outdir: "_fresh/site",

@@ -1,6 +1,11 @@
 import process from "node:process";
+import { pathToFileURL } from "node:url";
+import type { BuildFailure } from "esbuild";
 import { StartError } from "@/lib/start_error.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
+
+/** An exercise's file in an error, with its line and column. An import may have added a query. */
+const EXERCISE_FILE = /<root>((?:exercises|graders|solutions)\/[^\s:?'"]+)(?:\?\w+)?(:\d+:\d+)?/;
 
 /**
  * Call this before heavy work, which would crash at a limit of the shell.
@@ -12,7 +17,7 @@ export function assertBuildAllowed(): void {
   if (refusal !== undefined) throw new StartError(refusal);
 }
 
-/** Turns errors that the user can fix into a one-line message. */
+/** Turns errors that the user can fix into a message without a stack. */
 export function explainBuildError(error: unknown): never {
   showProgressLine("", process.stderr);
   const { code, message } = error as { code?: string; message?: string };
@@ -26,5 +31,29 @@ export function explainBuildError(error: unknown): never {
         "serve the existing build with deploy/start.sh",
     );
   }
+  const problems = describeSourceErrors(error);
+  if (problems.length > 0) throw new StartError(["Cannot build:", ...problems].join("\n"));
   throw error;
+}
+
+/**
+ * Describes the errors in source files that stopped a build, as "FILE:LINE:COLUMN: MESSAGE". An
+ * exercise's path is the same as in EXERCISES_DIR.
+ */
+export function describeSourceErrors(error: unknown): string[] {
+  const { errors, code, message = "", stack = "" } = error as Partial<
+    BuildFailure & { code: string }
+  >;
+  if (errors !== undefined) {
+    return errors.map(({ text, location: at }) =>
+      at && !at.file.startsWith("<") ? `${at.file}:${at.line}:${at.column + 1}: ${text}` : text
+    );
+  }
+  const roots = [pathToFileURL(Deno.cwd()).href, Deno.cwd()];
+  const text = roots.reduce((text, root) => text.replaceAll(`${root}/`, "<root>"), stack);
+  const [, file, position = ""] = EXERCISE_FILE.exec(text) ?? [];
+  if (file === undefined) return [];
+  return [
+    code === "ENOENT" ? `${file} is missing` : `${file}${position}: ${message.split("\n")[0]}`,
+  ];
 }
