@@ -10,6 +10,7 @@ import type { ClosingTerms } from "./due_times/late_score.ts";
 import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { isOwnExercise } from "@/server/path/places.ts";
 import { readSchedule } from "./due_times/schedule.ts";
 import { toShownReason } from "./roster/private_details.ts";
 
@@ -104,16 +105,23 @@ export async function listCohortRules(
 
 /**
  * Returns when the solutions of one or several exercises open, for each real cohort that includes them
- * and is not archived. An exercise counts as due when it is due for everybody on the roster.
+ * and is not archived. For a site's own exercises, "never" outlasts archiving. An exercise counts as
+ * due when it is due for everybody on the roster.
  */
 export async function listSolutionRules(
   db: Database,
   slugs: string | readonly string[],
 ): Promise<(Pick<CohortRule, "cohortId" | "slug" | "solutionsOpen"> & ClosingTerms)[]> {
+  const ownSlugs = [slugs].flat().filter(isOwnExercise);
   const rows = await db.selectFrom("cohort_exercises")
     .innerJoin("cohorts", "cohorts.id", "cohort_exercises.cohort_id")
     .where("cohort_exercises.slug", "in", [slugs].flat())
-    .where("cohorts.archived_at", "is", null)
+    .where((each) =>
+      ownSlugs.length === 0
+        ? each("cohorts.archived_at", "is", null)
+        : each("cohorts.archived_at", "is", null)
+          .or(each("solutions_open", "=", "never").and("slug", "in", ownSlugs))
+    )
     .where("cohorts.is_sample", "=", 0)
     .orderBy("cohorts.id")
     .select(["cohorts.id as cohortId", "slug", "solutions_open as solutionsOpen"])

@@ -11,6 +11,11 @@ export function rankInCourse(id: StopId): number {
   return PLACES.has(id) ? PLANNED_IDS.indexOf(id) : PLANNED_IDS.length;
 }
 
+/** Returns whether a site has added an exercise, so that its solution is not public. */
+export function isOwnExercise(slug: string): boolean {
+  return !PLACES.has(`exercise/${slug}`);
+}
+
 /** Returns whether an exercise is one that the core requires. */
 export function isCoreExercise({ slug }: { readonly slug: string }): boolean {
   return PLACES.get(`exercise/${slug}`)?.corePart !== undefined;

@@ -119,3 +119,20 @@ Deno.test("readSolutionAccessBySlug() applies to each exercise its own rules", (
     await db.updateTable("cohorts").set({ late_rule: "refuse" }).execute();
     assert.deepEqual(await openTo("bob", AFTER_DUE_MS), [SLUG]);
   }));
+
+Deno.test("“never” outlasts archiving only for a site's own exercise", () =>
+  withDatabase(async (db) => {
+    const rules = { [SLUG]: "never", "own-closed": "never", "own-due": "due" } as const;
+    for (const [slug, solutionsOpen] of Object.entries(rules)) {
+      await joinClass(db, "ada", { slug, solutionsOpen, dueAt: null });
+      await submit(db, "passed", slug);
+    }
+    await db.updateTable("cohorts").set({ archived_at: DUE }).execute();
+
+    const access = await readSolutionAccessBySlug(db, {
+      learnerId: "ada",
+      slugs: Object.keys(rules),
+    });
+
+    assert.deepEqual([...access.values()].map(({ isOpen }) => isOpen), [true, false, true]);
+  }));
