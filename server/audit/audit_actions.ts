@@ -42,6 +42,7 @@ export const AUDIT_ACTIONS = {
   "grade.export": "Exported grades",
   "program.export": "Downloaded programs",
   "checkoff.mark": "Marked a checkoff",
+  "checkoff.withdraw": "Withdrew a checkoff's mark",
   "checkoff.export": "Exported checkoffs",
   "extension.give": "Gave an extension",
   "extension.remove": "Removed an extension",

@@ -1,8 +1,13 @@
 import { newId } from "@/lib/new_id.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
 import { selectBrokenRule } from "../grades/uncounted_submissions.ts";
-import { notifyOfCheckoff } from "./notify_of_checkoff.ts";
+import {
+  notifyOfCheckoff,
+  notifyOfOutsideChange,
+  notifyOfWithdrawal,
+} from "./notify_of_checkoff.ts";
 import { type ReplacedValue, saveUnlessStale } from "@/server/forms/save_form.ts";
 
 export const MARK_LABELS: Readonly<Record<CheckoffTable["mark"], string>> = {
@@ -23,12 +28,14 @@ export type StoredCheckoff = CheckoffTable & { readonly author: string | null };
  * Stores a mark, which counts from now on. Sending the same mark twice stores it once.
  *
  * @param replacedId the newest checkoff that the author has seen, or "" if there was none.
+ * @param isFromOutside true if the author is not on the cohort's staff.
  * @returns false, and stores nothing, if another mark was given in the meantime.
  */
 export async function markCheckoff(
   db: Database,
   checkoff: Omit<CheckoffTable, "id" | "created_at">,
   replacedId: string,
+  { isFromOutside = false } = {},
 ): Promise<boolean> {
   const { cohort_id, learner_id, slug, mark, note, author_id } = checkoff;
   let newest: StoredCheckoff | undefined;
@@ -49,6 +56,14 @@ export async function markCheckoff(
       .values({ ...checkoff, id: newId(), created_at: new Date().toISOString() })
       .execute();
     await notifyOfCheckoff(transaction, checkoff, { isFirst: newest === undefined });
+    if (isFromOutside && newest !== undefined) {
+      const [from, to] = [MARK_LABELS[newest.mark], MARK_LABELS[mark]];
+      await notifyOfOutsideChange(
+        transaction,
+        checkoff,
+        `replaced the mark “${from}” with “${to}”`,
+      );
+    }
     // The log leaves out the note, since entries remain when a learner is deleted.
     await recordAudit(transaction, {
       actorId: author_id,
@@ -59,6 +74,35 @@ export async function markCheckoff(
   };
   const { stale } = await saveUnlessStale(db, { seen: { mark: replacedId }, list, save });
   return stale === undefined;
+}
+
+/**
+ * Deletes the newest mark with its note, so that the one before counts again. The audit log keeps both.
+ *
+ * @returns false, and deletes nothing, if another mark has replaced it in the meantime.
+ */
+export async function withdrawCheckoff(
+  db: Database,
+  { id, ...key }: CheckoffKey & { readonly id: string },
+  { actorId, isFromOutside }: { readonly actorId: string; readonly isFromOutside: boolean },
+): Promise<boolean> {
+  return await inTransaction(db, async (transaction) => {
+    const [newest, ...earlier] = await listCheckoffs(transaction, key);
+    // After a double click, the mark is already gone.
+    if (newest?.id !== id) return !earlier.some((checkoff) => checkoff.id === id);
+    await transaction.deleteFrom("checkoffs").where("id", "=", id).execute();
+    await notifyOfWithdrawal(transaction, key);
+    const change = `withdrew the mark “${MARK_LABELS[newest.mark]}”`;
+    if (isFromOutside) await notifyOfOutsideChange(transaction, key, change);
+    const marks = { from: newest.mark, to: earlier.at(0)?.mark ?? null };
+    await recordAudit(transaction, {
+      actorId,
+      action: "checkoff.withdraw",
+      subject: key.learner_id,
+      detail: { cohort: key.cohort_id, exercise: key.slug, ...marks },
+    });
+    return true;
+  });
 }
 
 /** Lists the checkoffs that match, newest first, including those that were replaced. */

@@ -1,5 +1,7 @@
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
+import { listCohortInstructors } from "../cohort_instructors.ts";
+import type { CheckoffKey } from "./checkoffs.ts";
 
 const TEXTS: Readonly<Record<CheckoffTable["mark"], string>> = {
   explained: "Your checkoff is done",
@@ -13,15 +15,40 @@ const TEXTS: Readonly<Record<CheckoffTable["mark"], string>> = {
  */
 export async function notifyOfCheckoff(
   db: Database,
-  { cohort_id, learner_id, slug, mark, note }: Omit<CheckoffTable, "id" | "created_at">,
+  { mark, note, ...key }: Omit<CheckoffTable, "id" | "created_at">,
   { isFirst }: { readonly isFirst: boolean },
 ): Promise<void> {
   if (isFirst && mark === "explained" && note === "") return;
-  await notifyLearners(db, [learner_id], {
+  const text = note === "" ? TEXTS[mark] : `${TEXTS[mark]}. There is a note for you`;
+  await notifyStudent(db, key, text);
+}
+
+export async function notifyOfWithdrawal(db: Database, key: CheckoffKey): Promise<void> {
+  await notifyStudent(db, key, "The latest mark of your checkoff was withdrawn");
+}
+
+/**
+ * Tells a cohort's instructors that somebody who is not on its staff has changed a mark. The text
+ * names no student, since it remains when they delete their data.
+ */
+export async function notifyOfOutsideChange(
+  db: Database,
+  { cohort_id, learner_id, slug }: CheckoffKey,
+  change: string,
+): Promise<void> {
+  const instructors = await listCohortInstructors(db, cohort_id);
+  await notifyLearners(db, instructors.map(({ id }) => id), {
     kind: "checkoff",
     cohortId: cohort_id,
-    slug,
-    path: `/exercises/${slug}`,
-    text: note === "" ? TEXTS[mark] : `${TEXTS[mark]}. There is a note for you`,
+    // With an exercise, it would replace the notification about another student.
+    slug: null,
+    path: `/teach/cohorts/${cohort_id}/learners/${encodeURIComponent(learner_id)}?exercise=${slug}`,
+    text: `In a checkoff, an assistant from outside this class ${change}`,
   });
+}
+
+async function notifyStudent(db: Database, key: CheckoffKey, text: string): Promise<void> {
+  const { cohort_id: cohortId, learner_id, slug } = key;
+  const path = `/exercises/${slug}`;
+  await notifyLearners(db, [learner_id], { kind: "checkoff", cohortId, slug, path, text });
 }

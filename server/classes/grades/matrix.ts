@@ -143,7 +143,7 @@ export async function readCohortRevision(db: Database, cohortId: string): Promis
       from roster ${ofCohort}) as entries,
     (select ${concatenate("slug", "due_at")} from cohort_exercises ${ofCohort}) as times,
     (select ${concatenate("slug", "due_at")} from section_due_times ${ofCohort}) as section_times,
-    (select count(*) from checkoffs ${ofCohort}) as checkoffs,
+    (select count(*) || ' ' || max(id) from checkoffs ${ofCohort}) as checkoffs,
     (select count(*) || ' ' || max(id) from extensions ${ofCohort}) as extensions`.execute(db);
   return createHash("sha256").update(JSON.stringify([newestChange, rows])).digest("base64url");
 }

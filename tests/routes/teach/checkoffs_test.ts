@@ -229,3 +229,54 @@ Deno.test("only other members get a mark, and only for the cohort's exercises wi
     assert.match(await assistant.read(`${home}/checkoffs`), /None of this class.*has questions/);
     assert.deepEqual(await listCheckoffs(site.db, { cohort_id: id }), []);
   }));
+
+Deno.test("a withdrawn mark lets the one before count, unless a colleague has replaced it", () =>
+  withFakeSite(async (site) => {
+    const { id, home, pathOf } = await makeCohort(site);
+    const { read, send } = await signIn(site, "owner");
+    const mark = async (mark: string, replaces = "") => {
+      await send(pathOf("Bob"), { mark, replaces });
+      return (await read(pathOf("Bob"))).match(/name="withdraw" value="(\w+)"/)![1];
+    };
+    const withdraw = async (withdraw: string) => (await send(pathOf("Bob"), { withdraw })).status;
+    const first = await mark("come back");
+    const second = await mark("explained", first);
+
+    assert.equal(await withdraw(first), 409);
+    assert.deepEqual([await withdraw(second), await withdraw(second)], [303, 303]);
+    assert.deepEqual(readGroups(await read(`${home}/checkoffs`)), [["learner"], ["Bob"], []]);
+    await withdraw(first);
+
+    assert.deepEqual(await listCheckoffs(site.db, { cohort_id: id }), []);
+    const [notification] = await listUnreadNotifications(site.db, "Bob");
+    assert.match(notification.text, /withdrawn/);
+    assert.equal(
+      (await read("/teach/audit")).match(/Withdrew a checkoff.{1,6}s mark<\/(?!option)/g)?.length,
+      2,
+    );
+  }));
+
+Deno.test("an assistant from outside changes no mark unnoticed, and none after archiving", () =>
+  withFakeSite(async (site) => {
+    const { id, pathOf, assistant } = await makeCohort(site);
+    const owner = await signIn(site, "owner");
+    await site.db.insertInto("cohort_instructors")
+      .values({ cohort_id: id, learner_id: "owner", added_at: AT }).execute();
+    const findNewest = async () => (await listCheckoffs(site.db, { learner_id: "Bob" }))[0];
+    await assistant.send(pathOf("Bob"), { mark: "partly" });
+    await owner.send(pathOf("Bob"), { mark: "explained", replaces: (await findNewest()).id });
+    await assistant.send(pathOf("Bob"), { mark: "come back", replaces: (await findNewest()).id });
+    await assistant.send(pathOf("Bob"), { withdraw: (await findNewest()).id });
+
+    const notifications = await listUnreadNotifications(site.db, "owner");
+    assert.deepEqual(notifications.map(({ text }) => text.replace(/.* class /, "")), [
+      "withdrew the mark “Come back”",
+      "replaced the mark “Explained it” with “Come back”",
+    ]);
+    assert.match(await owner.read(notifications[0].path), /Checkoff marks/);
+
+    await site.db.updateTable("cohorts").set({ archived_at: AT }).execute();
+    const form = { mark: "partly", replaces: (await findNewest()).id };
+    assert.equal((await assistant.send(pathOf("Bob"), form)).status, 403);
+    assert.equal((await owner.send(pathOf("Bob"), form)).status, 303);
+  }));

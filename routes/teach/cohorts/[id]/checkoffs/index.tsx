@@ -42,6 +42,7 @@ function groupOf({ isExcused, state }: CheckoffStudent) {
 export default define.page<typeof handler>(({ data, state, url: { searchParams } }) => {
   const { cohort, exercises, slug, search, students } = data;
   const saved = students.find(({ id, checkoff }) => checkoff && id === searchParams.get("saved"));
+  const withdrawn = students.find(({ id }) => id === searchParams.get("withdrawn"));
   const groups = Object.groupBy(students, groupOf);
   return (
     <Page title={`Checkoffs: ${cohort.name}`}>
@@ -52,9 +53,9 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      {saved && (
+      {(saved || withdrawn) && (
         <p role="status" class="mt-6 break-words font-medium text-good">
-          Saved the mark for <bdi>{saved.name}</bdi>.
+          {saved ? "Saved" : "Withdrew"} the mark for <bdi>{(saved ?? withdrawn)!.name}</bdi>.
         </p>
       )}
       <p class="mt-6 max-w-[70ch] text-[0.9375rem] text-muted">

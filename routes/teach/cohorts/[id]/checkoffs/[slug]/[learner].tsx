@@ -12,6 +12,7 @@ import {
   listCheckoffs,
   MARK_LABELS,
   markCheckoff,
+  withdrawCheckoff,
 } from "@/server/classes/checkoffs/checkoffs.ts";
 import {
   actorIdOf,
@@ -40,6 +41,10 @@ const NOTE_LIMIT = `${NOTE_LENGTH_MAX.toLocaleString("en")} characters`;
 const CONFLICT_MESSAGE = "Not saved: this learner got another mark while your page was open. " +
   "It is shown below. Save again to replace it.";
 
+const WITHDRAWAL_CONFLICT_MESSAGE =
+  "Not withdrawn: this learner got another mark while your page was open. It is shown below.";
+const ARCHIVED_MESSAGE = "This class is archived. Only its own staff can change its checkoffs.";
+
 /** Submitted values of the form, and the reason why it was rejected. */
 type MarkDraft = Readonly<Record<"mark" | "note" | "signature" | "error", string>> & {
   /** The newest checkoff that the author has seen. Default: the one that the page shows. */
@@ -51,7 +56,7 @@ export const handler = define.handlers({
     return page(await loadCheckoffPage(ctx));
   },
 
-  /** Stores a mark, and returns to the list. */
+  /** Stores or withdraws a mark, and returns to the list. */
   async POST(ctx) {
     const { key, listUrl } = await loadCheckoffPage(ctx);
     const readField = await createFieldReader(ctx.req);
@@ -63,13 +68,21 @@ export const handler = define.handlers({
       const draft = { mark, note, signature, error, replacedId };
       return page(await loadCheckoffPage(ctx, draft), { status });
     };
+    const { db } = ctx.state.services;
+    const actor = { actorId: actorIdOf(ctx), isFromOutside: !ctx.state.mayAssist };
+    const learnerId = encodeURIComponent(key.learner_id);
+    if (readField("withdraw") !== "") {
+      return await withdrawCheckoff(db, { ...key, id: readField("withdraw") }, actor)
+        ? ctx.redirect(`${listUrl}&withdrawn=${learnerId}`, 303)
+        : await refuse(WITHDRAWAL_CONFLICT_MESSAGE, 409);
+    }
     if (!isMark(mark)) return await refuse("Choose a mark.");
     if (note.length > NOTE_LENGTH_MAX) return await refuse(`Shorten the note to ${NOTE_LIMIT}.`);
     const nameError = await storeStaffName(ctx, readField);
     if (nameError !== undefined) return await refuse(nameError);
-    const checkoff = { ...key, mark, note, author_id: actorIdOf(ctx) };
-    return await markCheckoff(ctx.state.services.db, checkoff, readField("replaces"))
-      ? ctx.redirect(`${listUrl}&saved=${encodeURIComponent(key.learner_id)}`, 303)
+    const checkoff = { ...key, mark, note, author_id: actor.actorId };
+    return await markCheckoff(db, checkoff, readField("replaces"), actor)
+      ? ctx.redirect(`${listUrl}&saved=${learnerId}`, 303)
       : await refuse(CONFLICT_MESSAGE, 409);
   },
 });
@@ -83,6 +96,9 @@ async function loadCheckoffPage(ctx: Context<State>, draft?: MarkDraft) {
   const person = (await listPeople(db, cohort.id)).find(({ member }) => member?.id === learnerId);
   if (person === undefined) throw new HttpError(404, "This person is not a member of this class.");
   if (learnerId === actorIdOf(ctx)) throw new HttpError(403, "Ask a colleague for your checkoff.");
+  if (cohort.archived_at !== null && !ctx.state.mayAssist) {
+    throw new HttpError(403, ARCHIVED_MESSAGE);
+  }
   const key = { cohort_id: cohort.id, learner_id: learnerId, slug };
   const [checkoffs, needsName] = await Promise.all([listCheckoffs(db, key), hasRandomName(ctx)]);
   const program = ctx.req.method === "GET" ? await loadProgram(ctx, key) : undefined;
@@ -148,6 +164,13 @@ export default define.page<typeof handler>(({ data, url }) => {
         needsName={needsName}
       />
       <CheckoffHistory checkoffs={checkoffs} timeZone={cohort.time_zone} />
+      {checkoffs.length > 0 && (
+        <form method="post" class="mt-4">
+          <Button kind="secondary" name="withdraw" value={checkoffs[0].id}>
+            {`Withdraw “${MARK_LABELS[checkoffs[0].mark]}”`}
+          </Button>
+        </form>
+      )}
       <MarkBar chosen={draft?.mark} />
     </Page>
   );
