@@ -55,7 +55,7 @@ import {
 } from "@/server/submissions/deep_checks/class_findings.ts";
 import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
 import { countCountableFindings } from "@/server/submissions/regrades/count_findings.ts";
-import { previewFindings } from "@/server/submissions/regrades/preview_findings.ts";
+import { previewFindings } from "@/server/submissions/regrades/preview_grades.ts";
 import { hasRegradeJobs } from "@/server/submissions/regrades/regrade_queue.ts";
 
 /** Tables that grow with every submission, dry run or cohort. */

@@ -1,5 +1,5 @@
 import { formatCount } from "@/lib/format_count.ts";
-import type { FindingsPreview, GradeChange } from "./preview_findings.ts";
+import type { FindingsPreview, GradeChange } from "./preview_grades.ts";
 
 /** Says how many learners would lose something if the findings counted. */
 export function FindingsSummary({ changes, uncheckedIds }: FindingsPreview) {

@@ -6,7 +6,7 @@ import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { readDeepCheck } from "../deep_checks/read_deep_check.ts";
 import { hasOutdatedFindings } from "./count_findings.ts";
-import { previewFindings } from "./preview_findings.ts";
+import { previewFindings } from "./preview_grades.ts";
 import { applyNextVerdicts, approveRegrade, beginRegrade } from "./regrade.ts";
 import { replaceVerdict } from "./regrades.ts";
 
