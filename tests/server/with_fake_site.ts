@@ -115,6 +115,12 @@ export function createFakeGrading(): GradingService & { readonly all: Submission
   };
 }
 
+/** Gives the fake exercise the programs of a larger one, whose similar pairs are listed. */
+export function enlargeFakeExercise({ grading }: FakeSite): void {
+  const exercise = { ...FAKE_EXERCISE, slug: "raft-election", starter: "", api: "" };
+  grading.exercise = () => Promise.resolve(exercise);
+}
+
 export interface FakeSite {
   readonly get: (path: string, init?: RequestInit) => Promise<Response>;
   readonly post: (path: string, init: RequestInit) => Promise<Response>;

@@ -34,7 +34,8 @@ export const handler = define.handlers({
     const report = await findSimilarPrograms(ctx);
     const { query, exercises, cohorts, mayCompareAll, programs, ours, solutionAccess } = report;
     const comparisons = [...report.comparisons.values()];
-    const pairs = comparisons.flatMap(({ pairs }) => pairs);
+    const isTooSmall = comparisons.some(({ isTooSmall }) => isTooSmall);
+    const pairs = isTooSmall ? [] : comparisons.flatMap(({ pairs }) => pairs);
     const unreadable = comparisons.flatMap(({ unreadable }) => unreadable);
     const compared = programs.size - unreadable.length;
     const similarPairs = sortPairs(pairs.filter(({ similarity }) => similarity >= SIMILARITY_MIN));
@@ -81,7 +82,7 @@ export const handler = define.handlers({
       counts,
       rows: foundPairs.slice(0, PAIRS_SHOWN_MAX).map(toRow),
       ourRows: sortPairs(matches.filter(({ one }) => isFound(one))).map(toRow),
-      isTooSmall: comparisons.some(({ isTooSmall }) => isTooSmall),
+      isTooSmall,
     });
   },
 });
@@ -100,15 +101,18 @@ export default define.page<typeof handler>(({ data, state }) => {
         <p class="mt-4 max-w-4xl border-l-4 border-warn pl-4 text-[0.9375rem]">
           <strong>This exercise is too small for likeness to mean anything.</strong>{" "}
           Its solution adds little to the starter and hints, so learners who work alone can write
-          nearly the same code.
+          nearly the same code. Their pairs are not listed.
         </p>
       )}
       <p class="mt-4 text-[0.9375rem]">
-        {`${formatCount(counts.compared, "program")} compared, ${
-          counts.pairs === 1
-            ? "one pair shares"
-            : `${counts.pairs.toLocaleString("en")} pairs share`
-        } ${SIMILARITY_MIN * 100} % or more.`}
+        {`${formatCount(counts.compared, "program")} compared`}
+        {isTooSmall
+          ? "."
+          : `, ${
+            counts.pairs === 1
+              ? "one pair shares"
+              : `${counts.pairs.toLocaleString("en")} pairs share`
+          } ${SIMILARITY_MIN * 100} % or more.`}
         {` Close to one of ours: ${formatCount(counts.matches, "program")}.`}
         {counts.unreadable > 0 &&
           ` ${counts.unreadable} could not be read because of syntax errors.`}
@@ -116,8 +120,9 @@ export default define.page<typeof handler>(({ data, state }) => {
           ` Left out: ${
             formatCount(counts.untouched, "program")
           } unchanged from the previous part.`}
-        {search !== "" && ` Your search finds ${formatCount(counts.found, "pair")} of learners.`}
-        {search === "" && query.section !== "" &&
+        {!isTooSmall && search !== "" &&
+          ` Your search finds ${formatCount(counts.found, "pair")} of learners.`}
+        {!isTooSmall && search === "" && query.section !== "" &&
           ` Somebody from ${query.section} is in ${formatCount(counts.found, "pair")} of learners.`}
         {counts.found > rows.length && ` The first ${rows.length} pairs are shown.`}
       </p>

@@ -67,8 +67,8 @@ Deno.test("pages for similar programs and exports are accessible", async () => {
     await page.getByRole("button", { name: "Compare" }).click();
     await page.waitForURL(/slug=/);
     await assertAccessible(page);
-    await page.getByRole("link", { name: /^Learner (bob|cyd) and Learner/ }).click();
-    await page.getByRole("heading", { name: /^Learner \w+ and Learner \w+$/ }).waitFor();
+    await page.getByRole("link", { name: "Learner bob and our solution" }).click();
+    await page.getByRole("heading", { name: "Learner bob and our solution" }).waitFor();
     await assertAccessible(page);
     await page.goto(`${site.url}/teach/cohorts/new`);
     await assertAccessible(page);

@@ -10,7 +10,12 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { listNewestSubmissions } from "@/server/submissions/submissions.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
-import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import {
+  enlargeFakeExercise,
+  FAKE_EXERCISE,
+  type FakeSite,
+  withFakeSite,
+} from "@/tests/server/with_fake_site.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 
 const { slug } = FAKE_EXERCISE;
@@ -103,6 +108,7 @@ Deno.test("submissions, similar programs and regrades stay in their class, and k
     }
     await read(`/teach/submissions?cohort=${id}&exercise=other`);
     assert.deepEqual(listed, ["s1,s0", ""]);
+    enlargeFakeExercise(site);
     assert.match(
       await read(`/teach/similar?cohort=${id}&section=A`),
       /3 pairs.*from A is in 2 pairs/,

@@ -11,16 +11,17 @@ import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 
-const SOURCE = await Deno.readTextFile("solutions/vector-clock/solution.ts");
+/** An exercise that is large enough for likeness to mean something. */
+const SLUG = "raft-election";
+const SOURCE = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
 
 async function submit({ db }: FakeSite, id: string, learnerId: string, source: string) {
   const createdAt = "2026-11-25T09:00:00.000Z";
-  const { slug } = FAKE_EXERCISE;
   await enqueueSubmission(db, {
     id,
     learnerId,
     learnerName: `<b>${learnerId}`,
-    slug,
+    slug: SLUG,
     source,
     createdAt,
   });
@@ -44,13 +45,14 @@ async function openTeaching({ get, post, dataDir }: FakeSite) {
 
 Deno.test("/teach/similar ranks pairs of programs, and marks the shared parts side by side", () =>
   withFakeSite(async (site) => {
+    useRealExercises(site);
     await submit(site, "s1", "ada", SOURCE);
-    await submit(site, "s2", "bob", SOURCE.replaceAll("merge", "unite"));
+    await submit(site, "s2", "bob", SOURCE.replaceAll("votedFor", "unite"));
     await submit(site, "s3", "bob", "export const unlike = [1, 2, 3];");
     await submit(site, "s4", "eve", "export const broken = (;");
     const openPage = await openTeaching(site);
 
-    const html = await (await openPage("/teach/similar")).text();
+    const html = await (await openPage(`/teach/similar?slug=${SLUG}`)).text();
 
     assert.match(html, /2 programs compared, one pair shares/);
     assert.match(html, /1 could not be read/);
@@ -62,7 +64,10 @@ Deno.test("/teach/similar ranks pairs of programs, and marks the shared parts si
     assert.match(pair, /id="other-1"/);
     assert.match(pair, /<mark/);
     assert.match(pair, /unite/);
-    assert.equal((await openPage("/teach/similar/pair?which=latest&one=s1&other=s3")).status, 200);
+    assert.equal(
+      (await openPage(`/teach/similar/pair?slug=${SLUG}&which=latest&one=s1&other=s3`)).status,
+      200,
+    );
   }));
 
 Deno.test("/teach/similar answers 404 for unknown exercises, cohorts and pairs", () =>
@@ -79,8 +84,9 @@ Deno.test("/teach/similar answers 404 for unknown exercises, cohorts and pairs",
 
 Deno.test("/teach/similar compares Python with Python, without its starter", () =>
   withFakeSite(async (site) => {
-    const solution = await Deno.readTextFile("solutions/vector-clock/python/solution.py");
-    const starter = await Deno.readTextFile("exercises/vector-clock/python/starter.py");
+    useRealExercises(site);
+    const solution = await Deno.readTextFile(`solutions/${SLUG}/python/solution.py`);
+    const starter = await Deno.readTextFile(`exercises/${SLUG}/python/starter.py`);
     await submit(site, "p1", "ada", solution);
     await submit(site, "p2", "bob", solution.replaceAll("self", "me"));
     await submit(site, "p3", "cyd", starter);
@@ -90,24 +96,27 @@ Deno.test("/teach/similar compares Python with Python, without its starter", () 
     await submit(site, "p6", "fay", SOURCE);
     const openPage = await openTeaching(site);
 
-    const html = await (await openPage("/teach/similar")).text();
+    const html = await (await openPage(`/teach/similar?slug=${SLUG}`)).text();
 
     assert.match(html, /6 programs compared, one pair shares/);
     assert.match(html, /&lt;b>ada and &lt;b>bob/);
     assert.match(html, /ours: 3 programs.*bob and our solution/);
-    assert.match(await (await openPage("/teach/similar/pair?one=p1&other=p2")).text(), /<mark/);
-    assert.equal((await openPage("/teach/similar/pair?one=p5&other=p6")).status, 404);
+    assert.match(
+      await (await openPage(`/teach/similar/pair?slug=${SLUG}&one=p1&other=p2`)).text(),
+      /<mark/,
+    );
+    assert.equal((await openPage(`/teach/similar/pair?slug=${SLUG}&one=p5&other=p6`)).status, 404);
   }));
 
 Deno.test("/teach/similar ignores untouched carried programs, and the starters of earlier parts", () =>
   withFakeSite(async (site) => {
     useRealExercises(site);
-    const slug = "raft-persistence";
+    const slug = "raft-replication";
     const starter = await Deno.readTextFile("exercises/raft-election/starter.ts");
     for (const learnerId of ["ada", "bob"]) {
       await storeGraded(site.db, {
         learnerId,
-        slug: "raft-replication",
+        slug: SLUG,
         source: SOURCE,
         verdict: "passed",
       });
@@ -151,6 +160,7 @@ Deno.test("/teach/similar lists only exact copies of a solution that the hints s
     const html = await (await (await openTeaching(site))(`/teach/similar?slug=${slug}`)).text();
 
     assert.match(html, /too small for likeness.*ours: 1 program.*ada and our solution/);
+    assert.doesNotMatch(html, /Close to each other|pairs? shares? /);
   }));
 
 Deno.test("/teach/similar takes the program that counts, and keeps a closed solution closed", () =>
@@ -158,7 +168,8 @@ Deno.test("/teach/similar takes the program that counts, and keeps a closed solu
     const { db } = site;
     const { slug } = FAKE_EXERCISE;
     const cohort = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
-    const id = await storeGraded(db, { learnerId: "ada", slug, source: SOURCE });
+    const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
+    const id = await storeGraded(db, { learnerId: "ada", slug, source });
     await db.updateTable("submissions").set({ created_at: "2020-01-01T00:00:00.000Z" }).execute();
     const languages = { languages: "python", languages_since: "2020-02-01T00:00:00.000Z" } as const;
     await db.updateTable("cohorts").set(languages).execute();
