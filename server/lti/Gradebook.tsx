@@ -105,9 +105,13 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
             count, or copy the grades that teachers entered into one and delete the others.
             {report.columns.some((each) =>
               each.slug === slug && each.has_link === 0
-            ) &&
-              " Delete the one without a link, which Truthlab added. If you add links as the " +
-                "term goes on, turn off “Add a column” in the settings."}
+            ) && (
+              <>
+                {" Delete the one without a link, which Truthlab added."}
+                {course.makes_columns === 1 &&
+                  " If you add links as the term goes on, turn off “Add a column” in the settings."}
+              </>
+            )}
           </p>
           <Deeds labels={{ "keep column": "Keep sending to each" }} />
         </GradebookBox>

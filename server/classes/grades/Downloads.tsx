@@ -32,6 +32,8 @@ export async function readDownloads(ctx: CohortContext) {
     unlistedNames: await countUnlistedMembers(db, cohort.id) === 0
       ? []
       : people.filter(({ entryId }) => entryId === null).map(({ name }) => name),
+    deletedNames: people.filter((each) => each.member === null && each.accountDeletedAt)
+      .map(({ name }) => name),
     doubleNames: findDoubles(people).map(({ name }) => name),
   };
 }
@@ -53,12 +55,15 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
   );
   return (
     <>
-      <section class="mt-10 max-w-3xl">
+      <section class="mt-6 grid items-start gap-x-12 lg:grid-cols-2 lg:grid-rows-[auto_1fr]">
         <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
-        <GradebookNotes {...data} cohortId={cohort.id} />
-        <ExcusesNote excuses={data.excuses} />
-        <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
-        <form action={`${cohortPath}/exports/grades`} class="mt-5 flex flex-wrap items-end gap-3">
+        <div class="min-w-0 lg:col-start-2 lg:row-span-2 lg:row-start-1">
+          <DeletionWarning names={data.deletedNames} />
+          <GradebookNotes {...data} cohortId={cohort.id} />
+          <ExcusesNote excuses={data.excuses} />
+          <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
+        </div>
+        <form action={`${cohortPath}/exports/grades`} class="mt-3 flex min-w-0 flex-wrap gap-3">
           {renderFields(hasDueTimes)}
           <label class="flex basis-full items-center gap-2 text-[0.9375rem]">
             <input type="checkbox" name="missing" value="0" checked class="h-4 w-4 shrink-0" />
@@ -72,11 +77,46 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
           <Button name="format" value="canvas">Canvas</Button>
           <Button name="format" value="moodle">Moodle</Button>
           <Button kind="secondary" name="format" value="table">Other (CSV)</Button>
+          <ImportAdvice />
         </form>
       </section>
       <DetailsSection cohortPath={cohortPath} fields={renderFields(false)} />
       <ArchiveSection cohortPath={cohortPath} />
     </>
+  );
+}
+
+function ImportAdvice() {
+  return (
+    <details class="group basis-full text-[0.9375rem]">
+      <summary class="flex w-fit items-center gap-2 font-semibold">
+        Read this before you import
+        <Chevron />
+      </summary>
+      <p class="mt-2">
+        <strong>Canvas</strong>{" "}
+        does not scale scores: an existing assignment must be worth 100 points. An empty cell clears
+        the grade that Canvas has, even “excused”, so check its preview.
+      </p>
+      <p class="mt-2">
+        <strong>Moodle</strong>{" "}
+        imports only the columns that you map. If Truthlab already sends it the scores, map only the
+        “(checkoff)” columns. Map a column to “New grade item” the first time, and to that item from
+        then on, or it counts twice. Never map one to a Truthlab activity: later scores would no
+        longer show there.
+      </p>
+    </details>
+  );
+}
+
+function DeletionWarning({ names }: { names: readonly string[] }) {
+  if (names.length === 0) return null;
+  return (
+    <p role="note" class="mb-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+      These students deleted their accounts, with their scores and checkoffs:{" "}
+      <bdi>{names.join("; ")}</bdi>. Their rows may show 0 or nothing for work that they did. Remove
+      those rows before you import the file, or they can overwrite earlier grades.
+    </p>
   );
 }
 
@@ -140,16 +180,6 @@ function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
       <p class="mt-2 text-[0.9375rem] text-muted">
         One row per student and one column per exercise, with scores from 0 to 100. Canvas finds
         students by student number, login or name, Moodle by {identifierText}.
-      </p>
-      <p class="mt-2 text-[0.9375rem]">
-        <strong>Canvas</strong>{" "}
-        does not scale scores: an existing assignment must be worth 100 points. An empty cell clears
-        the grade that Canvas has, even &#8220;excused&#8221;, so check its preview.
-      </p>
-      <p class="mt-2 text-[0.9375rem]">
-        <strong>Moodle</strong>{" "}
-        imports a column only if you map it to &#8220;New grade item&#8221;. Do not map it to a
-        Truthlab activity: later scores would no longer show there.
       </p>
       {peopleWithoutIt.length > 0 && (
         <p class="mt-2 text-[0.9375rem]">

@@ -3,6 +3,7 @@ import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Downloads, readDownloads } from "@/server/classes/grades/Downloads.tsx";
 import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
+import { listMissingExercises } from "@/server/classes/missing_exercises.ts";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
 import { listCourses } from "@/server/lti/courses.ts";
@@ -39,11 +40,13 @@ async function showGrades(ctx: Context<State>, refusal?: HttpError) {
   const { db } = ctx.state.services;
   const courses = await listCourses(db, cohort.id);
   await markNotificationsRead(db, actorIdOf(ctx), ctx.url.pathname);
+  const allExercises = await ctx.state.services.grading.exercises();
   return page({
     cohort,
     downloads,
     gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
-    allExercises: await ctx.state.services.grading.exercises(),
+    allExercises,
+    missingSlugs: await listMissingExercises(db, allExercises.map(({ slug }) => slug), cohort),
     error: refusal?.message,
   }, { status: refusal?.status });
 }
@@ -62,6 +65,13 @@ export default define.page<typeof handler>(({ data, state }) => {
         otherInstructorNames={state.otherInstructorNames}
       />
       {data.error && <p role="alert" class="mt-8 font-medium text-bad">{data.error}</p>}
+      {data.missingSlugs.length > 0 && (
+        <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+          This class uses exercises that the site lacks:{" "}
+          <bdi>{data.missingSlugs.join(", ")}</bdi>. Their grades are kept, but the files of grades
+          leave them out. Ask the site’s host to start it with these exercises.
+        </p>
+      )}
       {gradebooks.map((each) => (
         <GradebookSection key={each.course.id} gradebook={each} titleOf={titleOf} />
       ))}
