@@ -33,6 +33,8 @@ export interface CohortHeaderProps {
    * cohort.
    */
   readonly otherInstructorNames?: readonly string[];
+  /** Shown beside the tabs. */
+  readonly children?: ComponentChildren;
 }
 
 /** Tabs of a cohort's pages. Their paths are relative to the cohort's URL. */
@@ -47,7 +49,7 @@ export const COHORT_TABS: readonly PageTab[] = [
 
 /** Header of all pages of a cohort. */
 export function CohortHeader(
-  { cohort, title, currentTab, role, otherInstructorNames }: CohortHeaderProps,
+  { cohort, title, currentTab, role, otherInstructorNames, children }: CohortHeaderProps,
 ) {
   const cohortUrl = `/teach/cohorts/${cohort.id}`;
   const { section, waitingScoreCount } = useContext(CohortVisit);
@@ -61,11 +63,13 @@ export function CohortHeader(
   const trail = [{ href: "/teach", label: "Classes" }];
   if (title !== undefined) trail.push({ href: cohortUrl + query, label: cohort.name });
   return (
-    <header class="-mt-5 sm:-mt-9">
-      <Breadcrumbs trail={trail} />
-      <h1 class="mt-1 break-words text-2xl font-semibold tracking-[-0.03em] sm:text-3xl">
-        {title ?? cohort.name}
-      </h1>
+    <header class="-mt-5 sm:-mt-9 lg:-mt-10">
+      <div class="flex-wrap items-baseline gap-x-4 lg:flex">
+        <Breadcrumbs trail={trail} />
+        <h1 class="min-w-0 break-words text-2xl font-semibold tracking-[-0.03em] max-lg:mt-1 sm:text-3xl">
+          {title ?? cohort.name}
+        </h1>
+      </div>
       {isSample && <SampleNotice cohortId={cohort.id} role={role} />}
       {cohort.archived_at !== null && (
         <p class="mt-2 font-medium text-warn">This class is archived and cannot be joined.</p>
@@ -84,6 +88,7 @@ export function CohortHeader(
           tabs={tabs}
           role={role}
         />
+        {children}
         {cohort.archived_at === null && !isSample && currentTab !== "/people" && (
           // Next to a name, this would read as "view as this person".
           <form method="post" action="/student-view">

@@ -1,8 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
-import { matrixUrl, type MatrixView, URGENCY_SORT } from "@/lib/matrix_view.ts";
+import { matrixUrl, type MatrixView, toFilterParams, URGENCY_SORT } from "@/lib/matrix_view.ts";
 import { followCohort } from "./live/follow_cohort.ts";
 import { MatrixTable } from "./matrix/MatrixTable.tsx";
 import { ActionBar, useTicks } from "./matrix/Ticks.tsx";
+
+/** Moves a short count into the filter's right margin, so that a laptop shows one more person. */
+const BESIDE_FILTER_CLASS =
+  "xl:-mt-14 xl:ml-auto xl:h-12 xl:w-56 xl:flex-col xl:items-end xl:justify-end xl:text-right";
 
 /** A cohort's list of people, with their results and live updates. */
 export default function Matrix(
@@ -20,9 +24,14 @@ export default function Matrix(
       </p>
     );
   }
+  const isFiltered = toFilterParams(view.asked).size > 0;
   return (
-    <form method="post" action={`${matrixUrl(view.cohortId)}/actions`} class="mt-4">
-      <p class="flex items-baseline justify-between gap-x-6 text-[0.9375rem]">
+    <form method="post" action={`${matrixUrl(view.cohortId)}/actions`} class="mt-4 xl:mt-2">
+      <p
+        class={`flex items-baseline justify-between gap-x-6 text-[0.9375rem] ${
+          isFiltered ? "" : BESIDE_FILTER_CLASS
+        }`}
+      >
         <Count {...view} />
         {isLive && <span class="hidden text-sm text-muted sm:inline">Updates automatically</span>}
       </p>

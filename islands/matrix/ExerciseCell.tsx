@@ -24,13 +24,15 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
     .filter(Boolean)
     .join(", ");
   return (
-    <td class="p-1">
+    <td class="p-1 lg:py-0.5">
       {/* The name leads to the same page, so the Tab key skips the cells. */}
       <a
         href={learnerUrl}
         tabindex={-1}
         title={description}
-        class={`block rounded-md px-2 py-1 [&[href]:hover]:bg-sunken ${help ? "bg-warn/10" : ""}`}
+        class={`grid items-center lg:min-h-[2rem] rounded-md px-2 py-1 lg:py-0 [&[href]:hover]:bg-sunken ${
+          help ? "bg-warn/10" : ""
+        }`}
       >
         <span class="sr-only">{`${title}: ${description}`}</span>
         <span
@@ -70,7 +72,7 @@ function Result({ state, score, attempts, isLate, isByHand }: MatrixCell) {
   return (
     <span class="flex items-center gap-1.5 text-xs">
       <VerdictIcon verdict={state} class="h-4 w-4" />
-      <span class="text-sm tabular-nums">{score}</span>
+      <span class="text-sm tabular-nums lg:leading-4">{score}</span>
       <span class="text-muted">{`×${attempts}`}</span>
       {isLate && <span class="font-medium text-warn">late</span>}
       {isByHand && <span class="font-medium text-accent">hand</span>}

@@ -44,7 +44,7 @@ export function MatrixTable(props: TableProps) {
   );
 }
 
-const HEAD_CELL_CLASS = "whitespace-nowrap px-3 py-2.5 align-bottom font-semibold";
+const HEAD_CELL_CLASS = "whitespace-nowrap px-3 py-1.5 align-bottom font-semibold";
 /** Hides a column on phones, so that the exercises come right after the names. */
 const WIDE_SCREEN_ONLY_CLASS = "hidden sm:table-cell";
 const EDIT_CELL_CLASS =
@@ -108,7 +108,7 @@ function ColumnHeads({ view, ticks, mayEdit }: TableProps) {
             key={exercise.slug}
             scope="col"
             aria-sort={sortDirection(filter, exercise.slug)}
-            class="min-w-[7.25rem] px-3 py-2.5 align-bottom font-semibold leading-tight"
+            class="min-w-[7.25rem] px-3 py-1.5 align-bottom font-semibold leading-tight lg:min-w-[9rem]"
           >
             {renderSortLink(exercise.slug, exercise.title)}
             <ExerciseLink exercise={exercise} view={view} />
@@ -130,11 +130,13 @@ function ExerciseLink({ exercise, view }: { exercise: MatrixExercise; view: Matr
   return (
     <a
       href={`/teach/cohorts/${view.cohortId}/exercises/${slug}${query}`}
-      class="mt-1 block text-xs font-normal text-muted underline decoration-line underline-offset-4 hover:text-accent"
+      class="mt-1 block text-xs font-normal text-muted underline decoration-line underline-offset-4 hover:text-accent lg:whitespace-nowrap"
     >
       <span class="sr-only">{`${title}: `}</span>
       {passed.toLocaleString("en")} passed
-      {stuck > 0 && <span class="block whitespace-nowrap">{describeHelpCount(stuck)}</span>}
+      {stuck > 0 && (
+        <span class="whitespace-nowrap max-lg:block lg:ml-2">{describeHelpCount(stuck)}</span>
+      )}
     </a>
   );
 }
@@ -184,10 +186,13 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
   const key = row.entryId ?? id;
   return (
     <tr id={key} class="border-b border-line last:border-0">
-      <th scope="row" class="sticky left-0 z-10 bg-panel px-3 py-1.5 font-normal">
+      <th
+        scope="row"
+        class="sticky left-0 z-10 bg-panel px-3 py-1.5 font-normal lg:py-0.5 lg:leading-4"
+      >
         <div class="flex">
           {ticks && <TickBox ticks={ticks} rows={[row]} label={name} name={`learner-${id}`} />}
-          <div class="notranslate w-32 break-words sm:w-52">
+          <div class="notranslate w-32 break-words sm:w-52 lg:w-64">
             {hasJoined
               ? (
                 <a
@@ -198,9 +203,7 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
                 </a>
               )
               : name}
-            {details.map((text) => (
-              <span key={text} title={text} class="block truncate text-xs text-muted">{text}</span>
-            ))}
+            <Details details={details} />
             <span class="block text-xs text-muted sm:hidden">{section}</span>
           </div>
         </div>
@@ -243,10 +246,27 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
   );
 }
 
+/** The address and notes below a name. On wide screens they share a line, and the address gives way. */
+function Details({ details }: Pick<MatrixRow, "details">) {
+  return (
+    <div class="gap-x-3 text-xs text-muted lg:flex">
+      {details.map((text, index) => (
+        <span
+          key={text}
+          title={text}
+          class={`block truncate ${index > 0 ? "lg:max-w-[60%] lg:shrink-0" : ""}`}
+        >
+          {text}
+        </span>
+      ))}
+    </div>
+  );
+}
+
 function UrgentCell({ row, view }: { row: MatrixRow; view: MatrixView }) {
   const { urgentSlug = "", needsHelp, behind } = row;
   return (
-    <td class="min-w-[11rem] px-3 py-1.5 sm:min-w-[13rem]">
+    <td class="min-w-[11rem] px-3 py-1.5 sm:min-w-[13rem] lg:py-0.5">
       {view.exercises.find(({ slug }) => slug === urgentSlug)?.title}
       <span class="block text-xs text-muted">{needsHelp[urgentSlug] ?? behind[urgentSlug]}</span>
     </td>

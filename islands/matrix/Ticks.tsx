@@ -31,7 +31,7 @@ export function TickBox({ ticks, rows, label, name }: {
   const ids = rows.map(({ id }) => id);
   const others = ticks.ids.filter((id) => !ids.includes(id));
   return (
-    <label class="-my-1.5 -ml-3 flex items-center px-3">
+    <label class="-my-1.5 -ml-3 lg:my-0 flex items-center px-3">
       <input
         type="checkbox"
         name={name}
@@ -52,7 +52,7 @@ export function TickBox({ ticks, rows, label, name }: {
   );
 }
 
-/** Stays at the bottom of the screen while the list scrolls; on phones, once somebody is ticked. */
+/** Stays at the bottom of the screen while the list scrolls, once somebody is ticked. */
 export function ActionBar({ view, ticks, isInstructor }: {
   view: MatrixView;
   ticks: Ticks;
@@ -73,7 +73,7 @@ export function ActionBar({ view, ticks, isInstructor }: {
     ...isInstructor && { excuse: "Excuse", section: "Set section" },
   };
   return (
-    <div class="at-the-foot bottom-0 mt-2 flex flex-wrap items-center gap-x-6 border-t border-line bg-paper pb-2 text-[0.9375rem] md:sticky md:pt-2 [form:has(:checked)>&]:sticky">
+    <div class="at-the-foot bottom-0 mt-2 flex flex-wrap items-center gap-x-6 border-t border-line bg-paper pb-2 text-[0.9375rem] md:pt-2 [form:has(:checked)>&]:sticky">
       {fields.map(([name, value]) => <input key={name} type="hidden" name={name} value={value} />)}
       <label class="flex min-h-[2.5rem] items-center gap-3 pl-3 font-medium">
         <input

@@ -53,6 +53,15 @@ export function MatrixPage({ data, state, platform, children }: {
   const { cohort, view } = data;
   const { isInstructor, mayAssist } = state;
   const isEmpty = view.members + view.notJoined === 0;
+  const links = (
+    <RosterLinks
+      cohort={cohort}
+      isEmpty={isEmpty}
+      hasMembers={view.members > 0}
+      mayChange={isInstructor}
+      platform={platform}
+    />
+  );
   return (
     <Page title={`People: ${cohort.name}`}>
       <CohortHeader
@@ -60,14 +69,10 @@ export function MatrixPage({ data, state, platform, children }: {
         currentTab="/people"
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
-      />
-      <RosterLinks
-        cohort={cohort}
-        isEmpty={isEmpty}
-        hasMembers={view.members > 0}
-        mayChange={isInstructor}
-        platform={platform}
-      />
+      >
+        {!isEmpty && links}
+      </CohortHeader>
+      {isEmpty && links}
       {children}
       {!isEmpty && <MatrixFilterForm {...data} />}
       {isInstructor && view.asked.progress === "not on roster" && view.total > 0 && (
@@ -126,7 +131,11 @@ function MatrixFilterForm({ view, groups }: MatrixPageData) {
   // Only saved links still ask for "working".
   const states = PROGRESS.filter((each) => each !== "working" || each === asked.progress);
   return (
-    <form role="search" action={matrixUrl(cohortId)} class="mt-4 flex flex-wrap items-end gap-3">
+    <form
+      role="search"
+      action={matrixUrl(cohortId)}
+      class="mt-4 flex flex-wrap items-end gap-3 xl:mr-56 xl:mt-2"
+    >
       <div class="flex w-full gap-3 sm:w-auto [&>*]:flex-1 sm:[&>*]:flex-auto">
         <SectionField sections={sections} section={asked.section || undefined} />
         <SelectField label="Exercise" name="exercise">

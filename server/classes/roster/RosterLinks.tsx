@@ -17,18 +17,20 @@ export function RosterLinks({ cohort, isEmpty, hasMembers, mayChange, platform }
   const path = `/teach/cohorts/${cohort.id}`;
   const updateForm = mayChange && platform !== undefined && (
     <form method="post">
-      <Button kind="secondary" name="deed" value="course">Update from {platform}</Button>
+      <button type="submit" name="deed" value="course" class={LINK_CLASS}>
+        Update from {platform}
+      </button>
     </form>
   );
   const extensionsLink = (
     <a href={`${path}/extensions`} class={LINK_CLASS}>Extensions and excuses</a>
   );
-  if (cohort.is_sample === 1) return <p class="mt-4 text-[0.9375rem]">{extensionsLink}</p>;
+  if (cohort.is_sample === 1) return <p class="text-[0.9375rem]">{extensionsLink}</p>;
   if (isEmpty) {
     return (
       <>
         {mayChange && (
-          <div class="mt-8 flex flex-wrap gap-4 pb-4">
+          <div class="mt-8 flex flex-wrap items-center gap-4 pb-4">
             <p class="w-full font-serif text-xl">
               If you have a list of your learners, import it first. Then send them the join link.
             </p>
@@ -41,7 +43,7 @@ export function RosterLinks({ cohort, isEmpty, hasMembers, mayChange, platform }
     );
   }
   return (
-    <div class="mt-4 flex flex-wrap items-baseline gap-x-5 gap-y-1 text-[0.9375rem]">
+    <div class="flex flex-wrap items-baseline gap-x-4 gap-y-1 text-[0.9375rem] [&:has(>[open])]:w-full">
       {updateForm}
       {mayChange && <a href={`${path}/people/import`} class={LINK_CLASS}>Import a roster</a>}
       {mayChange && <a href={`${path}/people/export`} class={LINK_CLASS}>Export as CSV</a>}
