@@ -18,6 +18,8 @@ const HEAP_MB_MAX = 384;
 /** Shorter than the minute for which proxies wait. */
 const READ_SECONDS_MAX = 45;
 
+/** Read at the start: once the file has been replaced, Linux reports it as deleted. */
+const DENO_PATH = Deno.execPath();
 const queue = new PQueue({ concurrency: 1 });
 
 /** Like `readRoster`. Text is read in this process, which pauses for other requests. */
@@ -33,7 +35,7 @@ export async function readRosterInChild(
 
 /** The child has no permissions. */
 async function runChild(job: RosterJob): Promise<RosterAnswer> {
-  const child = new Deno.Command(Deno.execPath(), {
+  const child = new Deno.Command(DENO_PATH, {
     args: [
       "run",
       ...[

@@ -45,6 +45,8 @@ export function openQuestionMaker(
     "root" | "niceness" | "requiresOsSandbox"
   >,
 ): MakeQuestions {
+  // Once its file has been replaced, Linux reports it as deleted.
+  const deno = Deno.execPath();
   return async (job) => {
     const osSandbox = await detectOsSandbox();
     requireOsSandbox(osSandbox, requiresOsSandbox);
@@ -57,7 +59,7 @@ export function openQuestionMaker(
       ...SHORT_CPU_LIMITS,
       cpuSeconds: SHORT_CPU_LIMITS.cpuSeconds * language.cpuFactor,
     };
-    const files = { deno: Deno.execPath(), bundle: `${root}/_fresh/questions/child.js`, niceness };
+    const files = { deno, bundle: `${root}/_fresh/questions/child.js`, niceness };
     const [command, args] = createChildCommand(osSandbox, limits, files);
     const child = new Deno.Command(command, {
       args: args.map((arg) => arg.startsWith("--v8-flags=") ? `${arg},${V8_FLAGS}` : arg),
