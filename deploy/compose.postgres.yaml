@@ -1,8 +1,11 @@
 # The site with PostgreSQL and two graders. From the project's folder:
 #   POSTGRES_PASSWORD=... podman-compose -f deploy/compose.postgres.yaml up --build -d
 # `docker compose` takes the same arguments. docs/deployment.md explains the variables.
+
+# Docker's log would grow without a limit.
+x-logging: &logging { driver: json-file, options: { max-size: 200m } }
+
 x-truthlab: &truthlab
-  build: { context: .., dockerfile: deploy/Containerfile }
   image: truthlab
   env_file: ["${SETTINGS_FILE:-/dev/null}"]
   # All processes share the keys in the volume.
@@ -18,8 +21,10 @@ x-truthlab: &truthlab
     - label=type:${SELINUX_TYPE:-container_engine_t}
   mem_limit: ${MEMORY_LIMIT:-6g}
   pids_limit: ${PIDS_LIMIT:-4096}
-  # Also waits for the database, which starts at the same time.
-  restart: unless-stopped
+  # Also waits for the database, which starts at the same time. After a reboot, Podman starts only
+  # containers with this policy.
+  restart: always
+  logging: *logging
 
 x-environment: &environment
   DATABASE_URL: postgres://truthlab@database:5432/truthlab
@@ -35,10 +40,13 @@ services:
     volumes: ["database:/var/lib/postgresql/data"]
     mem_limit: ${MEMORY_LIMIT:-6g}
     pids_limit: ${PIDS_LIMIT:-4096}
-    restart: unless-stopped
+    restart: always
+    logging: *logging
 
   site:
     <<: *truthlab
+    # Only this service builds the image, since parallel builds of one tag can fail.
+    build: { context: .., dockerfile: deploy/Containerfile }
     container_name: truthlab
     environment: { <<: *environment, GRADERS: "0" }
     ports: ["127.0.0.1:8000:8000"]
@@ -51,6 +59,8 @@ services:
   grader-1: &grader
     <<: *truthlab
     environment: *environment
+    # The site builds the image. Never look for one of that name in a registry.
+    pull_policy: never
     command: [deploy/start.sh, grader]
     # The image's check asks the site's port, and a grader has none.
     healthcheck: { test: [NONE] }

@@ -20,7 +20,10 @@ services:
       - label=type:${SELINUX_TYPE:-container_engine_t}
     mem_limit: ${MEMORY_LIMIT:-6g}
     pids_limit: ${PIDS_LIMIT:-4096}
-    restart: unless-stopped
+    # After a reboot, Podman starts only containers with this policy.
+    restart: always
+    # Docker's log would grow without a limit.
+    logging: { driver: json-file, options: { max-size: 200m } }
     # The image starts tini as process 1. Its health check exists only in Docker's image format.
     healthcheck:
       test: deno run --cached-only --no-prompt --allow-net=127.0.0.1:8000 tools/check_health.ts

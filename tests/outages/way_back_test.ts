@@ -20,8 +20,21 @@ data() { name="$1"; shift; "$DENO" run -RWE --config "$PROJECT/deno.json" "$PROJ
 truthlab() { if [ "$1" = start ]; then echo started; else data "$@"; fi; }
 npx() { shift 3; truthlab "$@"; }
 alias truthlab-task=data
-systemctl() { [ "$1" = stop ] || echo started; }
-npm() { :; }; git() { :; }; deno() { :; }
+systemctl() { case "$1" in *start) echo started ;; esac; }
+npm() { :; }; git() { :; }; cp() { :; }
+deno() { if [ "$2" = --quiet ]; then shift 2; data "$@"; fi; }
+podman() {
+  case "$1" in
+    exec) shift 2; "$@" ;;
+    cp) command cp "\${2#truthlab:}" "$3" ;;
+    run)
+      until [ "$1" = truthlab ]; do shift; done
+      if [ "$2" = sh ]; then eval "$4"; else shift; "$@"; fi ;;
+    start) echo started ;;
+  esac
+}
+compose() { if [ "$3" = up ]; then echo started; fi; }
+alias podman-compose=compose
 runuser() { shift 3; "$@"; }
 `;
 
@@ -32,7 +45,8 @@ interface Host {
 }
 
 async function runLines(lines: string, { folder, env }: Host) {
-  const script = lines.replaceAll(/\/opt\/truthlab\b|\/var\/backups\/truthlab/g, folder)
+  const script = lines.replaceAll(/(?<=[\s":])\/data\b/g, env.DATA_DIR)
+    .replaceAll(/\/opt\/truthlab\b|\/var\/backups\/truthlab/g, folder)
     .replaceAll("/var/lib/truthlab", env.DATA_DIR)
     .replaceAll("postgres://...", env.DATABASE_URL);
   const { stdout, stderr } = await new Deno.Command("sh", {
@@ -81,6 +95,7 @@ const INSTALLATION_HEADINGS = [
   "Installed with npm from a package",
   "Started with npx in a clone",
   "System service",
+  "Container",
 ];
 
 for (const heading of INSTALLATION_HEADINGS) {
@@ -106,6 +121,26 @@ for (const heading of INSTALLATION_HEADINGS) {
     }
   });
 }
+
+Deno.test("a container's second backup has the new data, and each one can be restored", async () => {
+  const read = (text: string) => readManualLines("docs/backups.md", "In a container", text);
+  const folder = await Deno.makeTempDir();
+  const host = { folder, env: { DATA_DIR: `${folder}/volume` } };
+  const states = [];
+  for (const day of [0, 1]) {
+    await useNewVersion(host);
+    await follow(`date() { echo ${day}; }\n${read("backup")}`, host);
+    states.push(readSqlite(host.env.DATA_DIR));
+  }
+
+  for (const [day, state] of states.entries()) {
+    const output = await follow(read("restore").replace("FILE", `truthlab-${day}.tar`), host);
+
+    assert.match(output, /\nstarted\n$/);
+    assert.deepEqual(readSqlite(host.env.DATA_DIR), state);
+  }
+  assert.deepEqual((await listFiles(folder, ["volume"])).filter((path) => /\.tar$/.test(path)), []);
+});
 
 /** Creates the tables of release 1.1.0, whose migrations never change, with one learner's work. */
 async function createOldTables(url: string): Promise<void> {
@@ -164,5 +199,7 @@ Deno.test("the way back from an upgrade restores PostgreSQL exactly, or changes 
 
   await follow("truncate --size 20000 truthlab.dump", host);
   assert.match((await runLines(readRestore(3), host)).errors, /pg_restore: error/);
+  assert.equal(await dump(), before);
+  await runLines(readRestore(4).replace(/pg_restore --file .*/, ""), host);
   await assert.rejects(useNewVersion(host), /Cannot start: .*restore the backup again.*\n$/);
 });

@@ -64,6 +64,9 @@ async function openArchive(path: string): Promise<Deno.FsFile> {
     return await Deno.open(path);
   } catch (error) {
     if (error instanceof Deno.errors.NotFound) throw new BackupError(`There is no file ${path}`);
+    if (error instanceof Deno.errors.PermissionDenied) {
+      throw new BackupError(`This user may not read ${path}: give the file to the site's user`);
+    }
     throw error;
   }
 }
