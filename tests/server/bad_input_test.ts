@@ -147,6 +147,22 @@ Deno.test("a form posted from another site is refused", async () => {
   }
 });
 
+// Codespaces rewrites the site's own origin, and no other: https://github.com/symfony/demo/issues/1542
+Deno.test("a port that Codespaces forwards accepts its own pages, but not another codespace's", async () => {
+  const send = async (Origin: string, fetchSite: string) => {
+    const response = await new Client().send("/api/submissions", {
+      method: "POST",
+      headers: { Origin, "Sec-Fetch-Site": fetchSite, "X-Forwarded-Host": "a-8000.app.github.dev" },
+      body: new URLSearchParams({ slug: SLUG, source: "// Empty" }),
+    });
+    await response.body?.cancel();
+    return response.status;
+  };
+
+  assert.ok(await send("http://localhost:8000", "same-origin") < 400);
+  assert.equal(await send("https://b-8000.app.github.dev", "same-site"), 403);
+});
+
 Deno.test("a route rejects unsupported methods, and lists the supported ones", async () => {
   const cases = [
     ["DELETE", "/api/submissions", "POST"],
