@@ -77,7 +77,7 @@ export async function markCheckoff(
 }
 
 /**
- * Deletes the newest mark with its note, so that the one before counts again. The audit log keeps both.
+ * Deletes the newest mark with its note, so that the one before counts again. The audit log records it.
  *
  * @returns false, and deletes nothing, if another mark has replaced it in the meantime.
  */

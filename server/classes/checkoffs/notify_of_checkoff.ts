@@ -43,7 +43,7 @@ export async function notifyOfOutsideChange(
     // With an exercise, it would replace the notification about another student.
     slug: null,
     path: `/teach/cohorts/${cohort_id}/learners/${encodeURIComponent(learner_id)}?exercise=${slug}`,
-    text: `In a checkoff, an assistant from outside this class ${change}`,
+    text: `In a checkoff, a staff member from outside this class ${change}`,
   });
 }
 

@@ -114,8 +114,9 @@ function DeletionWarning({ names }: { names: readonly string[] }) {
   return (
     <p role="note" class="mb-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
       These students deleted their accounts, with their scores and checkoffs:{" "}
-      <bdi>{names.join("; ")}</bdi>. Their rows may show 0 or nothing for work that they did. Remove
-      those rows before you import the file, or they can overwrite earlier grades.
+      <bdi>{names.join("; ")}</bdi>. Except for manual grades, their rows may show 0 or nothing for
+      work that they did. Check those rows before you import the file, since they can overwrite
+      earlier grades.
     </p>
   );
 }

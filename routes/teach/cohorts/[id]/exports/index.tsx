@@ -68,8 +68,8 @@ export default define.page<typeof handler>(({ data, state }) => {
       {data.missingSlugs.length > 0 && (
         <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
           This class uses exercises that the site lacks:{" "}
-          <bdi>{data.missingSlugs.join(", ")}</bdi>. Their grades are kept, but the files of grades
-          leave them out. Ask the site’s host to start it with these exercises.
+          <bdi>{data.missingSlugs.join(", ")}</bdi>. Their grades are kept, but the exports of
+          grades leave them out. Ask the site’s host to start it with these exercises.
         </p>
       )}
       {gradebooks.map((each) => (
