@@ -70,6 +70,20 @@ for (const language of LANGUAGES) {
   });
 }
 
+/** Prints what a node writes first. Unlike a pipe, this socket keeps the writes apart. */
+const PRINT_FIRST_WRITE = `import socket, subprocess
+ours, theirs = socket.socketpair(type=socket.SOCK_DGRAM)
+node = subprocess.Popen(["python3", "-u", "-m", "host", "n1"], stdout=theirs)
+print(ours.recv(999))
+node.kill()`;
+
+Deno.test("a node in unbuffered Python writes whole lines, so that they can't mix", async () => {
+  await using project = await openProject(readSolutions(LANGUAGES[1]));
+
+  assert.equal(await project.run(`python3 -c '${PRINT_FIRST_WRITE}'`), 0, project.text());
+  assert.match(project.text(), /^b'n1 is process .*\\n'$/m);
+});
+
 Deno.test({
   name: "the host in Python has no type error",
   // The language server keeps timers running.

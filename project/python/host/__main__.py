@@ -7,6 +7,7 @@ import pickle
 import signal
 import sys
 from contextlib import suppress
+from io import TextIOWrapper
 from pathlib import Path
 from typing import Any
 
@@ -63,7 +64,7 @@ async def run_child(id: str) -> None:
     child = await asyncio.create_subprocess_exec(sys.executable, "-m", "host", id)
     try:
         await child.wait()
-        print(f"{id} is down. To restart it, run: python3 -m host {id}", flush=True)
+        print(f"{id} is down. To restart it, run: python3 -m host {id}")
     finally:
         with suppress(ProcessLookupError):
             child.kill()
@@ -85,6 +86,9 @@ def read_secret() -> bytes:
     return secret
 
 
+# The nodes share one output. Each line must be a single write, also with PYTHONUNBUFFERED.
+if isinstance(sys.stdout, TextIOWrapper):
+    sys.stdout.reconfigure(line_buffering=True, write_through=False)
 cluster: Cluster = json.loads(Path("cluster.json").read_text())
 secret = read_secret()
 signal.signal(signal.SIGTERM, signal.default_int_handler)  # `kill` works like Ctrl+C.

@@ -32,7 +32,7 @@ class Replica:
         call(self.raft, "on_start")
 
     def say(self, text: str) -> None:
-        print(self.machine.network.id, text, flush=True)
+        print(self.machine.network.id, text)
 
     def observe(self, message_type: str, term: int) -> None:
         """Learns Raft's term and role from a message that it sends, as no method tells us.
