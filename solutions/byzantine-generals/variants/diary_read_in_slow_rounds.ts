@@ -1,12 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A lieutenant only writes messages into a diary, and reads it in two slow rounds.
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 interface Entry {
   readonly from: string;

@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A lieutenant obeys once two votes match, even before it has heard from the commander.
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const COMMANDER = "n1";
 const SILENCE_MS = 70;

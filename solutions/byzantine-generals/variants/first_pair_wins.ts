@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A lieutenant obeys as soon as two votes match, and a silent commander means "attack".
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  setTimer(name: string, delayMs: number): void;
-}
-
-type Order = "attack" | "retreat";
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const COMMANDER = "n1";
 const SILENCE_MS = 70;

@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A lieutenant has no deadline: it obeys as soon as two of the three reports agree.
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const COMMANDER = "n1";
 const SILENCE_MS = 60;

@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Counts only the first order that each general sends.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 export class Lieutenant {
   private readonly first = new Map<NodeId, Order>();

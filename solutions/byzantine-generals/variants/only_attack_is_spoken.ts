@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Lieutenants pass on only "attack", even a late one, and treat silence as a vote to retreat.
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  setTimer(name: string, delayMs: number): void;
-}
-
-type Order = "attack" | "retreat";
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const COMMANDER = "n1";
 const CLOSE_MS = 200;

@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Adds up orders as 1 and -1. If a general sends both, that counts as "retreat".
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const VALUES = { attack: 1, retreat: -1 } as const;
 

@@ -1,14 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 // Forwards the commander's order as soon as it arrives. If none arrives within 50 ms, sends
 // "retreat".
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 export class Lieutenant {
   private votes: Partial<Record<NodeId, Order>> = {};

@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Waits 400 ms in each round, although 50 ms are enough.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const ROUND_MS = 400;
 

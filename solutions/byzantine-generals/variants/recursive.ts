@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The algorithm OM(m) as the paper defines it, for any number of rounds. Here, m is 1.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 /** In each round, a general sends what it received in the previous one. */
 export class Lieutenant {

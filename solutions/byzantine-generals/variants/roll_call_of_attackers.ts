@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Lieutenants never say retreat: at a fixed time, those told to attack speak up.
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const COMMANDER = "n1";
 const ROLL_CALL_MS = 400;

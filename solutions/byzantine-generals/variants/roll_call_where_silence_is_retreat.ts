@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The lieutenants speak in turn and only to say attack, so silence stands for retreat.
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  setTimer(name: string, delayMs: number): void;
-  now(): number;
-}
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const COMMANDER = "n1";
 /** The time at which each lieutenant's turn begins. */

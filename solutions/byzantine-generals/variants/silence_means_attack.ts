@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Counts a missing vote as a vote to attack.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 export class Lieutenant {
   private said: Record<NodeId, Order> = {};

@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Sends nothing if the order is "retreat", since a missing vote means the same.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 export class Lieutenant {
   private readonly attack = { n1: false, n2: false, n3: false, n4: false } as Record<

@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Obeys the commander's order unless both other lieutenants received the opposite one.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 export class Lieutenant {
   private plan: Order = "retreat";

@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Decides in the second round, as soon as two votes are equal.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 export class Lieutenant {
   private order: Order | undefined;

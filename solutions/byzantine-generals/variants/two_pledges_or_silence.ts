@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Lieutenants only ever say "attack": two pledges start the attack, and silence is retreat.
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-  now(): number;
-}
+import type { Context, Order } from "@/exercises/byzantine-generals/api.ts";
 
 const COMMANDER = "n1";
 const LAST_PLEDGE_MS = 50;

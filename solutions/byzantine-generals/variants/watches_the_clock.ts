@@ -1,14 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Has a single timer, which fires every 25 ms, and reads the clock to know which round it is.
-type NodeId = string;
-type Order = "attack" | "retreat";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-  now(): number;
-}
+import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
 export class Lieutenant {
   private readonly votes = new Map<NodeId, Order>();

@@ -1,21 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-type NodeId = string;
-
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Command {
-  readonly body: Post;
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  apply(place: number, post: Post): void;
-}
+import type { Command, Context, NodeId, Post } from "@/exercises/causal-broadcast/api.ts";
 
 // A message contains all posts that its author has delivered, in that order, with the new one at
 // the end. The receiver delivers those that it lacks, so no post has to wait.

@@ -1,21 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-type NodeId = string;
-
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Command {
-  readonly body: Post;
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  apply(place: number, post: Post): void;
-}
+import type { Command, Context, NodeId, Post } from "@/exercises/causal-broadcast/api.ts";
 
 // Uses an algorithm for messages to single nodes (Raynal, Schiper and Toueg, 1991): a matrix counts
 // how many messages each node has sent to each other one, as far as this node knows. A post is one

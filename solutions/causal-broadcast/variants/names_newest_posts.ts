@@ -1,15 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // There are no counters: like a commit, a post names only the newest posts that it builds on.
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  apply(place: number, post: Post): void;
-}
+import type { Context, Post } from "@/exercises/causal-broadcast/api.ts";
 
 interface Message {
   readonly post: Post;

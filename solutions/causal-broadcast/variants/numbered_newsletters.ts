@@ -1,17 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // There are no clocks: each node retells all that it delivered in numbered newsletters.
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  apply(place: number, post: Post): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Post } from "@/exercises/causal-broadcast/api.ts";
 
 interface Entry {
   readonly author: string;

@@ -1,21 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-type NodeId = string;
-
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Command {
-  readonly body: Post;
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  apply(place: number, post: Post): void;
-}
+import type { Command, Context, NodeId, Post } from "@/exercises/causal-broadcast/api.ts";
 
 // Sends its next post only after all other nodes have delivered the previous one. So posts need no
 // numbers, and a receiver only checks which posts the author had delivered.

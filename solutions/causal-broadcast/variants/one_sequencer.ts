@@ -1,16 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // One node numbers all posts, and every node delivers them in that single order.
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  apply(place: number, post: Post): void;
-}
+import type { Context, Post } from "@/exercises/causal-broadcast/api.ts";
 
 interface Message {
   readonly kind: "submit" | "publish";

@@ -1,16 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each post names its direct predecessors, like a Git commit, instead of carrying a clock.
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  apply(place: number, post: Post): void;
-}
+import type { Context, Post } from "@/exercises/causal-broadcast/api.ts";
 
 interface Message {
   readonly post: Post;

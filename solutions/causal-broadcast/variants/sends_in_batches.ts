@@ -1,22 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-type NodeId = string;
-
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Command {
-  readonly body: Post;
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  setTimer(name: string, delayMs: number): void;
-  apply(place: number, post: Post): void;
-}
+import type { Command, Context, NodeId, Post } from "@/exercises/causal-broadcast/api.ts";
 
 // Collects posts for 10 ms and sends them together. Even their author delivers them only then.
 interface Batch {

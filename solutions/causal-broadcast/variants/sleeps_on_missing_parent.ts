@@ -1,16 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A post names only its direct parents, like a commit, and sleeps on a missing one.
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  apply(place: number, post: Post): void;
-}
+import type { Context, Post } from "@/exercises/causal-broadcast/api.ts";
 
 interface Message {
   readonly post: Post;

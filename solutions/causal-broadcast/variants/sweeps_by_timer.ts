@@ -1,22 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-type NodeId = string;
-
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Command {
-  readonly body: Post;
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  setTimer(name: string, delayMs: number): void;
-  apply(place: number, post: Post): void;
-}
+import type { Command, Context, NodeId, Post } from "@/exercises/causal-broadcast/api.ts";
 
 // Only stores messages when they arrive. A timer delivers those that are ready, and runs as long as
 // any are left.

@@ -2,18 +2,7 @@
 // A function that creates nodes, and takes the methods that it needs from the context. It sends
 // everything twice.
 
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  apply(place: number, post: Post): void;
-  note(label: string, data?: unknown): void;
-}
+import type { Context, Post } from "@/exercises/causal-broadcast/api.ts";
 
 interface Message {
   readonly author: string;

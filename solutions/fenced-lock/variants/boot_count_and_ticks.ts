@@ -1,19 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The lock service saves only how often it has started, and measures leases by counting ticks.
-type LockRequest =
-  | { readonly type: "acquire" }
-  | { readonly type: "release"; readonly token: number };
-
-type StorageRequest =
-  | { readonly type: "read"; readonly token: number }
-  | { readonly type: "write"; readonly token: number; readonly lines: readonly string[] };
-
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, LockRequest, StorageRequest } from "@/exercises/fenced-lock/api.ts";
 
 const TICK_MS = 100;
 const LEASE_TICKS = 12;

@@ -1,20 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The lock service saves only a boot count, and sits out one lease after each restart.
-type LockRequest =
-  | { readonly type: "acquire" }
-  | { readonly type: "release"; readonly token: number };
-
-type StorageRequest =
-  | { readonly type: "read"; readonly token: number }
-  | { readonly type: "write"; readonly token: number; readonly lines: readonly string[] };
-
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Context, LockRequest, StorageRequest } from "@/exercises/fenced-lock/api.ts";
 
 type Lock =
   | { readonly state: "free" | "recovering" }

@@ -1,19 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Leases count down in ticks, workers take turns, and the file has one version per token.
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-}
-
-type LockRequest =
-  | { readonly type: "acquire" }
-  | { readonly type: "release"; readonly token: number };
-
-type StorageRequest =
-  | { readonly type: "read"; readonly token: number }
-  | { readonly type: "write"; readonly token: number; readonly lines: readonly string[] };
+import type { Context, LockRequest, StorageRequest } from "@/exercises/fenced-lock/api.ts";
 
 interface Lease {
   readonly token: number;

@@ -1,20 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A lease counts down in ticks, and the storage keeps receipts to confirm old writes again.
-type LockRequest =
-  | { readonly type: "acquire" }
-  | { readonly type: "release"; readonly token: number };
-
-type StorageRequest =
-  | { readonly type: "read"; readonly token: number }
-  | { readonly type: "write"; readonly token: number; readonly lines: readonly string[] };
-
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Context, LockRequest, StorageRequest } from "@/exercises/fenced-lock/api.ts";
 
 interface Lease {
   readonly token: number;

@@ -1,20 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The service saves only a ceiling for its tokens, and waits out one lease after a restart.
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
-
-type LockRequest =
-  | { readonly type: "acquire" }
-  | { readonly type: "release"; readonly token: number };
-
-type StorageRequest =
-  | { readonly type: "read"; readonly token: number }
-  | { readonly type: "write"; readonly token: number; readonly lines: readonly string[] };
+import type { Context, LockRequest, StorageRequest } from "@/exercises/fenced-lock/api.ts";
 
 const LEASE_MS = 1050;
 const BLOCK_SIZE = 10;

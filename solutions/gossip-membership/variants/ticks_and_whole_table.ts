@@ -1,29 +1,10 @@
 // hidden: truthlab-hidden-7f3a
 // Has one timer that ticks every 10 ms, overlaps its probes, and sends all its opinions.
-type NodeId = string;
-type Status = "alive" | "suspect" | "dead";
-
-interface News {
-  readonly node: NodeId;
-  readonly status: Status;
-  readonly incarnation: number;
-}
+import type { Context, Message, News, NodeId, Status } from "@/exercises/gossip-membership/api.ts";
 
 type Header =
   | { readonly type: "ping" | "ack"; readonly seq: number }
   | { readonly type: "ping-req"; readonly seq: number; readonly target: NodeId };
-type Message = Header & { readonly news: readonly News[] };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: Message): void;
-  report(opinion: News): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  now(): number;
-  random(): number;
-}
 
 const TICK_MS = 10;
 const STATUSES: readonly Status[] = ["alive", "suspect", "dead"];

@@ -1,11 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // It files every event under its order, and audits the whole file after each event.
-interface Event {
-  readonly kind: "order" | "request" | "charge" | "confirm";
-  readonly shop: string;
-  readonly number: number;
-  readonly cents: number;
-}
+import type { Event } from "@/exercises/judge-payments/api.ts";
 
 function audit(file: readonly Event[]): string | undefined {
   let charges = 0;

@@ -1,11 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // It keeps, per shop, only the highest charged number and the uncharged numbers below it.
-interface Event {
-  readonly kind: "order" | "request" | "charge" | "confirm";
-  readonly shop: string;
-  readonly number: number;
-  readonly cents: number;
-}
+import type { Event } from "@/exercises/judge-payments/api.ts";
 
 class Book {
   private highest = 0;

@@ -1,11 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each order has a story of letters, and two regular expressions find the bad stories.
-interface Event {
-  readonly kind: "order" | "request" | "charge" | "confirm";
-  readonly shop: string;
-  readonly number: number;
-  readonly cents: number;
-}
+import type { Event } from "@/exercises/judge-payments/api.ts";
 
 const LETTERS = { order: "o", request: "r", charge: "$", confirm: "!" } as const;
 const CHARGED_TWICE = /\$.*\$/;

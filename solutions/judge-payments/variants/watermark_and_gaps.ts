@@ -1,11 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each shop has a watermark up to which all orders are charged, and a set for charges above it.
-interface Event {
-  readonly kind: "order" | "request" | "charge" | "confirm";
-  readonly shop: string;
-  readonly number: number;
-  readonly cents: number;
-}
+import type { Event } from "@/exercises/judge-payments/api.ts";
 
 class Ledger {
   private watermark = 0;

@@ -1,11 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // For each shop it keeps a mark below which all is charged, and the charges above it.
-interface Event {
-  readonly kind: "order" | "request" | "charge" | "confirm";
-  readonly shop: string;
-  readonly number: number;
-  readonly cents: number;
-}
+import type { Event } from "@/exercises/judge-payments/api.ts";
 
 class Charges {
   /** All orders from 1 to this number are charged. */

@@ -1,11 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // For each shop, it keeps only the highest charged order and the gaps below it.
-interface Event {
-  readonly kind: "order" | "request" | "charge" | "confirm";
-  readonly shop: string;
-  readonly number: number;
-  readonly cents: number;
-}
+import type { Event } from "@/exercises/judge-payments/api.ts";
 
 interface Book {
   highest: number;

@@ -1,22 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Asks just enough nodes at first, and all others only if somebody does not answer in time.
-type NodeId = string;
-type Value = string | null;
-
-interface Command {
-  readonly id: string;
-  readonly body: { readonly op: "read" } | { readonly op: "write"; readonly value: string };
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  reply(id: string, value: Value): void;
-  setTimer(name: string, delayMs: number): void;
-  now(): number;
-  random(): number;
-}
+import type { Command, Context, NodeId, Value } from "@/exercises/quorum-register/api.ts";
 
 /** Newer values have a later stamp: the larger of the clock and the newest stamp, plus one. */
 interface Stamped {

@@ -1,21 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Reads and writes its own copy without a message, and counts itself. It asks the others at once.
-type NodeId = string;
-type Value = string | null;
-
-interface Command {
-  readonly id: string;
-  readonly body: { readonly op: "read" } | { readonly op: "write"; readonly value: string };
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  reply(id: string, value: Value): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Command, Context, NodeId, Value } from "@/exercises/quorum-register/api.ts";
 
 type Version = readonly [number, NodeId];
 

@@ -1,20 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A node serves queued commands as one batch, and both phases use the same kind of message.
-type Value = string | null;
-
-interface Command {
-  readonly id: string;
-  readonly body: { readonly op: "read" } | { readonly op: "write"; readonly value: string };
-}
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  reply(id: string, value: Value): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Command, Context, Value } from "@/exercises/quorum-register/api.ts";
 
 interface Version {
   readonly counter: number;

@@ -2,21 +2,7 @@
 // Sends no requests. Instead, each node sends its copy to all others every 20 ms, and the number of
 // the newest message that it has received from each of them. A command is done when a majority has
 // sent a copy after receiving a new enough message.
-type NodeId = string;
-type Value = string | null;
-
-interface Command {
-  readonly id: string;
-  readonly body: { readonly op: "read" } | { readonly op: "write"; readonly value: string };
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  reply(id: string, value: Value): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Command, Context, NodeId, Value } from "@/exercises/quorum-register/api.ts";
 
 interface Copy {
   readonly number: number;

@@ -1,19 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A node serves all waiting commands in one batch, and only the batch's last write is stored.
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  setTimer(name: string, delayMs: number): void;
-  reply(id: string, value: Value): void;
-}
-
-type Value = string | null;
-
-interface Command {
-  readonly id: string;
-  readonly body: { readonly op: "read" } | { readonly op: "write"; readonly value: string };
-}
+import type { Command, Context, Value } from "@/exercises/quorum-register/api.ts";
 
 interface Version {
   readonly counter: number;

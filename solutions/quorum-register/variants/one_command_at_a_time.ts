@@ -1,20 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Commands wait in a queue. Versions are single numbers: a count times 1,000, plus a place.
-type NodeId = string;
-type Value = string | null;
-
-interface Command {
-  readonly id: string;
-  readonly body: { readonly op: "read" } | { readonly op: "write"; readonly value: string };
-}
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  reply(id: string, value: Value): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Command, Context, NodeId, Value } from "@/exercises/quorum-register/api.ts";
 
 interface Message {
   readonly type: "get" | "got" | "set" | "done";

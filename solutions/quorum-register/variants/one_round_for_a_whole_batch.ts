@@ -1,19 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A node runs one round at a time for all waiting commands, and stores only the last write.
-type Value = string | null;
-
-interface Command {
-  readonly id: string;
-  readonly body: { readonly op: "read" } | { readonly op: "write"; readonly value: string };
-}
-
-interface Context {
-  readonly id: string;
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  reply(id: string, value: Value): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Command, Context, Value } from "@/exercises/quorum-register/api.ts";
 
 interface Copy {
   readonly counter: number;

@@ -1,54 +1,12 @@
 // hidden: truthlab-hidden-7f3a
 // One tick drives a countdown, and messages wait in an outbox until the disk is synced.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-type Message =
-  | RequestVote
-  | RequestVoteReply
-  | AppendEntries
-  | { type: "AppendEntriesReply"; term: number; success: boolean };
+import type {
+  Context,
+  Entry,
+  Message,
+  NodeId,
+  RequestVote,
+} from "@/exercises/raft-election/api.ts";
 
 const TICK_MS = 30;
 const MIN_TIMEOUT_TICKS = 8;

@@ -1,57 +1,12 @@
 // hidden: truthlab-hidden-7f3a
 // One ticking timer drives everything, and each term has its own disk key for the vote.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  now(): number;
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-interface AppendEntriesReply {
-  type: "AppendEntriesReply";
-  term: number;
-  success: boolean;
-}
-
-type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
+import type {
+  Context,
+  Entry,
+  Message,
+  NodeId,
+  RequestVote,
+} from "@/exercises/raft-election/api.ts";
 
 const TICK_MS = 40;
 const MIN_TICKS = 6;

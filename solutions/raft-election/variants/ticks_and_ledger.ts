@@ -1,57 +1,12 @@
 // hidden: truthlab-hidden-7f3a
 // One ticking timer drives everything, and the disk holds a ledger with the vote of each term.
-type NodeId = string;
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-interface AppendEntriesReply {
-  type: "AppendEntriesReply";
-  term: number;
-  success: boolean;
-}
-
-type Message =
-  | RequestVote
-  | RequestVoteReply
-  | AppendEntries
-  | AppendEntriesReply;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-}
+import type {
+  Context,
+  Entry,
+  Message,
+  NodeId,
+  RequestVote,
+} from "@/exercises/raft-election/api.ts";
 
 const TICK_MS = 20;
 const TICKS_PER_BROADCAST = 3;

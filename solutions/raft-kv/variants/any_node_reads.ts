@@ -1,22 +1,10 @@
 // hidden: truthlab-hidden-7f3a
 // Any node answers a read, once a majority backs a leader and the node has caught up with it.
-type NodeId = string;
-type Get = { id: string; op: "get"; key: string };
+import type { Context, Get, NodeId } from "@/exercises/raft-kv/api.ts";
+
 type Write =
   | { id: string; op: "put"; key: string; value: number }
   | { id: string; op: "add"; key: string; amount: number };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  term(): number;
-  isLeader(): boolean;
-  append(entry: Write): void;
-  send(to: NodeId, message: Message): void;
-  reply(id: string, value?: number): void;
-  setTimer(name: string, delayMs: number): void;
-  random(): number;
-}
 
 interface Status {
   readonly term: number;

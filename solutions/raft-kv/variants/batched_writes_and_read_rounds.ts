@@ -1,22 +1,10 @@
 // hidden: truthlab-hidden-7f3a
 // Writes share one log entry, and reads share numbered rounds that confirm the leader.
-type NodeId = string;
+import type { Context, Get, NodeId } from "@/exercises/raft-kv/api.ts";
 
-type Get = { id: string; op: "get"; key: string };
 type Write =
   | { id: string; op: "put"; key: string; value: number }
   | { id: string; op: "add"; key: string; amount: number };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  term(): number;
-  isLeader(): boolean;
-  append(entry: unknown): void;
-  send(to: NodeId, message: Message): void;
-  reply(id: string, value?: number): void;
-  setTimer(name: string, delayMs: number): void;
-}
 
 interface Message {
   kind: "ask" | "agree";

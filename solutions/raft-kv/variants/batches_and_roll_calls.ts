@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 // On a tick, the leader appends all writes as one entry and checks all reads in one round.
-type NodeId = string;
-type Get = { id: string; op: "get"; key: string };
+import type { Context, Get, NodeId } from "@/exercises/raft-kv/api.ts";
+
 type Write =
   | { id: string; op: "put"; key: string; value: number }
   | { id: string; op: "add"; key: string; amount: number };
@@ -9,17 +9,6 @@ type Write =
 type Message =
   | { kind: "call"; round: string }
   | { kind: "here"; round: string; term: number };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  term(): number;
-  isLeader(): boolean;
-  append(entry: Write[]): void;
-  send(to: NodeId, message: Message): void;
-  reply(id: string, value?: number): void;
-  setTimer(name: string, delayMs: number): void;
-}
 
 const TICK_MS = 40;
 

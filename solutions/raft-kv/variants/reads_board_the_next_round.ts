@@ -1,21 +1,10 @@
 // hidden: truthlab-hidden-7f3a
 // Reads share one round of confirmations at a time, and late ones wait for the next round.
-type NodeId = string;
-type Get = { id: string; op: "get"; key: string };
+import type { Context, Get, NodeId } from "@/exercises/raft-kv/api.ts";
+
 type Write =
   | { id: string; op: "put"; key: string; value: number }
   | { id: string; op: "add"; key: string; amount: number };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  term(): number;
-  isLeader(): boolean;
-  append(entry: Write): void;
-  send(to: NodeId, message: Message): void;
-  reply(id: string, value?: number): void;
-  setTimer(name: string, delayMs: number): void;
-}
 
 interface Message {
   kind: "check" | "confirm";

@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 // Any node answers a read, once it has a leader's value and a majority with no later term.
-type NodeId = string;
-type Get = { id: string; op: "get"; key: string };
+import type { Context, Get, NodeId } from "@/exercises/raft-kv/api.ts";
+
 type Write =
   | { id: string; op: "put"; key: string; value: number }
   | { id: string; op: "add"; key: string; amount: number };
@@ -15,17 +15,6 @@ interface Report {
 }
 
 type Message = Report | { kind: "question"; read: Get };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  term(): number;
-  isLeader(): boolean;
-  append(entry: Write): void;
-  send(to: NodeId, message: Message): void;
-  reply(id: string, value?: number): void;
-  setTimer(name: string, delayMs: number): void;
-}
 
 const RETRY_MS = 150;
 const TRIES = 20;

@@ -1,67 +1,15 @@
 // hidden: truthlab-hidden-7f3a
 // The disk holds a journal of changes that is never overwritten, and a restart replays it.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  now(): number;
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-}
-
-interface Command {
-  readonly id: string;
-  readonly client: string;
-  readonly body: unknown;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-interface AppendEntriesReply {
-  type: "AppendEntriesReply";
-  term: number;
-  success: boolean;
-  /** On success, the last entry that agrees. Otherwise, the entry to go back to. */
-  index: number;
-}
-
-type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  Command,
+  Context,
+  Entry,
+  Message,
+  NodeId,
+  RequestVote,
+} from "@/exercises/raft-persistence/api.ts";
 
 interface Progress {
   next: number;

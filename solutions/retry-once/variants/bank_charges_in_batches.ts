@@ -1,25 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The bank collects requests and charges them together every 50 ms, with one write to its disk.
-type NodeId = string;
-
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: Order;
-}
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Command, Context, NodeId, Order } from "@/exercises/retry-once/api.ts";
 
 export class Shop {
   private open = new Map<string, Command>();

@@ -1,24 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Shops never retry: the bank polls them, and charges what it has collected once per round.
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-  reply(id: string): void;
-}
-
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: Order;
-}
+import type { Command, Context, Order } from "@/exercises/retry-once/api.ts";
 
 type ToShop =
   | { readonly type: "poll" }

@@ -1,19 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The bank only journals requests, then charges and confirms them in batches on a timer.
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Context, Order } from "@/exercises/retry-once/api.ts";
 
 interface Payment {
   readonly commandId: string;

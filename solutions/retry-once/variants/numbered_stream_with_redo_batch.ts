@@ -1,23 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each shop sends its orders as a numbered stream, and the bank keeps one cursor per shop.
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: Order;
-}
-
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Command, Context, Order } from "@/exercises/retry-once/api.ts";
 
 /** A part of a shop's stream. `offset` is the number of orders that came before it. */
 interface Segment {

@@ -1,26 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 // Each shop numbers its requests and sends them one after another, so the bank only has to remember
 // the last number of each shop.
-type NodeId = string;
-
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: Order;
-}
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Command, Context, NodeId, Order } from "@/exercises/retry-once/api.ts";
 
 interface Queue {
   /** Number of the first order in the queue. */

@@ -1,26 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The bank saves each line under a key of its own, and the shop each order under its number.
-type NodeId = string;
-
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: Order;
-}
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Command, Context, NodeId, Order } from "@/exercises/retry-once/api.ts";
 
 interface Task extends Command {
   readonly isDone: boolean;

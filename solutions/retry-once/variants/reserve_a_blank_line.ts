@@ -1,23 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A shop first reserves a blank line in the books, so the bank needs no record of any order.
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: Order;
-}
-
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Command, Context, Order } from "@/exercises/retry-once/api.ts";
 
 type ToBank =
   | { readonly type: "reserve"; readonly id: string }

@@ -1,19 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The bank saves nothing: each shop numbers its orders and owns every k-th line of the books.
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Order } from "@/exercises/retry-once/api.ts";
 
 interface Ticket {
   readonly serial: number;

@@ -1,15 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 // Each participant gets one agenda of all its open transactions and answers with one report.
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-  reply(id: string, outcome: Outcome): void;
-}
+import type { Context, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
-type Outcome = "commit" | "abort";
 type Stage = Outcome | "voting";
 type Status = "yes" | "no" | "done";
 

@@ -1,15 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The coordinator sends its whole agenda, with a watermark below which votes are forgotten.
-type Outcome = "commit" | "abort";
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  reply(id: string, outcome: Outcome): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
 interface Item {
   readonly serial: number;

@@ -1,15 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // One ballot travels from participant to participant, and only the last one or a "no" reports.
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-  reply(id: string, outcome: Outcome): void;
-}
-
-type Outcome = "commit" | "abort";
+import type { Context, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
 type ToParticipant =
   | { readonly type: "ballot"; readonly id: string; readonly rest: readonly string[] }

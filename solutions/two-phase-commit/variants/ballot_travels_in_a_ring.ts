@@ -1,16 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // One ballot visits the participants in turn, and a restart aborts whatever is undecided.
-type Outcome = "commit" | "abort";
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  reply(id: string, outcome: Outcome): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-}
+import type { Context, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
 type Message =
   /** `route` lists the participants that come after the receiver. */

@@ -1,16 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // "Presumed abort": the coordinator gives up whatever it had not decided before a crash.
-type NodeId = string;
-type Outcome = "commit" | "abort";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  reply(id: string, outcome: Outcome): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
 type Outcomes = Record<string, Outcome | "asking">;
 

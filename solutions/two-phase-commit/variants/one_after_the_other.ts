@@ -1,16 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The coordinator works on one transaction at a time, and asks one participant after the other.
-type NodeId = string;
-type Outcome = "commit" | "abort";
-
-interface Context {
-  readonly peers: readonly NodeId[];
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  reply(id: string, outcome: Outcome): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
 interface Work {
   readonly queue: readonly string[];

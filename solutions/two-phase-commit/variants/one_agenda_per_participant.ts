@@ -1,15 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The coordinator sends each participant one list of all it owes, and gets one report back.
-type Outcome = "commit" | "abort";
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  reply(id: string, outcome: Outcome): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
 /** A request for a vote or, if it has an outcome, for carrying it out. */
 interface Task {

@@ -1,15 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The coordinator never saves a decision: after a crash it counts the saved votes again.
-type Outcome = "commit" | "abort";
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  reply(id: string, outcome: Outcome): void;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, Outcome } from "@/exercises/two-phase-commit/api.ts";
 
 /** Everything that the coordinator still needs from one participant. */
 interface Agenda {
