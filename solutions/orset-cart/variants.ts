@@ -46,4 +46,58 @@ export default {
       ],
     ],
   },
+  random_tags: {
+    why: "Draws random tags that are long enough to be unique.",
+    edits: [
+      [
+        "constructor(private readonly id: string) {}",
+        "constructor(_id: string, private readonly random: () => number) {}",
+      ],
+      [
+        `    // Counted from what is known, so that a restart goes on where it was.
+    const mine = [...this.added.keys()].filter((tag) => tag.startsWith(\`\${this.id} \`)).length;
+    this.added.set(\`\${this.id} \${mine + 1}\`, { sku, quantity });`,
+        `    const digits = Array.from(
+      { length: 4 },
+      () => Math.floor(this.random() * 2 ** 32).toString(36),
+    );
+    this.added.set(digits.join("-"), { sku, quantity });`,
+      ],
+    ],
+  },
+  removed_adds_deleted: {
+    why: "Deletes removed adds, and keeps only their tags (tombstones).",
+    edits: [
+      [
+        `    // Counted from what is known, so that a restart goes on where it was.
+    const mine = [...this.added.keys()].filter((tag) => tag.startsWith(\`\${this.id} \`)).length;`,
+        `    // Count the known tags, so that numbers continue after a restart.
+    const mine =
+      [...this.added.keys(), ...this.removed].filter((tag) => tag.startsWith(\`\${this.id} \`)).length;`,
+      ],
+      [
+        "      if (added.sku === sku) this.removed.add(tag);",
+        `      if (added.sku !== sku) continue;
+      this.removed.add(tag);
+      this.added.delete(tag);`,
+      ],
+      [
+        `    for (const [tag, { sku, quantity }] of this.added) {
+      if (!this.removed.has(tag)) contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
+        `    for (const { sku, quantity } of this.added.values()) {
+      contents.set(sku, (contents.get(sku) ?? 0) + quantity);`,
+      ],
+      [
+        `    for (const [tag, added] of state.added) this.added.set(tag, added);
+    for (const tag of state.removed) this.removed.add(tag);`,
+        `    for (const tag of state.removed) {
+      this.removed.add(tag);
+      this.added.delete(tag);
+    }
+    for (const [tag, added] of state.added) {
+      if (!this.removed.has(tag)) this.added.set(tag, added);
+    }`,
+      ],
+    ],
+  },
 } satisfies Variants;
