@@ -17,8 +17,19 @@ const LIMITS = { ...DEFAULT_LIMITS, heapMb: 128 };
 /** Limits for programs that may run out of CPU time, so that they do so soon. */
 const SHORT_LIMITS = { ...LIMITS, cpuSeconds: 3 };
 
+const MANY_FUNCTIONS: HostileProgram = {
+  name: "exhausting/many_functions",
+  attack: "has 700 functions that call each other",
+  ends: ["passed"],
+  says: undefined,
+  source: Array.from(
+    { length: 700 },
+    (_, id) => `function f${id}(n: number) { return n > 0 ? f${(7 * id + 1) % 700}(n - 1) : 0; }\n`,
+  ).join("") + HONEST.replace("this.c.reply", "f0(100); this.c.reply"),
+};
+
 const root = Deno.cwd();
-const programs = await readHostilePrograms("tests/hostile/programs");
+const programs = [...await readHostilePrograms("tests/hostile/programs"), MANY_FUNCTIONS];
 const osSandbox = await detectOsSandbox();
 const bundle = await buildChildBundle(root, "tests/hostile/graders");
 
