@@ -1,3 +1,5 @@
+import { LRUCache } from "lru-cache";
+
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 /** Generous size of a key and its entry, so that tiny answers count too. */
 const ENTRY_BYTES = 500;
@@ -7,11 +9,12 @@ const LASTING_KINDS = ["played", "debugged"];
 /** Shares replays that are under way, and keeps the most recently used answers. */
 export class ReplayCache<Answer extends { readonly kind: string }> {
   readonly #pending = new Map<string, Promise<Answer>>();
-  /** As JSON, whose size is known. The least recently used comes first. */
-  readonly #answers = new Map<string, string>();
-  #bytes = 0;
+  /** As JSON, whose size is known. */
+  readonly #answers: LRUCache<string, string>;
 
-  constructor(private readonly bytesMax: number = CACHE_BYTES_MAX) {}
+  constructor(bytesMax: number = CACHE_BYTES_MAX) {
+    this.#answers = new LRUCache({ maxSize: bytesMax, sizeCalculation: countBytes });
+  }
 
   has(key: string): boolean {
     return this.#answers.has(key) || this.#pending.has(key);
@@ -20,27 +23,13 @@ export class ReplayCache<Answer extends { readonly kind: string }> {
   /** Calls `replay` only if the answer is neither cached nor under way. */
   async get(key: string, replay: () => Promise<Answer>): Promise<Answer> {
     const json = this.#answers.get(key);
-    if (json !== undefined) {
-      this.#answers.delete(key);
-      this.#answers.set(key, json);
-      return JSON.parse(json);
-    }
+    if (json !== undefined) return JSON.parse(json);
     const pending = this.#pending.get(key) ?? replay().then((answer) => {
-      if (LASTING_KINDS.includes(answer.kind)) this.#store(key, JSON.stringify(answer));
+      if (LASTING_KINDS.includes(answer.kind)) this.#answers.set(key, JSON.stringify(answer));
       return answer;
     }).finally(() => this.#pending.delete(key));
     this.#pending.set(key, pending);
     return await pending;
-  }
-
-  #store(key: string, json: string): void {
-    this.#answers.set(key, json);
-    this.#bytes += countBytes(json);
-    for (const [oldKey, oldJson] of this.#answers) {
-      if (this.#bytes <= this.bytesMax) return;
-      this.#answers.delete(oldKey);
-      this.#bytes -= countBytes(oldJson);
-    }
   }
 }
 

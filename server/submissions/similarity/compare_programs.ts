@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
 import { findOurMatches, isSmall } from "./find_our_matches.ts";
 import {
@@ -34,9 +35,8 @@ export interface ProgramComparison extends SimilarityComparison {
   readonly unreadable: readonly string[];
 }
 
-/** Maximum number of parsed programs to cache. The least recently used ones are removed first. */
-const CACHED_PROGRAMS_MAX = 2_000;
-const cachedPrograms = new Map<string, FingerprintedProgram | undefined>();
+/** An entry has no program if its source has a syntax error. */
+const cachedPrograms = new LRUCache<string, { program?: FingerprintedProgram }>({ max: 2_000 });
 /** Maximum time of uninterrupted work, so that other requests get their turn. */
 const UNINTERRUPTED_MS_MAX = 20;
 
@@ -114,16 +114,9 @@ function fingerprintWithCache(
   language: LanguageName,
 ): FingerprintedProgram | undefined {
   const key = `${id} ${source}`;
-  const isCached = cachedPrograms.has(key);
-  const fingerprintedProgram = isCached
-    ? cachedPrograms.get(key)
-    : tryFingerprint(id, source, language);
-  cachedPrograms.delete(key);
-  cachedPrograms.set(key, fingerprintedProgram);
-  if (cachedPrograms.size > CACHED_PROGRAMS_MAX) {
-    cachedPrograms.delete(cachedPrograms.keys().next().value!);
-  }
-  return fingerprintedProgram;
+  const entry = cachedPrograms.get(key) ?? { program: tryFingerprint(id, source, language) };
+  cachedPrograms.set(key, entry);
+  return entry.program;
 }
 
 function tryFingerprint(
