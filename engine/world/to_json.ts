@@ -156,7 +156,8 @@ export function listKeys({ path, keys }: Pick<Change, "path" | "keys">): readonl
 
 /** Undefined stands for a field that does not exist. */
 function listChanges(before: Json | undefined, after: Json | undefined, keys: string[]): Change[] {
-  if (isSame(before, after)) return [];
+  // Most of a state stays the same in a step, and this is much cheaper than listing its parts.
+  if (isSameData(before, after)) return [];
   const isList = Array.isArray(after);
   if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== isList) {
     return [createChange(before, after, keys)];
@@ -175,17 +176,19 @@ function listChanges(before: Json | undefined, after: Json | undefined, keys: st
   return isShorterAsOne ? [createChange(before, after, keys)] : changes;
 }
 
-/** Most of a state stays the same in a step, and this is much cheaper than listing its parts. */
-function isSame(one: Json | undefined, other: Json | undefined): boolean {
-  if (!isContainer(one) || !isContainer(other)) return one === other;
+/** Ignores the order of an object's keys. */
+export function isSameData(one: unknown, other: unknown): boolean {
+  if (one === other) return true;
+  if (!isContainer(one) || !isContainer(other)) return false;
   if (Array.isArray(one) && Array.isArray(other)) {
-    return one.length === other.length && one.every((item, index) => isSame(item, other[index]));
+    return one.length === other.length && one.every((item, at) => isSameData(item, other[at]));
   }
   if (Array.isArray(one) || Array.isArray(other)) return false;
-  const [fields, otherFields] = [one, other] as Record<string, Json>[];
-  const keys = Object.keys(fields);
-  return keys.length === Object.keys(otherFields).length &&
-    keys.every((key) => Object.hasOwn(otherFields, key) && isSame(fields[key], otherFields[key]));
+  const keys = Object.keys(one);
+  return keys.length === Object.keys(other).length &&
+    keys.every((key) =>
+      Object.hasOwn(other, key) && isSameData(Object(one)[key], Object(other)[key])
+    );
 }
 
 function createChange(before: Json | undefined, after: Json | undefined, keys: string[]): Change {
@@ -199,6 +202,6 @@ function createChange(before: Json | undefined, after: Json | undefined, keys: s
   };
 }
 
-function isContainer(value: Json | undefined): value is Json & object {
+export function isContainer(value: unknown): value is object {
   return typeof value === "object" && value !== null;
 }

@@ -1,9 +1,10 @@
 /** Fills the tables of a board with the values of one step. */
+import { isContainer, isSameData } from "@/engine/world/to_json.ts";
 import type { ProgramHistory } from "../state/program_history.ts";
 import type { Board, BoardTable, Cell, Header, Row } from "./board.ts";
 import { type BoardLayout, type FittedColumn, type GroupLayout, nameColumn } from "./fit_board.ts";
 import { DISK_ONLY } from "./mirror_disk.ts";
-import { isContainer, isSameData, readPart, startsWith } from "../state/parts.ts";
+import { readPart, startsWith } from "../state/parts.ts";
 import type { BoardPlan } from "./plan_board.ts";
 import { listLogHeaders, openLogWindow, readLogCells } from "./read_log_cells.ts";
 import {

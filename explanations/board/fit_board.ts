@@ -1,8 +1,9 @@
 /** Gives the columns of a board their widths, so that all values of the run fit as well as they can. */
+import { isContainer } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { formatBriefly, formatItems } from "../state/format_briefly.ts";
 import { DISK_ONLY } from "./mirror_disk.ts";
-import { isContainer, readPart, startsWith } from "../state/parts.ts";
+import { readPart, startsWith } from "../state/parts.ts";
 import { type BoardPlan, isDiskOnly, listStates, type NodeGroup } from "./plan_board.ts";
 import type { Column } from "./split_fields.ts";
 

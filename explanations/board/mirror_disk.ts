@@ -1,18 +1,11 @@
 /** Finds the field that each value on a disk stands for, so that the board can draw it below that. */
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { PARTS_MAX } from "@/engine/world/to_json.ts";
+import { isContainer, isSameData, PARTS_MAX } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { isRecord } from "../state/format_briefly.ts";
 import type { ProgramHistory } from "../state/program_history.ts";
-import {
-  isContainer,
-  isSameData,
-  listAllKeys,
-  type Path,
-  readPart,
-  startsWith,
-} from "../state/parts.ts";
+import { listAllKeys, type Path, readPart, startsWith } from "../state/parts.ts";
 
 /** A field, and its copy on the disk. The path of the copy starts with its key. */
 export interface Copy {

@@ -1,13 +1,14 @@
 /** Chooses the rows and columns of a run's board. They are the same at every step. */
 import type { Counterexample, Trace } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { isSameData } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { findLog, type Log } from "../state/find_log.ts";
 import { formatBriefly } from "../state/format_briefly.ts";
 import { listProgramHistories, type ProgramHistory } from "../state/program_history.ts";
 import { findSubject, type Subject } from "./find_subject.ts";
 import { type Copy, DISK_ONLY, listCopies, mirrorDisk } from "./mirror_disk.ts";
-import { isSameData, type Path, readPart } from "../state/parts.ts";
+import { type Path, readPart } from "../state/parts.ts";
 import { type Column, splitFields } from "./split_fields.ts";
 
 export interface BoardPlan {

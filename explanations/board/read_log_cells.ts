@@ -1,11 +1,11 @@
 /** Reads the part of a log that the board has room for, with a cell for each index. */
 import type { TraceEvent } from "@/engine/types.ts";
-import { CUT, listParts } from "@/engine/world/to_json.ts";
+import { CUT, isSameData, listParts } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { isApplied, type Log, type LogEntry } from "../state/find_log.ts";
 import type { BoardValue, Cell, Header } from "./board.ts";
 import { type FittedColumn, SIZES } from "./fit_board.ts";
-import { isSameData, readPart } from "../state/parts.ts";
+import { readPart } from "../state/parts.ts";
 import type { BoardPlan } from "./plan_board.ts";
 import { readArrivingEntries } from "./read_input.ts";
 import {

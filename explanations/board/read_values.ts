@@ -1,6 +1,6 @@
 /** Reads the values of one row at one step, with what that step has changed. */
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { countParts, CUT } from "@/engine/world/to_json.ts";
+import { countParts, CUT, isContainer, isSameData } from "@/engine/world/to_json.ts";
 import { formatDataBriefly } from "../format_trace_data.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { formatBriefly, formatItems } from "../state/format_briefly.ts";
@@ -8,7 +8,7 @@ import { matchItem } from "../state/match_item.ts";
 import type { BoardValue, Cell, Origin } from "./board.ts";
 import { measureItem, measureNode, SIZES } from "./fit_board.ts";
 import { type Copy, DISK_ONLY } from "./mirror_disk.ts";
-import { isContainer, isSameData, type Path, readPart, startsWith } from "../state/parts.ts";
+import { type Path, readPart, startsWith } from "../state/parts.ts";
 import type { PlannedRow } from "./plan_board.ts";
 
 export interface RowAtStep extends PlannedRow {

@@ -1,15 +1,15 @@
 /** Divides a program's fields into columns, by the shapes of all values that they have in a run. */
 import type { NodeId } from "@/engine/types.ts";
-import { CUT, PARTS_MAX, readCutCount, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
-import { formatBriefly, isCommand, isRecord } from "../state/format_briefly.ts";
 import {
+  CUT,
   isContainer,
   isSameData,
-  listAllKeys,
-  type Path,
-  readPart,
-  startsWith,
-} from "../state/parts.ts";
+  PARTS_MAX,
+  readCutCount,
+  UNDEFINED_TEXT,
+} from "@/engine/world/to_json.ts";
+import { formatBriefly, isCommand, isRecord } from "../state/format_briefly.ts";
+import { listAllKeys, type Path, readPart, startsWith } from "../state/parts.ts";
 
 export interface Column {
   /**

@@ -1,7 +1,7 @@
 /** Finds a program's log by the shapes and values of its fields, whatever their names are. */
 import type { DataTypes, Trace } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { CUT, toJson } from "@/engine/world/to_json.ts";
+import { CUT, isContainer, toJson } from "@/engine/world/to_json.ts";
 import type { NodeView } from "./cluster_state.ts";
 import { formatBriefly, isCommand } from "./format_briefly.ts";
 import {
@@ -22,7 +22,7 @@ import {
 } from "./log_layout.ts";
 import { findOffsetFields, readOffset } from "./log_offset.ts";
 import { listOffsetClues, type LogState } from "./offset_clues.ts";
-import { isContainer, readPart } from "./parts.ts";
+import { readPart } from "./parts.ts";
 
 /** Where a program keeps its log, and how it numbers the entries. */
 export interface LogField {

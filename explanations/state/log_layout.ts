@@ -1,8 +1,8 @@
 /** Finds the collection that holds a program's log, and the term and command in its items. */
-import { CUT, listParts } from "@/engine/world/to_json.ts";
+import { CUT, isContainer, listParts } from "@/engine/world/to_json.ts";
 import { isRecord } from "./format_briefly.ts";
 import { isWholeNumber, type LogEvidence, nameCommand, nameEntry } from "./log_evidence.ts";
-import { isContainer, type Path, readPart } from "./parts.ts";
+import { type Path, readPart } from "./parts.ts";
 
 export interface LogLayout {
   readonly path: Path;

@@ -1,5 +1,5 @@
-import { CUT, listParts } from "@/engine/world/to_json.ts";
-import { isContainer, isSameData, readPart } from "./parts.ts";
+import { CUT, isContainer, isSameData, listParts } from "@/engine/world/to_json.ts";
+import { readPart } from "./parts.ts";
 
 /**
  * Finds an item of a collection in another state of that collection. The board and the story both

@@ -1,9 +1,16 @@
 /** Compares a log's entries with the indices in messages, and with their places a step earlier. */
-import { countParts, CUT, PARTS_MAX, readCutCount } from "@/engine/world/to_json.ts";
+import {
+  countParts,
+  CUT,
+  isContainer,
+  isSameData,
+  PARTS_MAX,
+  readCutCount,
+} from "@/engine/world/to_json.ts";
 import type { NodeView } from "./cluster_state.ts";
 import { type LogEvent, type LogEvidence, nameCommand, NO_COMMAND } from "./log_evidence.ts";
 import { isKeyed, listSlots, type LogLayout, nameItem } from "./log_layout.ts";
-import { isContainer, isSameData, readPart } from "./parts.ts";
+import { readPart } from "./parts.ts";
 import type { OffsetClue } from "./log_offset.ts";
 
 export type LogState = Pick<NodeView, "fields" | "isRunning">;

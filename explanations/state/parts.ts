@@ -1,5 +1,5 @@
 /** Reads and compares the parts of a trace's data. */
-import { CUT, readCutCount } from "@/engine/world/to_json.ts";
+import { CUT, isContainer, readCutCount } from "@/engine/world/to_json.ts";
 
 /** The keys that lead to a part. An item of a list has its true index, even if the list is cut. */
 export type Path = readonly string[];
@@ -19,19 +19,6 @@ function readKey(container: unknown, key: string): unknown {
   const cutCount = readCutCount(container[0]);
   if (Number(key) < cutCount) return CUT;
   return container[cutCount === 0 ? Number(key) : Number(key) - cutCount + 1];
-}
-
-export function isContainer(value: unknown): value is object {
-  return typeof value === "object" && value !== null;
-}
-
-/** Ignores the order of an object's keys. */
-export function isSameData(one: unknown, other: unknown): boolean {
-  if (one === other) return true;
-  if (!isContainer(one) || !isContainer(other)) return false;
-  const keys = Object.keys(one);
-  return Array.isArray(one) === Array.isArray(other) && keys.length === Object.keys(other).length &&
-    keys.every((key) => isSameData(Object(one)[key], Object(other)[key]));
 }
 
 export function startsWith(path: Path, start: Path): boolean {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "@/engine/types.ts";
-import { isSameData } from "../state/parts.ts";
+import { isSameData } from "@/engine/world/to_json.ts";
 import type { IndexedRun } from "./indexed_run.ts";
 
 /** What had happened to a command before its client sent it again. */

@@ -1,6 +1,7 @@
 import { DataText } from "@/components/DataText.tsx";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { isSameData, listAllKeys, readPart } from "@/explanations/state/parts.ts";
+import { isSameData } from "@/engine/world/to_json.ts";
+import { listAllKeys, readPart } from "@/explanations/state/parts.ts";
 import type { BoardPlan } from "@/explanations/board/plan_board.ts";
 import { describeTimer } from "@/explanations/board/read_values.ts";
 import { formatData } from "@/explanations/format_trace_data.ts";
