@@ -36,5 +36,7 @@ export function highlightCode() {
     transformers: [tokenClasses],
     fallbackLanguage: "text",
     defaultLanguage: "text",
+    // By default, Shiki gives up on a line after 500 ms, so a busy machine would lose colors.
+    tokenizeTimeLimit: 0,
   });
 }
