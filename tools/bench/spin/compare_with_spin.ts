@@ -8,6 +8,15 @@ const ROUNDS = 5;
 const FOLDER = `${ROOT}/tools/bench/spin`;
 
 /**
+ * Spin's partial-order reduction removes no state of these models, and its default table is far too
+ * large for them. These options leave out that work, and other features that the models don't need.
+ */
+const TUNED = {
+  compile: ["-DNOREDUCE", "-DNOBOUNDCHECK", "-DNOFAIR", "-DNOCOMP"],
+  run: "-w20",
+};
+
+/**
  * Compares the CPU time of complete searches with that of Spin, whose models are compiled to C.
  * Both must find the same number of states.
  */
@@ -19,8 +28,10 @@ export async function compareWithSpin(): Promise<[string, Benchmark][]> {
     const benchmarks: [string, Benchmark][] = [];
     for (const [name, { file }] of Object.entries(PROTOCOLS)) {
       await runProgram([spin, "-a", `${FOLDER}/${file}`], folder);
-      await runProgram([gcc, "-O2", "-DSAFETY", "-w", "-o", "pan", "pan.c"], folder);
-      benchmarks.push([`spin-${name}`, await compareSearches(name, folder)]);
+      const compile = [gcc, "-O2", "-DSAFETY", "-w", "pan.c", "-o"];
+      await runProgram([...compile, "pan"], folder);
+      await runProgram([...compile, "tuned", ...TUNED.compile], folder);
+      benchmarks.push(...await compareSearches(name, folder));
     }
     return benchmarks;
   } finally {
@@ -28,26 +39,38 @@ export async function compareWithSpin(): Promise<[string, Benchmark][]> {
   }
 }
 
-/** Each search gets a new process. Spin uses its default partial-order reduction. */
-async function compareSearches(name: string, spinFolder: string): Promise<Benchmark> {
+/** Each search gets a new process. */
+async function compareSearches(name: string, spinFolder: string): Promise<[string, Benchmark][]> {
   const search = [Deno.execPath(), "run", "--cached-only", `${FOLDER}/search_protocol.ts`, name];
-  const ratios: number[] = [];
-  while (ratios.length < ROUNDS) {
-    const engine: SearchTotals = JSON.parse(await runProgram(search, ROOT));
-    const spin = parseSpinReport(await runProgram(["sh", "-c", "./pan; times"], spinFolder));
+  const compare = async (engine: SearchTotals, command: string): Promise<number> => {
+    const spin = parseSpinReport(await runProgram(["sh", "-c", `${command}; times`], spinFolder));
     if (engine.states !== spin.states) {
       throw new Error(`${name}: the engine finds ${engine.states} states, and Spin ${spin.states}`);
     }
-    ratios.push(engine.cpuMs / spin.cpuMs);
-  }
-  return {
-    unit: "times Spin's CPU time",
-    target: { atMost: PROTOCOLS[name].ratioMax },
-    method:
-      `All states, with one safety property and without symmetry reduction, median of ${ROUNDS} ` +
-      "pairs. The engine's time includes compiling JavaScript; Spin's does not include compiling C.",
-    measure: () => median(ratios),
+    return engine.cpuMs / spin.cpuMs;
   };
+  const toDefault: number[] = [];
+  const toTuned: number[] = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    const engine: SearchTotals = JSON.parse(await runProgram(search, ROOT));
+    toDefault.push(await compare(engine, "./pan"));
+    toTuned.push(await compare(engine, `./tuned ${TUNED.run}`));
+  }
+  return [
+    [`spin-${name}`, {
+      unit: "times Spin's CPU time",
+      target: { atMost: PROTOCOLS[name].ratioMax },
+      method: "All states, with one safety property and without symmetry reduction, against " +
+        `Spin's default options, median of ${ROUNDS} pairs. The engine's time includes compiling ` +
+        "JavaScript; Spin's does not include compiling C.",
+      measure: () => median(toDefault),
+    }],
+    [`spin-${name}-tuned`, {
+      unit: "times Spin's CPU time",
+      method: `The same against Spin with ${TUNED.compile.join(" ")} and ${TUNED.run}.`,
+      measure: () => median(toTuned),
+    }],
+  ];
 }
 
 /**

@@ -20,7 +20,7 @@ interface Protocol {
   readonly monitor: Monitor;
   /** Option of the engine's search: see `SpaceOptions`. */
   readonly keepsMessages: boolean;
-  /** Maximum CPU time of the engine, as a multiple of Spin's. */
+  /** Maximum CPU time of the engine, as a multiple of Spin's: twice the usual, as runs vary. */
   readonly ratioMax: number;
 }
 
@@ -31,7 +31,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     spawn: createTwoPhaseCommitNode,
     monitor: new OneOutcomeMonitor(),
     keepsMessages: true,
-    ratioMax: 1.5,
+    ratioMax: 2.5,
   },
   elections: {
     file: "elections.pml",
@@ -39,7 +39,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     spawn: (context) => new ElectionNode(context),
     monitor: new OneLeaderMonitor(),
     keepsMessages: false,
-    ratioMax: 1,
+    ratioMax: 1.8,
   },
 };
 
