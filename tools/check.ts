@@ -13,6 +13,7 @@ import {
 import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
 import { checkPlans } from "./check/check_plans.ts";
 import { runCommand } from "./terminal/run_command.ts";
+import { showProgressLine } from "./terminal/show_progress_line.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
 
 const HELP =
@@ -37,6 +38,7 @@ async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promis
     ? allExercises
     : allExercises.filter(({ slug }) => selectedSlugs.includes(slug));
   const translations = await readTranslations(selectedExercises.map(({ slug }) => slug));
+  showProgressLine("Checking types");
   const complaints = [
     ...isAll
       ? await checkProjectTypes()
@@ -51,14 +53,19 @@ async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promis
   if (complaints.length === 0) {
     const programs = selectedExercises.flatMap(listTestPrograms);
     for (const folders of selectedExercises) {
+      showProgressLine(`Checking ${folders.slug}`);
       complaints.push(...await importAndCheckExercise(folders, slugs));
     }
+    showProgressLine("Checking the programs' types");
     complaints.push(...await checkProgramTypes(programs));
+    showProgressLine("Running the searches and scripts on the solutions");
     complaints.push(...await checkPlans(programs.filter(({ kind }) => kind === "solution")));
     const allPrograms = [...programs, ...translations.flatMap(listTestPrograms)];
     if (!isQuick) complaints.push(...await checkVerdicts(allPrograms));
   }
+  if (isAll) showProgressLine("Checking the chapter's sections");
   const sections = isAll ? await checkSections(slugs) : { complaints: [], notes: [] };
+  showProgressLine("");
   complaints.push(...sections.complaints);
   for (const note of sections.notes) console.log(`note: ${note}`);
   for (const complaint of complaints) console.error(complaint);
@@ -98,7 +105,11 @@ async function importAndCheckExercise(
 async function checkVerdicts(programs: readonly TestProgram[]): Promise<string[]> {
   const grader = await openGrader({ root: Deno.cwd() });
   try {
-    const graded = await gradePrograms(grader, programs);
+    let gradedCount = 0;
+    const showCount = () =>
+      showProgressLine(`Graded ${gradedCount++} of ${programs.length} programs`);
+    showCount();
+    const graded = await gradePrograms(grader, programs, showCount);
     return graded.flatMap(({ complaints }) => complaints);
   } finally {
     await grader.close();
