@@ -40,28 +40,36 @@ const TEXT_IMPORT = /(?:from|import)[\s(]*["'`][^"'`\n]*(?:\.md|\/exercise\.ts)[
 const SOLUTION_IMPORT = /(?:from|import)[\s(]*["'][^"'\n]*\/solutions\//;
 
 /**
- * Builds the file that a child process runs, and the parts that this file imports: the engine, the
+ * Writes the file that a child process runs, and the parts that this file imports: the engine, the
  * inner sandbox and the graders in a folder. Does nothing if the sources have not changed.
+ *
+ * @returns the file's path.
+ * @throws OsSandboxError if the file is missing and this process may not write it.
+ */
+export async function writeChildBundle(root: string, graders = "graders"): Promise<string> {
+  const path = `${root}/_fresh/child-${(await hashBundleSources(root, graders)).slice(0, 16)}.js`;
+  if (!await exists(path)) await writeBundle(path, root, graders);
+  return path;
+}
+
+/**
+ * Like `writeChildBundle`, but also caches the compiled code, which is only valid at this path.
  *
  * @param cacheDir where to keep the bundle's compiled code if this process cannot write to
  *   `_fresh`, as in an installed package.
- * @returns the file's path.
- * @throws OsSandboxError if the file is missing and this process may not build it.
  */
 export async function buildChildBundle(
   root: string,
   graders = "graders",
   cacheDir?: string,
 ): Promise<string> {
-  const name = `child-${(await hashBundleSources(root, graders)).slice(0, 16)}.js`;
-  const path = `${root}/_fresh/${name}`;
-  if (!await exists(path)) await writeBundle(path, root, graders);
+  const path = await writeChildBundle(root, graders);
   if (
     await exists(findCodeCacheFolder(path)) || await warmCodeCache(path) || cacheDir === undefined
   ) {
     return path;
   }
-  const copyPath = `${cacheDir}/${name}`;
+  const copyPath = `${cacheDir}/${basename(path)}`;
   if (!await exists(copyPath)) {
     for (const file of await listBundleFiles(path)) {
       await writeAtomically(copyPath + file.slice(path.length), await Deno.readTextFile(file));

@@ -1,4 +1,5 @@
 import process from "node:process";
+import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { build } from "./build/build.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { analyzeBundle } from "./build/bundle_site.ts";
@@ -19,7 +20,7 @@ await runCommand({
   async run() {
     const startMs = performance.now();
     const completedSteps = await build(Deno.cwd()).finally(stopBundler).catch(explainBuildError);
-    await analyzeBundle(locateProgram("start"));
+    await Promise.all([analyzeBundle(locateProgram("start")), buildChildBundle(Deno.cwd())]);
     showProgressLine("", process.stderr);
     if (completedSteps.length === 0) return;
     console.error(

@@ -7,6 +7,9 @@
 
 # In a terminal, Deno would ask for a missing permission. The programs expect a refusal.
 export DENO_NO_PROMPT=1 DENO_NO_UPDATE_CHECK=1
+# Deno takes seconds to pass a large result of esbuild between threads. A pipe is faster, but
+# esbuild limits it to 16 MB by default.
+export ESBUILD_WORKER_THREADS=0 ESBUILD_MAX_BUFFER=268435456
 
 # A program that may start only certain others can start none while it has one of the dynamic
 # loader's variables (https://github.com/denoland/deno/issues/26839). The sandbox has none either.

@@ -6,7 +6,7 @@
  */
 import { existsSync } from "node:fs";
 import { hashFiles, sha256 } from "@/lib/hash_files.ts";
-import { buildChildBundle, BUNDLED_FOLDERS } from "@/sandbox/child_bundle.ts";
+import { BUNDLED_FOLDERS, writeChildBundle } from "@/sandbox/child_bundle.ts";
 import type { BuildManifest, BuiltFile, OfflineList } from "@/server/assets/build_manifest.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { BuildActivity } from "./build_activity.ts";
@@ -127,7 +127,7 @@ async function buildLocked(
   const collectFiles = () => Object.assign({}, ...finishedSteps.map(({ result }) => result.files));
   finishedSteps.push(await runStep(bundleServiceWorker({ buildId, files: collectFiles() })));
   if (!isChildBundleCurrent) {
-    await buildChildBundle(root);
+    await writeChildBundle(root);
     await hashStep({ sources: CHILD_BUNDLE_SOURCES });
   }
   const results = finishedSteps.map(({ result }) => result);
@@ -151,7 +151,7 @@ async function buildLocked(
 
 async function removeOldChildBundles(root: string): Promise<void> {
   // After a step back to older sources, the current bundle is not the newest.
-  await Deno.utime(await buildChildBundle(root), new Date(), new Date());
+  await Deno.utime(await writeChildBundle(root), new Date(), new Date());
   await removeUnusedBuilds(`${root}/_fresh`, /^child-\w+/);
 }
 

@@ -46,7 +46,8 @@ export class BuildActivity {
 /** If this fails, the build does the same work itself, and reports the error. */
 async function buildGraderAhead(): Promise<void> {
   try {
-    const args = ["run", ...await listPermissions("build"), "tools/build/build_grader.ts"];
+    const flags = await listPermissions("build");
+    const args = ["run", ...flags, "tools/build/build_grader.ts", "--cold"];
     await new Deno.Command(Deno.execPath(), { args, stdin: "null" }).output();
   } catch {
     // This process may not start Deno.

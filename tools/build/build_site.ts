@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import process from "node:process";
 import { sha256 } from "@/lib/hash_files.ts";
+import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { copyProgram } from "../pack/copy_program.ts";
 import { locateProgram } from "../permissions.ts";
@@ -41,7 +42,8 @@ await runCommand({
     await build(Deno.cwd()).finally(stopBundler).catch(explainBuildError);
     showProgressLine("Preparing the site", process.stderr);
     const program = copy ? await copySite().catch(explainBuildError) : locateProgram("start");
-    await analyzeBundle(program);
+    // The copy cannot use the checkout's compiled code, and caches its own.
+    await Promise.all([analyzeBundle(program), !copy && buildChildBundle(Deno.cwd())]);
     showProgressLine("", process.stderr);
     if (copy) console.log(program);
   },

@@ -3,7 +3,7 @@ import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
 import { listFolder } from "@/lib/hash_files.ts";
 import { locateScores } from "@/server/submissions/grader_score/score.ts";
 import { ROOT } from "@/lib/root.ts";
-import { buildChildBundle, listBundleFiles } from "@/sandbox/child_bundle.ts";
+import { listBundleFiles, writeChildBundle } from "@/sandbox/child_bundle.ts";
 
 /** Files that the commands read, in addition to the child process's bundle and the images. */
 const PROGRAM_FILES = [
@@ -52,7 +52,7 @@ async function listGraderFiles(): Promise<string[]> {
   const images = LANGUAGES.map(({ name }) => getLanguage(name))
     .filter(({ imagePackages }) => imagePackages !== undefined)
     .map((language) => locateImage(ROOT, language));
-  const bundle = await listBundleFiles(await buildChildBundle(ROOT));
+  const bundle = await listBundleFiles(await writeChildBundle(ROOT));
   const paths = [...bundle, ...await Promise.all(images)];
   return paths.map((path) => path.slice(ROOT.length + 1));
 }
