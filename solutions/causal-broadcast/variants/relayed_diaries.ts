@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // No dependencies are sent: each node streams all it delivers, in numbered pages.
-interface Post {
-  readonly id: string;
-  readonly text: string;
-}
+import type { Post } from "@/exercises/causal-broadcast/api.ts";
 
 interface Context {
   readonly peers: readonly string[];

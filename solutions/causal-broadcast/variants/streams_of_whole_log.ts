@@ -1,15 +1,10 @@
 // hidden: truthlab-hidden-7f3a
 // Each node streams all that it delivers to every peer, in numbered batches, with no clocks.
+import type { Context } from "@/exercises/causal-broadcast/api.ts";
+
 interface Post {
   readonly id: string;
   readonly text: string;
-}
-
-interface Context {
-  readonly peers: readonly string[];
-  send(to: string, message: unknown): void;
-  apply(place: number, post: Post): void;
-  setTimer(name: string, delayMs: number): void;
 }
 
 interface Batch {

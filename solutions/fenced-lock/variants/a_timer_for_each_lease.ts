@@ -1,18 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each lease has a timer that is named after its token. Nothing is kept in memory.
-type NodeId = string;
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-}
-
-interface LockRequest {
-  readonly type: "acquire" | "release";
-  readonly token?: number;
-}
+import type { Context, LockRequest, NodeId } from "@/exercises/fenced-lock/api.ts";
 
 interface StorageRequest {
   readonly type: "read" | "write";

@@ -1,14 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 // The lock service has one timer, which fires every 40 ms. It counts how many of them a lease has
 // left.
-type NodeId = string;
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId } from "@/exercises/fenced-lock/api.ts";
 
 interface LockRequest {
   readonly type: "acquire" | "release";

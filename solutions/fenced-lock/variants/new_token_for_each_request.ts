@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // A worker that has the lock and asks again gets a new lease with a new token.
-type NodeId = string;
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId } from "@/exercises/fenced-lock/api.ts";
 
 interface LockRequest {
   readonly type: "acquire" | "release";

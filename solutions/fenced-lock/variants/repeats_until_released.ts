@@ -1,13 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The lock service repeats its message to the holder every 70 ms, and tells the others to wait.
-type NodeId = string;
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId } from "@/exercises/fenced-lock/api.ts";
 
 interface LockRequest {
   readonly type: "acquire" | "release";

@@ -1,24 +1,11 @@
 // hidden: truthlab-hidden-7f3a
 // The lock service tells the storage each new token, and waits for its answer before it gives the
 // lock away.
-type NodeId = string;
-
-interface Context {
-  send(to: NodeId, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  setTimer(name: string, delayMs: number): void;
-}
+import type { Context, NodeId, StorageRequest } from "@/exercises/fenced-lock/api.ts";
 
 interface LockRequest {
   readonly type: "acquire" | "release";
   readonly token?: number;
-}
-
-interface StorageRequest {
-  readonly type: "read" | "write";
-  readonly token: number;
-  readonly lines?: readonly string[];
 }
 
 interface Lease {

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Nothing is copied: a post is a bookmark in the diary of what its author has seen.
-interface Event {
-  readonly kind: "broadcast" | "deliver";
-  readonly node: string;
-  readonly post: string;
-}
+import type { Event } from "@/exercises/judge-causality/api.ts";
 
 interface Bookmark {
   readonly author: string;

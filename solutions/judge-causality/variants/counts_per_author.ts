@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The monitor keeps a vector clock for each user instead of a set of posts.
-interface Event {
-  readonly kind: "broadcast" | "deliver";
-  readonly node: string;
-  readonly post: string;
-}
+import type { Event } from "@/exercises/judge-causality/api.ts";
 
 /** Number of posts seen from each author. Until the first report, there are no gaps. */
 type Counts = Map<string, number>;

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each post is one bit of a bigint, so one subtraction of masks finds what is missing.
-interface Event {
-  readonly kind: "broadcast" | "deliver";
-  readonly node: string;
-  readonly post: string;
-}
+import type { Event } from "@/exercises/judge-causality/api.ts";
 
 export class Monitor {
   private readonly posts: string[] = [];

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Nothing is copied at a broadcast: each delivery reads the author's diary up to the post.
-interface Event {
-  readonly kind: "broadcast" | "deliver";
-  readonly node: string;
-  readonly post: string;
-}
+import type { Event } from "@/exercises/judge-causality/api.ts";
 
 export class Monitor {
   /** By node: all that its user wrote or read, in order, with repeats. */

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The monitor only records events, and searches that log again at every delivery.
-interface Event {
-  readonly kind: "broadcast" | "deliver";
-  readonly node: string;
-  readonly post: string;
-}
+import type { Event } from "@/exercises/judge-causality/api.ts";
 
 export class Monitor {
   private readonly log: Event[] = [];

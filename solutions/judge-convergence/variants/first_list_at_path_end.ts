@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The sorted updates are a path in a tree, and the first list shown stays at its end.
-interface Event {
-  readonly node: string;
-  readonly updates: readonly string[];
-  readonly items: readonly string[];
-}
+import type { Event } from "@/exercises/judge-convergence/api.ts";
 
 interface Branch {
   readonly children: Map<string, Branch>;

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each update gets one bit of a bigint, so a set of updates is a number and needs no sort.
-interface Event {
-  readonly node: string;
-  readonly updates: readonly string[];
-  readonly items: readonly string[];
-}
+import type { Event } from "@/exercises/judge-convergence/api.ts";
 
 export class Monitor {
   private readonly positions = new Map<string, number>();

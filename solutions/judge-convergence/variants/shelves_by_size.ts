@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // It keeps all sightings on shelves by number of updates, and compares them one by one.
-interface Event {
-  readonly node: string;
-  readonly updates: readonly string[];
-  readonly items: readonly string[];
-}
+import type { Event } from "@/exercises/judge-convergence/api.ts";
 
 interface Sighting {
   readonly node: string;

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Nothing is sorted: each event is compared with earlier ones by counting up and down.
-interface Event {
-  readonly node: string;
-  readonly updates: readonly string[];
-  readonly items: readonly string[];
-}
+import type { Event } from "@/exercises/judge-convergence/api.ts";
 
 /** True if both lists have the same texts equally often, in any order. */
 function cancelsOut(one: readonly string[], other: readonly string[]): boolean {

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Sorted update ids form a path in a tree, and each branch remembers the first list shown there.
-interface Event {
-  readonly node: string;
-  readonly updates: readonly string[];
-  readonly items: readonly string[];
-}
+import type { Event } from "@/exercises/judge-convergence/api.ts";
 
 interface Branch {
   readonly children: Map<string, Branch>;

@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // It has no table of leaders: each node has a bitmap of the terms that it has led.
-interface Event {
-  readonly from: string;
-  readonly message: { readonly type: string; readonly term: number };
-}
+import type { Event } from "@/exercises/judge-election/api.ts";
 
 export class Monitor {
   /** By node: words of 32 bits, with one bit for each term. */

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each node has a bitmap of the terms that it has led, and no two bitmaps may overlap.
-interface Event {
-  readonly from: string;
-  readonly to: string;
-  readonly message: { readonly type: string; readonly term: number };
-}
+import type { Event } from "@/exercises/judge-election/api.ts";
 
 const WORD_BITS = 32;
 

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // It stores, for each node, ranges of consecutive terms that the node has led.
-interface Event {
-  readonly from: string;
-  readonly to: string;
-  readonly message: { readonly type: string; readonly term: number };
-}
+import type { Event } from "@/exercises/judge-election/api.ts";
 
 interface Reign {
   readonly leader: string;

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The monitor stores spans of consecutive terms with one leader instead of a leader per term.
-interface Event {
-  readonly from: string;
-  readonly to: string;
-  readonly message: { readonly type: string; readonly term: number };
-}
+import type { Event } from "@/exercises/judge-election/api.ts";
 
 interface Span {
   readonly leader: string;

@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The search branches only on writes, and takes each read as soon as it fits.
-type Event =
-  | { kind: "call"; node: string; id: string; op: "read" }
-  | { kind: "call"; node: string; id: string; op: "write"; value: string }
-  | { kind: "answer"; node: string; id: string; value: string };
+import type { Event } from "@/exercises/judge-register/api.ts";
 
 interface Command {
   readonly id: string;

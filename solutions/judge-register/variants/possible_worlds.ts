@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The monitor keeps no history, only every state that a single copy could be in by now.
-type Event =
-  | { readonly kind: "call"; readonly id: string; readonly op: "read" }
-  | { readonly kind: "call"; readonly id: string; readonly op: "write"; readonly value: string }
-  | { readonly kind: "answer"; readonly id: string; readonly value: string };
+import type { Event } from "@/exercises/judge-register/api.ts";
 
 interface World {
   readonly value: string;

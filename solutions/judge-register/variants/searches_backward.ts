@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // The search builds the order from its end, and tracks which value the next write must supply.
-type Event =
-  | { readonly kind: "call"; readonly id: string; readonly op: "read" }
-  | { readonly kind: "call"; readonly id: string; readonly op: "write"; readonly value: string }
-  | { readonly kind: "answer"; readonly id: string; readonly value: string };
+import type { Event } from "@/exercises/judge-register/api.ts";
 
 interface Command {
   readonly id: string;

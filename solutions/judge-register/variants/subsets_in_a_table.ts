@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // There is no search: a table lists the values that each subset of commands can leave.
-type Event =
-  | { kind: "call"; node: string; id: string; op: "read" }
-  | { kind: "call"; node: string; id: string; op: "write"; value: string }
-  | { kind: "answer"; node: string; id: string; value: string };
+import type { Event } from "@/exercises/judge-register/api.ts";
 
 interface Command {
   readonly bit: number;

@@ -1,9 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // It fills a table with the values that the register can hold after each subset of commands.
-type Event =
-  | { kind: "call"; node: string; id: string; op: "read" }
-  | { kind: "call"; node: string; id: string; op: "write"; value: string }
-  | { kind: "answer"; node: string; id: string; value: string };
+import type { Event } from "@/exercises/judge-register/api.ts";
 
 interface Command {
   readonly isWrite: boolean;

@@ -1,55 +1,14 @@
 // hidden: truthlab-hidden-7f3a
 // A node polls the others before it raises its term, and a leader without answers resigns.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  now(): number;
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-interface AppendEntriesReply {
-  type: "AppendEntriesReply";
-  term: number;
-  success: boolean;
-}
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-election/api.ts";
 
 interface Poll {
   type: "Poll";

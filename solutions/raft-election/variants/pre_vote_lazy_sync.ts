@@ -1,41 +1,14 @@
 // hidden: truthlab-hidden-7f3a
 // A node polls its peers before it campaigns, and syncs its disk only just before it sends.
-type NodeId = string;
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-interface AppendEntriesReply {
-  type: "AppendEntriesReply";
-  term: number;
-  success: boolean;
-}
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-election/api.ts";
 
 /** Asks whether the sender could win the term after `term`. */
 interface PreVote {
@@ -58,18 +31,6 @@ type Message =
   | RequestVoteReply
   | AppendEntries
   | AppendEntriesReply;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-}
 
 interface Ballot {
   readonly term: number;

@@ -1,29 +1,12 @@
 // hidden: truthlab-hidden-7f3a
 // One steady tick drives everything, and a node polls the others before it raises its term.
-type NodeId = string;
-
-interface Entry {
-  term: number;
-  command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: Entry[];
-  leaderCommit: number;
-}
+import type {
+  AppendEntries,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+} from "@/exercises/raft-election/api.ts";
 
 type Message =
   | RequestVote
@@ -32,16 +15,6 @@ type Message =
   | { type: "AppendEntriesReply"; term: number; success: boolean }
   | { type: "Poll"; term: number; lastLogIndex: number; lastLogTerm: number }
   | { type: "PollReply"; term: number; isWilling: boolean };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-}
 
 const TICK_MS = 25;
 const HEARTBEAT_TICKS = 3;

@@ -1,48 +1,13 @@
 // hidden: truthlab-hidden-7f3a
 // A node polls the others before each election, and a leader that hears nobody resigns.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
+import type {
+  AppendEntries,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-election/api.ts";
 
 type Message =
   | RequestVote

@@ -1,35 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Each term has its own vote on disk, and a timer for each peer repeats requests and beats.
-type NodeId = string;
-
-interface Entry {
-  term: number;
-  command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: Entry[];
-  leaderCommit: number;
-}
-
-type Message =
-  | RequestVote
-  | AppendEntries
-  | { type: "RequestVoteReply"; term: number; voteGranted: boolean }
-  | { type: "AppendEntriesReply"; term: number; success: boolean };
+import type { Entry, Message, NodeId, RequestVote } from "@/exercises/raft-election/api.ts";
 
 interface Context {
   readonly id: NodeId;

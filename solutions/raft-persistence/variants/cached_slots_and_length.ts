@@ -1,56 +1,14 @@
 // hidden: truthlab-hidden-7f3a
 // Each entry has its own key, a length says which keys count, and one sync covers a batch.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly client: string;
-  readonly body: unknown;
-}
+import type {
+  AppendEntries,
+  Command,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-persistence/api.ts";
 
 interface Answer {
   type: "AppendEntriesReply";

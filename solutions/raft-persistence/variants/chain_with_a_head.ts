@@ -1,19 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Entries on disk form a chain that is never overwritten, and one save moves its head.
-type NodeId = string;
-
-interface Entry {
-  term: number;
-  command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
+import type { Command, Entry, NodeId, RequestVote } from "@/exercises/raft-persistence/api.ts";
 
 interface AppendEntries {
   type: "AppendEntries";
@@ -23,12 +10,6 @@ interface AppendEntries {
   prevLogTerm: number;
   entries: Entry[];
   leaderCommit: number;
-}
-
-interface Command {
-  id: string;
-  client: string;
-  body: unknown;
 }
 
 type Message =

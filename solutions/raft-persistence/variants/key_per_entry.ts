@@ -1,40 +1,13 @@
 // hidden: truthlab-hidden-7f3a
 // Each entry has its own key, and cached writes are synced only before a send or an apply.
-type NodeId = string;
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
+import type {
+  AppendEntries,
+  Command,
+  Entry,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-persistence/api.ts";
 
 interface AppendEntriesReply {
   type: "AppendEntriesReply";

@@ -1,53 +1,14 @@
 // hidden: truthlab-hidden-7f3a
 // The leader finds by binary search where a log agrees, and sends entries only on a timer.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  now(): number;
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-}
-
-interface Command {
-  readonly id: string;
-  readonly client: string;
-  readonly body: unknown;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
+import type {
+  AppendEntries,
+  Command,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-replication/api.ts";
 
 interface AppendEntriesReply {
   type: "AppendEntriesReply";

@@ -1,40 +1,14 @@
 // hidden: truthlab-hidden-7f3a
 // The leader streams batches of four entries without waiting, and rewinds a term at a time.
-type NodeId = string;
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
+import type {
+  AppendEntries,
+  Command,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-replication/api.ts";
 
 interface AppendEntriesReply {
   type: "AppendEntriesReply";
@@ -49,17 +23,6 @@ type Message =
   | RequestVoteReply
   | AppendEntries
   | AppendEntriesReply;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-}
 
 interface Progress {
   /** The last index that the follower has confirmed. */

@@ -1,19 +1,12 @@
 // hidden: truthlab-hidden-7f3a
 // A new leader sends its log again from index 1, so it never has to search for a match.
-type NodeId = string;
-
-interface Entry {
-  term: number;
-  command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
+import type {
+  Command,
+  Context,
+  Entry,
+  NodeId,
+  RequestVote,
+} from "@/exercises/raft-replication/api.ts";
 
 interface AppendEntries {
   type: "AppendEntries";
@@ -25,28 +18,11 @@ interface AppendEntries {
   leaderCommit: number;
 }
 
-interface Command {
-  id: string;
-  client: string;
-  body: unknown;
-}
-
 type Message =
   | RequestVote
   | AppendEntries
   | { type: "RequestVoteReply"; term: number; voteGranted: boolean }
   | { type: "AppendEntriesReply"; term: number; success: boolean; upTo: number };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-}
 
 const PAGE_SIZE = 64;
 

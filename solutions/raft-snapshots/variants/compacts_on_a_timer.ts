@@ -1,71 +1,19 @@
 // hidden: truthlab-hidden-7f3a
 // A timer compacts all applied entries shortly after the first, and answers carry tickets.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-  snapshot(): unknown;
-  restore(index: number, state: unknown): void;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
-
-interface Command {
-  readonly id: string;
-  readonly client: string;
-  readonly body: unknown;
-}
+import type {
+  AppendEntries,
+  Command,
+  Context,
+  Entry,
+  InstallSnapshot,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-snapshots/api.ts";
 
 /** A number that the leader gives each request. The follower returns it. */
 interface Ticketed {
   ticket?: number;
-}
-
-interface InstallSnapshot {
-  type: "InstallSnapshot";
-  term: number;
-  leaderId: NodeId;
-  lastIncludedIndex: number;
-  lastIncludedTerm: number;
-  data: unknown;
 }
 
 interface Snapshot {

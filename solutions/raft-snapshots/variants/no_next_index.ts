@@ -1,81 +1,22 @@
 // hidden: truthlab-hidden-7f3a
 // Applied entries go at once; the leader sends its whole log, and its snapshot if refused.
-type NodeId = string;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  now(): number;
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  write(key: string, value: unknown): void;
-  sync(): void;
-  load(key: string): unknown;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-  snapshot(): unknown;
-  restore(index: number, state: unknown): void;
-}
-
-interface Command {
-  readonly id: string;
-  readonly client: string;
-  readonly body: unknown;
-}
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
+import type {
+  AppendEntries,
+  Command,
+  Context,
+  Entry,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-snapshots/api.ts";
 
 interface AppendEntriesReply {
   type: "AppendEntriesReply";
   term: number;
   success: boolean;
   /** On success, the last entry that agrees. */
-  index: number;
-}
-
-interface InstallSnapshot {
-  type: "InstallSnapshot";
-  term: number;
-  leaderId: NodeId;
-  lastIncludedIndex: number;
-  lastIncludedTerm: number;
-  data: unknown;
-}
-
-interface InstallSnapshotReply {
-  type: "InstallSnapshotReply";
-  term: number;
-  /** The last entry that the follower has from this snapshot, or 0. */
   index: number;
 }
 

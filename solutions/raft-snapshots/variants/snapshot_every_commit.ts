@@ -1,62 +1,22 @@
 // hidden: truthlab-hidden-7f3a
 // Every commit is folded into the snapshot at once, so the log never holds an applied entry.
-type NodeId = string;
-
-interface Entry {
-  readonly term: number;
-  readonly command: unknown;
-}
-
-interface Command {
-  readonly id: string;
-  readonly body: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
-
-interface RequestVoteReply {
-  type: "RequestVoteReply";
-  term: number;
-  voteGranted: boolean;
-}
-
-interface AppendEntries {
-  type: "AppendEntries";
-  term: number;
-  leaderId: NodeId;
-  prevLogIndex: number;
-  prevLogTerm: number;
-  entries: readonly Entry[];
-  leaderCommit: number;
-}
+import type {
+  AppendEntries,
+  Command,
+  Context,
+  Entry,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  NodeId,
+  RequestVote,
+  RequestVoteReply,
+} from "@/exercises/raft-snapshots/api.ts";
 
 interface AppendEntriesReply {
   type: "AppendEntriesReply";
   term: number;
   success: boolean;
   /** On success, the last confirmed index. Otherwise, the follower's last applied index. */
-  index: number;
-}
-
-interface InstallSnapshot {
-  type: "InstallSnapshot";
-  term: number;
-  leaderId: NodeId;
-  lastIncludedIndex: number;
-  lastIncludedTerm: number;
-  data: unknown;
-}
-
-interface InstallSnapshotReply {
-  type: "InstallSnapshotReply";
-  term: number;
-  /** The last confirmed index; 0 in a refusal. */
   index: number;
 }
 
@@ -67,21 +27,6 @@ type Message =
   | RequestVoteReply
   | AppendEntries
   | AppendEntriesReply;
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(index: number, command: unknown): void;
-  snapshot(): unknown;
-  restore(index: number, state: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-}
 
 interface Snapshot {
   readonly index: number;

@@ -1,19 +1,13 @@
 // hidden: truthlab-hidden-7f3a
 // Every commit makes a snapshot, and a leader sends it to all who have not confirmed as much.
-type NodeId = string;
-
-interface Entry {
-  term: number;
-  command: unknown;
-}
-
-interface RequestVote {
-  type: "RequestVote";
-  term: number;
-  candidateId: NodeId;
-  lastLogIndex: number;
-  lastLogTerm: number;
-}
+import type {
+  Command,
+  Context,
+  Entry,
+  InstallSnapshot,
+  NodeId,
+  RequestVote,
+} from "@/exercises/raft-snapshots/api.ts";
 
 interface AppendEntries {
   type: "AppendEntries";
@@ -23,21 +17,6 @@ interface AppendEntries {
   prevLogTerm: number;
   entries: Entry[];
   leaderCommit: number;
-}
-
-interface Command {
-  id: string;
-  client: string;
-  body: unknown;
-}
-
-interface InstallSnapshot {
-  type: "InstallSnapshot";
-  term: number;
-  leaderId: NodeId;
-  lastIncludedIndex: number;
-  lastIncludedTerm: number;
-  data: unknown;
 }
 
 interface Snapshot {
@@ -53,21 +32,6 @@ type Message =
   | { type: "AppendEntriesReply"; term: number; success: boolean; upTo: number }
   | InstallSnapshot
   | { type: "InstallSnapshotReply"; term: number; upTo: number };
-
-interface Context {
-  readonly id: NodeId;
-  readonly peers: readonly NodeId[];
-  random(): number;
-  send(to: NodeId, message: Message): void;
-  setTimer(name: string, delayMs: number): void;
-  clearTimer(name: string): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(index: number, command: unknown): void;
-  reply(id: string, result: { ok: boolean }): void;
-  snapshot(): unknown;
-  restore(index: number, state: unknown): void;
-}
 
 const PAGE_SIZE = 64;
 

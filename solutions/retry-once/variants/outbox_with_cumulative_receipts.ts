@@ -1,18 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 // Shops send their whole outbox, and a single number confirms everything up to a position.
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  setTimer(name: string, delayMs: number): void;
-  reply(id: string): void;
-}
-
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
+import type { Context, Order } from "@/exercises/retry-once/api.ts";
 
 interface Command {
   readonly id: string;

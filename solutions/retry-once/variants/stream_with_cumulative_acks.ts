@@ -1,22 +1,10 @@
 // hidden: truthlab-hidden-7f3a
 // Each shop streams its orders like TCP, and the bank keeps only one counter per shop.
-interface Order {
-  readonly number: string;
-  readonly cents: number;
-}
+import type { Context, Order } from "@/exercises/retry-once/api.ts";
 
 interface Command {
   readonly id: string;
   readonly body: Order;
-}
-
-interface Context {
-  send(to: string, message: unknown): void;
-  save(key: string, value: unknown): void;
-  load(key: string): unknown;
-  apply(line: number, order: Order): void;
-  reply(id: string): void;
-  setTimer(name: string, delayMs: number): void;
 }
 
 /** All unconfirmed orders of a shop. `offset` is the number of orders before them. */
