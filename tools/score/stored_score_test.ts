@@ -21,9 +21,9 @@ Deno.test("in the stored score, a wrong program in each language fails every che
 
 Deno.test("the README has the latest rate on unseen programs", async () => {
   const readme = (await Deno.readTextFile("README.md")).replaceAll("\n", " ");
-  const { caught, caughtWithDeepCheck, accepted } = LATEST_UNSEEN_ROUND;
-  const words = `caught ${caught.count} of ${caught.of} wrong ones (${caughtWithDeepCheck.count} ` +
-    `with the deep check) and accepted ${accepted.count} of ${accepted.of} `;
+  const { caught, accepted } = LATEST_UNSEEN_ROUND;
+  const words = `caught ${caught.count} of ${caught.of} wrong programs, ` +
+    `and accepted ${accepted.count} of ${accepted.of} `;
 
   assert.ok(readme.includes(words), `Update the figures in README.md to "${words}"`);
 });

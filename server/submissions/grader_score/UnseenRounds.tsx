@@ -2,23 +2,26 @@ import { LATEST_UNSEEN_ROUND, PEOPLE_ROUNDS, type PeopleRound } from "./unseen_p
 
 /** The section of `/about/grader` on programs that the graders had never seen. */
 export function UnseenRounds() {
-  const { version, caught, caughtWithDeepCheck, accepted, note } = LATEST_UNSEEN_ROUND;
+  const { version, repositoryCount, exerciseCount, caught, accepted, note } = LATEST_UNSEEN_ROUND;
   return (
     <section class="mt-16 max-w-[64ch]">
       <h2 class="text-2xl font-semibold tracking-tight">Programs that the grader had never seen</h2>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         A grader is improved until it catches all known mistakes, so that figure says little about
-        yours. For a fairer test, a language model that had seen no grader wrote subtle wrong
-        programs and unusual correct ones, in varied styles of TypeScript and Python. It had only
-        each exercise's task, API, starter and hints. The programs are model-labelled, and each was
-        graded once, with this site's seed. A model also wrote our known mistakes, so yours may be
-        harder to catch.
+        yours. For a fairer test, a language model that had seen no grader read bug fixes in public
+        student labs and libraries. It wrote correct programs of its own, from each exercise's task,
+        API, starter and hints, and re-created one mistake in each copy. It skipped fixes that our
+        exercises can't express, such as data races.
       </p>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        {`The graders of version ${version} caught ${caught.count} of ${caught.of} wrong ` +
-          `programs at once, and ${caughtWithDeepCheck.count} with the deep check, which gives a ` +
-          "passing program up to 20 times the random runs. They accepted " +
-          `${accepted.count} of ${accepted.of} correct ones. ${note}`}
+        {`The fixes came from ${repositoryCount} repositories, and fit ${exerciseCount} of our ` +
+          `exercises. The graders of version ${version} caught ${caught.count} of ${caught.of} ` +
+          `wrong programs, and accepted ${accepted.count} of ${accepted.of} correct ones. ${note}`}
+      </p>
+      <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
+        Each program was graded once, with this site's seed. The model chose the fixes, and the
+        programs are model-labelled, so this is no rate for all learners. Several of the mistakes
+        are well known, and some recent repositories may contain a model's code.
       </p>
       <PeopleRounds />
     </section>

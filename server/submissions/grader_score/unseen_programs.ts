@@ -3,12 +3,13 @@
  * one of them, a new round needs new programs. `/about/grader` describes the method.
  */
 export const LATEST_UNSEEN_ROUND = {
-  version: "1.5.0",
-  caught: { count: 58, of: 60 },
-  caughtWithDeepCheck: { count: 59, of: 60 },
-  accepted: { count: 20, of: 20 },
-  note: "Only the deep check caught a checker that confuses two open writes of the same value. " +
-    "Nothing caught a Raft leader that starts an election too soon after stepping down.",
+  version: "1.6.0",
+  repositoryCount: 33,
+  exerciseCount: 13,
+  caught: { count: 38, of: 40 },
+  accepted: { count: 15, of: 15 },
+  note: "They missed a store that takes an old reply as confirmation of a retried read, and a " +
+    "Raft node that saves a new term with its old vote. The deep check missed both too.",
 } as const;
 
 /** The first verdicts on public programs that people wrote. Each is in one of the first three groups. */
