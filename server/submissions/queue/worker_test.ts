@@ -63,12 +63,15 @@ async function withWorkers(
     count = 1,
     checkSlice = () => Promise.resolve({ runs: 0 }),
   ) => {
+    let isClosed = false;
     const grader: Grader = {
       sandboxLayers: "",
       slugs: ["x"],
       hashes: { engine: "", graders: new Map() },
       hashesOf: () => grader.hashes,
-      grade,
+      // Like the real one. A worker that is claiming a job while it stops may still get it.
+      grade: (...args) =>
+        isClosed ? Promise.reject(new GradingAbortedError("abandoned", "")) : grade(...args),
       replay: () => Promise.reject(new Error("Nothing is played here")),
       checkSlice,
       findStage: () => Promise.resolve(undefined),
@@ -78,7 +81,10 @@ async function withWorkers(
       childCounts: () => ({ started: 0, died: 0, notStarted: 0 }),
       findFault: () => Promise.resolve(undefined),
       fault: () => undefined,
-      close: () => Promise.resolve(held.forEach(({ end }) => end())),
+      close() {
+        isClosed = true;
+        return Promise.resolve(held.forEach(({ end }) => end()));
+      },
     };
     return workers = startGradingWorkers({ db, grader, hub, workerCount: count, slowAfterMs, log });
   };
