@@ -63,29 +63,7 @@ async function withWorkers(
     count = 1,
     checkSlice = () => Promise.resolve({ runs: 0 }),
   ) => {
-    let isClosed = false;
-    const grader: Grader = {
-      sandboxLayers: "",
-      slugs: ["x"],
-      hashes: { engine: "", graders: new Map() },
-      hashesOf: () => grader.hashes,
-      // Like the real one. A worker that is claiming a job while it stops may still get it.
-      grade: (...args) =>
-        isClosed ? Promise.reject(new GradingAbortedError("abandoned", "")) : grade(...args),
-      replay: () => Promise.reject(new Error("Nothing is played here")),
-      checkSlice,
-      findStage: () => Promise.resolve(undefined),
-      nameMistake: () => Promise.resolve(undefined),
-      createUngradedVerdict: (slug, _, reason) =>
-        Promise.resolve(verdictOf(slug, "not gradable", reason)),
-      childCounts: () => ({ started: 0, died: 0, notStarted: 0 }),
-      findFault: () => Promise.resolve(undefined),
-      fault: () => undefined,
-      close() {
-        isClosed = true;
-        return Promise.resolve(held.forEach(({ end }) => end()));
-      },
-    };
+    const grader = createFakeGrader(grade, checkSlice, () => held.forEach(({ end }) => end()));
     return workers = startGradingWorkers({ db, grader, hub, workerCount: count, slowAfterMs, log });
   };
   const submit = (id: string, learnerId = "ada") =>
@@ -104,6 +82,37 @@ async function withWorkers(
     await db.destroy();
     await scratch.remove();
   }
+}
+
+function createFakeGrader(
+  grade: Grader["grade"],
+  checkSlice: Grader["checkSlice"],
+  onClose: () => void,
+): Grader {
+  const hashes = { engine: "", graders: new Map() };
+  let isClosed = false;
+  return {
+    sandboxLayers: "",
+    slugs: ["x"],
+    hashes,
+    hashesOf: () => hashes,
+    // Like the real one. A worker that is claiming a job while it stops may still get it.
+    grade: (...args) =>
+      isClosed ? Promise.reject(new GradingAbortedError("abandoned", "")) : grade(...args),
+    replay: () => Promise.reject(new Error("Nothing is played here")),
+    checkSlice,
+    findStage: () => Promise.resolve(undefined),
+    nameMistake: () => Promise.resolve(undefined),
+    createUngradedVerdict: (slug, _, reason) =>
+      Promise.resolve(verdictOf(slug, "not gradable", reason)),
+    childCounts: () => ({ started: 0, died: 0, notStarted: 0 }),
+    findFault: () => Promise.resolve(undefined),
+    fault: () => undefined,
+    close() {
+      isClosed = true;
+      return Promise.resolve(onClose());
+    },
+  };
 }
 
 function verdictOf(
