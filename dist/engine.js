@@ -485,7 +485,7 @@ function listKeys({ path, keys }) {
   return keys ?? path.split(".");
 }
 function listChanges(before, after, keys) {
-  if (isSame(before, after)) return [];
+  if (isSameData(before, after)) return [];
   const isList = Array.isArray(after);
   if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== isList) {
     return [createChange(before, after, keys)];
@@ -499,15 +499,17 @@ function listChanges(before, after, keys) {
   const isShorterAsOne = changes.length > PARTS_MAX && keys.length > (isList ? 0 : 1);
   return isShorterAsOne ? [createChange(before, after, keys)] : changes;
 }
-function isSame(one, other) {
-  if (!isContainer(one) || !isContainer(other)) return one === other;
+function isSameData(one, other) {
+  if (one === other) return true;
+  if (!isContainer(one) || !isContainer(other)) return false;
   if (Array.isArray(one) && Array.isArray(other)) {
-    return one.length === other.length && one.every((item, index) => isSame(item, other[index]));
+    return one.length === other.length && one.every((item, at) => isSameData(item, other[at]));
   }
   if (Array.isArray(one) || Array.isArray(other)) return false;
-  const [fields, otherFields] = [one, other];
-  const keys = Object.keys(fields);
-  return keys.length === Object.keys(otherFields).length && keys.every((key) => Object.hasOwn(otherFields, key) && isSame(fields[key], otherFields[key]));
+  const keys = Object.keys(one);
+  return keys.length === Object.keys(other).length && keys.every(
+    (key) => Object.hasOwn(other, key) && isSameData(Object(one)[key], Object(other)[key])
+  );
 }
 function createChange(before, after, keys) {
   const isNullItem = after === null && /^\d+$/.test(keys.at(-1) ?? "");
@@ -3594,8 +3596,8 @@ function untangleRounds(failing) {
       const rounds = listRounds(entries.slice(start, -keptCount));
       const middle = makesAlike ? repeatUsualRounds(rounds, lastCause, firstFreeNumber) : rounds.flat();
       const candidate = [...entries.slice(0, start), ...middle, ...entries.slice(-keptCount)];
-      const isSame4 = candidate.length === entries.length && candidate.every((entry, place) => entry === entries[place]);
-      if (isSame4 || failing.tryEntries(candidate)) return;
+      const isSame3 = candidate.length === entries.length && candidate.every((entry, place) => entry === entries[place]);
+      if (isSame3 || failing.tryEntries(candidate)) return;
     }
   }
 }
@@ -4035,19 +4037,19 @@ function createUncopyableError(problem) {
   );
 }
 function describeDifference(events, others) {
-  const index = events.findIndex((event2, index2) => !isSame2(event2, others[index2]));
+  const index = events.findIndex((event2, index2) => !isSame(event2, others[index2]));
   const [event, other] = [events[index], others[index]];
   if (event === void 0 || other === void 0) return;
   if (event.node !== other.node || event.message !== other.message) return;
-  if (!isSame2(event.payload, other.payload)) {
+  if (!isSame(event.payload, other.payload)) {
     return event.from && `${event.from} sends different messages`;
   }
   const change = [...event.changes, ...other.changes].find(
-    (change2) => ![event, other].every(({ changes }) => changes.some((each) => isSame2(each, change2)))
+    (change2) => ![event, other].every(({ changes }) => changes.some((each) => isSame(each, change2)))
   );
   return change === void 0 ? `${event.node} acts differently` : `${event.node}.${change.path} differs`;
 }
-function isSame2(one, other) {
+function isSame(one, other) {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
@@ -4638,8 +4640,8 @@ function registerModel(initial = null) {
     initial,
     apply: applyToCell,
     allows(state, input, output) {
-      if (input.kind === "read") return isSame3(state, output);
-      return input.kind !== "cas" || isSame3(state, input.from) === (output === true);
+      if (input.kind === "read") return isSame2(state, output);
+      return input.kind !== "cas" || isSame2(state, input.from) === (output === true);
     },
     keyOf: canonicalText,
     isRead: (input) => input.kind === "read",
@@ -4662,7 +4664,7 @@ function applyToCell(state, input) {
       return appendToCell(state, input);
     case "cas":
       if (!("from" in input && "to" in input)) break;
-      return isSame3(state, input.from) ? input.to : state;
+      return isSame2(state, input.from) ? input.to : state;
   }
   throw new UnknownOperationError(
     input,
@@ -4691,10 +4693,10 @@ function canAffectResults(input, others) {
   if (input.kind === "read") return false;
   if (input.kind !== "write") return true;
   return others.some(
-    ({ input: other, output }) => other.kind === "read" ? isSame3(output, input.value) : other.kind === "cas" || other.kind === "append"
+    ({ input: other, output }) => other.kind === "read" ? isSame2(output, input.value) : other.kind === "cas" || other.kind === "append"
   );
 }
-function isSame3(one, other) {
+function isSame2(one, other) {
   return one === other || typeof one === "object" && typeof other === "object" && one !== null && other !== null && canonicalText(one) === canonicalText(other);
 }
 
@@ -5816,8 +5818,8 @@ var ReorderedStates = class {
     }
   }
   #test(state, value, input) {
-    const { isSame: isSame4, reader } = this.#options;
-    if (!isSame4(state, value, input)) throw new OrderReadError(reader);
+    const { isSame: isSame3, reader } = this.#options;
+    if (!isSame3(state, value, input)) throw new OrderReadError(reader);
   }
 };
 
@@ -6228,9 +6230,9 @@ var LocalStore = class {
   #selfTest(local, inputId, transition) {
     const process = this.#options.processes[local.node];
     const exceptionMessage = this.#replay({ before: local, inputId });
-    const isSame4 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && this.#encodeForTest(process.node) === this.#encodeForTest(transition.to.object);
+    const isSame3 = exceptionMessage !== void 0 === transition.isException && encode(process.effects) === encode(transition.effects) && this.#encodeForTest(process.node) === this.#encodeForTest(transition.to.object);
     process.effects = [];
-    if (isSame4) return;
+    if (isSame3) return;
     const { kind } = this.#inputs[inputId];
     throw new HiddenStateError(`A ${kind} did different things to equal states`);
   }
@@ -6745,8 +6747,8 @@ var MonitorStates = class {
       violations.push({ monitor, violation: result });
       return FAILED;
     });
-    const isSame4 = next.every((state, monitor) => state === states[monitor]);
-    const step = { next: isSame4 ? id : this.#intern(next), violations };
+    const isSame3 = next.every((state, monitor) => state === states[monitor]);
+    const step = { next: isSame3 ? id : this.#intern(next), violations };
     steps.set(batch.id, step);
     return step;
   }
@@ -8121,7 +8123,7 @@ function findFailure(protocol) {
   const failure = checkStart(protocol) ?? (protocol.settings.random.runs > 0 ? runAtRandom(protocol) : searchStates(protocol) ?? confirmSearch(protocol));
   const { results } = sampleRuns(protocol, true);
   const { events } = sampleRuns(protocol, false);
-  if (isSame2(results, before.results) && isSame2(events, before.events)) return failure;
+  if (isSame(results, before.results) && isSame(events, before.events)) return failure;
   throw createHiddenStateError(void 0, describeDifference(before.events, events));
 }
 function checkStart(protocol) {
