@@ -74,8 +74,11 @@ for (const language of LANGUAGES) {
 const PRINT_FIRST_WRITE = `import socket, subprocess
 ours, theirs = socket.socketpair(type=socket.SOCK_DGRAM)
 node = subprocess.Popen(["python3", "-u", "-m", "host", "n1"], stdout=theirs)
-print(ours.recv(999))
-node.kill()`;
+ours.settimeout(120)
+try:
+    print(ours.recv(999))
+finally:
+    node.kill()`;
 
 Deno.test("a node in unbuffered Python writes whole lines, so that they can't mix", async () => {
   await using project = await openProject(readSolutions(LANGUAGES[1]));

@@ -8,8 +8,9 @@ export const LATEST_UNSEEN_ROUND = {
   exerciseCount: 13,
   caught: { count: 38, of: 40 },
   accepted: { count: 15, of: 15 },
-  note: "They missed a store that takes an old reply as confirmation of a retried read, and a " +
-    "Raft node that saves a new term with its old vote. The deep check missed both too.",
+  note: "They missed a store that serves a stale read after a retry and a late reply, and a " +
+    "Raft node that saves a new term with its old vote. So did the deep check, which gives a " +
+    "passing program up to 20 times the random runs.",
 } as const;
 
 /** The first verdicts on public programs that people wrote. Each is in one of the first three groups. */
