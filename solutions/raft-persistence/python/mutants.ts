@@ -60,20 +60,37 @@ export default {
   cares_only_for_its_voters: {
     fails: "leads-when-elected",
     why:
-      "A leader sends only to its voters, and more often the more it has. Nodes vote by the length of the log, always time out after 140 ms, and answer neither clients nor heartbeats.",
+      "A leader sends only to its voters. Nodes vote by the length of the log, and have fixed timeouts, from 140 ms up.",
     edits: [
       [
         "            self.send_append(peer)",
         `            if peer in self.votes:
                 self.send_append(peer)`,
       ],
-      ['"heartbeat", HEARTBEAT_MS', '"heartbeat", max(40, 220 - 60 * len(self.votes))'],
-      ["self.role is not Role.CANDIDATE", "self.role is Role.FOLLOWER"],
       [
         "(message.last_log_term, message.last_log_index) >= mine",
         "message.last_log_index >= mine[1]",
       ],
-      ["ELECTION_MS + self.context.random() * ELECTION_MS", "140"],
+      ["ELECTION_MS + self.context.random() * ELECTION_MS", "100 + 40 * int(self.context.id[1:])"],
+    ],
+  },
+  leads_again_for_late_votes: {
+    fails: "leads-once",
+    why:
+      "It starts another heartbeat timer for each late vote, and answers neither clients nor heartbeats.",
+    edits: [
+      ["self.role is not Role.CANDIDATE", "self.role is Role.FOLLOWER"],
+      ['self.context.set_timer("heartbeat", HEARTBEAT_MS)', "pass"],
+      [
+        "self.role = Role.LEADER",
+        `self.role = Role.LEADER
+        self.context.set_timer(f"heartbeat {len(self.votes)}", HEARTBEAT_MS)`,
+      ],
+      [
+        "elif self.role is Role.LEADER:",
+        `elif self.role is Role.LEADER:
+            self.context.set_timer(name, HEARTBEAT_MS)`,
+      ],
       ["self.context.reply(command.id, Reply(ok=False))", "pass"],
       ["self.context.reply(command.id, Reply(ok=True))", "pass"],
       [

@@ -39,6 +39,24 @@ export default {
       ["self.context.reply(command.id, Reply(ok=True))", "pass"],
     ],
   },
+  leads_again_for_late_votes: {
+    fails: "leads-once",
+    why: "It starts another heartbeat timer for each late vote.",
+    edits: [
+      ["self.role is not Role.CANDIDATE", "self.role is Role.FOLLOWER"],
+      ['self.context.set_timer("heartbeat", HEARTBEAT_MS)', "pass"],
+      [
+        "self.role = Role.LEADER",
+        `self.role = Role.LEADER
+        self.context.set_timer(f"heartbeat {len(self.votes)}", HEARTBEAT_MS)`,
+      ],
+      [
+        "elif self.role is Role.LEADER:",
+        `elif self.role is Role.LEADER:
+            self.context.set_timer(name, HEARTBEAT_MS)`,
+      ],
+    ],
+  },
   keeps_deleted_entries: {
     fails: "short-log",
     why: "It shortens the log on the disk, but keeps the deleted entries in memory.",
