@@ -14,7 +14,7 @@ for (const { name: language } of LANGUAGES) {
     const [raft, store] = [rafts, stores].map((programs) => programs[index % programs.length]);
     Deno.test(`${store.place} runs on ${raft.place}`, async () => {
       await using project = await openProject({ language, raft: raft.text, store: store.text });
-      assert.equal(await killAndCheck(project), "linearizable");
+      assert.deepEqual(await killAndCheck(project), { kind: "linearizable" });
     });
   }
 }

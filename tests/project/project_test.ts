@@ -38,7 +38,7 @@ for (const language of LANGUAGES) {
     const raft = applyEdits(solutions.raft, HABITS[language.name]);
     await using project = await openProject({ ...solutions, raft });
 
-    assert.equal(await killAndCheck(project), "linearizable");
+    assert.deepEqual(await killAndCheck(project), { kind: "linearizable" });
     assert.match(project.text(), /n\d gets \d+ entries from a snapshot/);
     if (language.name === "typescript") {
       assert.equal(await project.run("npm run check"), 0, project.text());

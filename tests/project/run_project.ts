@@ -56,7 +56,11 @@ export async function openProject({ language, raft, store }) {
     start: (node = "") => spawn(`${START[language]} ${node}`),
     async request(node, path, init = {}) {
       const url = `http://127.0.0.1:${cluster[node].httpPort}/${path}`;
-      const response = await fetch(url, { ...init, signal: AbortSignal.timeout(PATIENCE_MS) });
+      // If a reused connection breaks, `fetch` tries a new one. It would then report a refusal,
+      // although the node got the request before it died.
+      const headers = { ...init.headers, Connection: "close" };
+      const signal = AbortSignal.timeout(PATIENCE_MS);
+      const response = await fetch(url, { ...init, headers, signal });
       return { status: response.status, ...await response.json() };
     },
     async [Symbol.asyncDispose]() {
@@ -109,7 +113,7 @@ export async function killAndCheck(project) {
   await Promise.all([waitForCluster(), waitForRestarted()]);
   project.start();
   await lastWork;
-  return checkHistory(history).kind;
+  return checkHistory(history);
 }
 
 /** Reads, sets and adds at all nodes, until `count` more requests have been answered. */
