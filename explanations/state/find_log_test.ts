@@ -182,3 +182,21 @@ Deno.test("a compaction keeps the indices, even if the program then sends an ent
 
   assert.deepEqual(log?.read({ fields: compacted })?.entries.map(({ index }) => index), [3]);
 });
+
+Deno.test("findLog() finds the offset of a node that crashes inside the handler that compacts", () => {
+  const committing = append(1, [b], { 1: "a", 2: "b" });
+  const start = { base: 0, log: [] };
+  const filled: Step = [append(0, [a]), { base: 0, log: [a] }];
+  const compacted = { base: 2, log: [] };
+  const crashed: Step = [{ ...committing, effects: [], prevented: committing.effects }, compacted];
+  const restarted: Step = [{ kind: "restart" }, { base: 0, log: [a] }];
+  const events = [filled, crashed, restarted, [committing, compacted] as Step];
+  const history = [start, ...events.map(([, fields]) => fields)]
+    .map((fields, step) => ({ fields, isRunning: step !== 2 }));
+  const trace = {
+    hasLog: true,
+    events: events.map(([event], place) => createTestEvent(place + 1, event)),
+  } as const;
+
+  assert.equal(findLog(trace, [history])?.read({ fields: compacted })?.snapshotIndex, 2);
+});

@@ -46,7 +46,7 @@ export function listOffsetClues(history: readonly LogState[], source: LogSource)
   for (const [step, state] of history.entries()) {
     if (state === history[step - 1]) continue;
     const applies = source.events[step - 1]?.effects.filter(({ kind }) => kind === "apply") ?? [];
-    for (const { name } of applies) appliedIndex = Math.max(appliedIndex, Number(name));
+    appliedIndex = Math.max(appliedIndex, findLastApplied(applies));
     const collection = readPart(state.fields, source.layout.path);
     if (!isContainer(collection)) {
       previous = undefined;
@@ -66,13 +66,20 @@ export function listOffsetClues(history: readonly LogState[], source: LogSource)
       fields: state.fields,
       expected,
       isEmpty,
-      appliedIndex,
+      // The fields of a node that crashes inside a handler are those after the whole handler.
+      appliedIndex: Math.max(appliedIndex, findLastApplied(source.events[step - 1]?.prevented)),
       dropsApplied,
       ...movement,
     });
     previous = state.isRunning ? { collection, content } : undefined;
   }
   return clues;
+}
+
+/** Returns the highest index that these effects apply, or 0. */
+function findLastApplied(effects: LogEvent["effects"] = []): number {
+  return effects.filter(({ kind }) => kind === "apply")
+    .reduce((last, { name }) => Math.max(last, Number(name)), 0);
 }
 
 /** @param cache the entries by their items. Most items stay from step to step. */
