@@ -190,13 +190,6 @@ Deno.test("findLog() finds the offset of a node that crashes inside the handler 
   const compacted = { base: 2, log: [] };
   const crashed: Step = [{ ...committing, effects: [], prevented: committing.effects }, compacted];
   const restarted: Step = [{ kind: "restart" }, { base: 0, log: [a] }];
-  const events = [filled, crashed, restarted, [committing, compacted] as Step];
-  const history = [start, ...events.map(([, fields]) => fields)]
-    .map((fields, step) => ({ fields, isRunning: step !== 2 }));
-  const trace = {
-    hasLog: true,
-    events: events.map(([event], place) => createTestEvent(place + 1, event)),
-  } as const;
 
-  assert.equal(findLog(trace, [history])?.read({ fields: compacted })?.snapshotIndex, 2);
+  assert.equal(show(start, filled, crashed, restarted, [committing, compacted]), "2 |");
 });
