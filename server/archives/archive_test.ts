@@ -285,6 +285,7 @@ const RELEASES = [
   { version: "1.3.0", score: 70, grade: 87.35, extensions: [["=ada", null]] },
   { version: "1.4.0", score: 40, grade: 87.35, extensions: [["=ada", null]] },
   { version: "1.5.0", score: 40, grade: 87.35, extensions: [["=ada", null]] },
+  { version: "1.6.0", score: 40, grade: 87.35, extensions: [["=ada", null]] },
 ];
 
 for (const { version, score, grade, extensions } of RELEASES) {

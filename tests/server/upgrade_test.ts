@@ -3,7 +3,7 @@
  * vector clock. From 1.1.0 on, she also has a draft, and `generate` has added a class. From 1.2.0 on,
  * she has a submission and a draft in Python. From 1.4.0 on, the class has sections and excuses.
  * From 1.5.0 on, Ada is in a second class, which was archived before she passed. She then became its
- * instructor. Her failing grade there must stay.
+ * instructor. Her failing grade there must stay. From 1.6.0 on, her account has progress.
  */
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
@@ -65,6 +65,8 @@ async function assertLearnerWork(url: string, version: string): Promise<void> {
   assert.match(await read(`/submissions/${attempts[0].id}`), /Vector clocks/i);
   assert.equal(await readDraft("typescript"), hasDraft ? "// A draft\n" : "");
   assert.equal(await readDraft("python"), hasPython ? "# A draft\n" : "");
+  const stage = JSON.parse(await read("/api/progress"))["stages|fenced-lock|typescript|bestCount"];
+  assert.deepEqual(stage, /^1\.[0-5]\./.test(version) ? undefined : [0, 5, "5"]);
 }
 
 /** Lists the stored grades, in the shape of the export. */
