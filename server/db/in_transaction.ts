@@ -16,11 +16,16 @@ export async function inTransaction<Result>(
 ): Promise<Result> {
   if (db.isTransaction) return await inSavepoint(db, body);
   if (!isPostgres(db)) return await db.transaction().execute(body);
-  return await waitForWriterTurn(db, () =>
-    db.transaction().execute(async (transaction) => {
-      await takeWriterLock(db, transaction);
-      return await body(transaction);
-    }));
+  // A stricter level would take the snapshot before the lock is granted. The connection's own
+  // default is not enough, since a pooler may pass each transaction to another connection.
+  return await waitForWriterTurn(
+    db,
+    () =>
+      db.transaction().setIsolationLevel("read committed").execute(async (transaction) => {
+        await takeWriterLock(db, transaction);
+        return await body(transaction);
+      }),
+  );
 }
 
 async function inSavepoint<Result>(

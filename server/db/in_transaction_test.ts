@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
+import { sql } from "kysely";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import { inTransaction } from "./in_transaction.ts";
+import { inTransaction, isPostgres } from "./in_transaction.ts";
+import { openDatabase } from "./open_database.ts";
 import type { Database } from "./schema.ts";
 import { waitBriefly } from "./wait_briefly.ts";
 
@@ -39,6 +41,31 @@ Deno.test("a write during a transaction is not rolled back with it", () =>
     );
     await otherWrite;
     assert.deepEqual(await listIds(db), ["bob"]);
+  }));
+
+Deno.test("simultaneous writes succeed, whatever isolation level is the default", () =>
+  withDatabase(async (db, { dataDir, url }) => {
+    if (isPostgres(db)) {
+      await sql`alter database ${sql.id(new URL(url).pathname.slice(1))}
+        set default_transaction_isolation = 'repeatable read'`.execute(db);
+    }
+    await using opened = await openDatabase(dataDir, url);
+    await insertLearner(opened, "ada");
+    const rename = () => opened.updateTable("learners").set({ name: sql`name || '!'` }).execute();
+
+    await Promise.all(Array.from({ length: 30 }, rename));
+
+    assert.equal((await db.selectFrom("learners").select("name").execute())[0].name.length, 33);
+    if (!isPostgres(db)) return;
+    // A pooler may hand out a connection that has never had our setting.
+    const level = await opened.connection().execute(async (connection) => {
+      await sql`reset default_transaction_isolation`.execute(connection);
+      return await inTransaction(
+        connection,
+        (each) => sql`show transaction_isolation`.execute(each),
+      );
+    });
+    assert.deepEqual(level.rows, [{ transaction_isolation: "read committed" }]);
   }));
 
 Deno.test("a long transaction lets the site attend to other events", () =>

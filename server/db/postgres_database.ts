@@ -28,6 +28,7 @@ export function createPostgresDialect(url: string, silenceMsMax?: number): Postg
     max: CONNECTIONS_MAX,
     connectionTimeoutMillis: CONNECT_MS_MAX,
     application_name: "truthlab",
+    onConnect: (client) => prepareConnection(client as pg.Client, silenceMsMax),
     types: {
       // Parse 64-bit integers as numbers, as in SQLite: all counts and times are below 2^53.
       getTypeParser: ((oid: number, format?: "text") =>
@@ -36,11 +37,14 @@ export function createPostgresDialect(url: string, silenceMsMax?: number): Postg
   });
   // An error without a listener would end the process. The next statement reports it anyway.
   pool.on("error", () => {});
-  pool.on("connect", (client: pg.Client) => {
-    client.on("error", () => {});
-    if (silenceMsMax !== undefined) closeAfterSilence(client, silenceMsMax);
-  });
   return new PoolerSafeDialect({ pool });
+}
+
+async function prepareConnection(client: pg.Client, silenceMsMax?: number): Promise<void> {
+  client.on("error", () => {});
+  if (silenceMsMax !== undefined) closeAfterSilence(client, silenceMsMax);
+  // With a stricter default, single statements on one row would fail instead of taking turns.
+  await client.query("set default_transaction_isolation = 'read committed'");
 }
 
 /** pg's own `query_timeout` would return the connection to the pool with its statement running. */
