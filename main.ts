@@ -9,6 +9,7 @@ import {
 import { ROOT } from "@/lib/root.ts";
 import { holdBuild } from "@/server/site/hold_build.ts";
 import { WARM_UP_REQUEST } from "@/server/site/log_requests.ts";
+import { describeLowFileLimit } from "@/server/site/open_files.ts";
 import { openServices } from "@/server/site/open_services.ts";
 import { exitOnError } from "@/lib/start_error.ts";
 import { startScoreSender } from "@/server/lti/send_scores.ts";
@@ -46,6 +47,7 @@ export async function start(): Promise<void> {
     const missing = await listMissingExercises(db, slugs, "all");
     const warnings = settings.warnings.concat(
       missing.length > 0 ? describeMissingExercises(missing) : [],
+      describeLowFileLimit(Deno.env.get("OPEN_FILES_LIMIT")) ?? [],
     );
     await serve(handler, { ...settings, warnings, grading });
     await Promise.all(senders.map((sender) => sender?.close()));

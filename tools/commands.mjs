@@ -43,8 +43,8 @@ const SERVER_FLAGS = [
   "--unstable-no-legacy-abort",
   "--allow-read=$project,$data,$deno,$databaseSocket,$databaseFiles",
   "--allow-write=$data,$databaseSocket,$log",
-  // The sandbox's tools find each other on the PATH.
-  "--allow-env=$settings,$esbuildVariables,PATH,$databaseVariables",
+  // The sandbox's tools find each other on the PATH. `launch.sh` sets OPEN_FILES_LIMIT.
+  "--allow-env=$settings,$esbuildVariables,PATH,OPEN_FILES_LIMIT,$databaseVariables",
   "--allow-run=$deno,$sandbox",
 ];
 

@@ -64,6 +64,9 @@ require -d "data memory (ulimit -d, in KB)" 700000 2000000
 require -t "CPU time (ulimit -t, in seconds)" 5 120
 require -f "file size (ulimit -f, in blocks of 512 bytes)" 4096 131072
 require -n "open files (ulimit -n)" 128
+# The site warns if this is too low for a class.
+OPEN_FILES_LIMIT="$(ulimit -n)"
+export OPEN_FILES_LIMIT
 # dash has another option for this limit.
 if (ulimit -u) >/dev/null 2>&1; then processes=-u; else processes=-p; fi
 require "$processes" "processes and threads (ulimit -u)" 128

@@ -1,5 +1,6 @@
 import { createHmac } from "node:crypto";
 import { decodeBase64Url, encodeBase64Url } from "hono/utils/encode";
+import { StartError } from "@/lib/start_error.ts";
 import { openSecretFile } from "./secret_file.ts";
 
 /** Signs short texts such as cookie values. */
@@ -27,7 +28,11 @@ export async function openSigner(dataDir: string): Promise<Signer> {
     () => Promise.resolve(crypto.getRandomValues(new Uint8Array(KEY_BYTES))),
   );
   if (bytes.length !== KEY_BYTES) {
-    throw new RangeError(`Cannot use ${path}: expected ${KEY_BYTES} bytes, got ${bytes.length}`);
+    throw new StartError(
+      `Cannot use ${path}: expected ${KEY_BYTES} bytes, got ${bytes.length}. Restore it from a ` +
+        "backup, or delete it to get a new key. With a new key, learners without an account lose " +
+        "access to their submissions, and the unsubscribe links in sent e-mails stop working.",
+    );
   }
   return await createSigner(bytes);
 }

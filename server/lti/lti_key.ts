@@ -8,6 +8,7 @@ import {
   type JWTPayload,
   SignJWT,
 } from "jose";
+import { StartError } from "@/lib/start_error.ts";
 import { openSecretFile } from "@/server/http/secret_file.ts";
 
 /** The site's key pair for signing messages to learning platforms. */
@@ -25,12 +26,20 @@ const SIGNATURE_ALGORITHM = "RS256";
 
 /** Opens the key of a data folder. The first call creates it. */
 export async function openLtiKey(dataDir: string): Promise<LtiKey> {
-  const pem = await openSecretFile(`${dataDir}/${LTI_KEY_FILE}`, async () => {
+  const path = `${dataDir}/${LTI_KEY_FILE}`;
+  const pem = await openSecretFile(path, async () => {
     const { privateKey } = await generateKeyPair(SIGNATURE_ALGORITHM, { extractable: true });
     return new TextEncoder().encode(await exportPKCS8(privateKey));
   });
   const options = { extractable: true };
-  const key = await importPKCS8(new TextDecoder().decode(pem), SIGNATURE_ALGORITHM, options);
+  const key = await importPKCS8(new TextDecoder().decode(pem), SIGNATURE_ALGORITHM, options)
+    .catch((cause) => {
+      throw new StartError(
+        `Cannot use ${path}: it is not a private key. Restore it from a backup, or delete it to ` +
+          "get a new key, which learning platforms then have to fetch.",
+        { cause },
+      );
+    });
   const { kty, n, e } = await exportJWK(key);
   const keyId = await calculateJwkThumbprint({ kty, n, e });
   return {

@@ -3,10 +3,12 @@ import { createFirstInstructorToken } from "@/server/accounts/instructor_token.t
 import { removeUrlSecrets } from "@/server/db/database_url.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import { listenForStop } from "./listen_for_stop.ts";
+import { isOutOfFiles, OUT_OF_FILES_LOG_LINE } from "./open_files.ts";
 import type { Settings } from "./settings.ts";
 import { StartError } from "@/lib/start_error.ts";
 import { formatStartForLog, formatStartForTerminal } from "./start_message.ts";
 import { VERSION } from "./version.ts";
+import { writeLog } from "./write_log.ts";
 
 const HELP_TEXT = `Serves the site until Ctrl-C, and prints its address.
 
@@ -19,6 +21,8 @@ It has no arguments. Set PORT, DATA_DIR and the other variables listed in docs/s
  * terminal, and again from each parent process. A second Ctrl-C ends the site at once.
  */
 const SIGNAL_COPIES_MS = 500;
+/** Time for which the port stays closed after the process has run out of files. */
+const REOPEN_DELAY_MS = 1_000;
 
 /** Rejects arguments, since the site would ignore them: settings are environment variables. */
 export function refuseArguments([first]: readonly string[]): void {
@@ -56,7 +60,7 @@ export async function serve(
   },
 ): Promise<void> {
   const { hostname, port, dataDir, databaseUrl, grading } = options;
-  const server = await closeIfOpeningFails(grading, () => listen(handler, { hostname, port }));
+  let server = await closeIfOpeningFails(grading, () => listen(handler, { hostname, port }));
   let firstSignalMs: number | undefined;
   const stop = () => {
     if (firstSignalMs !== undefined) {
@@ -66,7 +70,7 @@ export async function serve(
     firstSignalMs = performance.now();
     // End event streams, which would otherwise stay open forever.
     grading.endSubscriptions();
-    server.shutdown();
+    shutDown(server);
   };
   // Register signal handlers before the start message, since its reader may send a signal at once.
   using _signals = listenForStop(stop);
@@ -86,8 +90,37 @@ export async function serve(
   // Not `console.log`, whose output OpenTelemetry may send elsewhere: the token is only for this
   // terminal.
   await Deno.stdout.write(new TextEncoder().encode(text));
-  await server.finished;
+  // Deno closes the port for good when it cannot accept a connection.
+  const address = { hostname, port: server.addr.port };
+  while (await runsOutOfFiles(server)) {
+    await new Promise((resolve) => setTimeout(resolve, REOPEN_DELAY_MS));
+    // Only now, since the log may need a file too.
+    writeLog(OUT_OF_FILES_LOG_LINE);
+    if (firstSignalMs !== undefined) break;
+    try {
+      server = listen(handler, address);
+    } catch (error) {
+      if (!isOutOfFiles(error)) throw error;
+    }
+  }
   await grading.close();
+}
+
+/** Waits until a server ends. If the cause is a lack of files, closes its idle connections. */
+async function runsOutOfFiles(server: Deno.HttpServer): Promise<boolean> {
+  try {
+    await server.finished;
+    return false;
+  } catch (error) {
+    if (!isOutOfFiles(error)) throw error;
+    shutDown(server);
+    return true;
+  }
+}
+
+function shutDown(server: Deno.HttpServer): void {
+  // `server.finished` reports the same errors.
+  server.shutdown().catch(() => {});
 }
 
 /**

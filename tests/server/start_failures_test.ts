@@ -4,6 +4,7 @@ import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { type CommandWrapper, startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
+import { findFreePort } from "@/tools/test/start_postgres.ts";
 
 const SLUG = "vector-clock";
 const { hasNamespaces } = await detectOsSandbox();
@@ -82,6 +83,35 @@ Deno.test("a file that is not a database is reported in one line, and not change
     assertOneLine(output, /^Cannot start: .*truthlab\.sqlite: it is not a database: .*backup$/);
     assert.match(await Deno.readTextFile(path), /^these are no pages/);
   }));
+
+Deno.test("an empty key is reported in one line, with what to do", async () => {
+  for (const name of ["session.key", "platforms.key"]) {
+    await withFolder(async (dataDir) => {
+      await Deno.writeTextFile(`${dataDir}/${name}`, "");
+
+      const output = await readStartError(dataDir, { GRADERS: "0", LTI_HOSTS: "localhost:1" });
+
+      assertOneLine(output, new RegExp(`^Cannot start: .*${name}.* Restore it .*, or delete it`));
+    });
+  }
+});
+
+Deno.test("a site with few files warns, and serves again after it has run out", async () => {
+  const limited = ["sh", "-c", 'ulimit -n 200 && exec tools/launch.sh "$@"', "sh"];
+  const address = { hostname: "127.0.0.1", port: findFreePort() };
+  const site = await startSite(undefined, { GRADERS: "0", PORT: `${address.port}` }, limited);
+  const connections = await Promise.allSettled(
+    Array.from({ length: 250 }, () => Deno.connect(address)),
+  );
+
+  await waitUntil("the site logs the lack of files", () => /out-of-files/.test(site.printed()));
+  for (const { value } of connections) value?.close();
+
+  const isUp = () => fetch(`${site.url}/healthz`).then((answer) => answer.json(), () => false);
+  await waitUntil("the site answers again", isUp);
+  assert.match(site.printed(), /Warning: .* only 200 open files/);
+  assert.equal(await site.stop(), 0);
+});
 
 Deno.test("a damaged database is reported in one line, and not changed", () =>
   withFolder(async (dataDir) => {
