@@ -6,9 +6,10 @@ import { DOWNLOAD_EVENT, type DownloadProblem, getDownloadProblem } from "./down
 const TEXTS: Record<DownloadProblem, readonly [title: string, advice: string]> = {
   retrying: ["A part of this page has not loaded yet.", "It keeps trying. If that fails,"],
   outdated: ["The site has been updated.", "To get the new version,"],
+  broken: ["A part of this page has an error.", "Please tell the site's operator. To try again,"],
 };
 
-/** Says that a download is being repeated, or that the page is older than the site. */
+/** Says that a download is being repeated, that a script has failed, or that the page is older than the site. */
 export function DownloadNotice(): VNode {
   const [problem, setProblem] = useState<DownloadProblem>();
   useEffect(() => {

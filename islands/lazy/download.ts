@@ -1,7 +1,7 @@
 /** Downloads for all parts of a page that load later. They outlast an outage. */
 
 /** Why a part of the page is missing, or may not fit the others. */
-export type DownloadProblem = "retrying" | "outdated";
+export type DownloadProblem = "retrying" | "outdated" | "broken";
 
 /** Sent to the window when the result of `getDownloadProblem` may have changed. */
 export const DOWNLOAD_EVENT = "truthlab:download";
@@ -14,10 +14,17 @@ const RETRY_DELAY_MS_MAX = 15_000;
 const failingAttempts = new Set<unknown>();
 /** URLs that the site no longer has, or only in the version of another build. */
 const outdatedUrls = new Set<string>();
+/** Errors of modules that have arrived, but do not run. */
+const moduleErrors = new Set<unknown>();
 
 export function getDownloadProblem(): DownloadProblem | undefined {
   if (outdatedUrls.size > 0) return "outdated";
+  if (moduleErrors.size > 0) return "broken";
   return failingAttempts.size > 0 ? "retrying" : undefined;
+}
+
+export function noteModuleError(error: unknown): void {
+  note(moduleErrors, error, true);
 }
 
 /** Repeats an attempt until it succeeds. Never rejects: `DownloadNotice` tells the learner. */
