@@ -1,6 +1,7 @@
 import { DownloadNotice } from "./lazy/DownloadNotice.tsx";
 import { OfflineNotice } from "./offline/OfflineNotice.tsx";
 import { OwnerNotice } from "./owner/OwnerNotice.tsx";
+import { SyncNotice } from "./sync/SyncNotice.tsx";
 import { supportTranslation } from "./translation/support_translation.ts";
 
 // Every page has this island, on the server and in the browser.
@@ -13,6 +14,7 @@ export default function Notices({ account }: {
 }) {
   return (
     <>
+      <SyncNotice />
       <OwnerNotice account={account} />
       <OfflineNotice />
       <DownloadNotice />

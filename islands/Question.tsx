@@ -7,7 +7,7 @@ import { loadProgress, saveAnswer, type StoredAnswer } from "./chapter/progress.
 import { getQuestionElementId, type QuestionProps } from "./chapter/QuestionParts.tsx";
 import { ChoiceQuestion } from "./chapter/ChoiceQuestion.tsx";
 import { OrderingQuestion } from "./chapter/OrderingQuestion.tsx";
-import { useSyncCount } from "./sync/use_sync_count.ts";
+import { type FollowedValue, followValue } from "./owner/watch_storage.ts";
 
 /** A question of the chapter, with feedback after the answer. The answer is stored. */
 export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
@@ -23,26 +23,20 @@ export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
   const id = ignoreAnswersBeforeMs === undefined
     ? getQuestionElementId(question)
     : `question-${key.replace("/", "-")}`;
-  const [isScriptLoaded, setScriptLoaded] = useState(false);
-  const [answer, setAnswer] = useState<StoredAnswer>();
+  const { answer, isScriptLoaded, save } = useStoredAnswer(key, ignoreAnswersBeforeMs);
   const [wantsSolution, setWantsSolution] = useState(false);
-  const syncCount = useSyncCount(`reading|answers|${key}`);
-  useEffect(() => {
-    const savedAnswer = loadProgress().answers[key];
-    if ((savedAnswer?.at ?? 0) >= (ignoreAnswersBeforeMs ?? 0)) setAnswer(savedAnswer);
-    setScriptLoaded(true);
-  }, [syncCount]);
   const card = useRef<HTMLElement>(null);
   const hadFocus = useRef(false);
   const changeAnswer = (newAnswer: StoredAnswer | undefined) => {
     hadFocus.current = card.current!.contains(document.activeElement);
-    saveAnswer(key, newAnswer && { ...newAnswer, at: Date.now() });
-    setAnswer(newAnswer);
+    save(newAnswer);
     setWantsSolution(false);
   };
   useEffect(() => {
     // The pressed button may now be disabled or gone: keep the focus inside the card.
-    if (!hadFocus.current || card.current!.querySelector(":focus:enabled")) return;
+    const hasLostFocus = hadFocus.current && !card.current!.querySelector(":focus:enabled");
+    hadFocus.current = false;
+    if (!hasLostFocus) return;
     card.current!.querySelector<HTMLElement>(":is(button, input):enabled")?.focus();
   }, [answer]);
   const AnswerForm = kind === "open"
@@ -75,6 +69,37 @@ export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
   );
 }
 
+/** Follows the stored answer to a question. One from before `sinceMs` counts as no answer. */
+function useStoredAnswer(key: string, sinceMs = 0): {
+  readonly answer: StoredAnswer | undefined;
+  readonly isScriptLoaded: boolean;
+  save(answer: StoredAnswer | undefined): void;
+} {
+  const [answer, setAnswer] = useState<StoredAnswer>();
+  const [stored, setStored] = useState<FollowedValue<StoredAnswer | undefined>>();
+  useEffect(() => {
+    const read = () => loadProgress().answers[key];
+    const show = (found: StoredAnswer | undefined) =>
+      setAnswer((found?.at ?? 0) >= sinceMs ? found : undefined);
+    const followed = followValue({
+      read,
+      write: (value: StoredAnswer | undefined) => saveAnswer(key, value),
+      show,
+    });
+    show(read());
+    setStored(followed);
+    return followed.stop;
+  }, []);
+  return {
+    answer,
+    isScriptLoaded: stored !== undefined,
+    save(newAnswer) {
+      setAnswer(newAnswer);
+      stored!.save(newAnswer && { ...newAnswer, at: Date.now() });
+    },
+  };
+}
+
 /** Shown until the script has loaded, so that the answer is available without JavaScript. */
 function AnswerWithoutScript({ question }: { question: Question }) {
   return (
@@ -95,10 +120,14 @@ function AnswerWithoutScript({ question }: { question: Question }) {
  */
 function OpenQuestion({ question, answer, onAnswer }: QuestionProps) {
   const id = `${getQuestionElementId(question)}-text`;
-  const [typed, setTyped] = useState<string>();
+  /** Spaces and line breaks are no answer yet, but they stay in the box. */
+  const [blankText, setBlankText] = useState("");
   if (onAnswer === undefined) return null;
-  const saveText = (written: string) =>
-    onAnswer(written.trim() === "" ? undefined : { given: [], isRight: true, text: written });
+  const saveText = (text: string) => {
+    const isBlank = text.trim() === "";
+    setBlankText(isBlank ? text : "");
+    onAnswer(isBlank ? undefined : { given: [], isRight: true, text });
+  };
   return (
     <>
       <label for={id} class="mt-4 block text-sm text-muted">
@@ -107,9 +136,9 @@ function OpenQuestion({ question, answer, onAnswer }: QuestionProps) {
       <textarea
         id={id}
         rows={4}
-        value={typed ?? answer?.text ?? ""}
-        onInput={(event) => setTyped(event.currentTarget.value)}
-        onChange={(event) => saveText(event.currentTarget.value)}
+        autocomplete="off"
+        value={answer?.text ?? blankText}
+        onInput={(event) => saveText(event.currentTarget.value)}
         class="mt-1.5 block w-full rounded-lg border border-line bg-sunken px-3.5 py-2.5 leading-relaxed"
       />
       <details class="mt-4">

@@ -21,14 +21,15 @@ export default function ReadMark({ slug, endId }: {
     saveSectionRead(slug, isNowRead);
     setIsRead(isNowRead);
   };
-  const syncCount = useSyncCount(`reading|read|${slug}`);
+  const syncCount = useSyncCount(() => loadProgress().read[slug], isRead);
   useEffect(() => {
     const savedMark = loadProgress().read[slug];
     if (savedMark !== undefined) {
       setIsRead(savedMark);
       return;
     }
-    if (location.hash.startsWith("#exercise-")) return setIsRead(false);
+    // If the mark was deleted on another page, this one must not bring it back.
+    if (syncCount > 0 || location.hash.startsWith("#exercise-")) return setIsRead(false);
     const end = document.getElementById(endId) ?? mark.current!;
     const stopWatching = () => {
       observer.disconnect();

@@ -13,7 +13,6 @@ import LocalTimes from "@/islands/LocalTimes.tsx";
 import Notices from "@/islands/Notices.tsx";
 import { DETECT_PROGRESS_SCRIPT } from "@/islands/path/browser_marks.ts";
 import Search from "@/islands/Search.tsx";
-import SyncNotice from "@/islands/SyncNotice.tsx";
 import { APPLY_LANGUAGE_SCRIPT } from "@/islands/use_language.ts";
 
 export default define.page(async ({ Component, state, url }) => {
@@ -94,7 +93,6 @@ function SiteBody({ Component, state, path, unreadCount }: {
       />
       <div class="sticky bottom-0 z-10">
         {state.studentView && <StudentViewNotice cohortName={state.studentView.cohortName} />}
-        {accountName !== undefined && <SyncNotice />}
         <Notices account={accountName} />
       </div>
       <LocalTimes />

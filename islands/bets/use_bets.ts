@@ -5,7 +5,7 @@ import { type Bets, type BetTime, loadBets, saveBets } from "./bets.ts";
 /** Returns the bets stored in this browser, with functions to place a bet and to delete all. */
 export function useBets() {
   const [bets, setBets] = useState<Bets>({});
-  const syncCount = useSyncCount("bets");
+  const syncCount = useSyncCount(loadBets, bets);
   useEffect(() => setBets(loadBets()), [syncCount]);
   const changeBets = (next: Bets) => {
     saveBets(next);

@@ -15,7 +15,7 @@ export function DeleteProgress() {
   if (!hasProgress(progress) && deleted === undefined) return null;
   const deleteOrRestore = (): void => {
     setDeleted(deleted === undefined ? progress : undefined);
-    changeProgress(() => deleted ?? NO_PROGRESS);
+    changeProgress((current) => deleted === undefined ? NO_PROGRESS : restore(deleted, current));
   };
   const place = isAccount(getPageOwner().learnerId) ? "in your account" : "only in this browser";
   return (
@@ -30,6 +30,20 @@ export function DeleteProgress() {
       </button>
     </p>
   );
+}
+
+/** Keeps what the reader has done since the deletion, in another tab or on another device. */
+function restore(
+  deleted: ChapterReadingProgress,
+  current: ChapterReadingProgress,
+): ChapterReadingProgress {
+  return {
+    ...deleted,
+    read: { ...deleted.read, ...current.read },
+    answers: { ...deleted.answers, ...current.answers },
+    doneStops: [...new Set([...deleted.doneStops, ...current.doneStops])],
+    doneAt: { ...deleted.doneAt, ...current.doneAt },
+  };
 }
 
 function hasProgress({ read, answers, doneStops }: ChapterReadingProgress): boolean {

@@ -1,8 +1,8 @@
 import { h, render } from "preact";
 import { findNextStop, trackAt } from "@/lib/path.ts";
 import { PROGRESS_EVENT } from "../chapter/progress.ts";
+import { watchStorage } from "../owner/watch_storage.ts";
 import { addBrowserMarks, recallServerMarks, saveServerMarks } from "../path/browser_marks.ts";
-import { SYNCED_EVENT } from "../sync/use_sync_count.ts";
 import { supportTranslation } from "../translation/support_translation.ts";
 import { addBrowserResults } from "./add_browser_results.ts";
 import { Contents } from "./Contents.tsx";
@@ -26,7 +26,7 @@ export function showContents(root: HTMLElement, contents: ContentsData): void {
   unfold(root, next && trackAt(next));
   root.classList.remove("provisional");
   addEventListener(PROGRESS_EVENT, update);
-  addEventListener(SYNCED_EVENT, update);
+  watchStorage(update);
   addEventListener("hashchange", () => unfold(root));
   root.addEventListener("toggle", () => rememberOpenParts(root), { capture: true });
   // Some browsers keep even an uncacheable page for "Back", with the results that it had then.

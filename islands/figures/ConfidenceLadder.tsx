@@ -14,7 +14,7 @@ import { usePermalink } from "./kit/use_permalink.ts";
 export const about: FigureDescription = {
   title: "Seven claims to bet on",
   inWords:
-    "The figure shows seven claims about replicated data, one after the other. The reader says how sure they are that a claim is true, and then reads what happened in two simulated runs, on a good day and on a bad one. On a good day, nothing contradicts any of the seven claims. On a bad day, when something fails, five are false: they speak of all copies at the same moment, or assume that a silent machine is dead or that an unanswered write did not happen. The two that stay true are about machines that wait for answers before they promise anything. After each test, the reader bets again. The bets are stored in the browser.",
+    "The figure shows seven claims about replicated data, one after the other. The reader says how sure they are that a claim is true, and then reads what happened in two simulated runs, on a good day and on a bad one. On a good day, nothing contradicts any of the seven claims. On a bad day, when something fails, five are false: they speak of all copies at the same moment, or assume that a silent machine is dead or that an unanswered write did not happen. The two that stay true are about machines that wait for answers before they promise anything. After each test, the reader bets again. The bets are saved with the reader's progress.",
 };
 
 interface PermalinkState {

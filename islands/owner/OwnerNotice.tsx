@@ -61,7 +61,7 @@ function OtherAccount({ account }: { account: string }) {
   return (
     <>
       <strong class="font-semibold">Another account is signed in.</strong> This page belongs to{" "}
-      {account}. What you typed stays here, but nothing is saved or submitted. To continue,{" "}
+      {account}. What you typed stays here, but nothing is sent or submitted. To continue,{" "}
       <NewTab href="/account">sign out there</NewTab> and sign in as {account}.
     </>
   );

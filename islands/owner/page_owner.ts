@@ -1,4 +1,10 @@
-import { compareOwners, NOBODY, OWNER_HEADER, type Ownership } from "@/lib/page_owner.ts";
+import {
+  compareOwners,
+  isAccount,
+  NOBODY,
+  OWNER_HEADER,
+  type Ownership,
+} from "@/lib/page_owner.ts";
 import { announceOwner, LAST_OWNER_KEY, prepareStorage, readLastOwner } from "./prepare_storage.ts";
 
 /**
@@ -8,8 +14,12 @@ import { announceOwner, LAST_OWNER_KEY, prepareStorage, readLastOwner } from "./
 export class PageOwner {
   readonly #watchers = new Set<(ownership: Ownership) => void>();
   readonly #storage: () => Storage;
+  /** Responses to requests from before a sign-in or sign-out. */
+  readonly #outdatedResponses = new WeakSet<Response>();
   #learnerId: string;
   #ownership: Ownership = "own";
+  /** Number of times that the page's learner or its ownership has changed. */
+  #updateCount = 0;
   #firstWrite: Promise<unknown> | undefined;
 
   constructor(ownerId: string, storage: () => Storage) {
@@ -23,6 +33,15 @@ export class PageOwner {
 
   get ownership(): Ownership {
     return this.#ownership;
+  }
+
+  /**
+   * False once the page's learner has signed out, and their data may be gone from the storage.
+   * Unlike `ownership`, it does not wait for the event from the tab that signed out.
+   */
+  get isCurrent(): boolean {
+    if (this.#ownership !== "own") return false;
+    return !isAccount(this.#learnerId) || this.#learnerId === readLastStoredOwner(this.#storage);
   }
 
   /**
@@ -42,16 +61,24 @@ export class PageOwner {
     return await response;
   };
 
+  /**
+   * Like `fetch`, but rejects if somebody has signed in or out before the response arrives. Use it if
+   * the response goes into the browser's storage.
+   */
+  readonly fetchUnlessOutdated: typeof fetch = async (input, init) => {
+    const response = await this.fetch(input, init);
+    if (this.#outdatedResponses.has(response)) throw new Error("The learner has changed");
+    return response;
+  };
+
   async #send(input: RequestInfo | URL, init: RequestInit): Promise<Response> {
-    const requestOwnerId = this.#learnerId;
+    const updateCount = this.#updateCount;
     const headers = new Headers(init.headers);
-    headers.set(OWNER_HEADER, requestOwnerId);
+    headers.set(OWNER_HEADER, this.#learnerId);
     const response = await fetch(input, { ...init, headers });
     const signedInLearner = response.headers.get(OWNER_HEADER);
-    // If another tab has reported a sign-in in the meantime, this response is outdated.
-    if (signedInLearner !== null && requestOwnerId === this.#learnerId) {
-      this.#handleSignedInLearner(signedInLearner);
-    }
+    if (updateCount !== this.#updateCount) this.#outdatedResponses.add(response);
+    else if (signedInLearner !== null) this.#handleSignedInLearner(signedInLearner);
     return response;
   }
 
@@ -69,15 +96,18 @@ export class PageOwner {
   updateOwnership(signedInLearner: string): void {
     const ownership = compareOwners(this.#learnerId, signedInLearner);
     // A page opened by an anonymous visitor belongs to the first account that signs in.
-    if (ownership === "own" && signedInLearner !== NOBODY) this.#learnerId = signedInLearner;
-    if (ownership === this.#ownership) return;
+    const isTakenOver = ownership === "own" && signedInLearner !== NOBODY;
+    const learnerId = isTakenOver ? signedInLearner : this.#learnerId;
+    if (ownership === this.#ownership && learnerId === this.#learnerId) return;
+    this.#updateCount++;
+    this.#learnerId = learnerId;
     this.#ownership = ownership;
     for (const watcher of this.#watchers) watcher(ownership);
   }
 
   /**
-   * Calls `watcher` whenever the ownership changes, because somebody signs in or out in this
-   * browser.
+   * Calls `watcher` whenever the page's learner or its ownership changes, because somebody signs in
+   * or out in this browser.
    *
    * @returns a function that ends the subscription.
    */
@@ -99,9 +129,12 @@ export class PageOwner {
   }
 
   #handleSignedInLearner(signedInLearner: string): void {
-    const previousId = this.#learnerId;
+    const lastOwner = readLastStoredOwner(this.#storage);
+    // This page may be the first to learn of a sign-in, or of a session that has ended.
+    const isNews = signedInLearner !== lastOwner &&
+      (signedInLearner !== NOBODY || isAccount(lastOwner));
+    if (isNews) prepareStorageIfChanged(this.#storage, signedInLearner);
     this.updateOwnership(signedInLearner);
-    if (this.#learnerId !== previousId) prepareStorageIfChanged(this.#storage, signedInLearner);
   }
 }
 
@@ -160,9 +193,9 @@ function prepareStorageIfChanged(storage: () => Storage, signedInLearner: string
   }
 }
 
-function readLastStoredOwner(): string {
+function readLastStoredOwner(storage: () => Storage = () => localStorage): string {
   try {
-    return readLastOwner(localStorage);
+    return readLastOwner(storage());
   } catch {
     return NOBODY;
   }

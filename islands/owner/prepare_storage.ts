@@ -7,6 +7,22 @@ export const STORAGE_PREFIX = "truthlab:";
 export const LAST_OWNER_KEY = `${STORAGE_PREFIX}owner`;
 
 /**
+ * Storage key for the list of signed-out texts that accounts have not taken over. It exists as soon
+ * as a sign-in leaves anything with the signed-out browser.
+ */
+export const DECLINED_KEY = `${STORAGE_PREFIX}declined`;
+
+/** Storage key for the progress that an account has last reported. A sign-out removes it. */
+export const CONFIRMED_KEY = `${STORAGE_PREFIX}confirmed`;
+
+/** Matches the keys of progress, which only `islands/sync/` adds to an account. */
+const PROGRESS_KEY_PATTERN =
+  /^truthlab:(?:progress|bets|stages|recall|declined|draft:warm-up\/.+)$/;
+
+/** Matches the keys of an exercise's draft: its text, the server's version, and the undo history. */
+const DRAFT_KEY_PATTERN = /:(?:draft|draft-base|history):([^/]+)$/;
+
+/**
  * Returns the key under which a learner's value is stored. Without an account, that is `key`
  * itself.
  */
@@ -19,32 +35,50 @@ export function readLastOwner(storage: Storage): string {
 }
 
 /**
- * Prepares the browser's storage for the learner who is signed in now. Data of an anonymous learner
- * moves to the account that signs in, and is deleted for everybody else. Drafts of other accounts
- * are deleted once they are on the server, from which the learner gets them back.
+ * Prepares the browser's storage for the learner who is signed in now. Drafts and settings of an
+ * anonymous learner move to the account that signs in, and are deleted for another anonymous one.
+ * Accounts that have signed out lose the drafts that are on the server.
  */
 export function prepareStorage(storage: Storage, owner: string): void {
   const previousOwner = readLastOwner(storage);
-  const receivingAccount = isAccount(previousOwner) ? previousOwner : owner;
-  if (isAccount(receivingAccount)) moveAnonymousKeys(storage, receivingAccount);
-  const keepsAnonymousData = isAccount(owner)
-    ? receivingAccount === owner
-    : previousOwner === NOBODY || previousOwner === owner;
-  const unsentDrafts = listUnsentDrafts(storage);
-  for (const key of listKeys(storage)) {
-    const account = readAccountFromKey(key);
-    const isKept = account === undefined
-      ? keepsAnonymousData
-      : account === owner || !DRAFT_KEY_PATTERN.test(key) || isDraftIn(unsentDrafts, key);
-    if (!isKept) storage.removeItem(key);
+  // Version 1.0 stored an account's values under the keys of an anonymous learner.
+  if (isAccount(previousOwner) && storage.getItem(DECLINED_KEY) === null) {
+    moveKeys(storage, listKeysOf(storage, NOBODY), previousOwner);
   }
+  removeServerData(storage, previousOwner === owner ? owner : NOBODY);
+  const [anonymousKeys, isChanged] = [listKeysOf(storage, NOBODY), previousOwner !== owner];
+  if (isChanged && !isAccount(previousOwner) && isAccount(owner)) {
+    moveKeys(storage, anonymousKeys.filter((key) => !PROGRESS_KEY_PATTERN.test(key)), owner);
+  } else if (isChanged && !isAccount(previousOwner) && previousOwner !== NOBODY) {
+    // Two tabs whose first requests overlap create two anonymous learners for one reader.
+    const keys = anonymousKeys.filter((key) => owner === NOBODY || !PROGRESS_KEY_PATTERN.test(key));
+    for (const key of keys) storage.removeItem(key);
+  }
+  if (isAccount(owner)) noteLeftWork(storage);
+}
+
+/** Lists the accounts that have signed out, but whose confirmed progress is still stored. */
+export function listAccountsToClear(storage: Storage): string[] {
+  return [...new Set(listKeys(storage).map(readOwnerFromKey))].filter((owner) =>
+    owner !== readLastOwner(storage) &&
+    storage.getItem(getStorageKey(owner, CONFIRMED_KEY)) !== null
+  );
+}
+
+/** Lists an account's drafts that the server has not confirmed: `gcounter`, `gcounter.py`. */
+export function listUnsentDrafts(storage: Storage, account: string): string[] {
+  const names = listKeysOf(storage, account).flatMap((key) => readDraftName(key) ?? []);
+  const read = (key: string) => storage.getItem(getStorageKey(account, STORAGE_PREFIX + key));
+  return [...new Set(names)].filter((name) => {
+    const source = read(`draft:${name}`);
+    return source !== null && source !== readSource(read(`draft-base:${name}`));
+  });
 }
 
 /** Deletes all data that the browser stores for a learner. */
 export function forgetLearner(storage: Storage, owner: string): void {
   for (const key of listKeys(storage)) {
-    const account = readAccountFromKey(key);
-    if (account === undefined || account === owner) storage.removeItem(key);
+    if ([NOBODY, owner].includes(readOwnerFromKey(key))) storage.removeItem(key);
   }
 }
 
@@ -57,30 +91,43 @@ export function announceOwner(storage: Storage, owner: string): void {
   if (owner === NOBODY) storage.removeItem(LAST_OWNER_KEY);
 }
 
-/**
- * Moves the data of an anonymous learner to an account. Does not overwrite the account's unsent
- * drafts.
- */
-function moveAnonymousKeys(storage: Storage, account: string): void {
-  const unsentDrafts = listUnsentDrafts(storage);
-  const movableKeys = listKeys(storage).filter((key) =>
-    readAccountFromKey(key) === undefined && !isDraftIn(unsentDrafts, getStorageKey(account, key))
-  );
+function noteLeftWork(storage: Storage): void {
+  if (listKeysOf(storage, NOBODY).length === 0 || storage.getItem(DECLINED_KEY) !== null) return;
+  try {
+    storage.setItem(DECLINED_KEY, "[]");
+  } catch {
+    // The storage is full. The next page tries again to move what the account lacks.
+  }
+}
+
+/** Moves anonymous keys to an account. What would replace one of its values or drafts stays. */
+function moveKeys(storage: Storage, keys: readonly string[], account: string): void {
+  const movableKeys = keys.filter((key) => {
+    const name = readDraftName(key);
+    const mainKey = name === undefined ? key : `${STORAGE_PREFIX}draft:${name}`;
+    return storage.getItem(getStorageKey(account, mainKey)) === null;
+  });
   for (const key of movableKeys) {
-    const [value, accountValue] = [
-      storage.getItem(key)!,
-      storage.getItem(getStorageKey(account, key)),
-    ];
+    const value = storage.getItem(key)!;
     // Delete the old copy first, since the storage may not have enough space for two.
     storage.removeItem(key);
     try {
-      const isReplaced = accountValue === null || DRAFT_KEY_PATTERN.test(key);
-      storage.setItem(
-        getStorageKey(account, key),
-        isReplaced ? value : mergeValues(accountValue, value),
-      );
+      storage.setItem(getStorageKey(account, key), value);
     } catch {
       storage.setItem(key, value);
+    }
+  }
+}
+
+/** Deletes the drafts and results that accounts get back from the server, except for one owner. */
+function removeServerData(storage: Storage, keptOwner: string): void {
+  for (const owner of new Set(listKeys(storage).map(readOwnerFromKey))) {
+    if (owner === keptOwner || !isAccount(owner)) continue;
+    const unsentDrafts = listUnsentDrafts(storage, owner);
+    for (const key of listKeysOf(storage, owner)) {
+      const name = readDraftName(key);
+      const isSentDraft = name !== undefined && !unsentDrafts.includes(name);
+      if (isSentDraft || key.endsWith(":server-progress")) storage.removeItem(key);
     }
   }
 }
@@ -91,32 +138,17 @@ function listKeys(storage: Storage): string[] {
     .filter((key) => key.startsWith(STORAGE_PREFIX) && key !== LAST_OWNER_KEY);
 }
 
-function readAccountFromKey(key: string): string | undefined {
-  return key.match(/^truthlab:(account-\w+):/)?.[1];
+function listKeysOf(storage: Storage, owner: string): string[] {
+  return listKeys(storage).filter((key) => readOwnerFromKey(key) === owner);
 }
 
-/**
- * Matches the keys that belong to a draft: its text, the version on the server, and the undo
- * history.
- */
-const DRAFT_KEY_PATTERN = /(?:^truthlab:|:)(?:draft|draft-base|history):(.+)$/;
-
-function isDraftIn(drafts: ReadonlySet<string>, key: string): boolean {
-  const slug = key.match(DRAFT_KEY_PATTERN)?.[1];
-  return slug !== undefined && drafts.has(`${readAccountFromKey(key)} ${slug}`);
+/** Returns the account that a key belongs to, or `NOBODY`. */
+function readOwnerFromKey(key: string): string {
+  return key.match(/^truthlab:(account-\w+):/)?.[1] ?? NOBODY;
 }
 
-/** Returns the accounts' drafts with changes that are not on the server yet, as `ACCOUNT SLUG`. */
-function listUnsentDrafts(storage: Storage): ReadonlySet<string> {
-  const unsentDrafts = listKeys(storage).flatMap((key) => {
-    const [, account, slug] = key.match(/^truthlab:(account-\w+):draft:(.+)$/) ?? [];
-    if (account === undefined) return [];
-    const sentSource = readSource(
-      storage.getItem(getStorageKey(account, `${STORAGE_PREFIX}draft-base:${slug}`)),
-    );
-    return sentSource === storage.getItem(key) ? [] : [`${account} ${slug}`];
-  });
-  return new Set(unsentDrafts);
+function readDraftName(key: string): string | undefined {
+  return key.match(DRAFT_KEY_PATTERN)?.[1];
 }
 
 function readSource(base: string | null): unknown {
@@ -125,47 +157,4 @@ function readSource(base: string | null): unknown {
   } catch {
     return undefined;
   }
-}
-
-/**
- * Merges a value that an anonymous learner has stored in this browser into the value of their
- * account. Both are JSON. Combines lists, without duplicates, and merges objects field by field. If
- * both objects have a field, the account's value wins. But two lists are combined there too. And if
- * the field is an object, such as the answers to all questions, its own fields are merged, and the
- * anonymous learner's values win.
- */
-export function mergeValues(accountText: string, anonymousText: string): string {
-  const [accountValue, anonymousValue] = [parseJson(accountText), parseJson(anonymousText)];
-  if (Array.isArray(accountValue) && Array.isArray(anonymousValue)) {
-    const accountItems = new Set(accountValue.map((item) => JSON.stringify(item)));
-    return JSON.stringify([
-      ...accountValue,
-      ...anonymousValue.filter((item) => !accountItems.has(JSON.stringify(item))),
-    ]);
-  }
-  if (!isRecord(accountValue) || !isRecord(anonymousValue)) return accountText;
-  const mergedEntries = Object.entries(anonymousValue).map(([name, value]) => {
-    const accountPart = accountValue[name];
-    if (accountPart === undefined) return [name, value];
-    if (Array.isArray(accountPart) && Array.isArray(value)) {
-      return [name, [...new Set([...accountPart, ...value])]];
-    }
-    return [
-      name,
-      isRecord(accountPart) && isRecord(value) ? { ...accountPart, ...value } : accountPart,
-    ];
-  });
-  return JSON.stringify({ ...accountValue, ...Object.fromEntries(mergedEntries) });
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,52 +1,10 @@
 import assert from "node:assert/strict";
 import { NOBODY } from "@/lib/page_owner.ts";
-import {
-  announceOwner,
-  forgetLearner,
-  getStorageKey,
-  mergeValues,
-  prepareStorage,
-} from "./prepare_storage.ts";
+import { FakeStorage } from "@/tests/support/fake_storage.ts";
+import { announceOwner, forgetLearner, getStorageKey, prepareStorage } from "./prepare_storage.ts";
 
 const ADA = "account-ada";
 const GRACE = "account-grace";
-
-/** Browser storage with a maximum number of characters. */
-class FakeStorage implements Storage {
-  readonly #values = new Map<string, string>();
-  constructor(entries: Readonly<Record<string, string>> = {}, readonly capacity = Infinity) {
-    for (const [key, value] of Object.entries(entries)) this.#values.set(key, value);
-  }
-  get length(): number {
-    return this.#values.size;
-  }
-  key(index: number): string | null {
-    return [...this.#values.keys()][index] ?? null;
-  }
-  getItem(key: string): string | null {
-    return this.#values.get(key) ?? null;
-  }
-  setItem(key: string, value: string): void {
-    const otherEntries = [...this.#values].filter(([name]) => name !== key);
-    const usedLength = otherEntries.reduce(
-      (sum, [name, text]) => sum + name.length + text.length,
-      0,
-    );
-    if (usedLength + key.length + value.length > this.capacity) {
-      throw new DOMException("Full", "Quota");
-    }
-    this.#values.set(key, value);
-  }
-  removeItem(key: string): void {
-    this.#values.delete(key);
-  }
-  clear(): void {
-    this.#values.clear();
-  }
-  entries(): Record<string, string> {
-    return Object.fromEntries(this.#values);
-  }
-}
 
 /** Runs the steps of a page that opens. */
 function openPage(storage: Storage, owner: string): void {
@@ -124,21 +82,25 @@ Deno.test("work without an account moves to the account that signs in, and to no
   }
 });
 
-Deno.test("work without an account replaces no unsent draft, and adds to the account's marks", () => {
-  const storage = new FakeStorage({
-    "truthlab:owner": "visitor-1",
-    [getStorageKey(ADA, "truthlab:draft:raft")]: "unsent",
-    [getStorageKey(ADA, "truthlab:progress")]: '{"read":{"one":true}}',
-    "truthlab:draft:raft": "the visitor's",
-    "truthlab:progress": '{"read":{"two":true}}',
-  });
+Deno.test("a sign-in replaces nothing, and what it leaves stays with the signed-out browser", () => {
+  const left = { "truthlab:draft:raft": "the visitor's", "truthlab:progress": "{}" };
+  const draftKey = getStorageKey(ADA, "truthlab:draft:raft");
+  const storage = new FakeStorage({ "truthlab:owner": "visitor-1", [draftKey]: "unsent", ...left });
 
   openPage(storage, ADA);
+  assert.equal(storage.getItem(draftKey), "unsent");
+  storage.setItem(getStorageKey(ADA, "truthlab:draft-base:raft"), serverVersion("unsent"));
+  for (const owner of [ADA, GRACE, NOBODY]) openPage(storage, owner);
 
-  assert.equal(storage.getItem(getStorageKey(ADA, "truthlab:draft:raft")), "unsent");
-  assert.deepEqual(JSON.parse(storage.getItem(getStorageKey(ADA, "truthlab:progress"))!), {
-    read: { one: true, two: true },
-  });
+  assert.deepEqual(storage.entries(), { ...left, "truthlab:declined": "[]" });
+});
+
+Deno.test("a reader keeps their progress if two tabs have each created an anonymous learner", () => {
+  const storage = new FakeStorage({ "truthlab:owner": "visitor-1", "truthlab:progress": "{}" });
+
+  openPage(storage, "visitor-2");
+
+  assert.equal(storage.getItem("truthlab:progress"), "{}");
 });
 
 Deno.test("a full storage loses no draft on a sign-in", () => {
@@ -160,39 +122,4 @@ Deno.test("forgetLearner() deletes the data of one learner, and nothing of anoth
   forgetLearner(storage, ADA);
 
   assert.deepEqual(Object.keys(storage.entries()), [getStorageKey(GRACE, "truthlab:draft:raft")]);
-});
-
-function merge(stored: unknown, newer: unknown): unknown {
-  return JSON.parse(mergeValues(JSON.stringify(stored), JSON.stringify(newer)));
-}
-
-Deno.test("mergeValues() combines the marks of both, and prefers the newer ones", () => {
-  assert.deepEqual(
-    merge(
-      { read: { one: true, two: true }, answers: { a: { given: [1, 2] } } },
-      { read: { two: false, three: true }, answers: { a: { given: [3] }, b: { given: [0] } } },
-    ),
-    {
-      read: { one: true, two: false, three: true },
-      answers: { a: { given: [3] }, b: { given: [0] } },
-    },
-  );
-});
-
-Deno.test("mergeValues() adds items that the list lacks", () => {
-  assert.deepEqual(merge([{ seed: 1 }, { seed: 2 }], [{ seed: 2 }, { seed: 3 }]), [
-    { seed: 1 },
-    { seed: 2 },
-    { seed: 3 },
-  ]);
-});
-
-Deno.test("mergeValues() keeps the account's own value if two values cannot be merged", () => {
-  assert.equal(mergeValues("a.b", "c"), "a.b");
-  assert.equal(mergeValues("7", "8"), "7");
-  assert.deepEqual(merge({ asked: 50 }, { asked: 3 }), { asked: 50 });
-});
-
-Deno.test("an account that this browser knows also gets the warm-ups done while signed out", () => {
-  assert.deepEqual(merge({ doneStops: ["a"] }, { doneStops: ["a", "b"] }).doneStops, ["a", "b"]);
 });

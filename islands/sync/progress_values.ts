@@ -9,8 +9,8 @@ import {
   NO_RECALL_PROGRESS,
   saveRecallProgress,
 } from "../figures/recall_cards/schedule.ts";
-import { getLearnerStorage } from "../owner/get_learner_storage.ts";
-import { createDrafts, type Drafts, nameStoredProgram } from "../workspace/drafts.ts";
+import type { LearnerStorage } from "../owner/get_learner_storage.ts";
+import { getDraftKey, nameStoredProgram } from "../workspace/drafts.ts";
 import {
   type AllStageProgress,
   readAllStages,
@@ -23,66 +23,87 @@ type Tree = Record<string, unknown>;
 interface StoredRecord {
   /** Number of levels of the tree. Each value below them is merged on its own. */
   readonly depth: number;
-  read(): object;
-  write(tree: Tree): void;
+  read(storage: LearnerStorage): object;
+  write(tree: Tree, storage: LearnerStorage): void;
 }
 
 /** The names are part of the keys that accounts have stored, so they must not change. */
 const RECORDS: Readonly<Record<string, StoredRecord>> = {
   reading: {
     depth: 2,
-    read() {
+    read(storage) {
       // The times of visits are no progress, and stay in the browser.
-      const { visits: _, doneStops, ...others } = loadProgress();
+      const { visits: _, doneStops, ...others } = loadProgress(storage);
       return { ...others, doneStops: Object.fromEntries(doneStops.map((id) => [id, true])) };
     },
-    write(tree) {
+    write(tree, storage) {
       const doneStops = Object.keys(tree.doneStops ?? {});
-      changeProgress(({ visits }) => ({ ...NO_PROGRESS, ...tree, doneStops, visits }));
+      changeProgress(({ visits }) => ({ ...NO_PROGRESS, ...tree, doneStops, visits }), storage);
     },
   },
-  bets: { depth: 2, read: loadBets, write: (tree) => saveBets(tree as Bets) },
+  bets: { depth: 2, read: loadBets, write: (tree, storage) => saveBets(tree as Bets, storage) },
   stages: {
     depth: 3,
     read: readAllStages,
-    write: (tree) => writeAllStages(tree as AllStageProgress),
+    write: (tree, storage) => writeAllStages(tree as AllStageProgress, storage),
   },
   recall: {
     depth: 2,
     read: loadRecallProgress,
-    write: (tree) => saveRecallProgress({ ...NO_RECALL_PROGRESS, ...tree }),
+    write: (tree, storage) => saveRecallProgress({ ...NO_RECALL_PROGRESS, ...tree }, storage),
   },
   "warm-ups": {
     depth: 1,
-    read: () => Object.fromEntries(listWarmUpDrafts().map(([name, { read }]) => [name, read()])),
-    write(tree) {
-      for (const [name, { write }] of listWarmUpDrafts()) {
-        if (typeof tree[name] === "string") write(tree[name]);
+    read: (storage) =>
+      Object.fromEntries(listWarmUpKeys().map(([name, key]) => [name, storage.getItem(key)])),
+    write(tree, storage) {
+      for (const [name, key] of listWarmUpKeys()) {
+        const source = tree[name];
+        if (typeof source === "string") storage.setItem(key, source);
+        else storage.removeItem(key);
       }
     },
   },
 };
 
-export function readValues(): ProgressValues {
-  return Object.fromEntries(
-    Object.entries(RECORDS).flatMap(([name, { read, depth }]) => flatten(name, read(), depth)),
-  );
+/** The values of an empty storage. */
+const DEFAULT_VALUES: ProgressValues = { "recall|asked": "0" };
+
+export function readValues(storage: LearnerStorage): ProgressValues {
+  const entries = Object.entries(RECORDS)
+    .flatMap(([name, { read, depth }]) => flatten(name, read(storage), depth));
+  return Object.fromEntries(entries);
 }
 
-/** Replaces each record that has one of the changed keys. */
-export function writeValues(values: ProgressValues, changedKeys: readonly string[]): void {
-  const trees = unflatten(values);
+/** Replaces all values, as far as the storage has room. Leaves unchanged records alone. */
+export function writeValues(storage: LearnerStorage, values: ProgressValues): void {
+  const [stored, wanted] = [readValues(storage), { ...DEFAULT_VALUES, ...values }];
+  const changedKeys = Object.keys({ ...stored, ...wanted })
+    .filter((key) => stored[key] !== wanted[key]);
+  const trees = unflatten(wanted);
   for (const [name, { write }] of Object.entries(RECORDS)) {
-    const hasChanged = changedKeys.some((key) => key.startsWith(name + KEY_SEPARATOR));
-    if (hasChanged) write(trees[name] as Tree ?? {});
+    if (!changedKeys.some((key) => key.startsWith(name + KEY_SEPARATOR))) continue;
+    try {
+      write(trees[name] as Tree ?? {}, storage);
+    } catch {
+      // The storage is full. Callers read back what it has taken.
+    }
   }
 }
 
-function listWarmUpDrafts(): [string, Drafts][] {
+/** Returns the text in a written answer or a warm-up's code, and undefined for any other value. */
+export function readText(key: string, json: string | undefined): string | undefined {
+  if (json === undefined) return undefined;
+  if (key.startsWith("warm-ups|")) return JSON.parse(json);
+  return key.startsWith("reading|answers|") ? JSON.parse(json)?.text : undefined;
+}
+
+/** Lists the name of each warm-up's code in each language, with its key in the storage. */
+function listWarmUpKeys(): [name: string, key: string][] {
   return Object.keys(WARM_UP_TITLES).flatMap((warmUp) =>
-    LANGUAGES.map(({ name }): [string, Drafts] => [
+    LANGUAGES.map(({ name }): [string, string] => [
       nameStoredProgram(warmUp, name),
-      createDrafts(`warm-up/${warmUp}`, getLearnerStorage, name),
+      getDraftKey(`warm-up/${warmUp}`, name),
     ])
   );
 }

@@ -1,103 +1,154 @@
 /** Keeps the browser's progress and the account's the same. Pages only ever read the browser's. */
-import {
-  adoptValues,
-  findNews,
-  isSyncedProgress,
-  listValues,
-  mergeProgress,
-  recordValues,
-  type SyncedProgress,
-} from "./synced_progress.ts";
-import { getLearnerStorage, STORED_EVENT } from "../owner/get_learner_storage.ts";
+import { isAccount } from "@/lib/page_owner.ts";
+import { getStorageOf, type LearnerStorage, STORED_EVENT } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
-import { readValues, writeValues } from "./progress_values.ts";
-import { SYNCED_EVENT } from "./use_sync_count.ts";
+import { listAccountsToClear } from "../owner/prepare_storage.ts";
+import { SYNCED_EVENT, watchStorage } from "../owner/watch_storage.ts";
+import { ANSWER_MS_MAX, RETRY_DELAY_MS } from "../workspace/draft_sync.ts";
+import { sendUnsentDrafts } from "../workspace/send_unsent_drafts.ts";
+import {
+  findUnsent,
+  mergeIntoBrowser,
+  recordLateEdits,
+  recordOfflineChanges,
+  removeConfirmed,
+} from "./browser_progress.ts";
+import { offerSignedOutWork, removeAdoptedWork } from "./signed_out_work.ts";
+import { readCopy } from "./stored_copies.ts";
+import { findNews, isSyncedProgress, type SyncedProgress } from "./synced_progress.ts";
 
-/** Key of the browser's copy. Its values tell what has changed since the last synchronization. */
-const COPY_KEY = "truthlab:synced";
-const SEND_DELAY_MS = 1_000;
+/** Minimum time between two synchronizations. */
+const PAUSE_MS = 1_000;
+/** A closing page cannot ask the account first. It only sends if its last answer is this recent. */
+const CLOSING_ANSWER_AGE_MS_MAX = 10_000;
 /** Browsers finish 64 KB of requests after a page has closed, and a draft may need most of that. */
 const KEEPALIVE_BYTES_MAX = 4_000;
 
 /**
- * Synchronizes now, after each change, and when the learner returns to the page. Whatever a failed
- * request leaves unsent goes with the next one, also from a later page.
+ * Synchronizes now, after each change, and when the learner returns to the page. It repeats what
+ * has failed. Whatever is unsent when the page closes goes with a later page.
  *
  * @param onTooLarge learns whether the account has refused the progress for its size.
  */
 export function syncProgress(onTooLarge: (isTooLarge: boolean) => void): void {
-  let account: SyncedProgress | undefined;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  /** Without news, only fetches the account's progress. */
-  const exchange = async (news?: SyncedProgress): Promise<void> => {
-    const response = await send(news);
-    if (news !== undefined) onTooLarge(response?.status === 413);
-    const answer: unknown = await response?.json().catch(() => undefined);
-    if (!response?.ok || !isSyncedProgress(answer)) return;
-    account = answer;
-    await sendNews();
-  };
-  const sendNews = async (): Promise<void> => {
-    if (account === undefined) return await exchange();
-    // After a sign-out, the learner's data may have been deleted from the browser.
-    if (getPageOwner().ownership !== "own") return;
-    const news = findNews(mergeIntoBrowser(account), account);
-    clearTimeout(timer); // This request covers everything stored so far.
-    if (Object.keys(news).length > 0) await exchange(news);
-  };
-  addEventListener(STORED_EVENT, () => {
-    clearTimeout(timer);
-    // A hidden page may be about to close.
-    timer = setTimeout(sendNews, document.hidden ? 0 : SEND_DELAY_MS);
+  const sync = new ProgressSync(onTooLarge);
+  const wake = () => sync.wake();
+  const clearAccounts = () =>
+    listAccountsToClear(localStorage).map(getStorageOf).forEach(removeConfirmed);
+  clearAccounts();
+  getPageOwner().watch(() => {
+    clearAccounts();
+    wake();
   });
-  addEventListener("pagehide", sendNews);
-  addEventListener("online", () => exchange());
-  document.addEventListener("visibilitychange", () => document.hidden ? sendNews() : exchange());
-  exchange();
+  let shownCopy = readCopy(getStorage());
+  watchStorage(() => shownCopy = readCopy(getStorage()));
+  addEventListener(STORED_EVENT, () => {
+    if (!getPageOwner().isCurrent) recordLateEdits(getStorage(), shownCopy);
+    if (!isEmpty(findUnsent(getStorage()))) wake();
+  });
+  for (const name of ["online", "focus", "pageshow"]) addEventListener(name, wake);
+  addEventListener("pagehide", () => sync.sendBeforeClosing());
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) sync.sendBeforeClosing();
+    else wake();
+  });
+  sync.run();
 }
 
-/** Returns undefined without a network. The server refuses if somebody else has signed in. */
+/** One page's requests. Each round asks the account for its progress, and then sends what it lacks. */
+class ProgressSync {
+  readonly #onTooLarge: (isTooLarge: boolean) => void;
+  #wakeUp = Promise.withResolvers<void>();
+  #answeredAtMs = -Infinity;
+  #hasSentDrafts = false;
+
+  constructor(onTooLarge: (isTooLarge: boolean) => void) {
+    this.#onTooLarge = onTooLarge;
+  }
+
+  /** Runs one round after another, for as long as the page is open. */
+  async run(): Promise<never> {
+    while (true) {
+      this.#wakeUp = Promise.withResolvers();
+      const hasFailed = !await this.#runRound();
+      const retryTimer = hasFailed ? setTimeout(() => this.wake(), RETRY_DELAY_MS) : undefined;
+      await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+      await this.#wakeUp.promise;
+      clearTimeout(retryTimer);
+    }
+  }
+
+  /** Asks for another round. */
+  wake(): void {
+    this.#wakeUp.resolve();
+  }
+
+  sendBeforeClosing(): void {
+    const isRecent = Date.now() - this.#answeredAtMs < CLOSING_ANSWER_AGE_MS_MAX;
+    if (!isRecent || !getPageOwner().isCurrent) return;
+    recordOfflineChanges(getStorage());
+    const unsent = findUnsent(getStorage());
+    if (isEmpty(unsent)) return;
+    // A closing page gets two events, and one request is enough.
+    this.#answeredAtMs = -Infinity;
+    this.#exchange(unsent);
+  }
+
+  /** Returns false if the round has to be repeated. */
+  async #runRound(): Promise<boolean> {
+    const { learnerId, ownership } = getPageOwner();
+    if (!isAccount(learnerId) || ownership !== "own") {
+      this.#hasSentDrafts = false;
+      return true;
+    }
+    const news = await this.#exchange();
+    if (news === undefined) {
+      recordOfflineChanges(getStorage());
+      return false;
+    }
+    if (isEmpty(news)) this.#onTooLarge(false);
+    else if (await this.#exchange(news) === undefined) return false;
+    return this.#hasSentDrafts ||= await sendUnsentDrafts();
+  }
+
+  /**
+   * Sends entries, if any, and merges the answer. Returns the entries that are still to be sent, or
+   * undefined if the request failed.
+   */
+  async #exchange(news?: SyncedProgress): Promise<SyncedProgress | undefined> {
+    const response = await send(news);
+    const isTooLarge = response?.status === 413;
+    if (news !== undefined && response !== undefined) this.#onTooLarge(isTooLarge);
+    // Only a change can help.
+    if (isTooLarge) return {};
+    const account: unknown = await response?.json().catch(() => undefined);
+    const { isCurrent, learnerId } = getPageOwner();
+    // An answer that comes after the sign-out must not bring the learner's data back.
+    if (!response?.ok || !isSyncedProgress(account) || !isCurrent) return undefined;
+    this.#answeredAtMs = Date.now();
+    const merged = mergeIntoBrowser(getStorage(), account);
+    removeAdoptedWork(learnerId, account);
+    dispatchEvent(new Event(SYNCED_EVENT));
+    return { ...findNews(merged, account), ...offerSignedOutWork(learnerId, merged) };
+  }
+}
+
+/** Returns undefined without an answer. The server refuses if somebody else has signed in. */
 function send(news: SyncedProgress | undefined): Promise<Response | undefined> {
   const body = news && JSON.stringify(news);
-  return getPageOwner().fetch("/api/progress", {
+  return getPageOwner().fetchUnlessOutdated("/api/progress", {
     method: body === undefined ? "GET" : "POST",
     headers: { "Content-Type": "application/json", Accept: "application/json" },
     body,
     keepalive: body !== undefined && new Blob([body]).size < KEEPALIVE_BYTES_MAX,
+    signal: AbortSignal.timeout(ANSWER_MS_MAX),
   }).catch(() => undefined);
 }
 
-/** Adds the account's progress to the browser's, and returns the result. */
-function mergeIntoBrowser(account: SyncedProgress): SyncedProgress {
-  const values = readValues();
-  const copy = readCopy();
-  const own = copy === undefined ? adoptValues(account, values) : recordValues(copy, values);
-  const merged = mergeProgress(own, account);
-  const wanted = listValues(merged);
-  const changedKeys = Object.keys(merged).filter((key) => wanted[key] !== values[key]);
-  writeValues(wanted, changedKeys);
-  // A value that a full storage has refused stays out of the copy, or it would look deleted later.
-  const stored = readValues();
-  const storedEntries = Object.entries(merged).filter(([key]) => stored[key] === wanted[key]);
-  writeCopy({ ...own, ...Object.fromEntries(storedEntries) });
-  const detail = changedKeys.filter((key) => stored[key] !== values[key]);
-  dispatchEvent(new CustomEvent(SYNCED_EVENT, { detail }));
-  return merged;
+function getStorage(): LearnerStorage {
+  return getStorageOf(getPageOwner().learnerId);
 }
 
-function readCopy(): SyncedProgress | undefined {
-  try {
-    return JSON.parse(getLearnerStorage().getItem(COPY_KEY) ?? "null") ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function writeCopy(copy: SyncedProgress): void {
-  try {
-    const json = JSON.stringify(copy);
-    if (json !== getLearnerStorage().getItem(COPY_KEY)) getLearnerStorage().setItem(COPY_KEY, json);
-  } catch {
-    // The next synchronization finds the same changes again, which does no harm.
-  }
+function isEmpty(progress: SyncedProgress): boolean {
+  return Object.keys(progress).length === 0;
 }

@@ -1,7 +1,10 @@
 /**
  * An account's progress, as a CRDT: browsers and the server can merge their copies in any order.
- * It uses no clocks. Of two values for one key, the greater one wins, such as the later stage. To
+ * Of two values for one key, the greater one wins, such as the later stage or the later answer. To
  * lower or delete a value, a browser starts a new epoch for its key, and the later epoch wins.
+ *
+ * That order only decides between browsers that could not reach the account. All others ask it
+ * first, and `reconcile()` keeps them from replacing a value that they have not seen.
  */
 
 /** Entries are compared part by part. `json` is the value, or "" if it has been deleted. */
@@ -18,6 +21,12 @@ export const KEY_SEPARATOR = "|";
 export const PROGRESS_BYTES_MAX = 256 * 1024;
 
 const NO_ENTRY: ProgressEntry = [0, -1, ""];
+/** Rank of a value from before the sign-in: above a deletion, and below anything else. */
+const SIGNED_OUT_RANK = -0.5;
+/** Solving a warm-up moves its code to the next multiple of this epoch, which edits never reach. */
+const SOLVED_EPOCH_STEP = 1_000_000;
+/** Matches the keys of counts. A bet is a number too, but a higher one is no better. */
+const COUNT_KEY_PATTERN = /^(?:stages\||recall\|asked$)/;
 
 export function mergeProgress(one: SyncedProgress, other: SyncedProgress): SyncedProgress {
   return { ...one, ...findNews(other, one) };
@@ -32,29 +41,58 @@ export function findNews(progress: SyncedProgress, known: SyncedProgress): Synce
   );
 }
 
-/** Updates a copy with the values that its browser has now. */
-export function recordValues(progress: SyncedProgress, values: ProgressValues): SyncedProgress {
-  const keys = Object.keys({ ...progress, ...values });
-  return Object.fromEntries(keys.map((key) => {
-    const old = progress[key] ?? NO_ENTRY;
-    const entry = createEntry(old[0], values[key]);
-    return [key, isAfter(old, entry) ? createEntry(old[0] + 1, values[key]) : entry];
-  }));
+/**
+ * Merges the account's progress into a browser's copy, and adds what the browser has changed since.
+ * If the account has changed the same value, the account's stays, unless it is the lower count.
+ */
+export function reconcile(
+  copy: SyncedProgress,
+  values: ProgressValues,
+  account: SyncedProgress,
+): SyncedProgress {
+  const merged = mergeProgress(copy, account);
+  const [seen, latest] = [listValues(copy), listValues(merged)];
+  const changes = Object.keys({ ...seen, ...values })
+    .filter((key) => values[key] !== seen[key])
+    .filter((key) => latest[key] === seen[key] || isHigherCount(key, values[key], latest[key]))
+    .map((key) => [key, changeEntry(merged[key], values[key])]);
+  return { ...merged, ...Object.fromEntries(changes) };
 }
 
 /**
- * Returns entries for values that an account takes over. They are in its current epochs, so they
- * neither undo its progress nor get lost to something that it deleted earlier.
+ * Returns the entries that add values from outside an account to it. Except for a higher count, they
+ * lose to anything that the account's own browsers write, in whatever order the requests arrive.
  */
-export function adoptValues(account: SyncedProgress, values: ProgressValues): SyncedProgress {
-  return Object.fromEntries(
-    Object.entries(values).map(([key, json]) => [key, createEntry(account[key]?.[0] ?? 0, json)]),
-  );
+export function findAdditions(account: SyncedProgress, values: ProgressValues): SyncedProgress {
+  const additions = Object.entries(findNews(reconcile({}, values, account), account));
+  return Object.fromEntries(additions.map(([key, [epoch, rank, json]]) => [
+    key,
+    [epoch, COUNT_KEY_PATTERN.test(key) ? rank : SIGNED_OUT_RANK, json],
+  ]));
+}
+
+/** Returns the entry for code that solves a warm-up. It beats all edits that did not build on it. */
+export function createSolvedEntry(old: ProgressEntry | undefined, json: string): ProgressEntry {
+  if (old !== undefined && old[2] === json && isSolved(old)) return old;
+  const solvedCount = Math.floor((old ?? NO_ENTRY)[0] / SOLVED_EPOCH_STEP);
+  return createEntry((solvedCount + 1) * SOLVED_EPOCH_STEP, json);
 }
 
 export function listValues(progress: SyncedProgress): ProgressValues {
   const pairs = Object.entries(progress).map(([key, [, , json]]) => [key, json]);
   return Object.fromEntries(pairs.filter(([, json]) => json !== ""));
+}
+
+export function selectKeys<Value>(
+  record: Readonly<Record<string, Value>>,
+  isSelected: (key: string) => boolean,
+): Record<string, Value> {
+  return Object.fromEntries(Object.entries(record).filter(([key]) => isSelected(key)));
+}
+
+/** Returns the size that counts toward `PROGRESS_BYTES_MAX`. */
+export function measureProgress(progress: SyncedProgress): number {
+  return new Blob([JSON.stringify(progress)]).size;
 }
 
 export function isSyncedProgress(value: unknown): value is SyncedProgress {
@@ -64,6 +102,14 @@ export function isSyncedProgress(value: unknown): value is SyncedProgress {
     Number.isSafeInteger(entry[0]) && Number.isFinite(entry[1]) && typeof entry[2] === "string" &&
     (entry[2] === "" || isJson(entry[2]))
   );
+}
+
+/** Returns an entry that replaces `old`, in the same epoch if possible. */
+function changeEntry(old: ProgressEntry | undefined, json: string | undefined): ProgressEntry {
+  if (old === undefined) return createEntry(0, json);
+  if (old[2] === (json ?? "")) return old;
+  const entry = createEntry(old[0], json);
+  return isAfter(entry, old) && !isSolved(old) ? entry : createEntry(old[0] + 1, json);
 }
 
 function createEntry(epoch: number, json: string | undefined): ProgressEntry {
@@ -76,7 +122,17 @@ function rank(value: unknown): number {
   return Math.max(0, Number(Object(value).at ?? value) || 0);
 }
 
+function isHigherCount(key: string, json: string | undefined, other: string | undefined): boolean {
+  return COUNT_KEY_PATTERN.test(key) && Number(json) > Number(other);
+}
+
+function isSolved([epoch]: ProgressEntry): boolean {
+  return epoch > 0 && epoch % SOLVED_EPOCH_STEP === 0;
+}
+
 function isAfter(one: ProgressEntry, other: ProgressEntry): boolean {
+  // The server keeps the first of two such values. Browsers only get them from the server.
+  if (one[0] === other[0] && one[1] === SIGNED_OUT_RANK && other[1] === one[1]) return false;
   const index = one.findIndex((part, index) => part !== other[index]);
   return index !== -1 && one[index] > other[index];
 }

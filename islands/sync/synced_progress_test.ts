@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { adoptValues, listValues, mergeProgress, recordValues } from "./synced_progress.ts";
+import { findAdditions, listValues, mergeProgress, reconcile } from "./synced_progress.ts";
+
+/** Updates the copy of a browser that is offline. */
+const recordValues = (copy, values) => reconcile(copy, values, {});
 
 const keys = fc.constantFrom("a|1", "a|2", "b|1", "b|2");
 const json = fc.constantFrom(true, false, 0, 2, 10, "x", "yy", { at: 5 }, { at: 7, text: "" })
@@ -45,12 +48,28 @@ Deno.test("if two browsers get further, the further one wins", () => {
   });
 });
 
-Deno.test("taking over a browser's values loses no key, of either side", () => {
-  fc.assert(fc.property(edits, values, (history, found) => {
+Deno.test("values from outside an account fill its gaps, and replace nothing", () => {
+  fc.assert(fc.property(edits, values, values, (history, found, foundElsewhere) => {
     const account = history.reduce(recordValues, {});
-    const merged = listValues(mergeProgress(account, adoptValues(account, found)));
+    const [first, late] = [found, foundElsewhere].map((each) => findAdditions(account, each));
 
-    const expected = { ...found, ...listValues(account) };
-    assert.deepEqual(Object.keys(merged).sort(), Object.keys(expected).sort());
+    const merged = listValues([first, late].reduce(mergeProgress, account));
+
+    assert.deepEqual(merged, { ...foundElsewhere, ...found, ...listValues(account) });
   }));
+});
+
+Deno.test("a value from outside loses to one that the account gets later", () => {
+  const outside = findAdditions({}, { "a|code": '"a long text"' });
+  const own = recordValues({}, { "a|code": '""' });
+
+  assert.deepEqual([mergeProgress(outside, own), mergeProgress(own, outside)], [own, own]);
+});
+
+Deno.test("a value from outside raises a count, but no bet", () => {
+  const account = recordValues({}, { "stages|a": "2", "stages|b": "2", "bets|c": "2" });
+
+  const added = findAdditions(account, { "stages|a": "1", "stages|b": "3", "bets|c": "3" });
+
+  assert.deepEqual(listValues(added), { "stages|b": "3" });
 });

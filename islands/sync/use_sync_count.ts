@@ -1,21 +1,25 @@
-import { useLayoutEffect, useState } from "preact/hooks";
-
-/** The window gets this event after a synchronization. Its detail lists the keys that changed. */
-export const SYNCED_EVENT = "truthlab:synced";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { watchStorage } from "../owner/watch_storage.ts";
 
 /**
- * Counts how often the account has changed the browser's values at a key or below it. An effect
- * that loads them depends on this count. For the keys, see `progress_values.ts`.
+ * Counts how often the account or another tab has changed a stored value. An effect that loads the
+ * value depends on this count.
+ *
+ * @param read returns the value. Only the first such function is used.
+ * @param state the component's state, which changes whenever it stores the value itself.
  */
-export function useSyncCount(path: string): number {
+export function useSyncCount(read: () => unknown, state: unknown): number {
   const [count, setCount] = useState(0);
+  const knownJson = useRef<string>();
+  const noteValue = () => void (knownJson.current = JSON.stringify(read()));
+  useLayoutEffect(noteValue, [state]);
   useLayoutEffect(() => {
-    const onSynced = (event: Event): void => {
-      const keys = (event as CustomEvent<string[]>).detail;
-      if (keys.some((key) => `${key}|`.startsWith(`${path}|`))) setCount((count) => count + 1);
-    };
-    addEventListener(SYNCED_EVENT, onSynced);
-    return () => removeEventListener(SYNCED_EVENT, onSynced);
-  }, [path]);
+    const unmounted = new AbortController();
+    watchStorage(() => {
+      if (JSON.stringify(read()) !== knownJson.current) setCount((count) => count + 1);
+      noteValue();
+    }, unmounted.signal);
+    return () => unmounted.abort();
+  }, []);
   return count;
 }

@@ -8,6 +8,7 @@ import { CallClient } from "../run/call_client.ts";
 import { loadImage } from "../run/load_image.ts";
 import { locateWorker } from "../run/locate_worker.ts";
 import type { RuntimeFiles } from "../run/runtime.ts";
+import { recordSolvedCode } from "../sync/stored_copies.ts";
 import { readLanguage, useLanguage } from "../use_language.ts";
 import { findMistake } from "./find_mistake.ts";
 import { loadExerciseCode } from "./load_exercise_code.ts";
@@ -31,7 +32,10 @@ export interface WarmUpState {
   /** True if `program` is the learner's function, and gets all examples right. */
   readonly isRight: boolean;
   readonly report: RunReport | undefined;
+  /** Runs code at the learner's request. If it is right, it counts as their solution. */
   readonly runFunction: (source: string) => Promise<void>;
+  /** Runs code that was stored earlier. */
+  readonly restoreFunction: (source: string) => Promise<void>;
   readonly runExercise: () => Promise<void>;
 }
 
@@ -56,7 +60,7 @@ export function useWarmUp(warmUp: WarmUp): WarmUpState {
     setRunning(starter);
   }, [language]);
 
-  const run = async (start: () => Promise<StartedRun>) => {
+  const run = async (start: () => Promise<StartedRun>, onRight?: () => void) => {
     const runNumber = ++lastRunNumber.current;
     setReport({ kind: "running", text: "Running…" });
     const { program, report } = await start().catch(({ message }: Error): StartedRun => ({
@@ -67,8 +71,10 @@ export function useWarmUp(warmUp: WarmUp): WarmUpState {
     // The figure keeps its program if the new one cannot run at all.
     if (program === undefined || program.fatalProblem !== undefined) return program?.close();
     setRunning({ program, isRight: report.kind === "right" });
-    if (report.kind === "right") saveStopDone(`warm-up/${warmUp.name}`);
+    if (report.kind === "right") onRight?.();
   };
+  const start = (source: string) =>
+    startFunction(warmUp, createFunctionCode(warmUp, language, source));
   const runExercise = () => run(() => startExercise(warmUp, language));
   useExerciseLink(warmUp, language, runExercise);
   return {
@@ -77,7 +83,11 @@ export function useWarmUp(warmUp: WarmUp): WarmUpState {
     ...running,
     report,
     runFunction: (source) =>
-      run(() => startFunction(warmUp, createFunctionCode(warmUp, language, source))),
+      run(() => start(source), () => {
+        recordSolvedCode(warmUp.name, language, source);
+        saveStopDone(`warm-up/${warmUp.name}`);
+      }),
+    restoreFunction: (source) => run(() => start(source)),
     runExercise,
   };
 }

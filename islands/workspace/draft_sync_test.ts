@@ -140,11 +140,23 @@ Deno.test("DraftSync remembers the last synced version after a reload", async ()
   await first.sync.open();
   server.draft = { source: "newer", version: 2, updatedAt: null };
 
-  const reopened = openBrowser(server, first.stored);
+  const reopened = openBrowser(server, first.stored.set("truthlab:draft:raft", "mine"));
   reopened.page.source = "mine";
   await reopened.sync.open();
 
   assert.equal(reopened.page.source, "newer");
+});
+
+Deno.test("DraftSync does not send the starter if the browser has a version without its draft", async () => {
+  const server = new FakeServer();
+  const first = openBrowser(server);
+  first.page.source = "mine";
+  await first.sync.open();
+
+  const reopened = openBrowser(server, first.stored);
+  await reopened.sync.open();
+
+  assert.deepEqual([server.draft.source, reopened.page.source], ["mine", "mine"]);
 });
 
 Deno.test("DraftSync takes a newer draft on a refresh, but never in place of changes", async () => {

@@ -21,12 +21,16 @@ export function nameStoredProgram(slug: string, language = DEFAULT_LANGUAGE.name
   return language === DEFAULT_LANGUAGE.name ? slug : slug + getLanguage(language).extension;
 }
 
+export function getDraftKey(slug: string, language?: LanguageName): string {
+  return `truthlab:draft:${nameStoredProgram(slug, language)}`;
+}
+
 export function createDrafts(
   slug: string,
   storage: () => BrowserStorage,
   language?: LanguageName,
 ): Drafts {
-  const key = `truthlab:draft:${nameStoredProgram(slug, language)}`;
+  const key = getDraftKey(slug, language);
   const historyKey = `truthlab:history:${nameStoredProgram(slug, language)}`;
   const read = (key: string) => {
     try {

@@ -1,6 +1,7 @@
 import type { LanguageName } from "@/languages/languages.ts";
-import type { StageProgress } from "@/lib/stages/stage_progress.ts";
+import { NO_PROGRESS, type StageProgress } from "@/lib/stages/stage_progress.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
+import type { BrowserStorage } from "./drafts.ts";
 
 const STORAGE_KEY = "truthlab:stages";
 
@@ -10,7 +11,10 @@ export type AllStageProgress = Readonly<Record<string, ProgressByLanguage>>;
 
 /** Returns how far the learner's programs for an exercise have got in this browser. */
 export function readStageProgress(slug: string): ProgressByLanguage {
-  return readAllStages()[slug] ?? {};
+  // A sign-out leaves only the counts that were unsent.
+  const entries = Object.entries(readAllStages()[slug] ?? {})
+    .map(([language, counts]) => [language, { ...NO_PROGRESS, ...counts }]);
+  return Object.fromEntries(entries);
 }
 
 export function writeStageProgress(
@@ -22,17 +26,20 @@ export function writeStageProgress(
   writeAllStages({ ...all, [slug]: { ...all[slug], [language]: progress } });
 }
 
-export function writeAllStages(all: AllStageProgress): void {
+export function writeAllStages(
+  all: AllStageProgress,
+  storage: BrowserStorage = getLearnerStorage(),
+): void {
   try {
-    getLearnerStorage().setItem(STORAGE_KEY, JSON.stringify(all));
+    storage.setItem(STORAGE_KEY, JSON.stringify(all));
   } catch {
     // Without storage, the next Run finds the stage again.
   }
 }
 
-export function readAllStages(): AllStageProgress {
+export function readAllStages(storage: BrowserStorage = getLearnerStorage()): AllStageProgress {
   try {
-    return JSON.parse(getLearnerStorage().getItem(STORAGE_KEY) ?? "{}") ?? {};
+    return JSON.parse(storage.getItem(STORAGE_KEY) ?? "{}") ?? {};
   } catch {
     return {};
   }

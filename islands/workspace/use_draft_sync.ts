@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { LanguageName } from "@/languages/languages.ts";
+import { isAccount } from "@/lib/page_owner.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
-import { DraftSync, type ServerDraft } from "./draft_sync.ts";
+import { watchStorage } from "../owner/watch_storage.ts";
+import { DraftSync, RETRY_DELAY_MS, type ServerDraft } from "./draft_sync.ts";
 import type { ProgramEditor } from "./use_program.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 
 /** Delay between the last change and saving the draft on the server. */
 const SEND_DELAY_MS = 2_000;
-/** Delay before repeating a request that did not reach the server. */
-const RETRY_DELAY_MS = 15_000;
 
 /** Where the draft is stored. */
 export type DraftPlace = "not stored" | "browser" | "browser, server unreachable" | "server";
@@ -29,7 +29,7 @@ export function useDraftSync({ slug, language, files, program }: {
   readonly language: LanguageName;
   /** Undefined while they load. Until then, there is no program. */
   readonly files: ProgramFiles | undefined;
-  readonly program: Pick<ProgramEditor, "read" | "replace">;
+  readonly program: Pick<ProgramEditor, "read" | "replace" | "settleDraft">;
 }): SyncedDraft {
   const [theirs, setTheirs] = useState<ServerDraft>();
   const [place, setPlace] = useState<DraftPlace>("not stored");
@@ -39,45 +39,38 @@ export function useDraftSync({ slug, language, files, program }: {
 
   useEffect(() => {
     if (files === undefined) return;
-    let isCancelled = false;
+    const cancelled = new AbortController();
+    const { signal } = cancelled;
     const newSync = new DraftSync({
       slug,
       language,
       initialSource: files.source,
       storage: getLearnerStorage,
-      fetch: getPageOwner().fetch,
-      read: program.read,
+      fetch: getPageOwner().fetchUnlessOutdated,
+      read() {
+        program.settleDraft();
+        return program.read();
+      },
       replace: program.replace,
-      onConflict: (draft) => isCancelled || setTheirs(draft),
+      onConflict: (draft) => signal.aborted || setTheirs(draft),
     });
     sync.current = newSync;
     const push = async () => {
       clearTimeout(timer.current);
       await newSync.push();
-      if (isCancelled) return;
+      if (signal.aborted) return;
       setPlace((before) => findDraftPlace(newSync, before));
       if (newSync.isServerUnreachable) timer.current = setTimeout(push, RETRY_DELAY_MS);
     };
-    // A hidden page may be closed next. When it is visible again, the draft may have changed
-    // elsewhere.
-    const onVisibilityChange = async () => {
-      if (!document.hidden) await newSync.refresh();
-      await push();
-    };
     send.current = push;
     push();
-    document.addEventListener("visibilitychange", onVisibilityChange);
-    addEventListener("online", push);
-    const unsubscribe = getPageOwner().watch((ownership) => ownership === "own" && push());
+    followEvents(newSync, push, signal);
     return () => {
-      isCancelled = true;
-      unsubscribe();
+      cancelled.abort();
       // The learner has chosen another language: send the last changes now.
       push();
       setTheirs(undefined);
       setPlace("not stored");
-      document.removeEventListener("visibilitychange", onVisibilityChange);
-      removeEventListener("online", push);
     };
   }, [files]);
 
@@ -87,10 +80,32 @@ export function useDraftSync({ slug, language, files, program }: {
     handleChange() {
       setPlace("browser");
       clearTimeout(timer.current);
-      timer.current = setTimeout(() => send.current(), SEND_DELAY_MS);
+      // Without the focus, the change comes from another tab, which sends it first.
+      const delayMs = document.hasFocus() ? SEND_DELAY_MS : RETRY_DELAY_MS;
+      timer.current = setTimeout(() => send.current(), delayMs);
     },
     resolveConflict: (choice) => void sync.current?.resolveConflict(choice),
   };
+}
+
+/** Synchronizes when the learner leaves or returns, and when the network or the account does. */
+function followEvents(sync: DraftSync, push: () => Promise<void>, signal: AbortSignal): void {
+  // A hidden page may be closed next. When it is visible again, the draft may have changed
+  // elsewhere.
+  document.addEventListener("visibilitychange", async () => {
+    if (!document.hidden) await sync.refresh();
+    await push();
+  }, { signal });
+  addEventListener("online", push, { signal });
+  watchStorage(() => sync.followOtherTabs(), signal);
+  const owner = getPageOwner();
+  let hasAccount = isAccount(owner.learnerId);
+  const unsubscribe = owner.watch((ownership) => {
+    if (!hasAccount && isAccount(owner.learnerId)) sync.restart();
+    hasAccount = isAccount(owner.learnerId);
+    if (ownership === "own") push();
+  });
+  signal.addEventListener("abort", unsubscribe);
 }
 
 function findDraftPlace(

@@ -40,7 +40,8 @@ export function useOpening(workspace: Workspace): TriedProgram["opening"] {
       const outcome = await runner?.runQuietly(source, request);
       if (outcome === undefined || outcome.kind === "stopped") return;
       recordOpening(source, outcome);
-      if (hasJustArrived && outcome.kind === "done") {
+      // Meanwhile, the draft from another browser may have replaced the program.
+      if (hasJustArrived && outcome.kind === "done" && program.read() === source) {
         staging.recordArrival(outcome.stages!.passedCount);
       }
     });

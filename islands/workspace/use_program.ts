@@ -48,6 +48,8 @@ export interface ProgramEditor {
   readonly formatError: string;
   read(): string;
   replace(source: string): void;
+  /** Stores the last edits, or takes the draft that another tab has stored. */
+  settleDraft(): void;
   format(): void;
   jump(place: SourcePosition): void;
   /** To be called when the text area's text has changed. */
@@ -68,19 +70,18 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const hasEditor = loadedEditor !== undefined && loadedEditor === editor.current;
   const [typeCheck, setTypeCheck] = useState<TypeCheckState>({ kind: "waiting" });
   const { formatError, format } = useFormat(editor);
-  const { isDraftSaved, save } = useDraft(program);
+  const { isDraftSaved, saveSoon, settle } = useDraft(program, (source) => show(source));
   const handleChange = () => {
-    save();
+    saveSoon();
     latestOptions.current.onChange();
   };
+  const show = (source: string) => program.write(source) && handleChange();
   useEffect(() => {
     setHasScript(true);
     setTypeCheck({ kind: "waiting" });
     if (files === undefined) return;
     const area = textarea.current!;
-    // Text typed before the script ran takes precedence over the draft. Trim both, since HTML
-    // drops a leading line break.
-    if (area.value.trim() === files.source.trim()) area.value = drafts.read() ?? files.source;
+    area.value = chooseFirstText(area.value, drafts.read(), files);
     let isCancelled = false;
     loadEditor({
       slug,
@@ -114,10 +115,10 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
     format,
     handleChange,
     read,
+    settleDraft: settle,
     replace(source) {
-      editor.current?.replace(source);
-      textarea.current!.value = source;
-      handleChange();
+      show(source);
+      settle();
     },
     jump: (place) =>
       editor.current ? editor.current.jump(place) : jumpInTextArea(textarea.current!, place),
@@ -149,9 +150,26 @@ function useOpenProgram(slug: string, language: LanguageName) {
       editor,
       drafts,
       read: () => textarea.current!.value,
+      /** Returns false while the language's files load, since there is no text area yet. */
+      write(source: string): boolean {
+        if (textarea.current === null) return false;
+        editor.current?.replace(source);
+        textarea.current.value = source;
+        return true;
+      },
       history: () => editor.current?.history(),
     };
   }, [language]);
+}
+
+/** Text that was typed before the script ran stays, unless it would replace a draft not yet shown. */
+function chooseFirstText(
+  typed: string,
+  draft: string | undefined,
+  { source }: ProgramFiles,
+): string {
+  // HTML drops a leading line break.
+  return draft ?? (typed.trim() === source.trim() ? source : typed);
 }
 
 /** Formats the program on request, and reports an error if that fails. */

@@ -26,7 +26,7 @@ export function useStages({ slug, stages, attempts }: ExerciseWork, language: La
   /** Reading the whole task leaves the chosen stage, and so the next Run, as it was. */
   const [showsWhole, setShowsWhole] = useState(false);
   const [focusRequests, setFocusRequests] = useState(0);
-  const syncCount = useSyncCount(`stages|${slug}|${language}`);
+  const syncCount = useSyncCount(() => readStageProgress(slug), progressByLanguage);
   useLayoutEffect(() => {
     if (stages.length === 0) return;
     const hasPassed = attempts.some((each) =>

@@ -575,17 +575,14 @@ function SessionList({ sessions }: { sessions: readonly Session[] }) {
   );
 }
 
-/**
- * Lists the account's older drafts, which newer drafts of this browser replaced when the learner
- * signed in.
- */
+/** Lists the drafts that were set aside at a sign-in, or when two accounts became one. */
 function ReplacedDrafts({ drafts }: { drafts: readonly ReplacedDraft[] }) {
   return (
     <section class={SECTION_CLASS}>
-      <h2 class={TITLE_CLASS}>Older drafts</h2>
+      <h2 class={TITLE_CLASS}>Other drafts</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
-        When you signed in, this browser had newer drafts of the same exercises. The older ones are
-        kept here.
+        These exercises had two drafts, for example because one was written before you signed in.
+        The editor opens one of them, and the other is kept here.
       </p>
       <ul class="mt-4 space-y-3">
         {drafts.map(({ id, slug, language, source, updated_at }) => (

@@ -94,7 +94,7 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
       title={isJoining ? "Join your class" : "Create account"}
       introduction={isJoining
         ? "Create an account to see what is assigned. Your work so far is kept."
-        : "Your work so far is kept, and available in every browser."}
+        : "Your programs and your progress are kept, and available in every browser."}
     >
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (

@@ -51,20 +51,25 @@ export default define.page<typeof handler>(({ data, state }) => {
       {reminders !== undefined && <AccountReminders {...reminders} />}
       {!contents.isNarrowed && <WelcomeBack />}
       <EarlyContents contents={contents} />
-      {state.learner !== undefined && <OwnDataSection isStaff={state.isStaff} />}
+      {state.learner !== undefined && (
+        <OwnDataSection isStaff={state.isStaff} hasAccount={state.learner.hasAccount} />
+      )}
     </Page>
   );
 });
 
-function OwnDataSection({ isStaff }: { isStaff: boolean }) {
+function OwnDataSection({ isStaff, hasAccount }: { isStaff: boolean; hasAccount: boolean }) {
   return (
     <section class="mt-10 flex flex-wrap items-center gap-x-8 gap-y-4 border-t border-line pt-6">
       <div>
         <h2 class="text-lg">Your data</h2>
         <p class="mt-1 max-w-[75ch] text-[0.9375rem] text-muted">
           Your data as one JSON file: drafts, submissions with verdicts, classes, names of tokens.
-          It does not include what only your browser stores, such as sections read. Ask your
-          instructor for a roster's private details, such as your student number.
+          {" "}
+          {hasAccount
+            ? "It includes your progress and answers, but not saved tests or the checklist."
+            : "It does not include what only your browser stores, such as sections read."}{" "}
+          Ask your instructor for a roster's private details, such as your student number.
         </p>
       </div>
       <div class="flex flex-wrap gap-3">

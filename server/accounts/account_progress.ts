@@ -1,9 +1,11 @@
 /** The progress that an account keeps for its browsers. Only the learner ever sees it. */
 import {
-  adoptValues,
   listValues,
+  measureProgress,
   mergeProgress,
   PROGRESS_BYTES_MAX,
+  reconcile,
+  selectKeys,
   type SyncedProgress,
 } from "@/islands/sync/synced_progress.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
@@ -36,7 +38,7 @@ export function createProgressService(db: Database, limits: RateLimiter): Progre
       }
       return await inTransaction(db, async (transaction) => {
         const merged = mergeProgress(await readProgress(transaction, learnerId), changes);
-        if (new Blob([JSON.stringify(merged)]).size > PROGRESS_BYTES_MAX) {
+        if (measureProgress(merged) > PROGRESS_BYTES_MAX) {
           const limit = formatSizeLimit(PROGRESS_BYTES_MAX);
           throw new RequestError(
             413,
@@ -53,10 +55,12 @@ export function createProgressService(db: Database, limits: RateLimiter): Progre
 
 /** Adds the progress of one account to that of another, as part of a transaction. */
 export async function copyProgress(db: Database, fromId: string, intoId: string): Promise<void> {
-  const values = listValues(await readProgress(db, fromId));
-  if (Object.keys(values).length === 0) return;
-  const kept = await readProgress(db, intoId);
-  await writeProgress(db, intoId, mergeProgress(kept, adoptValues(kept, values)));
+  const from = await readProgress(db, fromId);
+  if (Object.keys(from).length === 0) return;
+  const added = reconcile({}, listValues(from), await readProgress(db, intoId));
+  // Both accounts are one person's, so a solved warm-up wins here too.
+  const warmUps = selectKeys(from, (key) => key.startsWith("warm-ups|"));
+  await writeProgress(db, intoId, mergeProgress(added, warmUps));
 }
 
 async function readProgress(db: Database, learnerId: string): Promise<SyncedProgress> {

@@ -78,8 +78,8 @@ export const MERGED_TABLES: readonly string[] = [
 
 /**
  * Moves everything from an anonymous learner to an account: submissions with verdicts, drafts,
- * memberships. If both have a draft of an exercise in one language, the latest one stays the draft
- * and the other is kept as an old version. Deletes the anonymous learner.
+ * memberships. If both have a draft of an exercise in one language, the account's stays the draft,
+ * and the other is set aside. Deletes the anonymous learner.
  */
 export async function mergeLearners(db: Database, fromId: string, intoId: string): Promise<void> {
   if (fromId === intoId) return;
@@ -91,6 +91,8 @@ export async function mergeLearners(db: Database, fromId: string, intoId: string
     // The learner stored nothing, or has an account.
     if (anonymousLearner === undefined || anonymousLearner.account_since !== null) return;
     const cohorts = await listCohortsOfLearner(transaction, fromId);
+    // Anybody may have used the browser before the sign-in.
+    await mergeDrafts(transaction, { fromId, intoId, kept: "the account's" });
     await dissolveLearner(transaction, fromId, intoId);
     for (const { id } of cohorts) await syncSections(transaction, id);
   });
@@ -105,7 +107,7 @@ export async function dissolveLearner(
   fromId: string,
   intoId: string,
 ): Promise<void> {
-  await mergeDrafts(transaction, fromId, intoId);
+  await mergeDrafts(transaction, { fromId, intoId, kept: "the newer" });
   await copyProgress(transaction, fromId, intoId);
   for (const run of await listTaskRuns(transaction, fromId)) {
     await storeTaskRun(transaction, { ...run, learner_id: intoId });
@@ -156,7 +158,12 @@ async function moveUnlessDuplicate(db: Database, fromId: string, intoId: string)
     .execute();
 }
 
-async function mergeDrafts(db: Database, fromId: string, intoId: string): Promise<void> {
+async function mergeDrafts(db: Database, { fromId, intoId, kept }: {
+  readonly fromId: string;
+  readonly intoId: string;
+  /** The draft that stays if both have one. The other is set aside. */
+  readonly kept: "the account's" | "the newer";
+}): Promise<void> {
   const movedDrafts = await listDrafts(db, fromId);
   const accountDrafts = await listDrafts(db, intoId);
   for (const draft of movedDrafts) {
@@ -164,13 +171,12 @@ async function mergeDrafts(db: Database, fromId: string, intoId: string): Promis
     const accountDraft = accountDrafts.find((each) =>
       each.slug === slug && each.language === language
     );
-    const newest = accountDraft === undefined || draft.updated_at > accountDraft.updated_at
-      ? draft
-      : accountDraft;
-    const olderDraft = newest === draft ? accountDraft : draft;
+    const isReplaced = accountDraft === undefined ||
+      (kept === "the newer" && draft.updated_at > accountDraft.updated_at);
+    const [keptDraft, otherDraft] = isReplaced ? [draft, accountDraft] : [accountDraft, draft];
     // Use a higher version than any that a page has loaded, so that pages notice the change.
     const version = Math.max(draft.version, accountDraft?.version ?? 0) + 1;
-    const { source, updated_at } = newest;
+    const { source, updated_at } = keptDraft;
     const mergedDraft = { source, updated_at, version };
     await db.insertInto("drafts")
       .values({ learner_id: intoId, slug, language, ...mergedDraft })
@@ -178,8 +184,8 @@ async function mergeDrafts(db: Database, fromId: string, intoId: string): Promis
         conflict.columns(["learner_id", "slug", "language"]).doUpdateSet(mergedDraft)
       )
       .execute();
-    if (olderDraft !== undefined && olderDraft.source !== source) {
-      await storeReplacedDraft(db, intoId, olderDraft);
+    if (otherDraft !== undefined && otherDraft.source !== source) {
+      await storeReplacedDraft(db, intoId, otherDraft);
     }
   }
   await db.deleteFrom("drafts").where("learner_id", "=", fromId).execute();

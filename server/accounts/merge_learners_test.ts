@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
-import { MERGED_TABLES, mergeLearners } from "./merge_learners.ts";
+import { dissolveLearner, MERGED_TABLES, mergeLearners } from "./merge_learners.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
 import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
@@ -58,38 +58,34 @@ Deno.test("mergeLearners() moves submissions to the account and deletes the anon
     assert.deepEqual(learners.map(({ id }) => id), ["ada"]);
   }));
 
-Deno.test("mergeLearners() keeps the newer draft, and stores the older one as a replaced draft", () =>
+const listDrafts = async (db: Database, table: "drafts" | "set_aside") =>
+  (await db.selectFrom(table).selectAll().execute())
+    .map(({ learner_id, source, version }) => [learner_id, source, version]);
+
+Deno.test("mergeLearners() keeps the account's draft, and sets even a newer one aside", () =>
   inDatabase(async (db) => {
     await createDraft(db, "ada", "older", 1);
     await createDraft(db, "cookie", "newer", 4);
 
     await mergeLearners(db, "cookie", "ada");
 
-    const drafts = await db.selectFrom("drafts").selectAll().execute();
-    assert.deepEqual(
-      drafts.map(({ learner_id, source, version }) => [learner_id, source, version]),
-      [
-        ["ada", "newer", 5],
-      ],
-    );
-    const replacedDrafts = await db.selectFrom("set_aside").selectAll().execute();
-    assert.deepEqual(replacedDrafts.map(({ learner_id, source }) => [learner_id, source]), [
-      ["ada", "older"],
-    ]);
+    assert.deepEqual(await listDrafts(db, "drafts"), [["ada", "older", 5]]);
+    assert.deepEqual(await listDrafts(db, "set_aside"), [["ada", "newer", undefined]]);
   }));
 
-Deno.test("mergeLearners() keeps the account's draft if it is newer", () =>
-  inDatabase(async (db) => {
-    await createDraft(db, "ada", "newer", 3);
-    await createDraft(db, "cookie", "older", 2);
+Deno.test("dissolveLearner() keeps the newer of one person's drafts, and sets the other aside", async () => {
+  for (const [newerId, olderId] of [["ada", "cookie"], ["cookie", "ada"]]) {
+    await inDatabase(async (db) => {
+      await createDraft(db, newerId, "newer", 3);
+      await createDraft(db, olderId, "older", 2);
 
-    await mergeLearners(db, "cookie", "ada");
+      await dissolveLearner(db, "cookie", "ada");
 
-    const drafts = await db.selectFrom("drafts").selectAll().execute();
-    assert.deepEqual(drafts.map(({ source, version }) => [source, version]), [["newer", 4]]);
-    const replacedDrafts = await db.selectFrom("set_aside").select("source").execute();
-    assert.deepEqual(replacedDrafts.map(({ source }) => source), ["older"]);
-  }));
+      assert.deepEqual(await listDrafts(db, "drafts"), [["ada", "newer", 4]]);
+      assert.deepEqual(await listDrafts(db, "set_aside"), [["ada", "older", undefined]]);
+    });
+  }
+});
 
 Deno.test("mergeLearners() does not change accounts, and ignores unknown learners", () =>
   inDatabase(async (db) => {
@@ -146,7 +142,7 @@ Deno.test("mergeLearners() moves memberships and other rows, and drops tokens an
     assert.deepEqual(tokens.map((row) => [row.hash, row.learner_id]), [["1", "ada"]]);
   }));
 
-Deno.test("mergeLearners() replaces a draft only by one in the same language", () =>
+Deno.test("mergeLearners() sets a draft aside only for one in the same language", () =>
   inDatabase(async (db) => {
     await createDraft(db, "ada", "account's Python", 1);
     await createDraft(db, "cookie", "newer Python", 2);
@@ -159,8 +155,8 @@ Deno.test("mergeLearners() replaces a draft only by one in the same language", (
       (await db.selectFrom(table).select(["language", "source"]).orderBy("language").execute())
         .map(Object.values);
     assert.deepEqual(await list("drafts"), [
-      ["python", "newer Python"],
+      ["python", "account's Python"],
       ["typescript", "newest TypeScript"],
     ]);
-    assert.deepEqual(await list("set_aside"), [["python", "account's Python"]]);
+    assert.deepEqual(await list("set_aside"), [["python", "newer Python"]]);
   }));

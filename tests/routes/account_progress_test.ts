@@ -42,8 +42,10 @@ Deno.test("progress needs an account, the right shape, and room", () =>
 Deno.test("progress is in the learner's export alone, follows a merge, and is deleted with them", () =>
   withFakeSite(async (site) => {
     const [ada, grace] = [await signUp(site, "ada"), await signUp(site, "grace")];
-    await ada.send(READ);
+    const solved = { "warm-ups|merge": [1_000_000, 5, '"right"'] };
+    await ada.send({ ...READ, ...solved });
     assert.deepEqual(await (await grace.send({})).json(), {});
+    await grace.send({ "warm-ups|merge": [3, 7, '"attempt"'] });
     const readExport = async (id, reader) =>
       (await Array.fromAsync(await writeLearnerExport(site.services, id, reader))).join("");
 
@@ -51,7 +53,7 @@ Deno.test("progress is in the learner's export alone, follows a merge, and is de
     assert.doesNotMatch(await readExport(ada.id, "staff"), /reading\|/);
     await site.db.deleteFrom("passwords").where("learner_id", "=", ada.id).execute();
     await dissolveLearner(site.db, ada.id, grace.id);
-    assert.deepEqual(await site.services.progress.read(grace.id), READ);
+    assert.deepEqual(await site.services.progress.read(grace.id), { ...READ, ...solved });
     await deleteLearner(site.db, grace.id);
     assert.equal(await countRows(site.db, "progress"), 0);
   }));

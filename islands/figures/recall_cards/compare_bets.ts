@@ -15,7 +15,7 @@ export function hasChangedMind({ before, now }: Bet): boolean {
 export function compareBets(bets: Bets): string {
   const claimsWithBet = CLAIMS.filter(({ key }) => bets[key]?.before !== undefined);
   if (claimsWithBet.length === 0) {
-    return "No bets are stored in this browser. You can place them in the section “Replication: how sure are you?”.";
+    return "No bets are stored yet. You can place them in the section “Replication: how sure are you?”.";
   }
   const claimsWithTwoBets = claimsWithBet.filter(({ key }) => bets[key].now !== undefined);
   if (claimsWithTwoBets.length === 0) return "Bet again, without looking anything up.";

@@ -26,7 +26,7 @@ function currentDay(): number {
 export function useRecallProgress(onLoad: (next: string | undefined) => void) {
   const [progress, setProgress] = useState(NO_RECALL_PROGRESS);
   const [today, setToday] = useState(0);
-  const syncCount = useSyncCount("recall");
+  const syncCount = useSyncCount(loadRecallProgress, progress);
   useEffect(() => {
     const storedProgress = loadRecallProgress();
     setProgress(storedProgress);
