@@ -20,6 +20,7 @@ const DEVELOPMENT_PACKAGES = [
   "axe-core",
   "dts-bundle-generator",
   "fast-check",
+  "linkedom",
   "playwright-core",
 ];
 

@@ -59,7 +59,7 @@ export const TEST_GROUPS: readonly TestGroup[] = [
   },
   {
     name: "storage",
-    folders: ["fresh", "server", "tests/routes"],
+    folders: ["fresh", "server", "tests/routes", "tests/sync"],
     permissions: ({ tempDir }) => [
       `--allow-read=.,${tempDir}`,
       `--allow-write=${tempDir}`,

@@ -23,6 +23,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "sandbox/inner",
     "tests/routes",
     "tests/server/journey_test.ts",
+    "tests/sync/stories_test.ts",
     "tests/tidy",
   ],
   essential: [
@@ -57,6 +58,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "tests/releases",
     "tests/routes/teach",
     "tests/server",
+    "tests/sync",
     "tests/terms",
   ],
   nightly: [

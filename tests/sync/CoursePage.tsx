@@ -1,0 +1,93 @@
+/** A page with one of each thing that a learner edits, built from the site's islands and hooks. */
+import { options, render } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { DeleteProgress } from "@/islands/contents/DeleteProgress.tsx";
+import { MAJORITY_WARM_UP } from "@/islands/figures/majority/warm_up.ts";
+import Notices from "@/islands/Notices.tsx";
+import QuestionCard from "@/islands/Question.tsx";
+import { useFunctionEditor } from "@/islands/warm_ups/use_function_editor.ts";
+import { useWarmUp } from "@/islands/warm_ups/use_warm_up.ts";
+import { useDraftSync } from "@/islands/workspace/use_draft_sync.ts";
+import { useProgram } from "@/islands/workspace/use_program.ts";
+import { useStages } from "@/islands/workspace/use_stages.ts";
+
+const QUESTION = {
+  key: "lesson/why",
+  kind: "open",
+  ask: "Why?",
+  model: "",
+  because: "",
+  options: [],
+  items: [],
+};
+const PROGRAM = { slug: "vector-clock", language: "typescript", files: { source: "", api: "" } };
+const STAGES = ["One", "Two", "Three"].map((title) => ({ title }));
+
+/** @param Extra an island that only some version's server adds. */
+export function showPage(Extra = () => null): void {
+  options.requestAnimationFrame = queueMicrotask;
+  render(
+    [Notices, Extra, Answer, WarmUp, Draft, Stages, Reset].map((Part) => (
+      <div key={Part.name} id={Part.name}>
+        <Part />
+      </div>
+    )),
+    document.body,
+  );
+}
+
+function Answer() {
+  return <QuestionCard question={QUESTION} />;
+}
+
+function WarmUp() {
+  const { source, replace, run } = useFunctionEditor(useWarmUp(MAJORITY_WARM_UP));
+  return (
+    <>
+      <textarea value={source} onInput={({ target }) => replace(target.value)} />
+      <button type="button" onClick={run}>Run</button>
+    </>
+  );
+}
+
+function Draft() {
+  const program = useProgram({ ...PROGRAM, onChange: () => sync.handleChange() });
+  const sync = useDraftSync({ ...PROGRAM, program });
+  return (
+    <>
+      <textarea ref={program.textarea} onInput={program.handleChange} />
+      <output>{sync.theirs?.source}</output>
+      {["mine", "theirs"].map((choice) => (
+        <button
+          key={choice}
+          type="button"
+          onClick={() => sync.resolveConflict(choice)}
+        >
+          Keep {choice}
+        </button>
+      ))}
+    </>
+  );
+}
+
+function Stages() {
+  const { progress, record } = useStages(
+    { ...PROGRAM, stages: STAGES, attempts: [] },
+    "typescript",
+  );
+  return (
+    <>
+      <output>{progress.bestCount}</output>
+      {[0, 1, 2, 3].map((count) => (
+        <button key={count} type="button" onClick={() => record(count)}>Pass {count}</button>
+      ))}
+    </>
+  );
+}
+
+/** The table of contents renders this again after each change of the progress. */
+function Reset() {
+  const [count, setCount] = useState(0);
+  useEffect(() => addEventListener("truthlab:progress", () => setCount((old) => old + 1)), []);
+  return <DeleteProgress count={count} />;
+}

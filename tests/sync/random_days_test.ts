@@ -1,0 +1,69 @@
+/** Plays random days on a campus. `laws.ts` says what must hold. */
+import fc from "fast-check";
+import { type Campus, withCampus } from "./campus.ts";
+import { NETWORK_FAULTS } from "./fake_browser.ts";
+import { FIELDS } from "./laws.ts";
+
+const DAY_COUNT = Number(Deno.env.get("SYNC_DAYS") ?? 100);
+const TABS_MAX = 3;
+
+/** What can happen at a browser, or in one of its tabs. `pick` chooses an item of a list. */
+const EVENTS = {
+  type: ({ campus, tab, pick }) => campus.type(tab, pick(FIELDS), pick(["a", "a longer text"])),
+  solve: ({ campus, tab }) => campus.solve(tab),
+  pass: ({ campus, tab, pick }) => campus.pass(tab, pick([0, 1, 2, 3])),
+  deleteProgress: ({ campus, tab }) => campus.deleteProgress(tab),
+  chooseDraft: ({ campus, tab, pick }) => campus.chooseDraft(tab, pick(["mine", "theirs"])),
+  open: ({ campus, browser }) => campus.open(browser),
+  leave: ({ tab }) => tab.leave(),
+  close: ({ tab }) => tab.close(),
+  comeBack: ({ browser, pick }) => pick([...browser.tabs]).comeBack(),
+  signIn: ({ campus, browser, pick }) =>
+    campus.signIn(browser, browser === campus.lab ? pick(["ada", "ada", "grace"]) : "ada"),
+  signOut: ({ campus, browser }) => campus.signOut(browser),
+  endSession: ({ campus, browser }) => campus.endSession(browser),
+  breakNetwork: ({ browser, pick }) => browser.network = pick(NETWORK_FAULTS),
+  mendNetwork: ({ browser }) => browser.network = "working",
+  deliverLate: ({ campus, browser: { lateMessages }, pick }) =>
+    campus.loop.tasks.push(...lateMessages.splice(pick([...lateMessages.keys()]), 1)),
+  wait: ({ campus, pick }) => campus.wait(pick([1_000, 3_000, 20_000, 50_000])),
+};
+
+/** Each day has its own mix of events, so that some have few faults, and others many. */
+const days = fc.subarray(Object.keys(EVENTS), { minLength: 4 }).chain((names) =>
+  fc.array(
+    fc.record({
+      name: fc.constantFrom("type", "type", "type", ...names),
+      at: fc.constantFrom("laptop", "phone", "lab"),
+      dice: fc.nat(9_999),
+    }, { noNullPrototype: true }),
+    { maxLength: 60, size: "max" },
+  )
+);
+
+async function play(campus: Campus, { name, at, dice }): Promise<void> {
+  const browser = campus[at];
+  const pick = (items) => {
+    const item = items[dice % items.length];
+    dice = Math.floor(dice / Math.max(items.length, 1));
+    return item;
+  };
+  const isCrowded = browser.tabs.size > TABS_MAX;
+  // A closing page has no time to ask the account.
+  if (isCrowded || ["leave", "close"].includes(name)) campus.laws.noteTrouble(browser);
+  if (isCrowded) [...browser.tabs][0].close();
+  const tab = pick([...browser.tabs].filter(({ isActive }) => isActive)) ??
+    await campus.open(browser);
+  await EVENTS[name]({ campus, browser, tab, pick });
+  await campus.wait();
+}
+
+Deno.test("the laws of synchronization hold on random days", () =>
+  fc.assert(
+    fc.asyncProperty(days, (events) =>
+      withCampus(async (campus) => {
+        for (const event of events) await play(campus, event);
+        await campus.finish();
+      })),
+    { numRuns: DAY_COUNT },
+  ));
