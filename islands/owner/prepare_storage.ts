@@ -46,13 +46,13 @@ export function prepareStorage(storage: Storage, owner: string): void {
     moveKeys(storage, listKeysOf(storage, NOBODY), previousOwner);
   }
   removeServerData(storage, previousOwner === owner ? owner : NOBODY);
-  const [anonymousKeys, isChanged] = [listKeysOf(storage, NOBODY), previousOwner !== owner];
-  if (isChanged && !isAccount(previousOwner) && isAccount(owner)) {
-    moveKeys(storage, anonymousKeys.filter((key) => !PROGRESS_KEY_PATTERN.test(key)), owner);
-  } else if (isChanged && !isAccount(previousOwner) && previousOwner !== NOBODY) {
+  if (!isAccount(previousOwner) && previousOwner !== owner) {
+    const keys = listKeysOf(storage, NOBODY);
+    const keysWithoutProgress = keys.filter((key) => !PROGRESS_KEY_PATTERN.test(key));
+    if (isAccount(owner)) moveKeys(storage, keysWithoutProgress, owner);
+    else if (owner === NOBODY) removeKeys(storage, keys);
     // Two tabs whose first requests overlap create two anonymous learners for one reader.
-    const keys = anonymousKeys.filter((key) => owner === NOBODY || !PROGRESS_KEY_PATTERN.test(key));
-    for (const key of keys) storage.removeItem(key);
+    else if (previousOwner !== NOBODY) removeKeys(storage, keysWithoutProgress);
   }
   if (isAccount(owner)) noteLeftWork(storage);
 }
@@ -77,9 +77,7 @@ export function listUnsentDrafts(storage: Storage, account: string): string[] {
 
 /** Deletes all data that the browser stores for a learner. */
 export function forgetLearner(storage: Storage, owner: string): void {
-  for (const key of listKeys(storage)) {
-    if ([NOBODY, owner].includes(readOwnerFromKey(key))) storage.removeItem(key);
-  }
+  removeKeys(storage, [...listKeysOf(storage, NOBODY), ...listKeysOf(storage, owner)]);
 }
 
 /** Notifies the other tabs of this browser that the learner has changed. */
@@ -130,6 +128,10 @@ function removeServerData(storage: Storage, keptOwner: string): void {
       if (isSentDraft || key.endsWith(":server-progress")) storage.removeItem(key);
     }
   }
+}
+
+function removeKeys(storage: Storage, keys: readonly string[]): void {
+  for (const key of keys) storage.removeItem(key);
 }
 
 /** Returns all keys of the site except `LAST_OWNER_KEY`. */

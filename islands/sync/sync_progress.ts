@@ -43,7 +43,9 @@ export function syncProgress(onTooLarge: (isTooLarge: boolean) => void): void {
   let shownCopy = readCopy(getStorage());
   watchStorage(() => shownCopy = readCopy(getStorage()));
   addEventListener(STORED_EVENT, () => {
-    if (!getPageOwner().isCurrent) recordLateEdits(getStorage(), shownCopy);
+    const { learnerId, isCurrent } = getPageOwner();
+    if (!isAccount(learnerId)) return;
+    if (!isCurrent) recordLateEdits(getStorage(), shownCopy);
     if (!isEmpty(findUnsent(getStorage()))) wake();
   });
   for (const name of ["online", "focus", "pageshow"]) addEventListener(name, wake);
