@@ -41,7 +41,11 @@ def serve_http(address: tuple[str, int], client: Client, replica: Replica) -> No
 
         do_GET = do_PUT = do_POST = do_PATCH = do_DELETE = serve
 
-    server = ThreadingHTTPServer(address, Handler)
+    class Server(ThreadingHTTPServer):
+        # With the default of 5, the system resets connections when many clients arrive at once.
+        request_queue_size = 128
+
+    server = Server(address, Handler)
     Thread(target=server.serve_forever, daemon=True).start()
 
 
