@@ -118,9 +118,10 @@ export class Laws {
       const owner = key.split(":")[1];
       // An unsent draft needs the version that it is based on.
       if (owner === signedIn || key.includes(":draft-base:")) continue;
-      // Solving confirmed code is a change of its own, which may be unsent.
-      const isLeft = this.findEditsIn(value).some(({ isSolved, confirmedTo }) =>
-        !isSolved && confirmedTo.some((each) => each.browser === browser && each.owner === owner)
+      // To solve or to choose a confirmed text is a change of its own, which may be unsent.
+      const isLeft = this.findEditsIn(value).some(({ isSolved, isChosen, confirmedTo }) =>
+        !isSolved && !isChosen &&
+        confirmedTo.some((each) => each.browser === browser && each.owner === owner)
       );
       this.#check(NOTHING_LEFT, !isLeft, `${key} has ${value}`);
     }
