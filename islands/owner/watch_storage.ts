@@ -16,6 +16,8 @@ export function watchStorage(listener: () => void, signal?: AbortSignal): void {
   for (const name of [SYNCED_EVENT, "storage", "pageshow"]) {
     addEventListener(name, notify, { signal });
   }
+  const unsubscribe = owner.watch(notify);
+  signal?.addEventListener("abort", unsubscribe);
 }
 
 /** A stored value that the learner edits on this page. */

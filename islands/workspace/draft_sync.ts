@@ -133,13 +133,11 @@ export class DraftSync {
     this.#options.onConflict(undefined);
   }
 
-  /** Forgets all that it knows of the server. Call it when the page passes to an account. */
-  restart(): void {
+  /** Must be called when the page takes another tab's draft, which may not build on its own version. */
+  handleOtherTab(): void {
     this.#commonVersion = undefined;
     this.#storedJson = null;
-    this.#hasOpened = false;
-    this.#conflictingDraft = undefined;
-    this.#options.onConflict(undefined);
+    this.followOtherTabs();
   }
 
   /** Resolves a conflict as the learner chose: takes the server's draft, or overwrites it. */

@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { LanguageName } from "@/languages/languages.ts";
-import { isAccount } from "@/lib/page_owner.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { watchStorage } from "../owner/watch_storage.ts";
@@ -20,6 +19,8 @@ export interface SyncedDraft {
   readonly theirs: ServerDraft | undefined;
   /** Must be called when the program changes. */
   handleChange(): void;
+  /** Must be called after that if the program comes from another tab. */
+  handleOtherTab(): void;
   resolveConflict(choice: "mine" | "theirs"): void;
 }
 
@@ -74,15 +75,19 @@ export function useDraftSync({ slug, language, files, program }: {
     };
   }, [files]);
 
+  const sendAfter = (delayMs: number): void => {
+    setPlace("browser");
+    clearTimeout(timer.current);
+    timer.current = setTimeout(() => send.current(), delayMs);
+  };
   return {
     theirs,
     place,
-    handleChange() {
-      setPlace("browser");
-      clearTimeout(timer.current);
-      // Without the focus, the change comes from another tab, which sends it first.
-      const delayMs = document.hasFocus() ? SEND_DELAY_MS : RETRY_DELAY_MS;
-      timer.current = setTimeout(() => send.current(), delayMs);
+    handleChange: () => sendAfter(SEND_DELAY_MS),
+    handleOtherTab() {
+      sync.current?.handleOtherTab();
+      // That tab sends the draft first.
+      sendAfter(RETRY_DELAY_MS);
     },
     resolveConflict: (choice) => void sync.current?.resolveConflict(choice),
   };
@@ -98,13 +103,7 @@ function followEvents(sync: DraftSync, push: () => Promise<void>, signal: AbortS
   }, { signal });
   addEventListener("online", push, { signal });
   watchStorage(() => sync.followOtherTabs(), signal);
-  const owner = getPageOwner();
-  let hasAccount = isAccount(owner.learnerId);
-  const unsubscribe = owner.watch((ownership) => {
-    if (!hasAccount && isAccount(owner.learnerId)) sync.restart();
-    hasAccount = isAccount(owner.learnerId);
-    if (ownership === "own") push();
-  });
+  const unsubscribe = getPageOwner().watch((ownership) => ownership === "own" && push());
   signal.addEventListener("abort", unsubscribe);
 }
 

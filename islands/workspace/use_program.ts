@@ -10,10 +10,10 @@ import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { createDrafts, type Drafts } from "./drafts.ts";
 import { useElementId } from "./id_prefix.ts";
 import { readNonce } from "@/components/read_nonce.ts";
-import { useDraft } from "./use_draft.ts";
+import { type BrowserDraft, type DraftListeners, useDraft } from "./use_draft.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 
-export interface ProgramOptions {
+export interface ProgramOptions extends DraftListeners {
   readonly slug: string;
   readonly language: LanguageName;
   /** Undefined while they load. Until then, there is no program. */
@@ -23,11 +23,10 @@ export interface ProgramOptions {
   readonly onRun: () => void;
   /** Shows a definition in the API file. */
   readonly showApi: (definition: Definition) => void;
-  readonly onChange: () => void;
 }
 
 /** The learner's program: in a text area, and in the editor once that has loaded. */
-export interface ProgramEditor {
+export interface ProgramEditor extends BrowserDraft {
   readonly textarea: RefObject<HTMLTextAreaElement>;
   readonly host: RefObject<HTMLDivElement>;
   /** Id of the form that submits the program. */
@@ -41,19 +40,12 @@ export interface ProgramEditor {
   readonly hasEditor: boolean;
   /** The editor; undefined until its script has loaded. */
   readonly editor: RefObject<CodeEditor | undefined>;
-  /** False when the browser refuses to keep the draft. */
-  readonly isDraftSaved: boolean;
   readonly typeCheck: TypeCheckState;
   /** Error message if the program could not be formatted, or "". */
   readonly formatError: string;
   read(): string;
-  replace(source: string): void;
-  /** Stores the last edits, or takes the draft that another tab has stored. */
-  settleDraft(): void;
   format(): void;
   jump(place: SourcePosition): void;
-  /** To be called when the text area's text has changed. */
-  handleChange(): void;
 }
 
 export function useProgram(options: ProgramOptions): ProgramEditor {
@@ -62,7 +54,7 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const notesId = useElementId("editor-notes");
   const label = `Your program, in ${getLanguage(language).title}`;
   const program = useOpenProgram(slug, language);
-  const { textarea, host, editor, drafts, read } = program;
+  const { textarea, host, editor, drafts } = program;
   const latestOptions = useRef(options);
   latestOptions.current = options;
   const [hasScript, setHasScript] = useState(false);
@@ -70,12 +62,10 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const hasEditor = loadedEditor !== undefined && loadedEditor === editor.current;
   const [typeCheck, setTypeCheck] = useState<TypeCheckState>({ kind: "waiting" });
   const { formatError, format } = useFormat(editor);
-  const { isDraftSaved, saveSoon, settle } = useDraft(program, (source) => show(source));
-  const handleChange = () => {
-    saveSoon();
-    latestOptions.current.onChange();
-  };
-  const show = (source: string) => program.write(source) && handleChange();
+  const draft = useDraft(program, {
+    onChange: () => latestOptions.current.onChange(),
+    onOtherTab: () => latestOptions.current.onOtherTab(),
+  });
   useEffect(() => {
     setHasScript(true);
     setTypeCheck({ kind: "waiting" });
@@ -91,7 +81,7 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
       page: { label, notesId, nonce: readNonce() },
       parent: host.current!,
       history: drafts.readHistory(),
-      onChange: handleChange,
+      onChange: draft.handleChange,
       onFormat: format,
       onTypeCheck: (state) => isCancelled || setTypeCheck(state),
       onRun: () => latestOptions.current.onRun(),
@@ -108,21 +98,8 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   }, [options.checksTypes, loadedEditor]);
 
   const elements = { textarea, host, editor, formId, notesId, label };
-  const state = { hasScript, hasEditor, isDraftSaved, typeCheck, formatError };
-  return {
-    ...elements,
-    ...state,
-    format,
-    handleChange,
-    read,
-    settleDraft: settle,
-    replace(source) {
-      show(source);
-      settle();
-    },
-    jump: (place) =>
-      editor.current ? editor.current.jump(place) : jumpInTextArea(textarea.current!, place),
-  };
+  const state = { hasScript, hasEditor, typeCheck, formatError };
+  return { ...elements, ...state, ...draft, format, read: program.read, jump: program.jump };
 }
 
 /**
@@ -150,7 +127,6 @@ function useOpenProgram(slug: string, language: LanguageName) {
       editor,
       drafts,
       read: () => textarea.current!.value,
-      /** Returns false while the language's files load, since there is no text area yet. */
       write(source: string): boolean {
         if (textarea.current === null) return false;
         editor.current?.replace(source);
@@ -158,6 +134,8 @@ function useOpenProgram(slug: string, language: LanguageName) {
         return true;
       },
       history: () => editor.current?.history(),
+      jump: (place: SourcePosition) =>
+        editor.current ? editor.current.jump(place) : jumpInTextArea(textarea.current!, place),
     };
   }, [language]);
 }

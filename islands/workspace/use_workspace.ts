@@ -11,10 +11,10 @@ import type { NextStop } from "../path/next_stop.ts";
 import type { HintsProps } from "./Hints.tsx";
 import type { AfterPass } from "./after_pass.ts";
 import type { EarlierPart } from "./earlier_part.ts";
-import { useCarry } from "./use_carry.ts";
+import { type Carry, useCarry } from "./use_carry.ts";
 import { useCodeDisplay } from "./use_code_display.ts";
-import { useDraftSync } from "./use_draft_sync.ts";
-import { type ProgramEditor, useProgram } from "./use_program.ts";
+import { type SyncedDraft, useDraftSync } from "./use_draft_sync.ts";
+import { type ProgramEditor, type ProgramOptions, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
 import { useShortcuts } from "./use_shortcuts.ts";
 import { useStages } from "./use_stages.ts";
@@ -89,18 +89,12 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
   const edition = { slug: exercise.slug, language, files };
   const [file, openFile] = useState<OpenFile>({ name: "program" });
   useEffect(() => openFile(({ name }) => ({ name })), [language]);
-  const program: ProgramEditor = useProgram({
+  const { program, carry, draftSync } = useSyncedProgram({
     ...edition,
     checksTypes: layout.isInUse,
     onRun: () => run(),
     showApi: (definition) => openFile({ name: "api", definition }),
-    onChange() {
-      draftSync.handleChange();
-      carry.handleChange();
-    },
   });
-  const carry = useCarry({ ...edition, program });
-  const draftSync = useDraftSync({ ...edition, program });
   const staging = useStages(exercise, language);
   const result = useRunResult({
     ...exercise,
@@ -151,4 +145,23 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
       program.jump(place);
     },
   };
+}
+
+/** The program, and the two parts that follow its changes. */
+function useSyncedProgram(options: Omit<ProgramOptions, "onChange" | "onOtherTab">): {
+  readonly program: ProgramEditor;
+  readonly carry: Carry;
+  readonly draftSync: SyncedDraft;
+} {
+  const program: ProgramEditor = useProgram({
+    ...options,
+    onChange() {
+      draftSync.handleChange();
+      carry.handleChange();
+    },
+    onOtherTab: () => draftSync.handleOtherTab(),
+  });
+  const carry = useCarry({ ...options, program });
+  const draftSync = useDraftSync({ ...options, program });
+  return { program, carry, draftSync };
 }

@@ -51,7 +51,11 @@ function WarmUp() {
 }
 
 function Draft() {
-  const program = useProgram({ ...PROGRAM, onChange: () => sync.handleChange() });
+  const program = useProgram({
+    ...PROGRAM,
+    onChange: () => sync.handleChange(),
+    onOtherTab: () => sync.handleOtherTab(),
+  });
   const sync = useDraftSync({ ...PROGRAM, program });
   return (
     <>

@@ -40,7 +40,6 @@ export class Browser {
   readonly lateMessages: (() => unknown)[] = [];
   /** "working", or one of `NETWORK_FAULTS`. */
   network = "working";
-  focusedTab: Tab | undefined;
   /** Learns of each request that has succeeded in time, with both bodies as one text. */
   onAnswer = (_owner: string, _bodies: string) => {};
 
@@ -138,7 +137,6 @@ export class Tab {
 
   type(part: string, text: string): void {
     const area = this.#window.document.querySelector(`#${part} textarea`);
-    this.browser.focusedTab = this;
     area.value = text;
     for (const name of ["input", "change"]) area.dispatchEvent(new this.#window.Event(name));
   }
@@ -184,7 +182,6 @@ export class Tab {
     const { document, HTMLElement } = this.#window;
     // Preact asks elements which events they know.
     Object.assign(HTMLElement.prototype, { oninput: null, onchange: null });
-    document.hasFocus = () => this.browser.focusedTab === this;
     const setTimeout = (run, ms = 0) => {
       const timer = { atMs: loop.nowMs + ms, tab: this, run };
       loop.timers.add(timer);

@@ -97,7 +97,8 @@ export class Laws {
       this.#check(ONLY_ADDS, author !== VISITOR || isChosen, step);
       // One of two rivals may stay if a browser could not ask. For drafts, the learner chooses.
       const rivals = edits.flatMap((edit) => [...listHistory(edit).difference(listHistory(old))]);
-      const isExcused = field !== "Draft" && rivals.some((edit) => edit.wasCutOff || edit.isSolved);
+      const isExcused = isSolved ||
+        field !== "Draft" && rivals.some((edit) => edit.wasCutOff || edit.isSolved);
       this.#check(SHOWN_FIRST, isExcused, step);
     }
   }

@@ -124,6 +124,30 @@ Deno.test("an account takes over the signed-out work that it lacks and has room 
     assert.deepEqual(readPage(await campus.signOut(campus.lab)), left);
   }));
 
+Deno.test("a tab from before the sign-out does not send a visitor's draft as an edit", () =>
+  withCampus(async (campus) => {
+    const own = await work(campus, await campus.signIn(campus.lab, "ada"));
+    await campus.type(await campus.signOut(campus.lab), "Draft");
+
+    await campus.signIn(campus.lab, "ada");
+    await campus.wait(CALM_MS);
+
+    assert.deepEqual(await campus.readAccount("ada"), own);
+  }));
+
+Deno.test("Back shows what was written in the meantime", () =>
+  withCampus(async (campus) => {
+    const earlier = await campus.open(campus.laptop);
+    earlier.leave();
+    const own = await work(campus, await campus.open(campus.laptop));
+    campus.laptop.network = "offline";
+
+    earlier.comeBack();
+    await campus.wait();
+
+    assert.deepEqual(readPage(earlier), own);
+  }));
+
 Deno.test("a reset does not let in the text that an account has declined", () =>
   withCampus(async (campus) => {
     await campus.type(await campus.open(campus.laptop), "Answer");
@@ -153,9 +177,10 @@ Deno.test("undoing a reset keeps an answer that was written since", () =>
 Deno.test("after any fault of the network, a page or an offline copy saves without a reload", async () => {
   for (const fault of NETWORK_FAULTS) {
     await withCampus(async (campus) => {
-      (await campus.open(campus.laptop)).close();
+      const page = await campus.open(campus.laptop);
       campus.laptop.network = fault;
-      const own = await work(campus, await campus.open(campus.laptop));
+      if (fault === "offline") page.close();
+      const own = await work(campus, page.isActive ? page : await campus.open(campus.laptop));
 
       campus.laptop.network = "working";
       await campus.wait(CALM_MS);
