@@ -135,6 +135,36 @@ Deno.test("a tab from before the sign-out does not send a visitor's draft as an 
     assert.deepEqual(await campus.readAccount("ada"), own);
   }));
 
+Deno.test("answers that arrive after the sign-out store nothing", () =>
+  withCampus(async (campus) => {
+    await work(campus, await campus.open(campus.laptop));
+    campus.lab.network = "late answers";
+    await campus.signIn(campus.lab, "ada");
+    campus.lab.network = "working";
+    await campus.signOut(campus.lab);
+
+    campus.loop.tasks.push(...campus.lab.lateMessages);
+    await campus.wait();
+
+    assert.deepEqual(campus.laws.findEditsIn(JSON.stringify(campus.lab.storage.entries())), []);
+  }));
+
+Deno.test("a late answer with an old draft does not question a newer one", () =>
+  withCampus(async (campus) => {
+    const tab = await campus.open(campus.laptop);
+    await work(campus, tab);
+    campus.laptop.network = "late answers";
+    const slowTab = await campus.open(campus.laptop);
+    campus.laptop.network = "working";
+    const newer = await campus.type(tab, "Draft");
+    await campus.wait(5_000);
+
+    campus.loop.tasks.push(...campus.laptop.lateMessages);
+    await campus.wait();
+
+    assert.deepEqual([slowTab.read("Draft"), slowTab.read("Draft", "output")], [newer, ""]);
+  }));
+
 Deno.test("Back shows what was written in the meantime", () =>
   withCampus(async (campus) => {
     const earlier = await campus.open(campus.laptop);
