@@ -9,7 +9,7 @@ const TEXTS: Record<DownloadProblem, readonly [title: string, advice: string]> =
   broken: ["A part of this page has an error.", "Please tell the site's operator. To try again,"],
 };
 
-/** Says that a download is being repeated, that a script has failed, or that the page is older than the site. */
+/** Says that a download is being repeated, a script has failed, or the page is out of date. */
 export function DownloadNotice(): VNode {
   const [problem, setProblem] = useState<DownloadProblem>();
   useEffect(() => {

@@ -140,7 +140,7 @@ Deno.test("answers that arrive after the sign-out store nothing", () =>
     await work(campus, await campus.open(campus.laptop));
     campus.lab.network = "late answers";
     await campus.signIn(campus.lab, "ada");
-    campus.lab.network = "working";
+    campus.lab.network = "offline";
     await campus.signOut(campus.lab);
 
     campus.loop.tasks.push(...campus.lab.lateMessages);
