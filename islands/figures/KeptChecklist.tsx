@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { FigureDescription } from "@/lib/section.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
+import { useSyncCount } from "../sync/use_sync_count.ts";
 import {
   CHECKLIST_GROUPS,
   CHECKLIST_ITEM_KEYS,
@@ -45,6 +46,11 @@ export default function KeptChecklist() {
     const storedItems = readStoredItems();
     if (storedItems.size > 0) change(storedItems);
   }, []);
+  // Otherwise, the next click here would undo the marks from another tab.
+  const syncCount = useSyncCount(() => [...readStoredItems()], checkedKeys);
+  useEffect(() => {
+    if (syncCount > 0) change(readStoredItems());
+  }, [syncCount]);
   useEffect(() => {
     checkboxes.current.forEach((checkbox, index) =>
       checkbox.checked = checkedKeys.has(CHECKLIST_ITEM_KEYS[index])

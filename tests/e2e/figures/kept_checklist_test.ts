@@ -6,7 +6,7 @@ import { assertAccessible, visit } from "../visit.ts";
 const ID = "figure-kept-checklist";
 const { url, browser } = await openSharedSite();
 
-Deno.test("checked points are counted, kept after a reload, and part of the link", async () => {
+Deno.test("checked points are counted, kept after a reload and across tabs, and part of the link", async () => {
   const { page, errors, close } = await visit(browser);
   try {
     const address = `${url}/chapter/checklist`;
@@ -32,6 +32,13 @@ Deno.test("checked points are counted, kept after a reload, and part of the link
 
     await page.getByRole("checkbox", { name: /so that a retry does no harm/ }).press("Space");
     await reopenedFigure.getByText("1 of 23 points are checked").first().waitFor();
+
+    const otherTab = await page.context().newPage();
+    await openFigure(otherTab, address, ID);
+    await otherTab.getByText("so that a retry does no harm").click();
+    await page.getByRole("checkbox", { name: /so that a retry does no harm/, checked: true })
+      .waitFor();
+    await otherTab.close();
     assert.deepEqual(errors, []);
   } finally {
     await close();
