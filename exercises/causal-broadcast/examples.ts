@@ -57,18 +57,13 @@ const answerFirstPlan = scriptedPlan(
   `,
 );
 
-/**
- * n2 receives the second post first: the network duplicates the first message and drops the
- * original, so the copy arrives last.
- */
 const reorderedPostsPlan = scriptedPlan(
   "the second post overtakes the first",
   threeNodeScenario,
   `
   command n1 {"id":"m1","text":"left"}
   command n1 {"id":"m2","text":"no, right"}
-  duplicate n1>n2?
-  drop n1>n2?
+  deliver n1>n2#2?
   deliver n1>n2 all?
   settle ${DELIVERED_WITHIN_MS}ms
   `,

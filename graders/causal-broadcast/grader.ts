@@ -130,18 +130,10 @@ function createPostPlan(name: string, nodes: readonly NodeId[], lines: string): 
   );
 }
 
-/**
- * Returns script lines that move the newest of `count` messages on a link to the front. Each older
- * message is duplicated, so that the copy arrives last, and the original is dropped.
- */
-function scriptNewestFirst(link: string, count: number): string {
-  return `duplicate ${link}\ndrop ${link}\n`.repeat(count - 1);
-}
-
-/** Returns script lines that deliver a link's next message. With the solution, it has this post. */
-function scriptArrival(link: string, id: string): string {
-  const [, receiver] = link.split(">");
-  return `deliver ${link}\n# @expect ${receiver} deliver {"message":{"post":{"id":"${id}"}}}`;
+/** Returns script lines that deliver a message, such as `n1>n2#3`. The solution's has this post. */
+function scriptArrival(message: string, id: string): string {
+  const [, receiver] = message.split(/[>#]/);
+  return `deliver ${message}\n# @expect ${receiver} deliver {"message":{"post":{"id":"${id}"}}}`;
 }
 
 /** Creates a plan in which one post answers concurrent questions, and arrives before one of them. */
@@ -156,7 +148,8 @@ function planAnswerToMany(countInWords: string, count: number, late: NodeId): Pl
     ${askers.map((node) => `post ${node} m${node} who?`).join("\n")}
     ${askers.map((node) => `deliver ${node}>${author}`).join("\n")}
     post ${author} m${count + 1} all of you
-    ${scriptNewestFirst(`${author}>${reader}`, count + 1)}
+    # A program that forwards the questions sends the answer after them.
+    deliver ${author}>${reader}#${count + 1}
     ${scriptArrival(`${author}>${reader}`, `m${count + 1}`)}
     ${askers.filter((node) => node !== late).map((node) => `deliver ${node}>${reader}`).join("\n")}
     deliver ${late}>${reader}
@@ -165,17 +158,16 @@ function planAnswerToMany(countInWords: string, count: number, late: NodeId): Pl
 }
 
 /**
- * Returns script lines in which almost five minutes pass. Then n2 writes a post, which overtakes
- * the `lateCount` messages on its link to n3, and timers of n3 fire. A program that gives up on
- * missing posts or forgets delivered ones after some time does so now.
+ * Returns script lines in which almost five minutes pass. Then n2 writes a post, which reaches n3
+ * in this message, and timers of n3 fire. A program that gives up on missing posts or forgets
+ * delivered ones after some time does so now.
  */
-function scriptLongSilence(lateCount: number): string {
+function scriptLongSilence(message: string): string {
   return `
     wait 290000ms
     post n2 m9 anybody there?
     await n2 > n3
-    ${scriptNewestFirst("n2>n3", lateCount + 1)}
-    ${scriptArrival("n2>n3", "m9")}
+    ${scriptArrival(message, "m9")}
     ${"timeout n3\n".repeat(3)}
   `;
 }
@@ -204,7 +196,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     `
     post n1 m1 left
     post n1 m2 right
-    ${scriptNewestFirst("n1>n2", 2)}
+    deliver n1>n2#2
     deliver n1>n2 all
     # @expect n2 deliver {"message":{"post":{"id":"m1"}}}
     deliver n1>n3 all
@@ -217,10 +209,8 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     post n1 m1 one
     post n1 m2 two
     post n1 m3 three
-    ${scriptNewestFirst("n1>n2", 3)}
-    ${scriptArrival("n1>n2", "m3")}
-    ${scriptNewestFirst("n1>n2", 2)}
-    ${scriptArrival("n1>n2", "m2")}
+    ${scriptArrival("n1>n2#3", "m3")}
+    ${scriptArrival("n1>n2#2", "m2")}
     ${scriptArrival("n1>n2", "m1")}
     `,
   ),
@@ -322,8 +312,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n11>n2
     ${Array.from({ length: 11 }, (_, index) => `post n1 m${index + 1} no`).join("\n")}
     ${"deliver n1>n2\n".repeat(9)}
-    ${scriptNewestFirst("n1>n2", 2)}
-    ${scriptArrival("n1>n2", "m11")}
+    ${scriptArrival("n1>n2#11", "m11")}
     deliver n3>n2
     ${scriptArrival("n1>n2", "m10")}
     `,
@@ -339,9 +328,8 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     await n2 > n3
     post n2 m2 right
     await n2 > n3
-    ${scriptNewestFirst("n2>n3", 2)}
-    ${scriptArrival("n2>n3", "m2")}
-    ${scriptLongSilence(1)}
+    ${scriptArrival("n2>n3#2", "m2")}
+    ${scriptLongSilence("n2>n3#3")}
     `,
   ),
   createPostPlan(
@@ -354,7 +342,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     post n2 m2 here
     await n2 > n3
     deliver n2>n3
-    ${scriptLongSilence(0)}
+    ${scriptLongSilence("n2>n3")}
     `,
   ),
   createPostPlan(
@@ -365,7 +353,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     await n2 > n3
     duplicate n2>n3
     deliver n2>n3
-    ${scriptLongSilence(1)}
+    ${scriptLongSilence("n2>n3#3")}
     `,
   ),
   // A chain with one post per node, in which each post is a cause of all later ones.
@@ -386,7 +374,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n1>n2
     post n2 m2 here
     post n2 m3 or there
-    ${scriptNewestFirst("n2>n3", 2)}
+    deliver n2>n3#2
     deliver n2>n3 all
     # @expect n3 deliver {"message":{"post":{"id":"m2"}}}
     deliver n1>n3

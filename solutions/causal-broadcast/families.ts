@@ -36,6 +36,7 @@ export default {
       "held_posts_looked_at_once",
       "only_the_first_held_post",
       "skips_after_removing",
+      "one_pass_after_a_delivery",
       "one_pass_over_held_posts",
       "newest_held_first",
       "one_held_post_an_author",

@@ -940,6 +940,16 @@ const GAP_TIMEOUT_MS = 60_000;`,
       "Object.entries(past).every(([node, count]) => this.counts[node] + 1 >= count);",
     ]],
   },
+  one_pass_after_a_delivery: {
+    fails: "everybody-delivers",
+    why:
+      "The node delivers an arriving post if it can, and then goes through its held posts only once.",
+    edits: [[
+      "    for (let next = this.next(); next !== undefined; next = this.next()) this.deliver(next);",
+      `    if (this.isReady(message)) this.deliver(message);
+    for (const one of this.held) if (this.isReady(one)) this.deliver(one);`,
+    ]],
+  },
   one_pass_over_held_posts: {
     fails: "everybody-delivers",
     why:
