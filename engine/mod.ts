@@ -48,6 +48,7 @@ export {
   OUTAGE_MS_MAX,
 } from "./declared_world.ts";
 export { runSuite, type SuiteResult } from "./run_suite.ts";
+export { withPublicPlans } from "./with_public_plans.ts";
 export type {
   Check,
   FailingRun,

@@ -1,5 +1,2 @@
-/**
- * Seed of the public checks. It is constant, so that learners can see whether a change has fixed a
- * failure.
- */
-export const PUBLIC_CHECK_SEED = 1;
+/** @deprecated Use `engine/public_check_seed.ts`. */
+export { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";

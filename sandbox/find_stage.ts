@@ -1,7 +1,7 @@
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { splitSuite } from "@/lib/stages/split_suite.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 

@@ -7,6 +7,7 @@ import {
   planWalks,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Order } from "@/exercises/byzantine-generals/api.ts";
 import {
@@ -16,7 +17,7 @@ import {
   validOrders,
 } from "@/exercises/byzantine-generals/conditions.ts";
 import { createGeneralsScenario } from "@/exercises/byzantine-generals/council.ts";
-import { EXPORTS } from "@/exercises/byzantine-generals/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/byzantine-generals/examples.ts";
 import { MESSAGE_DELAY_MS_MAX, OBEYED_WITHIN_MS } from "@/exercises/byzantine-generals/times.ts";
 import { drawLies, type Lie } from "@/exercises/byzantine-generals/traitor.ts";
 import { WORLD } from "@/exercises/byzantine-generals/world.ts";
@@ -90,7 +91,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: PLANS });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "byzantine-generals",
   exports: EXPORTS,
   world: WORLD,
@@ -118,3 +119,5 @@ export const suite: Suite = {
     createCheck("ic1", "IC1: all loyal lieutenants obey the same order.", sameOrder),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

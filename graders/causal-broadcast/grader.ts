@@ -21,10 +21,11 @@ import {
   scriptedPlan,
   type Suite,
   type Violation,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import { unlessTooLarge } from "@/engine/replicated/mod.ts";
 import type { Post } from "@/exercises/causal-broadcast/api.ts";
-import { EXPORTS } from "@/exercises/causal-broadcast/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/causal-broadcast/examples.ts";
 import {
   causalOrder,
   DELIVERED_WITHIN_MS,
@@ -595,7 +596,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: [...PLANS, ...SEARCH_PLANS] });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "causal-broadcast",
   exports: EXPORTS,
   world: WORLD,
@@ -645,3 +646,5 @@ export const suite: Suite = {
     },
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

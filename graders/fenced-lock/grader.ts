@@ -18,8 +18,9 @@ import {
   scriptedPlan,
   type Suite,
   type SwarmSetup,
+  withPublicPlans,
 } from "@/engine/mod.ts";
-import { EXPORTS } from "@/exercises/fenced-lock/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/fenced-lock/examples.ts";
 import {
   ADDED_WITHIN_MS,
   everyLineAdded,
@@ -507,7 +508,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: [SLOW_HOLDER_PLAN, ...PLANS] });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "fenced-lock",
   exports: EXPORTS,
   world: WORLD,
@@ -548,3 +549,5 @@ export const suite: Suite = {
     ),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

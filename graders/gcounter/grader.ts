@@ -4,7 +4,9 @@ import {
   type Monitor,
   type Observation,
   scriptedPlan,
+  type Suite,
   type Violation,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import {
   CausalHistory,
@@ -20,6 +22,7 @@ import {
   planManyUpdates,
   violationAbout,
 } from "@/engine/replicated/mod.ts";
+import { suite as examples } from "@/exercises/gcounter/examples.ts";
 import { exactSum, EXPORTS, gcounter, type Increment } from "@/exercises/gcounter/replica.ts";
 import { WORLD } from "@/exercises/gcounter/world.ts";
 import { PROBES } from "./probes.ts";
@@ -194,7 +197,7 @@ class MonotonicValue implements Monitor {
   }
 }
 
-export const suite = crdtSuite(gcounter, {
+const HIDDEN_SUITE = crdtSuite(gcounter, {
   slug: "gcounter",
   exports: EXPORTS,
   world: WORLD,
@@ -288,3 +291,5 @@ export const suite = crdtSuite(gcounter, {
     ),
   ],
 });
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

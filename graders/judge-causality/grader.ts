@@ -9,7 +9,9 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
+import { suite as examples } from "@/exercises/judge-causality/examples.ts";
 import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import { Forum, HastyForum, type Post } from "@/exercises/judge-causality/forum.ts";
 import { createCheck, createForumScenario } from "@/exercises/judge-causality/posts.ts";
@@ -196,7 +198,7 @@ const concurrentPostsPlan = createRandomPlan("everything at once", HastyForum);
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "judge-causality",
   exports: EXPORTS,
   world: WORLD,
@@ -261,3 +263,5 @@ export const suite: Suite = {
     ]),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

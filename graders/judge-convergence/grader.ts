@@ -8,7 +8,9 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
+import { suite as examples } from "@/exercises/judge-convergence/examples.ts";
 import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import {
   ArrivalOrderReplica,
@@ -184,7 +186,7 @@ const emptyAfterCrashPlan = createScriptedPlan(
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "judge-convergence",
   exports: EXPORTS,
   world: WORLD,
@@ -256,3 +258,5 @@ export const suite: Suite = {
     ),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -9,7 +9,9 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
+import { suite as examples } from "@/exercises/judge-payments/examples.ts";
 import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import { createCheck, createPaymentScenario } from "@/exercises/judge-payments/payments.ts";
 import {
@@ -155,7 +157,7 @@ const SAME_PRICE_SCRIPT = `
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "judge-payments",
   exports: EXPORTS,
   world: WORLD,
@@ -237,3 +239,5 @@ export const suite: Suite = {
     ]),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

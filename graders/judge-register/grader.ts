@@ -8,7 +8,9 @@ import {
   type Random,
   type Scenario,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
+import { suite as examples } from "@/exercises/judge-register/examples.ts";
 import { EXPORTS } from "@/lib/judging/mod.ts";
 import {
   type Copy,
@@ -254,7 +256,7 @@ const ownCopiesPlan = createRandomPlan("reads of own copies", LocalReadRegister)
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "judge-register",
   exports: EXPORTS,
   world: WORLD,
@@ -319,3 +321,5 @@ export const suite: Suite = {
     ]),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

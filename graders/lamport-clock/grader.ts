@@ -24,6 +24,7 @@ import {
   scriptedPlan,
   type Suite,
   type Violation,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import { createReceiverDrawer, violationAbout, withLargeTest } from "@/engine/replicated/mod.ts";
 import {
@@ -34,7 +35,7 @@ import {
   type Program,
   type RecordedEvent,
 } from "@/exercises/lamport-clock/clock_node.ts";
-import { EXPORTS } from "@/exercises/lamport-clock/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/lamport-clock/examples.ts";
 import { ModifiedTimestampMonitor } from "@/exercises/lamport-clock/modified_timestamp_monitor.ts";
 import {
   checkDistinctTimestamps,
@@ -497,7 +498,7 @@ const createCheck = (
 /** Adds an exhaustive search to the plans of a check. */
 const withSearch = (check: Check): Check => ({ ...check, plans: [...check.plans, SEARCH_PLAN] });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "lamport-clock",
   exports: EXPORTS,
   world: WORLD,
@@ -589,3 +590,5 @@ export const suite: Suite = {
     },
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -1,5 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import { ADVERSARIAL_NODE_IDS, type Plan, type Random, scriptedPlan } from "@/engine/mod.ts";
+import {
+  ADVERSARIAL_NODE_IDS,
+  type Plan,
+  type Random,
+  scriptedPlan,
+  type Suite,
+  withPublicPlans,
+} from "@/engine/mod.ts";
 import {
   causeMonitor,
   type CauseRemoval,
@@ -9,6 +16,7 @@ import {
   planBlockEdges,
   type UpdateSource,
 } from "@/engine/replicated/mod.ts";
+import { suite as examples } from "@/exercises/lww-register/examples.ts";
 import {
   correctWinner,
   EXPORTS,
@@ -376,7 +384,7 @@ const swarmWrites: UpdateSource<Write> = (context) => {
   };
 };
 
-export const suite = crdtSuite(register, {
+const HIDDEN_SUITE = crdtSuite(register, {
   slug: "lww-register",
   exports: EXPORTS,
   world: WORLD,
@@ -477,3 +485,5 @@ export const suite = crdtSuite(register, {
     ),
   ],
 });
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

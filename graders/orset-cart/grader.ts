@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { planWalks, type Random, scriptedPlan } from "@/engine/mod.ts";
+import { planWalks, type Random, scriptedPlan, type Suite, withPublicPlans } from "@/engine/mod.ts";
 import {
   causeMonitor,
   crdtSuite,
@@ -13,6 +13,7 @@ import {
   randomReplicaCommands,
   type UpdateSource,
 } from "@/engine/replicated/mod.ts";
+import { suite as examples } from "@/exercises/orset-cart/examples.ts";
 import {
   addsLostToRemoves,
   cart,
@@ -491,7 +492,7 @@ function withPlainSkus(): (change: Change) => Change {
 
 // ---- Checks -----------------------------------------------------------------------------------
 
-export const suite = crdtSuite(cart, {
+const HIDDEN_SUITE = crdtSuite(cart, {
   slug: "orset-cart",
   exports: EXPORTS,
   world: WORLD,
@@ -618,3 +619,5 @@ export const suite = crdtSuite(cart, {
     },
   ],
 });
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -8,6 +8,7 @@ import {
   planSearch,
   planSwarm,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Message } from "@/exercises/paxos/api.ts";
 import { createCheck } from "@/exercises/paxos/checks.ts";
@@ -20,6 +21,7 @@ import {
   propose,
   spawnNode,
 } from "@/exercises/paxos/cluster.ts";
+import { suite as examples } from "@/exercises/paxos/examples.ts";
 import { readMessage } from "@/exercises/paxos/messages.ts";
 import { DELAY_MS_MAX, WORLD } from "@/exercises/paxos/world.ts";
 import { planChosenQuorums } from "./chosen_quorums.ts";
@@ -345,7 +347,7 @@ const SEARCH = planSearch("every race of two proposers", THREE_NODES, {
   skipsDominated: true,
 });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "paxos",
   exports: EXPORTS,
   world: WORLD,
@@ -383,3 +385,5 @@ export const suite: Suite = {
     createCheck("any-majority", MAJORITY_PLANS),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

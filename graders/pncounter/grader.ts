@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { scriptedPlan } from "@/engine/mod.ts";
+import { scriptedPlan, type Suite, withPublicPlans } from "@/engine/mod.ts";
 import {
   causeMonitor,
   type CauseRemoval,
@@ -13,6 +13,7 @@ import {
   planManyReplicas,
   planManyUpdates,
 } from "@/engine/replicated/mod.ts";
+import { suite as examples } from "@/exercises/pncounter/examples.ts";
 import {
   type CounterUpdate,
   exactDifference,
@@ -183,7 +184,7 @@ const invalidAmountsPlan = scriptedPlan(
 const withoutDecrements: CauseRemoval<CounterUpdate> = () => (update) =>
   "decrement" in update ? { increment: update.decrement, times: update.times } : update;
 
-export const suite = crdtSuite(pncounter, {
+const HIDDEN_SUITE = crdtSuite(pncounter, {
   slug: "pncounter",
   exports: EXPORTS,
   world: WORLD,
@@ -296,3 +297,5 @@ export const suite = crdtSuite(pncounter, {
     ),
   ],
 });
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

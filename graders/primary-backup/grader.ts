@@ -1,7 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import type { Suite } from "@/engine/mod.ts";
+import { type Suite, withPublicPlans } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "@/exercises/primary-backup/checks.ts";
-import { FAILOVER_PLAN, HEALTHY_PLAN, PUBLIC_PLANS } from "@/exercises/primary-backup/examples.ts";
+import {
+  FAILOVER_PLAN,
+  HEALTHY_PLAN,
+  PUBLIC_PLANS,
+  suite as examples,
+} from "@/exercises/primary-backup/examples.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
 import { RECOVERY_PLANS, SAFETY_PLANS } from "./attacks.ts";
 import { BATCH_PLANS } from "./batch_edges.ts";
@@ -15,7 +20,7 @@ const commonPlans = [...PUBLIC_PLANS, ...SCRIPTED_PLANS, SWARM_PLAN];
 const progressPlans = [...commonPlans, ...RECOVERY_PLANS, ...STEADY_LOAD_PLANS, ...OUTAGE_PLANS];
 const safetyPlans = [...commonPlans, ...SAFETY_PLANS, ...BATCH_PLANS, HISTORY_PLAN];
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "primary-backup",
   exports: EXPORTS,
   world: WORLD,
@@ -41,3 +46,5 @@ export const suite: Suite = {
     { ...CHECKS.oneCopy, plans: safetyPlans },
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

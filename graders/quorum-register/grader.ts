@@ -13,9 +13,10 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
-import { EXPORTS } from "@/exercises/quorum-register/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/quorum-register/examples.ts";
 import {
   ANSWERED_WITHIN_MS,
   createCommand,
@@ -497,7 +498,7 @@ function watchAnswers({ withSilentNodes }: { withSilentNodes: boolean }): Check[
   };
 }
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "quorum-register",
   exports: EXPORTS,
   world: WORLD,
@@ -548,3 +549,5 @@ export const suite: Suite = {
     ),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

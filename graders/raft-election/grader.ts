@@ -8,10 +8,11 @@ import {
   PROFILES,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import { elect, passSeconds, RAFT_PROPERTIES, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { cluster, electionCheck, sharedProperty } from "@/exercises/raft-election/cluster.ts";
-import { EXPORTS } from "@/exercises/raft-election/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/raft-election/examples.ts";
 import { CONTINUED_HEARTBEATS } from "@/exercises/raft-election/continued_heartbeats.ts";
 import { OLD_TERMS_REFUSED } from "@/exercises/raft-election/old_terms_refused.ts";
 import { ELECTION_PROGRESS } from "@/exercises/raft-election/election_progress.ts";
@@ -322,7 +323,7 @@ const PLANS_WITHOUT_SEARCHES = [
 ];
 const ALL_PLANS = [...PLANS_WITHOUT_SEARCHES, ...ELECTION_SEARCH_PLANS, ...HEARTBEAT_SEARCH_PLANS];
 
-export const suite: Suite = {
+export const HIDDEN_SUITE: Suite = {
   slug: "raft-election",
   exports: EXPORTS,
   world: WORLD,
@@ -390,3 +391,5 @@ export const suite: Suite = {
     electionCheck(sharedProperty(RAFT_PROPERTIES.electionSafety), ALL_PLANS),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

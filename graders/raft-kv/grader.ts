@@ -6,9 +6,10 @@ import {
   planWalks,
   PROFILES,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import { cluster, createAdd, createGet, withClients } from "@/exercises/raft-kv/cluster.ts";
-import { EXPORTS } from "@/exercises/raft-kv/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/raft-kv/examples.ts";
 import {
   everyCommandAnswered,
   linearizableStore,
@@ -110,7 +111,7 @@ const createCheck = (
   plans: readonly Plan[],
 ): Check => ({ name, promise, monitor, plans });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "raft-kv",
   exports: EXPORTS,
   world: WORLD,
@@ -163,3 +164,5 @@ export const suite: Suite = {
     ),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

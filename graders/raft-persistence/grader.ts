@@ -7,6 +7,7 @@ import {
   PROFILES,
   type Scenario,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import {
   cluster,
@@ -22,7 +23,7 @@ import {
   withPowerFailures,
   withRecoveryPhase,
 } from "@/engine/raft/mod.ts";
-import { EXPORTS } from "@/exercises/raft-persistence/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/raft-persistence/examples.ts";
 import { LATE_SAVE_PLANS } from "@/exercises/raft-persistence/late_save_plans.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
 import { planTermEdges } from "@/graders/raft-election/batch_edges.ts";
@@ -202,7 +203,7 @@ const REPLICATION = {
   ),
 };
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "raft-persistence",
   exports: EXPORTS,
   world: WORLD,
@@ -215,3 +216,5 @@ export const suite: Suite = {
   },
   checks: inheritElectionChecks(inheritChecks(PERSISTENCE_CHECKS, REPLICATION, HEIR), HEIR),
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

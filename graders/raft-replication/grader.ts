@@ -8,6 +8,7 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import {
   cluster,
@@ -30,7 +31,7 @@ import {
   watchProgress,
   withRecoveryPhase,
 } from "@/engine/raft/mod.ts";
-import { EXPORTS } from "@/exercises/raft-replication/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/raft-replication/examples.ts";
 import { WORLD } from "@/exercises/raft-replication/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";
 import {
@@ -252,7 +253,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   },
 ];
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "raft-replication",
   exports: EXPORTS,
   world: WORLD,
@@ -269,3 +270,5 @@ export const suite: Suite = {
     spawn: threeNodeScenario.spawn,
   }),
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

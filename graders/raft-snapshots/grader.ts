@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
-import type { Check, Plan, Suite } from "@/engine/mod.ts";
+import { type Check, type Plan, type Suite, withPublicPlans } from "@/engine/mod.ts";
 import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/mod.ts";
-import { EXPORTS } from "@/exercises/raft-snapshots/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/raft-snapshots/examples.ts";
 import {
   appliedInOrder,
   confirmedEntriesKept,
@@ -133,7 +133,7 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
 
 const CHECKS = inheritEarlierChecks(SNAPSHOT_CHECKS, SWARM_PLAN);
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "raft-snapshots",
   exports: EXPORTS,
   world: WORLD,
@@ -146,3 +146,5 @@ export const suite: Suite = {
   },
   checks: CHECKS,
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -15,8 +15,9 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
-import { EXPORTS } from "@/exercises/retry-once/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/retry-once/examples.ts";
 import {
   chargedOnce,
   CONFIRMED_WITHIN_MS,
@@ -320,7 +321,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: PLANS });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "retry-once",
   exports: EXPORTS,
   world: WORLD,
@@ -353,3 +354,5 @@ export const suite: Suite = {
     ),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -1,7 +1,8 @@
 // hidden: truthlab-hidden-7f3a
-import type { Plan, Suite } from "@/engine/mod.ts";
+import { type Plan, type Suite, withPublicPlans } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "@/exercises/sharded-store/checks.ts";
 import { createCluster, THREE_GROUPS, TWO_GROUPS } from "@/exercises/sharded-store/cluster.ts";
+import { suite as examples } from "@/exercises/sharded-store/examples.ts";
 import { SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { HEAVY_PLANS } from "./heavy_load.ts";
 import { planMoves } from "./moving_shards.ts";
@@ -39,7 +40,7 @@ const RECOVERY_PLANS: readonly Plan[] = [
 // Audits come before recoveries: a wrong value is easier to explain without their long wait.
 const PLANS = [...SCRIPTED_PLANS, ...AUDIT_PLANS, ...RECOVERY_PLANS, SWARM_PLAN];
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "sharded-store",
   exports: EXPORTS,
   world: WORLD,
@@ -59,3 +60,5 @@ export const suite: Suite = {
     { ...CHECKS.oneCopy, plans: PLANS },
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

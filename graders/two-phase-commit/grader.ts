@@ -19,9 +19,10 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Outcome } from "@/exercises/two-phase-commit/api.ts";
-import { EXPORTS } from "@/exercises/two-phase-commit/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/two-phase-commit/examples.ts";
 import {
   agreement,
   createTransaction,
@@ -483,7 +484,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: PLANS });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "two-phase-commit",
   exports: EXPORTS,
   world: WORLD,
@@ -518,3 +519,5 @@ export const suite: Suite = {
     createCheck("finishes", "Every node eventually learns the outcome.", everyOutcomeKnown),
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

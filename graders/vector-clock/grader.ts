@@ -18,6 +18,7 @@ import {
   scriptedPlan,
   type Suite,
   type Violation,
+  withPublicPlans,
 } from "@/engine/mod.ts";
 import { createReceiverDrawer, violationAbout } from "@/engine/replicated/mod.ts";
 import {
@@ -25,7 +26,7 @@ import {
   checkUnchangedArguments,
   ModifiedArgumentMonitor,
 } from "@/exercises/vector-clock/changed_arguments.ts";
-import { EXPORTS } from "@/exercises/vector-clock/examples.ts";
+import { EXPORTS, suite as examples } from "@/exercises/vector-clock/examples.ts";
 import {
   describeEvent,
   happensBeforeOrder,
@@ -558,7 +559,7 @@ const createCheck = (
   plans: PLANS,
 });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "vector-clock",
   exports: EXPORTS,
   world: WORLD,
@@ -675,3 +676,5 @@ export const suite: Suite = {
     },
   ],
 };
+
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -1,10 +1,10 @@
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { NO_EXCEPTION, runSuite, type SuiteOptions } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { chooseOpening } from "@/explanations/results/choose_opening.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { findStageDemo, selectFirstStages, splitSuite } from "@/lib/stages/split_suite.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { DemoRun, StagesResult, Staging } from "./protocol.ts";

@@ -4,6 +4,7 @@ import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
 import { OutputBuffer } from "@/engine/counterexamples/output_buffer.ts";
 import { recordSampleOutput } from "@/engine/counterexamples/record_output.ts";
 import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import { runSuite, summarizeResults } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
@@ -13,7 +14,6 @@ import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { Program } from "@/languages/language.ts";
 import { translateResult } from "@/languages/translate_result.ts";
 import { withdrawPasses } from "@/explanations/results/withdraw_passes.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
 import type {
   ClusterRequest,

@@ -1,8 +1,8 @@
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { runSuite, type SuiteOptions } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult, Stats } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 
 /** Time limit for the additional random runs, if no check fails. */
 export const RANDOM_RUNS_MS_MAX = 2_000;

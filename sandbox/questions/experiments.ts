@@ -1,10 +1,10 @@
 import { replayCounterexample, type ReplayedRun } from "@/engine/counterexamples/replay_request.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { Random } from "@/engine/world/random.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import type { QuestionJob } from "./question.ts";
 import { runShortly, type ShortRun, type ShortRunOptions } from "./short_run.ts";
 import type { SwitchedProgram } from "./switched_program.ts";

@@ -1,5 +1,6 @@
 /** Runs only the first steps of a suite's plans. Questions need short runs, and time is limited. */
 import { unfoldSettle } from "@/engine/counterexamples/split_schedule.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { createWorld, walkScenario } from "@/engine/schedulers/run_scenario.ts";
 import { runScript, ScriptError } from "@/engine/schedulers/script.ts";
 import { replay } from "@/engine/counterexamples/replay.ts";
@@ -16,7 +17,6 @@ import type { Guest } from "@/engine/world/guest.ts";
 import { deriveSeed } from "@/engine/world/random.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
 import type { World } from "@/engine/world/world.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 
 const STEPS_MAX = 60;
 /** Number of runs that are used of a plan with random runs. */

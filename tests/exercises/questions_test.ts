@@ -7,6 +7,7 @@ import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import { findPlan } from "@/engine/counterexamples/find_plan.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
@@ -18,7 +19,6 @@ import { getLanguage, type LanguageName, LANGUAGES, locateFiles } from "@/langua
 import { translateResult } from "@/languages/translate_result.ts";
 import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import { hasQuestions } from "@/lib/program_question.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { ROOT } from "@/lib/root.ts";
 import type { Outcome, ProgramQuestion } from "@/sandbox/questions/question.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";

@@ -3,9 +3,9 @@
  * worker since lockdown freezes all built-in objects.
  */
 import "@/sandbox/inner/lockdown.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { findMissedStates } from "./find_missed_states.ts";

@@ -1,9 +1,9 @@
 /** Draws one-line mistakes in correct programs whose first failure is a stall. */
 import { type Counterexample, digest, Random, runSuite, type Suite } from "@/engine/mod.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { Changes } from "@/languages/changes.ts";
 import { removeTopComments } from "@/lib/hidden_program.ts";
-import { PUBLIC_CHECK_SEED } from "@/lib/public_check_seed.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { DebugOptions } from "@/debugger/debug_run.ts";

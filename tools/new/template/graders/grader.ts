@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm, type Suite } from "@/engine/mod.ts";
+import { planSwarm, type Suite, withPublicPlans } from "@/engine/mod.ts";
 import { ANSWERED, ONE_ANSWER, UNIQUE_IDS } from "../exercises/checks.ts";
 import { createCluster, suite as examples, TWO_COMMANDS } from "../exercises/examples.ts";
 import { WORLD } from "../exercises/world.ts";
@@ -19,7 +19,7 @@ const SWARM = planSwarm(WORLD, {
   recovery: { forMs: WORLD.deadlines.answer.ms },
 });
 
-export const suite: Suite = {
+const HIDDEN_SUITE: Suite = {
   slug: "SLUG",
   exports: examples.exports,
   world: WORLD,
@@ -35,3 +35,6 @@ export const suite: Suite = {
     { ...ANSWERED, plans: [TWO_COMMANDS, SWARM] },
   ],
 };
+
+// Submit also makes the runs of Run, so it never accepts a program that they reject.
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -1,0 +1,61 @@
+import { PUBLIC_CHECK_SEED } from "./public_check_seed.ts";
+import type { Check, MonitorFactory, Plan, Scenario, Suite } from "./suite.ts";
+
+/** A scenario that tells a hidden check which of its two monitors to use. */
+interface MarkedScenario extends Scenario {
+  readonly isPublic?: boolean;
+}
+
+/**
+ * Adds the plans of each public check to the hidden check of the same name. They keep their public
+ * monitor and seed, so a program that fails one of them in Run also fails it in Submit.
+ */
+export function withPublicPlans(hidden: Suite, examples: Suite): Suite {
+  const hiddenNames = new Set(listPlans(hidden).map(({ name }) => name));
+  // Checks that share a plan must still share it, or it would run once for each of them.
+  const copies = new Map(listPlans(examples).map((plan) => [plan, copyPlan(plan, hiddenNames)]));
+  const checks = hidden.checks.map((check): Check => {
+    const example = examples.checks.find(({ name }) => name === check.name);
+    if (example === undefined) return check;
+    const added = example.plans.filter((plan) => !check.plans.includes(plan));
+    const monitor: MonitorFactory = (runContext, scenario: MarkedScenario) =>
+      scenario.isPublic
+        ? example.monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario)
+        : check.monitor(runContext, scenario);
+    return {
+      ...check,
+      monitor,
+      plans: [...check.plans, ...added.map((plan) => copies.get(plan)!)],
+    };
+  });
+  return { ...hidden, checks };
+}
+
+function listPlans({ checks }: Suite): Plan[] {
+  return checks.flatMap(({ plans }) => plans);
+}
+
+function copyPlan(plan: Plan, hiddenNames: ReadonlySet<string>): Plan {
+  const { name, scenario, scenarioOf } = plan;
+  return {
+    ...plan,
+    // Counterexamples refer to a plan by its name.
+    name: hiddenNames.has(name) ? `${name} (public)` : name,
+    scenario: markAsPublic(scenario),
+    scenarioOf: scenarioOf && ((seed) => markAsPublic(scenarioOf(seed))),
+    survey: undefined,
+    run(hiddenContext, monitors) {
+      // Only a deep check sets the effort, and it wants runs that nobody has seen.
+      const seed = hiddenContext.effort === undefined ? PUBLIC_CHECK_SEED : hiddenContext.seed;
+      const runContext = { ...hiddenContext, seed };
+      const marked = monitors.map((monitor): MonitorFactory => (context, ofRun) =>
+        monitor(context, markAsPublic(ofRun))
+      );
+      return plan.survey?.(runContext, marked) ?? plan.run(runContext, marked);
+    },
+  };
+}
+
+function markAsPublic(scenario: Scenario): MarkedScenario {
+  return { ...scenario, isPublic: true };
+}
