@@ -78,6 +78,24 @@ Deno.test("an edge is found if only a part of a saved value shows it", () => {
   ok(isCaught);
 });
 
+Deno.test("the history ends with the scenario's time to settle", () => {
+  const seen: string[] = [];
+  const spawn = (context: Context): Node => ({
+    onCommand: () => context.setTimer("later", 50),
+    onTimer: () => void seen.push("timer"),
+  });
+  const monitor: Monitor = { observe: () => undefined, finish: () => void seen.push("finish") };
+  const stats = { schedules: 0, events: 0, states: 0 };
+
+  planBatchEdges("edges", { nodes: ["n1"], stepsMax: 50, spawn, settleMs: 50 }, {
+    commands: ["command n1 null"],
+    waitMsMax: 0,
+    ending: "",
+  }).run({ guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats }, [() => monitor]);
+
+  equal(seen.join(), "timer,finish");
+});
+
 Deno.test("planBatchEdges() ends a run at a line that cannot happen", () => {
   const { isCaught, runCount } = sweep(() => ({}), "timeout n1");
 

@@ -15,6 +15,7 @@ import {
   describeRecovery,
   DONE_WITHIN_MS,
   EndlessRefusal,
+  FairTime,
   joinNames,
   LastCrashes,
   RAFT_ADAPTER,
@@ -257,6 +258,8 @@ class ConfirmedEntriesKept implements Monitor {
   /** Index of the last entry that n1 knows to be committed. */
   committedIndex = 0;
   committedStep = 0;
+  committedMs = 0;
+  readonly fairTime = new FairTime();
   readonly crashes = new LastCrashes();
   /** Index of the last entry that n1 has ever applied. */
   appliedIndex = 0;
@@ -268,6 +271,7 @@ class ConfirmedEntriesKept implements Monitor {
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step } = moment;
     this.machines.record(moment, observation);
+    this.fairTime.observe(moment, observation);
     if (node !== LEARNER_NODE_ID) return;
     this.appliedIndex = Math.max(this.appliedIndex, this.machines.of(LEARNER_NODE_ID).index);
     this.crashes.observe(moment, observation);
@@ -291,12 +295,15 @@ class ConfirmedEntriesKept implements Monitor {
       if (committed <= this.committedIndex) return;
       this.committedIndex = committed;
       this.committedStep = step;
+      this.committedMs = moment.timeMs;
     }
   }
 
   finish(): Violation | undefined {
     const { index } = this.machines.of(LEARNER_NODE_ID);
     if (index >= this.committedIndex) return;
+    // A follower may apply later, and shrinking may have removed the time for that.
+    if (this.fairTime.countFairMs(this.committedMs) < RAFT_TIMING.answerMsMax) return;
     const apply = RAFT_CALLS.apply(index + 1);
     return {
       message:
