@@ -1,2 +1,0 @@
-/** @deprecated Use `engine/public_check_seed.ts`. */
-export { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
