@@ -314,6 +314,7 @@ class SuiteRun {
         keepsSeed: plan.scenarioOf !== undefined,
         monitor: check.monitor,
         backlogMax: this.#suite.world?.commands?.backlogMax,
+        allowedFaults: this.#suite.world?.faults,
       });
       // The same schedule gave different results: an engine bug.
       if (shrunk === undefined) {

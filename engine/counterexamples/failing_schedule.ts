@@ -1,9 +1,11 @@
+import type { Fault } from "../declared_world.ts";
 import { createWorld, replayScenario } from "../schedulers/run_scenario.ts";
 import type { MonitorFactory, RunContext, Scenario } from "../suite.ts";
 import type { Action, Schedule } from "../types.ts";
 import { LimitExceededError } from "../world/guest.ts";
 import { countWork } from "../world/limit_work.ts";
 import { BacklogMeter } from "./backlog_meter.ts";
+import { IMPLIED_FAULTS, listFaults } from "./fault_meter.ts";
 import { createShrinkReplay, type ShrinkableAction } from "./shrink_replay.ts";
 import type { WorkBudget } from "./work_budget.ts";
 
@@ -29,6 +31,8 @@ export interface ShrinkOptions {
    * may fail a run with more. Default: any number.
    */
   readonly backlogMax?: number;
+  /** The faults of the world. The result has no others, unless `schedule` does. Default: all. */
+  readonly allowedFaults?: readonly Fault[];
 }
 
 /** The shortest failing schedule so far. It only takes changes after which it still fails. */
@@ -44,11 +48,15 @@ export class FailingSchedule {
   #maySkipEvents = true;
   /** Undefined until the original schedule has been replayed. */
   #backlogMax: number | undefined;
+  /** The faults that a change could create, although the world excludes them. */
+  #excludedFaults: readonly Fault[];
 
   private constructor(options: ShrinkOptions, budget: WorkBudget, settleStepsMax?: number) {
     this.options = options;
     this.budget = budget;
     this.#settleStepsMax = settleStepsMax;
+    const { allowedFaults = IMPLIED_FAULTS } = options;
+    this.#excludedFaults = IMPLIED_FAULTS.filter((fault) => !allowedFaults.includes(fault));
   }
 
   /** Replays the schedule, even if the budget is spent. Returns undefined if it does not fail. */
@@ -61,6 +69,8 @@ export class FailingSchedule {
     const performed = failing.#replay(numberActions(options.schedule));
     if (performed === undefined) return undefined;
     failing.#entries = performed;
+    const present = failing.#listExcludedFaults(performed);
+    failing.#excludedFaults = failing.#excludedFaults.filter((fault) => !present.includes(fault));
     return failing;
   }
 
@@ -94,6 +104,7 @@ export class FailingSchedule {
   tryEntries(candidate: readonly ShrinkableAction[]): boolean {
     const performed = this.budget.isSpent ? undefined : this.#replay(candidate);
     if (performed === undefined || performed.length > this.length) return false;
+    if (this.#listExcludedFaults(performed).length > 0) return false;
     this.#entries = performed;
     return true;
   }
@@ -104,20 +115,29 @@ export class FailingSchedule {
    */
   record(): { readonly schedule: Schedule; readonly culprit: number } | undefined {
     const { runContext, scenario } = this.options;
-    const createMonitor = () => this.options.monitor?.(runContext, scenario);
-    const { recorder, perform } = createShrinkReplay(runContext.guest, false);
-    const monitors = [createMonitor() ?? []].flat();
-    perform(createWorld({ ...this.options, monitors, recorder }), this.#entries);
-    const monitor = createMonitor();
-    const run = replayScenario({
-      ...this.options,
-      schedule: recorder.schedule,
-      monitor,
-      eventsMax: 0,
-    });
+    const schedule = this.#nameMessages(this.#entries);
+    const monitor = this.options.monitor?.(runContext, scenario);
+    const run = replayScenario({ ...this.options, schedule, monitor, eventsMax: 0 });
     const violation = monitor === undefined ? run.exception : run.violation;
     return violation &&
       { schedule: run.schedule, culprit: violation.steps.at(-1) ?? run.world.step };
+  }
+
+  /** Returns some actions as a schedule, with the current names of their messages. */
+  #nameMessages(entries: readonly ShrinkableAction[], settleStepsMax?: number): Schedule {
+    const { runContext, scenario, monitor } = this.options;
+    const { recorder, perform } = createShrinkReplay(runContext.guest, false);
+    const monitors = monitor === undefined ? [] : [monitor(runContext, scenario)];
+    perform(createWorld({ ...this.options, monitors, recorder, settleStepsMax }), entries);
+    return recorder.schedule;
+  }
+
+  #listExcludedFaults(entries: readonly ShrinkableAction[]): Fault[] {
+    if (this.#excludedFaults.length === 0) return [];
+    const settleStepsMax = this.#settleStepsMax;
+    const schedule = this.#nameMessages(entries, settleStepsMax);
+    return listFaults({ ...this.options, settleStepsMax }, schedule)
+      .filter((fault) => this.#excludedFaults.includes(fault));
   }
 
   /** Replays a candidate. Returns the actions that took place if it still fails. */

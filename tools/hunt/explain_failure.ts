@@ -36,7 +36,8 @@ export function explainFailure(suite: Suite, failure: Failure, runContext: RunCo
   const check = listChecksOf(suite, plan).find(({ monitor }) =>
     replayScenario({ ...options, monitor: monitor(runContext, scenario), eventsMax: 0 }).violation
   );
-  const shrunk = shrink({ ...options, keepsSeed: true, monitor: check?.monitor });
+  const allowedFaults = suite.world?.faults;
+  const shrunk = shrink({ ...options, keepsSeed: true, monitor: check?.monitor, allowedFaults });
   if (shrunk === undefined) throw new Error(`Cannot reproduce a failure in plan ${plan.name}`);
   const scripts = SCRIPT_DETAILS.map((details) =>
     writeScript(createWorld({ ...options, monitors: [] }), shrunk.schedule, details)
