@@ -1,4 +1,9 @@
-import { CLOCK_DRIFT_MAX, type DeclaredWorld } from "../declared_world.ts";
+import {
+  CLOCK_DRIFT_MAX,
+  type DeclaredWorld,
+  type Fault,
+  OUTAGE_MS_MAX,
+} from "../declared_world.ts";
 import type {
   FailingRun,
   MonitorFactory,
@@ -111,6 +116,17 @@ const RUN_WORK_MAX: Readonly<Record<RunKind, number>> = {
   steered: 4_000,
 };
 
+/**
+ * After its budget, a swarm makes one run for each of these outages, with the longest duration that
+ * the world allows. The numbers are shares of the budget. A partition gets the most, since both of
+ * its sides keep working.
+ */
+const LONGEST_OUTAGES: readonly (readonly [Fault, number])[] = [
+  ["partition", 0.06],
+  ["crash", 0.01],
+  ["pause", 0.01],
+];
+
 /** Maximum number of shapes that faults are drawn for. The first ones are the most common. */
 const SHAPES_MAX = 24;
 
@@ -145,10 +161,15 @@ class SwarmRuns<Setup extends SwarmSetup> {
   #recoveryWork = 0;
   #steadyWork = 0;
   #constants;
+  readonly #longestOutagesLeft: (readonly [Fault, number])[];
 
   constructor(options: SwarmRunsOptions<Setup>) {
     this.#options = options;
     this.#shares = listRunKinds(options.world, options.createSteering !== undefined);
+    const { faults, outageMsMax } = options.world;
+    this.#longestOutagesLeft = LONGEST_OUTAGES.filter(([outage]) =>
+      faults.includes(outage) && outageMsMax !== 0
+    );
     const { source, literals } = options.runContext.guest;
     this.#constants = readProgramConstants(source, literals);
   }
@@ -161,8 +182,12 @@ class SwarmRuns<Setup extends SwarmSetup> {
     let workMax = effort * (hasFailed || sample !== undefined ? work / 4 : work);
     let [runCount, eventCount] = [0, 0];
     let end: Pick<PlanResult, "exception" | "cutOff"> | undefined;
-    while (runCount < runsMax && this.#work < workMax && !end && found.includes(undefined)) {
-      const spec = this.#drawSpec(runCount++);
+    while (runCount < runsMax && !end && found.includes(undefined)) {
+      const spec = this.#work < workMax
+        ? this.#drawSpec(runCount)
+        : this.#drawLongestOutage(runCount, workMax);
+      if (spec === undefined) break;
+      runCount++;
       const watching = monitors.filter((_, index) => found[index] === undefined);
       const run = this.#runOnce(spec, watching);
       this.#recordWork(spec.kind, run);
@@ -202,6 +227,20 @@ class SwarmRuns<Setup extends SwarmSetup> {
       : undefined;
     const spec = { seed, kind, recovers, steadyCount, messageFaults, workMax, constants };
     return withSize({ ...spec, isSteered: kind === "steered" }, size);
+  }
+
+  /** Returns the next run of `LONGEST_OUTAGES`, if one is left. */
+  #drawLongestOutage(index: number, budget: number): SizedSpec | undefined {
+    const { name, world, runContext } = this.#options;
+    const [outage, share = 0] = this.#longestOutagesLeft.shift() ?? [];
+    if (outage === undefined) return undefined;
+    const seed = deriveSeed(runContext.seed, name, index);
+    const [kind, constants] = ["long outage" as const, this.#constants];
+    const { commandCount } = drawRunSize("small", world, new Random(seed, "size"), constants);
+    const { nodes, outageMsMax = OUTAGE_MS_MAX } = world;
+    const size = { nodeCount: nodes.usual, commandCount, longOutageMs: outageMsMax };
+    const spec = { seed, kind, outage, recovers: true, workMax: share * budget, constants };
+    return withSize({ ...spec, isSteered: false }, size);
   }
 
   /** Returns the kind of run that is furthest behind its share of the work. */

@@ -1,4 +1,5 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
+import { RunMeter } from "@/tools/gate/run_meter.ts";
 import { reproduceFailure } from "../counterexamples/reproduce_failure.ts";
 import type { DeclaredWorld, Fault } from "../declared_world.ts";
 import { allDoneWithin, type OpenTask } from "../monitors/all_done.ts";
@@ -154,6 +155,17 @@ Deno.test("runs have only the faults of their world", () => {
   equal(losesMessages(["loss"]), true);
   equal(losesMessages(["delay", "partition", "pause"]), false);
   equal(losesMessages(["duplication"]), false);
+});
+
+Deno.test("each kind of outage lasts as long as the world allows, even with little work", () => {
+  for (const outage of ["crash", "partition", "pause"] as const) {
+    const meters: RunMeter[] = [];
+    const createRecorder = () => meters[meters.push(new RunMeter(guest)) - 1];
+
+    observeRuns({ ...WORLD, outageMsMax: 200_000 }, { effort: 0.01, createRecorder });
+
+    equal(Math.max(...meters.map(({ outagesMs }) => outagesMs.get(outage) ?? 0)), 200_000, outage);
+  }
 });
 
 Deno.test("clients keep to the backlog and to the number of commands", () => {

@@ -67,14 +67,16 @@ export class Outages {
   /** Begins the run's long outage. */
   beginLong(kind: Fault, actingNode: number, forMs: number): void {
     const node = this.#drawNode(actingNode);
-    // A pause of all nodes takes no steps, however long it is.
-    if (kind === "pause" && this.#random.chance(0.4)) {
-      return this.#world.nodes.forEach((_, each) => this.#begin(kind, each, forMs));
-    }
+    if (kind === "pause" && this.#random.chance(0.4)) return this.pauseAll(forMs);
     if (kind !== "partition") return this.#begin(kind, node, forMs);
     for (const heal of this.#plannedHeals.filter(({ isGone }) => !isGone)) this.end(heal);
     this.#noPartitionsUntilMs = this.#world.nowMs + forMs;
     this.#begin(kind, node, forMs);
+  }
+
+  /** Pauses all nodes. That takes no steps, however long it lasts. */
+  pauseAll(forMs: number): void {
+    this.#world.nodes.forEach((_, node) => this.#begin("pause", node, forMs));
   }
 
   /** Allows as many short faults again as at the start of the run. */

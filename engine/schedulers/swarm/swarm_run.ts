@@ -1,4 +1,4 @@
-import type { DeclaredWorld } from "../../declared_world.ts";
+import type { DeclaredWorld, Fault } from "../../declared_world.ts";
 import type { Moment, Monitor, Observation } from "../../types.ts";
 import { Random } from "../../world/random.ts";
 import type { CrashChooser, PendingEvent, World } from "../../world/world.ts";
@@ -21,6 +21,8 @@ export interface SwarmRunSpec {
   readonly longOutageMs: number;
   /** If set, the long outage consists of these faults, and the recovery follows it at once. */
   readonly messageFaults?: readonly MessageFault[];
+  /** If set, the long outage is of this kind, has its full length, and is the only fault. */
+  readonly outage?: Fault;
   /** True if the run ends with a recovery. */
   readonly recovers: boolean;
   /** Number of commands that arrive at equal intervals after the faults, if any are open then. */
@@ -72,6 +74,9 @@ export interface SteeringOptions extends Pick<SwarmRunOptions, "declared" | "spe
 /** Share of the runs with `messageFaults` that have no other faults. */
 const CALM_SHARE = 0.75;
 
+/** Work for the rest of a run whose own work was used up during its `outage`. */
+const AFTER_OUTAGE_WORK = 300;
+
 /** Number of commands that count as the last few. */
 const LAST_COMMANDS = 3;
 
@@ -108,6 +113,8 @@ export class SwarmRun implements Monitor {
   #tailMs: number;
   /** Number of steps until the long outage begins; Infinity before its command, and afterwards. */
   #stepsUntilLongOutage = Infinity;
+  /** Undefined until the long outage has begun. */
+  #longOutageEndMs: number | undefined;
   /** Number of commands left at which `#renewOutages` is due; -1 for never. */
   #renewalCommand = -1;
   /** While commands are spread over the long outage: its end, and their average distance. */
@@ -123,7 +130,8 @@ export class SwarmRun implements Monitor {
     this.#options = options;
     const random = this.#random = new Random(seed, "swarm");
     const world = this.world = options.createWorld(this);
-    const isCalm = options.spec.messageFaults !== undefined && random.chance(CALM_SHARE);
+    const { outage, messageFaults } = options.spec;
+    const isCalm = outage !== undefined || messageFaults !== undefined && random.chance(CALM_SHARE);
     const faults = isCalm ? [] : declared.faults;
     const mix = drawFaultMix({ ...declared, faults }, world.nodes.length, random);
     this.#shapes = new Shapes(declared);
@@ -163,11 +171,26 @@ export class SwarmRun implements Monitor {
     const { spec, recovery } = this.#options;
     let { recovers } = spec;
     if (this.#steering !== undefined) recovers = this.#steering.steer();
-    else while (!world.isOver && world.work < spec.workMax && this.#advance());
+    else this.#runFaults(spec.workMax);
+    if (spec.outage !== undefined && !world.isOver) this.#completeOutage();
     this.workWithFaults = world.work;
     this.#network.returnAll();
     if (recovery !== undefined && recovers && !world.isOver) this.#recover(recovery);
     world.finish();
+  }
+
+  #runFaults(workMax: number): void {
+    while (!this.world.isOver && this.world.work < workMax && this.#advance());
+  }
+
+  /** Lets the rest of the long outage pass. Minutes of heartbeats would cost too much. */
+  #completeOutage(): void {
+    const { world } = this;
+    if (this.#longOutageEndMs === undefined) this.#beginLongOutage(this.#commands!.actingNode);
+    const leftMs = (this.#longOutageEndMs ?? 0) - world.nowMs;
+    if (leftMs <= 0) return;
+    if (this.#options.declared.faults.includes("pause")) this.#outages.pauseAll(leftMs);
+    this.#runFaults(world.work + AFTER_OUTAGE_WORK);
   }
 
   /** Handles the next command or event. Returns false at the end of the part with faults. */
@@ -286,14 +309,15 @@ export class SwarmRun implements Monitor {
 
   /** Begins an outage, or a long time in which some kinds of messages fail, or nothing does. */
   #beginLongOutage(node: number): void {
-    const { declared, spec: { longOutageMs, messageFaults } } = this.#options;
+    const { declared, spec: { longOutageMs, messageFaults, outage } } = this.#options;
     this.#stepsUntilLongOutage = Infinity;
-    if (longOutageMs === 0) return;
-    this.#busyUntilMs = this.world.nowMs + longOutageMs;
+    if (longOutageMs === 0 || this.#longOutageEndMs !== undefined) return;
+    this.#busyUntilMs = this.#longOutageEndMs = this.world.nowMs + longOutageMs;
     if (this.#pace.isSteady && this.#commandsLeft > 0) {
       const gapMs = Math.ceil(longOutageMs / this.#commandsLeft);
       this.#steady = { untilMs: this.#busyUntilMs, gapMs };
     }
+    if (outage !== undefined) return this.#outages.beginLong(outage, node, longOutageMs);
     if (messageFaults !== undefined) {
       this.#tailMs = 0;
       return this.#network.beginLongFaults(messageFaults, longOutageMs);
