@@ -2,12 +2,16 @@
 import { LANGUAGES } from "@/languages/languages.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
+import { isOwnExercise } from "@/server/path/places.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
 import { assertKnownSlugs, readExerciseFolders } from "./check/exercise_folders.ts";
 import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
+import { startWorkerPool } from "./check/worker_pool.ts";
 import { catchWrongPrograms } from "./gate/catch_wrong_programs.ts";
+import type { TaskJob } from "./gate/check_task.ts";
 import { chooseSample, listChangedExercises, VARIANTS_MAX } from "./gate/choose_sample.ts";
+import { listUsers } from "./gate/permissions.ts";
 import { checkPoints } from "./score/check_points.ts";
 import { shufflePrograms } from "./score/sample_programs.ts";
 import { listChanges, listChangesSince } from "./sources/list_changes.ts";
@@ -20,14 +24,16 @@ const HELP = `Checks that the graders still judge the known programs correctly, 
   deno task gate [--thorough] [SLUG...]
 
   SLUG        only these exercises, with all their solutions and variants. Default: all exercises
-  --thorough  also check the explanation of each failure, and grade every solution in Python
+  --thorough  also check the explanation of each failure, and grade every solution in Python and
+              every variant that a task names
 
-First, a plan must catch each wrong program by the check that it names. Then TypeScript's solutions,
-and a sample of the other programs, are graded like submissions. The sample has all solutions and up
-to ${VARIANTS_MAX} variants of the exercises that differ from the upstream branch. If no file differs, the
-last commit counts as the change.
+First, each task must agree with its variants, its stages and its grader's runs. Next, a plan must
+catch each wrong program by the check that it names, in a run that can happen. Then TypeScript's
+solutions, and a sample of the other programs, are graded like submissions. The sample has all
+solutions and up to ${VARIANTS_MAX} variants of the exercises that differ from the upstream branch. If no file
+differs, the last commit counts as the change.
 
-Exit code: 0 passed, 1 a program had the wrong verdict, ${EXIT_USAGE} wrong usage.`;
+Exit code: 0 passed, 1 a task or a verdict was wrong, ${EXIT_USAGE} wrong usage.`;
 
 async function runGate(
   grader: Grader,
@@ -40,15 +46,21 @@ async function runGate(
     LANGUAGES.map(({ name }) => readExerciseFolders(isAll ? undefined : slugs, name)),
   );
   const programs = folders.flat().flatMap(listTestPrograms);
+  const tasks = await readTasks(programs);
+  if (tasks.length > 0) console.log(`Holding ${tasks.length} tasks against their graders`);
+  if (!report(await checkTasks(tasks))) return 1;
+
   const wrong = programs.filter(({ kind }) => kind === "wrong");
   console.log(`Running ${wrong.length} wrong programs against their checks`);
   if (!report(await catchWrongPrograms(wrong, { checksExplanation: isThorough }))) return 1;
 
   const { engine, graders } = grader.hashes;
   const shuffled = await shufflePrograms(programs, (slug) => engine + graders.get(slug));
-  const sample = isAll
+  const chosen = isAll
     ? await sampleByChanges(shuffled, isThorough)
     : chooseSample(shuffled, slugs, { variantsMax: Infinity });
+  const users = isThorough ? tasks.flatMap((task) => listUsers(task.readme, task.programs)) : [];
+  const sample = [...new Set([...chosen, ...users])];
   const count = (kind: TestProgram["kind"]): string =>
     [sample, programs].map((list) => list.filter((each) => each.kind === kind).length).join(" of ");
   console.log(
@@ -58,6 +70,25 @@ async function runGate(
   if (!report(await gradeInFull(grader, sample))) return 1;
   console.log("The gate passed");
   return 0;
+}
+
+/** Returns the built-in tasks of some programs. Other people's tasks were written to other rules. */
+function readTasks(programs: readonly TestProgram[]): Promise<TaskJob[]> {
+  const bySlug = Map.groupBy(
+    programs.filter(({ slug }) => !isOwnExercise(slug)),
+    ({ slug }) => slug,
+  );
+  return Promise.all([...bySlug].map(async ([slug, programs]) => {
+    const path = `exercises/${slug}/README.md`;
+    return { slug, path, programs, readme: await Deno.readTextFile(path) };
+  }));
+}
+
+async function checkTasks(tasks: readonly TaskJob[]): Promise<string[]> {
+  const pool = startWorkerPool<TaskJob, string[]>(
+    new URL("./gate/task_worker.ts", import.meta.url),
+  );
+  return (await pool.run(tasks).finally(pool.close)).flat();
 }
 
 async function sampleByChanges(

@@ -35,12 +35,16 @@ export function parseTaskRules(readme: string): TaskRule[] {
   });
 }
 
-function parseSection(section: string): TaskRule[] {
+/** Returns the paragraphs and list items of some Markdown, each as one line with its comments. */
+export function splitBlocks(markdown: string): string[] {
   // The formatter puts an empty line between a paragraph and a comment below it.
-  const blocks = section.replace(/\s+<!--/g, " <!--").split(BLOCK_START).map((block) =>
+  return markdown.replace(/\s+<!--/g, " <!--").split(BLOCK_START).map((block) =>
     block.replace(/\s+/g, " ")
   );
-  return blocks.flatMap((block) =>
+}
+
+function parseSection(section: string): TaskRule[] {
+  return splitBlocks(section).flatMap((block) =>
     [...block.matchAll(QUOTE_COMMENT)].map((comment) => {
       const [, key, list] = comment;
       const splitAt = (separator: string) => list.split(separator).map((name) => name.trim());

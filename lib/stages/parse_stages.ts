@@ -48,7 +48,7 @@ export function listNamedChecks(markdown: string): string[] {
 }
 
 /** Returns the items of all comments of the form `<!-- key: item, item -->`. */
-function readComments(markdown: string, key: string, separator: string): string[] {
+export function readComments(markdown: string, key: string, separator: string): string[] {
   return [...markdown.matchAll(new RegExp(`<!--\\s*${key}:(.*?)-->`, "gs"))]
     .flatMap(([, items]) => items.split(separator))
     .map((item) => item.replace(/\s+/g, " ").trim());

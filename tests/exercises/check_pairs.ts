@@ -18,7 +18,7 @@ export async function checkPairs(
     const guest = await loadProgram(suite, program);
     const { checks } = runSuite(suite, guest, { seed: HIDDEN_SUITE_SEED, sample: SAMPLE });
     for (const check of checks.filter(({ counterexample }) => counterexample !== null)) {
-      const complaints = await checkFailure({ suite, program, guest, check });
+      const complaints = checkFailure({ suite, program, guest, check });
       failures.push({ message: check.message, complaints });
     }
   }

@@ -28,7 +28,7 @@ async function runFirst(source, language = "typescript", slug = SLUG) {
   const { suite } = await import(`@/exercises/${slug}/examples.ts`);
   const program = { slug, source, language, path: slug };
   const guest = await loadProgram(suite, program);
-  assert.deepEqual(await checkFailure({ suite, guest, check, program }), []);
+  assert.deepEqual(checkFailure({ suite, guest, check, program }), []);
   const run = check.counterexample;
   const opening = run.trace.events[findStartStep(run) - 1];
   return { checks, check, run, opening, finding: describeFailure(check) };

@@ -3,10 +3,12 @@ import type { RunFact } from "@/engine/check_hints.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { listRunFacts } from "@/explanations/hints/list_run_facts.ts";
+import { isOwnExercise } from "@/server/path/places.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { loadProgram } from "../check/load_program.ts";
 import { describeCatch, type ExpectedFailure, findCatchingPlan } from "./find_catching_plan.ts";
+import { findImpossibilities } from "./find_impossibilities.ts";
 
 export interface CatchJob extends TestProgram, ExpectedFailure {
   readonly checksExplanation: boolean;
@@ -20,7 +22,7 @@ export interface CatchResult {
   readonly facts?: readonly RunFact[];
 }
 
-/** Looks for the plan that catches a wrong program, and hands its failure to the explanation checker. */
+/** Looks for the plan that catches a wrong program, and checks its counterexample. */
 export async function catchProgram(program: CatchJob): Promise<CatchResult> {
   const { slug, path, fails } = program;
   const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
@@ -33,16 +35,23 @@ export async function catchProgram(program: CatchJob): Promise<CatchResult> {
     const runContext = { guest, seed: HIDDEN_SUITE_SEED, slug, stats };
     const caught = findCatchingPlan(suite, runContext, program);
     if (caught === undefined) return complain("no plan catches it: strengthen the check");
-    if (!program.checksExplanation) return { plan: caught.plan.name, complaints: [] };
+    const plan = caught.plan.name;
+    if (!program.checksExplanation && isOwnExercise(slug)) return { plan, complaints: [] };
+    const result = describeCatch(suite, runContext, caught);
+    if (!program.checksExplanation) {
+      const complaints = result.checks.filter(({ counterexample }) => counterexample !== null)
+        .flatMap((check) => findImpossibilities({ suite, program, guest, check }))
+        .map((reason) => `${path} has a run that cannot happen: ${reason}`);
+      return { plan, complaints };
+    }
 
     // Loaded only here, since it imports the whole trace viewer.
     const { checkFailures } = await import("./explanations/check_failures.ts");
-    const result = describeCatch(suite, runContext, caught);
-    const complaints = await checkFailures({ suite, program, guest }, result);
+    const complaints = checkFailures({ suite, program, guest }, result);
     const facts = result.checks.flatMap(({ counterexample }) =>
       counterexample ? [...listRunFacts(counterexample)] : []
     );
-    return { plan: caught.plan.name, complaints, facts };
+    return { plan, complaints, facts };
   } catch (error) {
     if (!(error instanceof GuestError || error instanceof LimitExceededError)) throw error;
     return complain(`cannot be judged: ${error.message}`);

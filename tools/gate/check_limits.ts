@@ -28,16 +28,22 @@ export function checkLimits(suite: Suite, runContext: RunContext): string[] {
   const plans = [...new Set(checks.flatMap((check) => check.plans))];
   const runs = plans.filter(({ kind }) => kind !== "search")
     .flatMap((plan) => measureRuns(plan, runContext));
-  const limits = listLimits(world);
-  const missed = limits.filter(({ isReached }) => !runs.some(isReached))
+  const missed = listLimits(world).filter(({ isReached }) => !runs.some(isReached))
     .map(({ what }) => `no run has ${what}: add one, or change the world`);
   const exceeded = runs.flatMap((run) =>
-    [
-      ...limits.flatMap(({ findExcess }) => findExcess?.(run) || []),
-      ...[...run.meter.faults].filter((fault) => !world.faults.includes(fault)),
-    ].map((excess) => `a run of "${run.plan.name}" has ${excess}, which the world excludes`)
+    listExcesses(world, run).map((excess) =>
+      `a run of "${run.plan.name}" has ${excess}, which the world excludes`
+    )
   );
   return [...missed, ...new Set(exceeded)].map((complaint) => `graders/${slug}: ${complaint}`);
+}
+
+/** Returns what a run has although its world excludes it: "clock jump", "more than 9 nodes". */
+export function listExcesses(world: DeclaredWorld, run: MeasuredRun): string[] {
+  return [
+    ...listLimits(world).flatMap(({ findExcess }) => findExcess?.(run) || []),
+    ...[...run.meter.faults].filter((fault) => !world.faults.includes(fault)),
+  ];
 }
 
 function measureRuns(plan: Plan, runContext: RunContext): MeasuredRun[] {

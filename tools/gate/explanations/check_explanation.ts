@@ -1,5 +1,4 @@
 /** The rules for the explanation of a failure. They compare what is shown with the raw run. */
-import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult, TraceEvent } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
@@ -27,7 +26,6 @@ export interface ExplainedFailure {
   readonly guest: Guest;
   readonly check: CheckResult;
   readonly shown: Presentation;
-  readonly solution: Guest;
   /** The task, with those that it builds on. */
   readonly readme: string;
 }
@@ -54,7 +52,6 @@ export function checkExplanation(failure: ExplainedFailure): Record<string, stri
       .flatMap((paragraph) => paragraph.match(/\S*\d[.!?] \d\S*/g) ?? []),
     "folds away": findFoldedSteps(shown, run, namedSteps),
     "is not about the learner's code": findForeignParts(shown, run),
-    "has a run that the solution fails": replaySolution(failure),
   };
 }
 
@@ -104,14 +101,4 @@ function findForeignParts({ startStep, stepCount, state }: Presentation, run: Ra
       ? [`shows the fields ${nameFields(state!.fields)} for ${nameFields(realFields)}`]
       : [],
   ];
-}
-
-function replaySolution({ suite, solution, check }: ExplainedFailure): string[] {
-  const claim = check.counterexample!;
-  try {
-    const { verdict, message } = reproduceFailure(suite, solution, { seed: claim.seed, claim });
-    return verdict === "passed" ? [] : [message];
-  } catch (error) {
-    return [String(error)];
-  }
 }

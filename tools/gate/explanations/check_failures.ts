@@ -9,8 +9,8 @@ import {
 import { NO_EXCEPTION, type SuiteResult } from "@/engine/run_suite.ts";
 import { scenarioOfRun } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
-import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { checkVerdict } from "../../check/grade_programs.ts";
+import { findImpossibilities } from "../find_impossibilities.ts";
 import { checkExplanation } from "./check_explanation.ts";
 import { findQuotedMessages } from "./find_quoted_messages.ts";
 import { findTypeScriptInFailure } from "./find_typescript.ts";
@@ -18,25 +18,24 @@ import { type FailedProgram, presentFailure } from "./present_failure.ts";
 import { readTask } from "./read_task.ts";
 
 /** Returns a complaint for each rule that the explanation of a failed check breaks. */
-export async function checkFailures(
+export function checkFailures(
   judged: Omit<FailedProgram, "check">,
   { verdict, checks }: SuiteResult,
-): Promise<string[]> {
+): string[] {
   const complaints = checkVerdict(judged.program, { verdict, checks, reason: "" });
   for (const check of checks.filter(({ counterexample }) => counterexample !== null)) {
-    complaints.push(...await checkFailure({ ...judged, check }));
+    complaints.push(...checkFailure({ ...judged, check }));
   }
   return complaints;
 }
 
 /** Returns a complaint for each rule that one explanation breaks. */
-export async function checkFailure(failed: FailedProgram): Promise<string[]> {
-  const { suite, check, program: { slug, path, language } } = failed;
-  const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
-  const solution = createGuest(source, suite.exports);
+export function checkFailure(failed: FailedProgram): string[] {
+  const { check, program: { slug, path, language } } = failed;
   const shown = presentFailure(failed);
   const casesByRule = {
-    ...checkExplanation({ ...failed, shown, solution, readme: readTask(slug) }),
+    ...checkExplanation({ ...failed, shown, readme: readTask(slug) }),
+    "has a run that cannot happen": findImpossibilities(failed),
     "shows TypeScript": language === "python" ? findTypeScriptInFailure(failed) : [],
     "has no words for": findQuotedMessages(shown.story, check.counterexample!),
     "has no lane for": findNodesWithoutLane(failed),

@@ -1,0 +1,46 @@
+/** The gate passes on the project's own exercises, so these tests show that its rules can fail. */
+import "@/sandbox/inner/lockdown.ts";
+import assert from "node:assert/strict";
+import { runSuite } from "@/engine/run_suite.ts";
+import { suite as examples } from "@/exercises/causal-broadcast/examples.ts";
+import { suite } from "@/graders/causal-broadcast/grader.ts";
+import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { checkLastStage, checkSubmitIncludesRun } from "@/tools/gate/check_task.ts";
+import { findImpossibilities } from "@/tools/gate/find_impossibilities.ts";
+import { scriptedPlan, type Suite } from "@/engine/mod.ts";
+
+const keepScripts = ({ checks, ...rest }: Suite): Suite => ({
+  ...rest,
+  checks: checks.map((each) => ({ ...each, plans: each.plans.filter((plan) => "script" in plan) })),
+});
+
+Deno.test("a counterexample cannot lose a message in a network that loses none", () => {
+  const source = Deno.readTextFileSync("solutions/causal-broadcast/solution.ts");
+  const guest = createGuest(source, suite.exports);
+  const delivers = examples.checks.find(({ name }) => name === "everybody-delivers")!;
+  const [{ scenario, script }] = keepScripts({ ...examples, checks: [delivers] }).checks[0].plans;
+  const [post] = script.match(/^\s*command n1 .*$/m);
+  const plans = [scriptedPlan("a loss", scenario, `${post}\ndrop n1>n2\nsettle 5000ms`)];
+  const lossy = { ...examples, checks: [{ ...delivers, plans }] };
+  const [, check] = runSuite(lossy, guest, { seed: 1 }).checks;
+  const program = { path: "", slug: suite.slug, source, kind: "wrong" } as const;
+
+  const reasons = findImpossibilities({ suite: lossy, program, guest, check });
+
+  assert.deepEqual(reasons.map((each) => each.split(":")[0]), [
+    "it has loss",
+    "the solution fails it",
+  ]);
+});
+
+Deno.test("Submit needs the runs of Run", () => {
+  assert.equal(checkSubmitIncludesRun(suite, examples).length, 0);
+  assert.equal(checkSubmitIncludesRun(keepScripts(suite), examples).length, 1);
+});
+
+Deno.test("a task with a recipe needs random runs", () => {
+  const job = { slug: suite.slug, path: "", programs: [], readme: "### Show me one way\n\nSo." };
+
+  assert.equal(checkLastStage(job, examples).length, 0);
+  assert.equal(checkLastStage(job, keepScripts(examples)).length, 1);
+});

@@ -1,0 +1,92 @@
+/** Holds a task, its stages and its grader against each other. Only for use after lockdown. */
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
+import { runSuite } from "@/engine/run_suite.ts";
+import { isRandomPlan } from "@/engine/schedulers/sort_plans_by_cost.ts";
+import type { Suite } from "@/engine/suite.ts";
+import { parseStages } from "@/lib/stages/parse_stages.ts";
+import { listRecipes } from "@/lib/stages/recipes.ts";
+import { splitSuite } from "@/lib/stages/split_suite.ts";
+import { findStage } from "@/sandbox/find_stage.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import { checkVerdict, type TestProgram } from "../check/grade_programs.ts";
+import { loadProgram } from "../check/load_program.ts";
+import { checkLimits } from "./check_limits.ts";
+import { checkPermissions, listUsers } from "./permissions.ts";
+
+export interface TaskJob {
+  readonly slug: string;
+  /** Path of the README. */
+  readonly path: string;
+  readonly readme: string;
+  /** The exercise's programs, in all languages. */
+  readonly programs: readonly TestProgram[];
+}
+
+/** The least share of an exercise's TypeScript mutants that must fail one of its stages. */
+const CAUGHT_SHARES_MIN: Readonly<Record<string, number>> = {
+  "primary-backup": 0.85,
+  "sharded-store": 0.85,
+};
+
+/** Returns a complaint for each way in which a task and its two suites disagree. */
+export async function checkTask(job: TaskJob): Promise<string[]> {
+  const { slug, path, readme, programs } = job;
+  const { suite: examples } = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
+  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const guest = await loadProgram(suite, programs.find(({ kind }) => kind === "solution")!);
+  const stats = { schedules: 0, events: 0, states: 0 };
+  return [
+    ...checkPermissions(readme, programs).map((complaint) => `${path}: ${complaint}`),
+    ...await checkUsersPassRun(job, examples),
+    ...checkLimits(suite, { guest, seed: HIDDEN_SUITE_SEED, slug, stats }),
+    ...checkSubmitIncludesRun(suite, examples),
+    ...checkLastStage(job, examples),
+    ...await checkCaughtShare(job, examples),
+  ];
+}
+
+async function checkUsersPassRun(
+  { readme, programs }: TaskJob,
+  examples: Suite,
+): Promise<string[]> {
+  const complaints: string[] = [];
+  for (const program of listUsers(readme, programs)) {
+    const guest = await loadProgram(examples, program);
+    const result = runSuite(examples, guest, { seed: PUBLIC_CHECK_SEED });
+    complaints.push(...checkVerdict(program, { ...result, reason: "in Run" }));
+  }
+  return complaints;
+}
+
+export function checkSubmitIncludesRun({ slug, checks }: Suite, examples: Suite): string[] {
+  const lacksPlans = checks.some(({ name, plans }) => {
+    const names = plans.map((plan) => plan.name.replace(/ \(public\)$/, ""));
+    const example = examples.checks.find((check) => check.name === name);
+    return example?.plans.some((plan) => !names.includes(plan.name));
+  });
+  return lacksPlans ? [`graders/${slug}: Submit lacks runs of Run: use \`withPublicPlans\``] : [];
+}
+
+/** Scripts cannot foresee a learner's own design, so a task with recipes ends with random runs. */
+export function checkLastStage({ path, readme }: TaskJob, examples: Suite): string[] {
+  if (listRecipes(readme).length === 0) return [];
+  const { checks } = splitSuite(examples, parseStages(readme)).at(-1) ?? examples;
+  const hasRandomRuns = checks.some(({ plans }) => plans.some(isRandomPlan));
+  return hasRandomRuns ? [] : [`${path}: its last stage has no random runs: add a few`];
+}
+
+async function checkCaughtShare(job: TaskJob, examples: Suite): Promise<string[]> {
+  const shareMin = CAUGHT_SHARES_MIN[job.slug];
+  if (shareMin === undefined) return [];
+  const stages = parseStages(job.readme);
+  const mutants = job.programs.filter(({ kind, language }) => kind === "wrong" && !language);
+  const missed: string[] = [];
+  for (const mutant of mutants) {
+    const guest = await loadProgram(examples, mutant);
+    if (findStage(examples, stages, guest) > stages.length) missed.push(mutant.path);
+  }
+  return missed.length <= (1 - shareMin) * mutants.length ? [] : [
+    `${job.path}: ${missed.length} of ${mutants.length} mutants pass all stages: add public runs ` +
+    `that catch some of them\n  ${missed.join("\n  ")}`,
+  ];
+}
