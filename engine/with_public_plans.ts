@@ -31,6 +31,11 @@ export function withPublicPlans(hidden: Suite, examples: Suite): Suite {
   return { ...hidden, checks };
 }
 
+/** Returns whether `withPublicPlans` has added a plan to a hidden suite. */
+export function isPublicPlan({ scenario }: Plan): boolean {
+  return (scenario as MarkedScenario).isPublic === true;
+}
+
 function listPlans({ checks }: Suite): Plan[] {
   return checks.flatMap(({ plans }) => plans);
 }

@@ -1,5 +1,6 @@
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Plan, Suite } from "@/engine/suite.ts";
+import { isPublicPlan } from "@/engine/with_public_plans.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import type { ScriptFailure } from "./protocol.ts";
 import { runProbes } from "./run_probes.ts";
@@ -7,9 +8,10 @@ import { runProbes } from "./run_probes.ts";
 /** Maximum number of events in all scripts. Only programs with endless timers or messages reach it. */
 const EVENTS_MAX = 1_000_000;
 
-/** Lists the plans of a suite that are scripts. */
+/** Lists a hidden suite's own scripts. Without those of Run, a new stage changes no signature. */
 export function listScripts({ checks }: Suite): Plan[] {
-  return [...new Set(checks.flatMap(({ plans }) => plans))].filter(({ kind }) => kind === "script");
+  return [...new Set(checks.flatMap(({ plans }) => plans))]
+    .filter((plan) => plan.kind === "script" && !isPublicPlan(plan));
 }
 
 /**
