@@ -279,6 +279,12 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n3>n2 all
     `,
   ),
+  createPostPlan(
+    "the largest small backlog",
+    THREE_NODES,
+    Array.from({ length: WORLD.values.backlog.max }, (_, index) => `post n1 m${index + 1} yes`)
+      .join("\n"),
+  ),
   // Texts that a program might treat as missing, or trim.
   createPostPlan(
     "texts of few letters",
