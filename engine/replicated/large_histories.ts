@@ -27,7 +27,8 @@ export function largeHistoryMonitor<Body>(options: LargeHistoryOptions<Body>): M
 }
 
 /** Other checks explain a mistake better if it shows with this few replicas or updates. */
-const FEW_REPLICAS = 3;
+const FEW_REPLICAS = 4;
+const FEW_RESTARTS = 1;
 const FEW_UPDATES = 8;
 
 /** Maximum number of updates between two merges. They share the fuel of one call. */
@@ -51,8 +52,10 @@ class LargeHistoryMonitor<Body> implements Monitor {
   finish(): Violation | undefined {
     if (this.commandStep === undefined) return;
     const { replicas, updates } = this.options.world.values;
-    const mistake = this.#findMistake(replicas.max, updates.max);
-    if (mistake === undefined || this.#findMistake(FEW_REPLICAS, FEW_UPDATES) !== undefined) return;
+    // `tryManyUpdates` adds the probes, and one update each at n4 and n5.
+    const otherCount = this.options.type.probes.length + 2;
+    const mistake = this.#findMistake(replicas.max, updates.max - otherCount, replicas.max / 2);
+    if (mistake === undefined || this.#findMistake(FEW_REPLICAS, FEW_UPDATES, FEW_RESTARTS)) return;
     const message =
       `After step ${this.commandStep}, in a test without a network, ${mistake.text}. ` +
       "With few replicas and updates, the same test passes.";
@@ -65,12 +68,16 @@ class LargeHistoryMonitor<Body> implements Monitor {
     };
   }
 
-  #findMistake(replicaCount: number, updateCount: number): LargeTestMistake | undefined {
+  #findMistake(
+    replicaCount: number,
+    updateCount: number,
+    restartCount: number,
+  ): LargeTestMistake | undefined {
     const createHistory = () => new History(this.runContext, this.options);
     return unlessTooLarge(() => tryManyReplicas(createHistory(), replicaCount)) ??
       unlessTooLarge(() => tryManyUpdates(createHistory(), updateCount)) ??
-      unlessTooLarge(() => tryManyRestarts(createHistory(), replicaCount / 2)) ??
-      unlessTooLarge(() => tryConcurrentUpdates(createHistory(), updateCount / 4));
+      unlessTooLarge(() => tryManyRestarts(createHistory(), restartCount)) ??
+      unlessTooLarge(() => tryConcurrentUpdates(createHistory(), Math.ceil(updateCount / 4)));
   }
 }
 
@@ -79,9 +86,9 @@ function tryManyReplicas<Body>(
   count: number,
 ): LargeTestMistake | undefined {
   const states: Data[] = [];
-  const situation = `${count} replicas made one update each, and n1 merged their states`;
+  const situation = `${count - 1} replicas made one update each, and n1 merged their states`;
   return history.check(situation, () => {
-    for (let number = 2; number <= count + 1; number++) {
+    for (let number = 2; number <= count; number++) {
       history.performFirst(`n${number}`);
       states.push(history.stateOf(`n${number}`));
     }
@@ -95,7 +102,9 @@ function tryManyReplicas<Body>(
 function tryManyUpdates<Body>(history: History<Body>, count: number): LargeTestMistake | undefined {
   const roundLength = Math.min(ROUND_UPDATES_MAX, count / 4);
   const states: Data[] = [];
-  for (let done = roundLength; done <= count; done += roundLength) {
+  for (let done = 0; done < count;) {
+    const length = Math.min(roundLength, count - done);
+    done += length;
     const mistake = history.check(`n1 made ${done} updates, and n2 merged its state`, () => {
       if (states.length === 0) {
         // A replica that is never heard from again.
@@ -103,7 +112,7 @@ function tryManyUpdates<Body>(history: History<Body>, count: number): LargeTestM
         history.merge("n1", [history.stateOf("n4")]);
       }
       const emptyState = history.stateOf("n3");
-      for (let number = 0; number < roundLength; number++) {
+      for (let number = 0; number < length; number++) {
         history.perform();
         // Some programs measure the age of their data in merges.
         history.merge("n1", [emptyState]);

@@ -33,17 +33,24 @@ export function planReplicaSwarm<Body>(
   return planSwarm(world, {
     ...options,
     setUp: (nodes) => ({ nodes, spawn }),
-    createClients: (context) => createClients(context, updates(context)),
+    createClients: (context) => createClients(context, updates(context), world),
     recovery: { forMs: ARRIVAL_MS },
   });
 }
 
-function createClients<Body>(context: ClientContext<SwarmSetup>, drawUpdate: () => Body): Clients {
+function createClients<Body>(
+  context: ClientContext<SwarmSetup>,
+  drawUpdate: () => Body,
+  { commands }: DeclaredWorld,
+): Clients {
   const { scenario: { nodes }, random, pickNode } = context;
   const drawReceivers = createReceiverDrawer(nodes, random);
   const gossipShare = random.pick([0.1, 0.3]);
+  // The commands after the recovery count toward the limit, too.
+  let countLeft = (commands?.countMax ?? 0) - (nodes.length - 1);
   return {
     next: () => {
+      if (countLeft-- <= 0) return undefined;
       const node = pickNode();
       const to = drawReceivers(node);
       const update = to.length > 0 && random.chance(gossipShare) ? {} : { update: drawUpdate() };

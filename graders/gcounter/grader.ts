@@ -153,6 +153,17 @@ const lateOldStatePlan = scriptedPlan(
   `,
 );
 
+/** As text, the name and count of n1 occur inside those of n11. */
+const containedStatePlan = scriptedPlan(
+  "one click at n1, and ten at n11",
+  { ...threeReplicaScenario, nodes: ["n1", "n11"] },
+  `
+  command n11 {"update":{"add":10}}
+  command n1 {"update":{"add":1},"to":["n11"]}
+  deliver n1>n11
+  `,
+);
+
 const blockEdgesPlan = planBlockEdges(threeReplicaScenario, [{ add: 1 }, { add: 5 }]);
 
 const invalidAmountsPlan = scriptedPlan(
@@ -238,6 +249,7 @@ const HIDDEN_SUITE = crdtSuite(gcounter, {
       crashPlan,
       lateOldStatePlan,
       largeCountsPlan,
+      containedStatePlan,
       ...planManyReplicas(threeReplicaScenario, (place) => ({ add: 3 + place })),
     ],
     longScripts: [

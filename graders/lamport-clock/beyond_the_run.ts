@@ -29,6 +29,8 @@ const SKIPPED_EVENTS = 5_000;
 const ENCODED_LENGTH_MAX = 1_000;
 /** Number of messages in a chain, each sent after the receipt of the one before it. */
 const CHAIN_LENGTH = 2_100;
+/** Number of events by which a clock gets ahead. It leaves room for the messages on the way. */
+const DISTANCE = WORLD.values.events.max - 100;
 
 /** Checks clocks with more events and more nodes than any run has. */
 export function checkLargeHistories(
@@ -48,7 +50,7 @@ export function checkDistantClocks(
   guest: Guest,
 ): Violation | undefined {
   return first && (
-    runTest(tryDistantClocks, WORLD.values.events.max, { first, guest }) ??
+    runTest(tryDistantClocks, DISTANCE, { first, guest }) ??
       runTest(tryLongChain, CHAIN_LENGTH, { first, guest })
   );
 }

@@ -45,10 +45,12 @@ const SAMPLE_DISTANCE = 90;
 const ENCODED_LENGTH_MAX = 1_000;
 /** Number of times that two replicas exchange their clocks. */
 const EXCHANGES = 300;
+/** The first event, and one at another replica, count toward the limit too. */
+const ADDED_EVENTS = WORLD.values.events.max - 2;
 
 /** Checks that a clock keeps working for many events of one replica, and of two. */
 export const manyEventsMonitor: Check["monitor"] = combineMonitors(
-  (runContext) => new ContinuationMonitor(runContext, addEvents, WORLD.values.events.max),
+  (runContext) => new ContinuationMonitor(runContext, addEvents, ADDED_EVENTS),
   (runContext) => new ContinuationMonitor(runContext, exchangeClocks, EXCHANGES),
 );
 
@@ -57,11 +59,11 @@ export const manyEventsMonitor: Check["monitor"] = combineMonitors(
  * are checked, since this takes long.
  */
 export const mergeAfterManyEventsMonitor: Check["monitor"] = (runContext) =>
-  new ContinuationMonitor(runContext, mergeAfterEvents, WORLD.values.events.max, 1);
+  new ContinuationMonitor(runContext, mergeAfterEvents, ADDED_EVENTS, 1);
 
 /** Checks that a clock has room for many replicas. Riak pruned clocks with more than 50. */
 export const manyReplicasMonitor: Check["monitor"] = (runContext) =>
-  new ContinuationMonitor(runContext, addReplicas, WORLD.values.replicas.max);
+  new ContinuationMonitor(runContext, addReplicas, WORLD.values.replicas.max - 1);
 
 class ContinuationMonitor implements Monitor {
   readonly guest: Guest;
