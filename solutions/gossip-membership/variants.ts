@@ -14,8 +14,10 @@ export default {
   as_slow_as_allowed: {
     why: "Probes slowly, suspects for as long as it may, and tells the accused only in pings.",
     edits: [
-      ["const PERIOD_MS = 200;", "const PERIOD_MS = 250;"],
-      ["const ACK_TIMEOUT_MS = 60;", "const ACK_TIMEOUT_MS = 200;"],
+      ["const PERIOD_MS = 200;", "const PERIOD_MS = 500;"],
+      ["const ACK_TIMEOUT_MS = 60;", "const ACK_TIMEOUT_MS = 450;"],
+      ["PERIOD_MS * this.context.random()", "PERIOD_MS"],
+      ["this.shuffle(this.context.peers)", "[...this.context.peers]"],
       ["const SUSPICION_MS = 1_500;", "const SUSPICION_MS = 3_000;"],
       ["node === to &&", `node === to && header.type === "ping" &&`],
     ],
@@ -59,19 +61,21 @@ export default {
     ],
   },
   helper_repeats_its_ping: {
-    why: "A helper repeats its ping once if the target has not answered.",
+    why: "A helper repeats an unanswered ping every 50 ms, for 500 ms.",
     edits: [
       [
         "    this.requests.set(ownSeq, request);",
         `    this.requests.set(ownSeq, request);
-    this.context.setTimer(\`repeat \${ownSeq}\`, ACK_TIMEOUT_MS);`,
+    this.context.setTimer(\`repeat \${ownSeq}\`, 50);`,
       ],
+      ["${ownSeq}`, PERIOD_MS", "${ownSeq}`, 501"],
       [
         "    else this.requests.delete(Number(subject));",
         `    else if (kind === "forget") this.requests.delete(Number(subject));
     else if (this.requests.has(Number(subject))) {
       const seq = Number(subject);
       this.send(this.requests.get(seq)!.target, { type: "ping", seq });
+      this.context.setTimer(name, 50);
     }`,
       ],
       [
@@ -82,12 +86,12 @@ export default {
     ],
   },
   incarnation_counts_periods: {
-    why: "Raises its incarnation in every period, like a heartbeat counter, and starts at random.",
+    why: "Raises its incarnation in every period, by up to four billion, and starts at random.",
     edits: [
       [
         "    const target = this.round.pop()!;",
         `    const target = this.round.pop()!;
-    this.incarnation++;`,
+    this.incarnation += Math.floor(2 ** (32 * this.context.random()));`,
       ],
       [
         "    // The nodes should not all probe at the same moment.",
@@ -116,6 +120,20 @@ export default {
     this.context.report(this.opinions.get(peer)!);`,
       ],
       ["    this.context.report(news);\n", ""],
+    ],
+  },
+  seven_probes_at_once: {
+    why: "Starts seven probes together every 500 ms, and asks three helpers for each.",
+    of: "variants/ticks_and_whole_table",
+    edits: [
+      [
+        "    if (this.tick % 15 !== 1) return;",
+        `    if (this.tick % 50 === 1) for (let count = 0; count < 7; count++) this.startProbe();
+  }
+
+  private startProbe(): void {`,
+      ],
+      [".slice(0, 2)", ".slice(0, 3)"],
     ],
   },
   skips_news_of_duplicates: {

@@ -28,6 +28,27 @@ export default {
       ["[...this.context.peers, this.context.id]", "[this.context.id, ...this.context.peers]"],
     ],
   },
+  huge_ballots_for_others: {
+    why:
+      "Starts just below the largest ballot, and prefers the value that another node's client proposed.\n" +
+      "It gives every answer twice.",
+    edits: [
+      ['load("ballot") ?? 0', 'load("ballot") ?? Number.MAX_SAFE_INTEGER - 100_000'],
+      ["  private waiting:", "  private wish: string | undefined;\n  private waiting:"],
+      [
+        "    this.waiting.push(command);",
+        `    this.waiting.push(command);
+    for (const peer of this.context.peers) this.context.send(peer, command.body.value as never);`,
+      ],
+      [
+        "    const { ballot } = message;",
+        `    if (typeof message === "string") return void (this.wish = message);
+    const { ballot } = message;`,
+      ],
+      ["?? this.waiting[0]", "?? this.wish ?? this.waiting[0]"],
+      ["{ id } of this.waiting", "{ id } of [...this.waiting, ...this.waiting]"],
+    ],
+  },
   polls_its_clock: {
     why: "Looks at its clock every 25 ms, even without clients, and takes its ballots from it.",
     edits: [
@@ -49,5 +70,10 @@ export default {
         "this.retryAtMs = this.context.now() + (RETRY_MS",
       ],
     ],
+  },
+  retries_slowly: {
+    why: "Waits 4.4 seconds before it tries again, which leaves time for just one attempt.",
+    of: "variants/polls_first",
+    edits: [["200 + 300 * this.context.random()", "4_400"]],
   },
 } satisfies Variants;

@@ -1,8 +1,8 @@
 // hidden: truthlab-hidden-7f3a
-// Waits 400 ms in each round, although 50 ms are enough.
+// Waits 500 ms in each round, and so obeys at the last moment.
 import type { Context, NodeId, Order } from "@/exercises/byzantine-generals/api.ts";
 
-const ROUND_MS = 400;
+const ROUND_MS = 500;
 
 export class Lieutenant {
   private order: Order = "retreat";
