@@ -74,7 +74,7 @@ function runOnce(
   const { seed, stats, guest } = runContext;
   const log = history.createLog?.() ?? new ReplyLog();
   const observer: Monitor = { observe: (moment, seen) => void log.observe(moment, seen) };
-  const recorder = new Recorder(guest, { eventsMax: 0 });
+  const recorder = runContext.createRecorder?.(seed) ?? new Recorder(guest, { eventsMax: 0 });
   const monitors = factories.map((factory) => factory(runContext, scenario));
   const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
   const nothing = { found: monitors.map(() => undefined) };
