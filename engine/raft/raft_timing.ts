@@ -12,6 +12,8 @@ export const RAFT_TIMING = {
   electionMsMax: 600,
   /** A candidate may wait this long before it tries again, to avoid another collision. */
   candidateMsMax: 900,
+  /** A node may ignore vote requests for an election timeout, and may read a heartbeat late. */
+  loyaltyMsMax: 600 + ANSWER_MS_MAX,
   /** Maximum interval between a leader's heartbeats. */
   heartbeatMsMax: 100,
   /** Maximum time until a node answers a message. */

@@ -30,7 +30,7 @@ export function termMonotone(adapter: RaftAdapter, options: TermOptions = {}): M
   return new TermMonotone(adapter, options.countsRequests ?? false);
 }
 
-const { answerMsMax, electionMsMax } = RAFT_TIMING;
+const { answerMsMax, loyaltyMsMax } = RAFT_TIMING;
 
 interface SentTerm {
   readonly term: number;
@@ -88,7 +88,7 @@ class TermMonotone implements Monitor {
     this.recordRequest(node, { from, kind, timeMs });
     if (step === 0) return;
     const mayIgnore = !this.countsRequests ||
-      timeMs - (this.leaderContactMs.get(node) ?? 0) < electionMsMax;
+      timeMs - (this.leaderContactMs.get(node) ?? 0) <= loyaltyMsMax;
     if (kind === "vote request" && mayIgnore) return;
     const received = this.received.get(node);
     if (received !== undefined && received.term >= term) return;

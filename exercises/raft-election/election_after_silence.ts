@@ -14,7 +14,7 @@ export const ELECTION_AFTER_SILENCE: ElectionProperty = {
   watch: () => new ElectionAfterSilence(),
 };
 
-const { answerMsMax, candidateMsMax, electionMsMax } = RAFT_TIMING;
+const { answerMsMax, candidateMsMax, electionMsMax, loyaltyMsMax } = RAFT_TIMING;
 
 class ElectionAfterSilence implements Monitor {
   term = 0;
@@ -25,6 +25,8 @@ class ElectionAfterSilence implements Monitor {
   silentSinceMs = 0;
   silentSinceStep = 0;
   isCandidate = false;
+  /** Time at which the node last started, or heard from a leader. */
+  leaderContactMs = 0;
   /** Step at which the node last set a timer; -1 if it has since woken itself up. */
   timerStep = -1;
   readonly fairTime = new FairTime();
@@ -42,6 +44,7 @@ class ElectionAfterSilence implements Monitor {
     if (observation.kind === "start" || observation.kind === "crash") {
       this.isRunning = observation.kind === "start";
       this.isInTimerHandler = false;
+      this.leaderContactMs = moment.timeMs;
       this.restartSilence(moment);
     } else if (observation.kind === "fire") {
       this.isInTimerHandler = true;
@@ -63,9 +66,13 @@ class ElectionAfterSilence implements Monitor {
     if (from === moment.node) this.timerStep = -1;
     const message = readMessage(data);
     if (message === undefined) return;
-    const mayRestartTimer = message.kind === "append" && message.term >= this.term ||
-      message.term > this.term;
-    this.term = Math.max(this.term, message.term);
+    const isFromLeader = message.kind === "append" && message.term >= this.term;
+    if (isFromLeader) this.leaderContactMs = moment.timeMs;
+    const mayRestartTimer = isFromLeader || message.term > this.term;
+    // If the node ignores this request, a later one brings the term, and may restart the timer.
+    const mayIgnore = message.kind === "vote request" &&
+      moment.timeMs - this.leaderContactMs <= loyaltyMsMax;
+    if (!mayIgnore) this.term = Math.max(this.term, message.term);
     if (mayRestartTimer) return this.restartSilence(moment);
     const messageText = `${(data as { type: string }).type} of term ${message.term}`;
     this.ignorableMessages.set(messageText, {

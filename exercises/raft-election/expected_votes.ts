@@ -17,7 +17,7 @@ export const EXPECTED_VOTES: ElectionProperty = {
 
 type VoteRequest = Extract<RaftMessage, { kind: "vote request" }>;
 
-const { answerMsMax, electionMsMax } = RAFT_TIMING;
+const { answerMsMax, loyaltyMsMax } = RAFT_TIMING;
 
 interface ExpectedVote {
   readonly to: NodeId;
@@ -44,7 +44,9 @@ class ExpectedVotes implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { timeMs } = moment;
-    const violation = this.findMissingVote(timeMs);
+    // A vote may leave in the last millisecond, but a script's next message comes only after that.
+    const isFromPeer = observation.kind === "deliver" && observation.from !== moment.node;
+    const violation = this.findMissingVote(isFromPeer ? timeMs : timeMs - 1);
     if (violation !== undefined) return violation;
     if (observation.kind === "settle") this.fairUntilMs = timeMs + observation.forMs;
     if (observation.kind === "start") {
@@ -90,7 +92,7 @@ class ExpectedVotes implements Monitor {
   private expectVote({ node, step, timeMs: ms }: Moment, to: NodeId, request: VoteRequest): void {
     const { term, lastIndex = 0, lastTerm = 0 } = request;
     const ownEnd = findLogEnd(this.scenario.logs.get(node)!);
-    const hasNoLeader = ms - this.lastHeartbeatMs >= electionMsMax;
+    const hasNoLeader = ms - this.lastHeartbeatMs > loyaltyMsMax;
     const candidateEnd = { index: lastIndex, term: lastTerm };
     this.freeTerm = isUpToDate(candidateEnd, ownEnd) ? undefined : term;
     if (!hasNoLeader || this.freeTerm !== undefined) return;

@@ -77,7 +77,7 @@ class NoNeedlessElections implements Monitor {
   private checkElection(moment: Moment, term: number): Violation | undefined {
     const { node, step, timeMs, overdueMs = 0 } = moment;
     const unanswered = this.findUnansweredHeartbeats(node);
-    while (unanswered.length > 0 && timeMs - Math.max(unanswered[0].ms, overdueMs) >= answerMsMax) {
+    while (unanswered.length > 0 && timeMs - Math.max(unanswered[0].ms, overdueMs) > answerMsMax) {
       this.recordContact(node, unanswered.shift());
     }
     const lastContact = this.lastContacts.get(node);
