@@ -8,6 +8,7 @@ import {
   withLoyalVoters,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
+import { planMostCommands } from "@/graders/raft-replication/cluster_scripts.ts";
 import {
   electInVain,
   heartbeat,
@@ -215,4 +216,5 @@ export const RECOVERY_PLANS: readonly Plan[] = [
     power off n3
     `,
   ),
+  planMostCommands(cluster(2), "power off n1\npower off n2\n"),
 ];

@@ -1,7 +1,8 @@
 // hidden: truthlab-hidden-7f3a
-import { type Plan, type Scenario, scriptedPlan } from "@/engine/mod.ts";
+import { type Plan, planLongHistory, type Scenario, scriptedPlan } from "@/engine/mod.ts";
 import {
   cluster,
+  DONE_WITHIN_MS,
   dropInFlight,
   elect,
   passSeconds,
@@ -9,6 +10,7 @@ import {
   withLoyalVoters,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
+import { WORLD } from "@/exercises/raft-replication/world.ts";
 import { heartbeat, proposeUnreplicated, replicate } from "./leader_steps.ts";
 
 const twoNodeScenario = cluster(2);
@@ -222,10 +224,10 @@ const LONG_LOG_SCRIPT = `
   ${replicate("n2", "n1 n3", "last")}
 `;
 
-/** Followers must get more than a hundred entries at once. */
+/** Followers must get as many entries at once as there can be open commands. */
 const MISSING_LONG_LOG_SCRIPT = `
   ${elect("n1", "n2", "n3")}
-  ${scriptCommands(105)}
+  ${scriptCommands(WORLD.commands.backlogMax)}
   ${dropInFlight("n1", "n2 n3")}
 `;
 
@@ -408,6 +410,25 @@ const N1_FALLS_BEHIND_SCRIPT = `
   ${elect("n3", "n2")}
 `;
 
+/** Number of commands that arrive together in `planMostCommands`. */
+const BURST_SIZE = 10;
+
+/** Creates a plan in which two nodes get as many commands as a run can have. */
+export function planMostCommands(twoNodes: Scenario, faults = ""): Plan {
+  const count = WORLD.commands.countMax - twoNodes.nodes.length;
+  const lines = Array.from({ length: count }, (_, index) => `command n1 "x = ${index + 1}"\n`);
+  const commands = Array.from(
+    { length: Math.ceil(count / BURST_SIZE) },
+    (_, burst) => lines.slice(burst * BURST_SIZE, (burst + 1) * BURST_SIZE).join(""),
+  );
+  // Messages that overtake each other would make some leaders send their entries many times.
+  return planLongHistory("hundreds of commands", { ...twoNodes, faults: { delayMs: [5, 5] } }, {
+    commands: commands.with(0, `${elect("n1", "n2")}run 200ms\n${commands[0]}`),
+    waitMsMax: DONE_WITHIN_MS,
+    ending: faults + recoveryScript(twoNodes.nodes),
+  });
+}
+
 /** Clients send commands to a leader that has led for a while. */
 export const EQUAL_LOGS_PLAN = createRepairPlan("nothing to repair", elect("n1", "n2", "n3"));
 
@@ -542,6 +563,7 @@ export const REPAIR_PLANS: readonly Plan[] = [
     `,
   ),
   EQUAL_LOGS_PLAN,
+  planMostCommands(twoNodeScenario),
 ];
 
 const createOneFaultPlan = (name: string, script: string): Plan =>

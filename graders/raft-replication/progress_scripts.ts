@@ -4,6 +4,7 @@ import {
   type Data,
   type NodeId,
   type Plan,
+  type Scenario,
   scriptedPlan,
   scriptPeerMessage,
 } from "@/engine/mod.ts";
@@ -158,6 +159,32 @@ export const OLD_HEARTBEATS_PLAN: Plan = scriptedPlan(
   ${dropInFlight("n3", "n2")}
   ${recoveryScript(nodes)}`,
 );
+
+/**
+ * Returns the `spawn` of a cluster in which n3 falls silent for good when it first applies an entry
+ * or leads. Unlike a node that never starts, it has confirmed entries or collected votes by then.
+ */
+export function spawnWithSilentNode({ spawn }: Scenario): Scenario["spawn"] {
+  return (context, program) => {
+    if (context.id !== "n3") return spawn(context, program);
+    let isSilent = false;
+    const fallSilent = (): void => {
+      if (!isSilent) context.note("the test discards all further messages from n3");
+      isSilent = true;
+    };
+    return spawn({
+      ...context,
+      send(to, message) {
+        if (Object(message).type === "AppendEntries") fallSilent();
+        if (!isSilent) context.send(to, message);
+      },
+      apply(index, command) {
+        context.apply(index, command);
+        fallSilent();
+      },
+    }, program);
+  };
+}
 
 const OLD_TERM = 999;
 

@@ -15,8 +15,10 @@ import {
   RECOVERY_MS,
   withLoyalVoters,
 } from "@/engine/raft/mod.ts";
+import { planMostCommands } from "@/graders/raft-replication/cluster_scripts.ts";
 import { heartbeat } from "@/graders/raft-replication/leader_steps.ts";
 import {
+  type Cluster,
   cluster,
   createAssignment,
   scriptCommands,
@@ -25,6 +27,7 @@ import {
 } from "@/exercises/raft-snapshots/state_machine.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
 import { ODD_BODIES, REPAIRABLE_BACKLOG } from "@/graders/raft-replication/log_swarm.ts";
+import { spawnWithSilentNode } from "@/graders/raft-replication/progress_scripts.ts";
 
 const threeNodeScenario = cluster(3);
 
@@ -190,11 +193,29 @@ const PARTITION_FAULTS: FaultProfile = {
   slowMs: [50, 600],
 };
 
+/** Unlike in the election, clocks neither drift nor jump. */
+const ALL_FAULTS: FaultProfile = { ...PROFILES.chaos, clockDrift: 0, clockJumpRate: 0 };
+
 /** Plan in which n3 never starts, so both other nodes are needed for a majority. */
 const DEAD_NODE_PLAN: Plan = scriptedPlan(
   "n3 never starts",
   cluster(3, ["n3"]),
   `${elect("n1", "n2")}${scriptManyCommands("n1", "n2", 1)}${scriptRecovery(["n1", "n2"])}`,
+);
+
+const silentNodeScenario: Cluster = {
+  ...threeNodeScenario,
+  spawn: spawnWithSilentNode(threeNodeScenario),
+  // Monitors expect no progress of a scripted peer.
+  scriptedPeers: ["n3"],
+};
+
+/** The leader must shorten its log, although it waits for n3's next answer forever. */
+const SILENT_NODE_PLAN: Plan = scriptedPlan(
+  "n3 falls silent for good",
+  silentNodeScenario,
+  `${ELECT_N1_SCRIPT}${scriptManyCommands("n1", "n2 n3", 1, 1)}
+  ${scriptManyCommands("n1", "n2 n3", 2)}${scriptRecovery(["n1", "n2"])}`,
 );
 
 /** n2 leads right after it has applied five commands, and has nothing to commit in its term. */
@@ -313,7 +334,7 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   planWalks("five nodes, everything at once", {
     ...withCommands(cluster(5), 80, 3_000),
     ...withoutRecovery,
-    faults: PROFILES.chaos,
+    faults: ALL_FAULTS,
   }, 2),
   SWARM_PLAN,
 ];
@@ -321,6 +342,8 @@ export const CLUSTER_PLANS: readonly Plan[] = [
 const PLANS_WITHOUT_CRASHES: readonly Plan[] = [
   PLAN_PAIRS[0].recoveryPlan,
   DEAD_NODE_PLAN,
+  SILENT_NODE_PLAN,
+  planWalks("n3 falls silent among commands", withCommands(silentNodeScenario, 20, 2_000), 1),
   planWalks(
     "three nodes that are cut off, and recover",
     { ...withCommands(threeNodeScenario, 50, 2_000), faults: PARTITION_FAULTS },
@@ -339,8 +362,9 @@ export const RECOVERY_PLANS: readonly Plan[] = [
   ),
   planWalks(
     "five nodes that recover",
-    { ...withCommands(cluster(5), 60, 2_000), faults: PROFILES.chaos },
+    { ...withCommands(cluster(5), 60, 2_000), faults: ALL_FAULTS },
     1,
   ),
+  planMostCommands(cluster(2), "power off n1\npower off n2\n"),
   SWARM_PLAN,
 ];
