@@ -2,6 +2,14 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  log_of_fixed_size: {
+    fails: "catches-up",
+    why: "A leader refuses commands once its log has 384 entries.",
+    edits: [[
+      `if (this.role !== "leader") {`,
+      `if (this.role !== "leader" || this.log.length >= 384) {`,
+    ]],
+  },
   accepts_old_leaders: {
     fails: "rejects-old-leaders",
     why: "It accepts entries from the leader of an earlier term.",

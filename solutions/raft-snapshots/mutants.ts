@@ -2,6 +2,16 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  keeps_entries_for_known_followers: {
+    fails: "short-log",
+    why: "A leader takes no snapshot while a follower that has once confirmed an entry is behind.",
+    edits: [[
+      "    if (this.lastApplied - this.snapshot.index > APPLIED_MAX) this.compact();",
+      `    const isBehind = (match: number) => match > 0 && match < this.lastApplied;
+    if (this.role === "leader" && Object.values(this.matchIndex).some(isBehind)) return;
+    if (this.lastApplied - this.snapshot.index > APPLIED_MAX) this.compact();`,
+    ]],
+  },
   covered_message_confirms_whole_log: {
     fails: "commit-by-majority",
     why:
