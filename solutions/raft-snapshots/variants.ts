@@ -1139,6 +1139,24 @@ export class RaftNode {`,
       ],
     ],
   },
+  takes_its_time: {
+    why: `Takes a snapshot only 2.8 seconds after the last commit, and leaves entries that conflict
+with a leader's snapshot to the next AppendEntries.`,
+    edits: [
+      ["this.termAt(index) === term ? this.entriesAfter(index) : []", "this.entriesAfter(index)"],
+      [
+        `    if (name === "election") this.startElection();`,
+        `    if (name === "compact") this.compact();
+    else if (name === "election") this.startElection();`,
+      ],
+      [
+        "      this.lastApplied++;",
+        `      this.lastApplied++;
+      this.context.setTimer("compact", 2_800);`,
+      ],
+      ["    if (this.lastApplied - this.snapshot.index > APPLIED_MAX) this.compact();\n", ""],
+    ],
+  },
   writes_and_syncs: {
     why: "Writes the parts of its state one by one, and syncs them together.",
     edits: [

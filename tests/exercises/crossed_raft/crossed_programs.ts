@@ -13,15 +13,38 @@ import { MISTAKES } from "./mistakes.ts";
  * - fast backup: a refusal lets the leader skip a whole term.
  * - later sync: a node writes at once, and syncs a moment later. Its replies wait for that.
  *
+ * These use a permission of the tasks to its limit:
+ *
+ * - late applier: a follower applies entries 50 ms after it learns that they are committed.
+ * - slow disk: a save or a sync takes 50 ms, and replies wait for it.
+ * - late replies: a node reads its messages 50 ms late.
+ * - slow timers: the longest heartbeat interval and timeouts, a fixed one at the start, and a new
+ *   one in each term.
+ * - loyalty: a node ignores candidates for a whole timeout after its start or a heartbeat.
+ * - silent refusals: a node sends no reply to a refused candidate or to an old leader.
+ * - forwarding: a follower passes commands on to its leader.
+ * - bodies: an entry holds only the body of its command.
+ * - saved commit: a node saves its commit index, and applies up to there when it restarts.
+ *
  * For any two choices, some design has both, some neither, and some only the one or the other.
  */
 export const DESIGNS: readonly (readonly string[])[] = [
   [],
-  ["ticker", "pre-vote", "check-quorum", "pipelining", "no-op", "fast backup"],
-  ["ticker", "pre-vote", "check-quorum", "batches", "later sync"],
-  ["ticker", "pipelining", "no-op", "batches", "later sync"],
-  ["pre-vote", "pipelining", "fast backup", "batches"],
-  ["check-quorum", "no-op", "fast backup", "later sync"],
+  ["ticker", "pre-vote", "check-quorum", "pipelining", "no-op", "fast backup"]
+    .concat("late replies", "loyalty", "silent refusals", "forwarding", "bodies"),
+  ["ticker", "pre-vote", "check-quorum", "batches", "later sync"]
+    .concat("slow disk", "late replies", "slow timers", "forwarding", "bodies", "saved commit"),
+  ["ticker", "pipelining", "no-op", "batches", "later sync"]
+    .concat("late applier", "late replies", "silent refusals", "saved commit"),
+  ["pre-vote", "pipelining", "fast backup", "batches"]
+    .concat("late applier", "slow disk", "slow timers", "bodies", "saved commit"),
+  ["check-quorum", "no-op", "fast backup", "later sync"]
+    .concat("late applier", "slow disk", "slow timers", "loyalty", "silent refusals")
+    .concat("forwarding", "bodies"),
+  ["ticker", "check-quorum", "pipelining", "no-op", "fast backup", "later sync"]
+    .concat("late applier", "slow disk", "loyalty", "saved commit"),
+  ["pre-vote", "batches"]
+    .concat("late replies", "slow timers", "loyalty", "silent refusals", "forwarding"),
 ];
 
 export interface CrossedProgram {

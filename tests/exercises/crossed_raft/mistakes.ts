@@ -13,6 +13,7 @@ const OWN_COPY = "[this.savedIndex].concat";
 
 /** By exercise: the mistakes against the rules that it teaches. */
 export const MISTAKES: Record<string, Record<string, Mistake>> = {
+  "raft-election": {},
   "raft-replication": {
     "a leader commits an entry of an old term": {
       edits: [["if (this.termAt(index) === this.term) this.commit", "this.commit"]],

@@ -1,4 +1,4 @@
-/** One Raft for the log, crashes and snapshots. `crossed_programs.ts` fills in its design. */
+/** One Raft for all four exercises. `crossed_programs.ts` fills in its design. */
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -14,10 +14,13 @@ const DESIGN: readonly string[] = [];
 const uses = (choice: string) => DESIGN.includes(choice);
 
 const TICK_MS = 20;
-const HEARTBEAT_MS = 60;
+const HEARTBEAT_MS = uses("slow timers") ? 100 : 60;
 const ELECTION_MS = 200;
+const ELECTION_MS_MAX = 600;
 /** Time for which commands wait for their batch, and writes for their sync. */
 const COLLECT_MS = 5;
+/** The longest time that an answer or an apply may take, in whole ticks for a ticker. */
+const LATE_MS = uses("ticker") ? 40 : 50;
 const BATCH_SIZE = uses("batches") ? 4 : Infinity;
 const APPLIED_MAX = 3;
 
@@ -25,9 +28,11 @@ export class RaftNode {
   role = "follower";
   term = 0;
   votedFor: NodeId | null = null;
+  leaderId: NodeId | null = null;
   snapshot = { index: 0, term: 0, state: null as unknown };
-  log: Entry[] = [];
+  log: Entry[];
   savedIndex = 0;
+  commitIndex = 0;
   appliedIndex = 0;
   /** The nodes that support this one: in a pre-vote, an election, or since the last quorum check. */
   supporters = new Set<NodeId>();
@@ -35,10 +40,15 @@ export class RaftNode {
   matchIndex: Record<NodeId, number> = {};
   /** By name: the time until an alarm is due. Only a ticker counts it down. */
   alarms = new Map<string, number>();
+  /** By index and term: the IDs of the commands whose entries have only the body. */
+  commandIds = new Map<string, string>();
+  /** The messages that wait to be read. */
+  inbox: [NodeId, object][] = [];
   /** The messages that wait for the next sync. */
   outbox: [NodeId, object][] = [];
 
-  constructor(readonly context: Context) {
+  constructor(readonly context: Context, log: readonly Entry[] = []) {
+    this.log = [...log];
     Object.assign(this, context.load("raft"));
     if (this.snapshot.index > 0) this.restore();
   }
@@ -46,31 +56,52 @@ export class RaftNode {
   onStart() {
     if (uses("later sync")) this.context.sync();
     if (uses("ticker")) this.context.setTimer("tick", TICK_MS);
-    this.becomeFollower();
+    this.waitForLeader(uses("slow timers") ? ELECTION_MS_MAX : this.drawTimeout());
+    this.apply();
   }
 
   onCommand(command: Command) {
+    if (uses("forwarding") && this.leaderId !== null) {
+      return this.send(this.leaderId, { type: "Forward", command });
+    }
     if (this.role !== "leader") return this.context.reply(command.id, { ok: false });
-    this.log.push({ term: this.term, command });
+    this.log.push({ term: this.term, command: uses("bodies") ? command.body : command });
+    if (uses("bodies")) this.commandIds.set(`${this.lastIndex()} ${this.term}`, command.id);
     this.persist(); // new entry
     if (!uses("batches")) this.broadcast();
-    else if (!this.alarms.has("batch")) this.setAlarm("batch", COLLECT_MS);
+    else this.ensureAlarm("batch", COLLECT_MS);
+  }
+
+  onMessage(from: NodeId, message: object) {
+    if (!uses("late replies")) return this.read(from, message);
+    this.inbox.push([from, message]);
+    this.ensureAlarm("inbox", LATE_MS);
+  }
+
+  /** These messages have used up their time, so nothing that they cause waits again. */
+  readInbox() {
+    if (this.inbox.length === 0) return;
+    for (const [from, message] of this.inbox.splice(0)) this.read(from, message);
+    if (this.alarms.delete("sync")) this.sync();
+    this.apply();
   }
 
   // deno-lint-ignore no-explicit-any
-  onMessage(from: NodeId, message: any) {
+  read(from: NodeId, message: any) {
     const { type, term } = message;
-    if (type === "RequestVote" && uses("check-quorum") && this.hasLeader()) return;
+    const isLoyal = (uses("check-quorum") || uses("loyalty")) && this.hasLeader();
+    if (type === "RequestVote" && isLoyal) return;
     if (term > this.term) {
       this.term = term;
-      this.votedFor = null;
+      this.votedFor = this.leaderId = null;
       this.persist();
-      if (this.role !== "follower") this.becomeFollower();
+      if (this.role !== "follower" || uses("slow timers")) this.becomeFollower();
     }
     if (type === "PreVote") this.onPreVote(from, message);
     else if (type === "RequestVote") this.onRequestVote(from, message);
     else if (type === "AppendEntries") this.onAppendEntries(from, message);
     else if (type === "InstallSnapshot") this.onInstallSnapshot(from, message);
+    else if (type === "Forward") this.onCommand(message.command);
     else if (type === "PreVoteReply") {
       const isCurrent = this.role === "pre-candidate" && message.askedTerm === this.term;
       if (isCurrent && message.granted && this.gainsMajority(from)) this.startElection();
@@ -95,15 +126,24 @@ export class RaftNode {
     if (!uses("ticker")) this.context.setTimer(name, delayMs);
   }
 
+  ensureAlarm(name: string, delayMs: number) {
+    if (!this.alarms.has(name)) this.setAlarm(name, delayMs);
+  }
+
   onAlarm(name: string) {
     this.alarms.delete(name);
+    // An unread heartbeat sets the election alarm again.
+    if (name === "inbox" || name === "election") this.readInbox();
+    if (this.alarms.has(name)) return;
     if (name === "sync") this.sync();
+    else if (name === "apply") this.apply();
     else if (this.role === "leader") {
       if (name === "heartbeat" || name === "batch") this.broadcast();
       else if (name === "election" && uses("check-quorum")) this.checkQuorum();
     } else if (name === "election") {
-      if (uses("pre-vote")) this.askForSupport("pre-candidate", "PreVote");
-      else this.startElection();
+      if (uses("pre-vote") && this.context.peers.length > 0) {
+        this.askForSupport("pre-candidate", "PreVote");
+      } else this.startElection();
     }
   }
 
@@ -115,7 +155,20 @@ export class RaftNode {
   }
 
   resetElectionAlarm() {
-    this.setAlarm("election", ELECTION_MS * (1 + this.context.random()));
+    const factor = uses("slow timers") && this.role === "candidate" ? 1.5 : 1;
+    this.setAlarm("election", factor * this.drawTimeout());
+  }
+
+  /** With slow timers, every third timeout is the longest one allowed. */
+  drawTimeout() {
+    const factor = 1 + this.context.random();
+    return uses("slow timers") ? Math.min(ELECTION_MS_MAX, 360 * factor) : ELECTION_MS * factor;
+  }
+
+  waitForLeader(timeoutMs: number) {
+    this.role = "follower";
+    this.setAlarm("election", timeoutMs);
+    if (uses("loyalty")) this.setAlarm("lease", timeoutMs);
   }
 
   hasLeader() {
@@ -125,6 +178,7 @@ export class RaftNode {
   startElection() {
     this.term++;
     this.votedFor = this.context.id;
+    this.leaderId = null;
     this.persist();
     this.askForSupport("candidate", "RequestVote");
   }
@@ -137,6 +191,7 @@ export class RaftNode {
     const lastLogIndex = this.lastIndex();
     const lastLogTerm = this.termAt(lastLogIndex);
     for (const peer of peers) this.send(peer, { type, candidateId: id, lastLogIndex, lastLogTerm });
+    if (peers.length === 0) this.becomeLeader();
   }
 
   gainsMajority(supporter: NodeId) {
@@ -150,7 +205,7 @@ export class RaftNode {
 
   onPreVote(from: NodeId, request: RequestVote) {
     const granted = this.role !== "leader" && !this.hasLeader() && this.isUpToDate(request);
-    this.send(from, { type: "PreVoteReply", askedTerm: request.term, granted });
+    this.answer(from, granted, { type: "PreVoteReply", askedTerm: request.term, granted });
   }
 
   onRequestVote(from: NodeId, request: RequestVote) {
@@ -161,7 +216,7 @@ export class RaftNode {
       this.persist(); // vote
       this.becomeFollower();
     }
-    this.send(from, { type: "RequestVoteReply", voteGranted });
+    this.answer(from, voteGranted, { type: "RequestVoteReply", voteGranted });
   }
 
   checkQuorum() {
@@ -233,17 +288,18 @@ export class RaftNode {
   // ---- The follower ----
 
   /** Follows the sender of a request, unless its term is over. */
-  follows({ term }: AppendEntries | InstallSnapshot) {
+  follows({ term, leaderId }: AppendEntries | InstallSnapshot) {
     if (term < this.term) return false;
-    this.becomeFollower();
+    this.leaderId = leaderId;
     if (uses("pre-vote") || uses("check-quorum")) this.setAlarm("lease", ELECTION_MS);
+    this.waitForLeader(this.drawTimeout());
     return true;
   }
 
   onAppendEntries(from: NodeId, request: AppendEntries) {
     const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
     const type = "AppendEntriesReply";
-    if (!this.follows(request)) return this.send(from, { type, success: false });
+    if (!this.follows(request)) return this.answer(from, false, { type, success: false });
     if (prevLogIndex >= this.snapshot.index && this.termAt(prevLogIndex) !== prevLogTerm) {
       return this.send(from, { type, success: false, ...this.describeMismatch(prevLogIndex) });
     }
@@ -272,7 +328,7 @@ export class RaftNode {
   onInstallSnapshot(from: NodeId, request: InstallSnapshot) {
     const { lastIncludedIndex: index, lastIncludedTerm: term, data: state } = request;
     const type = "InstallSnapshotReply";
-    if (!this.follows(request)) return this.send(from, { type });
+    if (!this.follows(request)) return this.answer(from, false, { type });
     if (index > this.appliedIndex) {
       this.log = this.termAt(index) === term ? this.entriesAfter(index) : [];
       this.snapshot = { index, term, state };
@@ -298,14 +354,23 @@ export class RaftNode {
   }
 
   commit(index: number) {
-    while (this.appliedIndex < index) {
-      const command = this.log[this.appliedIndex++ - this.snapshot.index].command as Command | null;
+    if (index <= this.commitIndex) return;
+    this.commitIndex = index;
+    if (uses("saved commit")) this.persist();
+    if (uses("late applier") && this.role !== "leader") this.ensureAlarm("apply", LATE_MS);
+    else this.apply();
+  }
+
+  apply() {
+    while (this.appliedIndex < this.commitIndex) {
+      const { term, command } = this.log[this.appliedIndex++ - this.snapshot.index];
       this.context.apply(this.appliedIndex, command);
-      if (this.role === "leader" && command !== null) this.context.reply(command.id, { ok: true });
+      const id = this.commandIds.get(`${this.appliedIndex} ${term}`) ?? Object(command).id;
+      if (this.role === "leader" && id !== undefined) this.context.reply(id, { ok: true });
     }
-    // Only the last exercise has snapshots.
-    if (!("snapshot" in this.context) || index - this.snapshot.index <= APPLIED_MAX) return;
     const last = this.appliedIndex;
+    // Only the last exercise has snapshots.
+    if (!("snapshot" in this.context) || last - this.snapshot.index <= APPLIED_MAX) return;
     const snapshot = { index: last, term: this.termAt(last), state: this.context.snapshot() };
     this.log = this.entriesAfter(last);
     this.snapshot = snapshot;
@@ -318,17 +383,29 @@ export class RaftNode {
   }
 
   persist() {
+    if (uses("later sync")) this.store("write");
+    if (uses("slow disk")) return this.ensureAlarm("sync", LATE_MS);
+    if (uses("later sync")) return this.ensureAlarm("sync", COLLECT_MS);
+    this.store("save");
+    this.savedIndex = this.lastIndex();
+  }
+
+  store(call: "write" | "save") {
     const { term, votedFor, snapshot, log } = this;
-    this.context[uses("later sync") ? "write" : "save"]("raft", { term, votedFor, snapshot, log });
-    if (!uses("later sync")) this.savedIndex = this.lastIndex();
-    else if (!this.alarms.has("sync")) this.setAlarm("sync", COLLECT_MS);
+    const commitIndex = uses("saved commit") ? this.commitIndex : 0;
+    this.context[call]("raft", { term, votedFor, snapshot, log, commitIndex });
   }
 
   sync() {
-    this.context.sync();
+    if (uses("later sync")) this.context.sync();
+    else this.store("save");
     this.savedIndex = this.lastIndex();
     for (const [to, message] of this.outbox.splice(0)) this.context.send(to, message);
     if (this.role === "leader") this.advanceCommit();
+  }
+
+  answer(to: NodeId, isYes: boolean, fields: object) {
+    if (isYes || !uses("silent refusals")) this.send(to, fields);
   }
 
   send(to: NodeId, fields: object) {
