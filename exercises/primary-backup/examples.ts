@@ -11,6 +11,7 @@ import {
   read,
   RECOVER,
 } from "./cluster.ts";
+import { RANDOM_PLANS } from "./random_plans.ts";
 import { STAGE_PLANS } from "./stage_plans.ts";
 import { WORLD } from "./world.ts";
 
@@ -129,14 +130,14 @@ export const PUBLIC_PLANS = [
   restartedBackupPlan,
 ];
 
-/** The public checks: every one watches the same scripts, the simplest first. */
+/** The public checks: every one watches the same runs, the simplest first. */
 export const suite: Suite = {
   slug: "primary-backup",
   exports: EXPORTS,
   world: WORLD,
   checks: Object.values(CHECKS).map((check) => ({
     ...check,
-    plans: [...new Set([HEALTHY_PLAN, ...STAGE_PLANS, ...PUBLIC_PLANS])],
+    plans: [...new Set([HEALTHY_PLAN, ...STAGE_PLANS, ...PUBLIC_PLANS, ...RANDOM_PLANS])],
   })),
   demos: [
     {

@@ -1,4 +1,5 @@
 import { planWalks, PROFILES, scriptedPlan, type Suite } from "@/engine/mod.ts";
+import { planChangingLeaders } from "./changing_leaders.ts";
 import { cluster, createAdd, createGet, elect, scriptCommand, withClients } from "./cluster.ts";
 import {
   everyCommandAnswered,
@@ -30,6 +31,8 @@ const randomPlan = planWalks(
   15,
 );
 
+const changingLeadersPlan = planChangingLeaders("one leader after another", 3, 20);
+
 const randomRecoveryPlan = planWalks(
   "three nodes that are cut off, and recover",
   {
@@ -56,13 +59,13 @@ export const suite: Suite = {
       name: "once",
       promise: "A command takes effect once, however often it is sent.",
       monitor: noRepeatedWrites,
-      plans: [...RETRY_PLANS, LATE_RETRY_PLAN, randomPlan],
+      plans: [...RETRY_PLANS, LATE_RETRY_PLAN, randomPlan, changingLeadersPlan],
     },
     {
       name: "fresh-reads",
       promise: "A read returns everything that was confirmed before it began.",
       monitor: noStaleReads,
-      plans: [...STALE_READ_PLANS, ...ANSWER_PLANS, randomPlan],
+      plans: [...STALE_READ_PLANS, ...ANSWER_PLANS, randomPlan, changingLeadersPlan],
     },
     {
       name: "reads-skip-the-log",
@@ -74,7 +77,13 @@ export const suite: Suite = {
       name: "one-copy",
       promise: "The answers look as if a single copy had handled each command once, one by one.",
       monitor: linearizableStore,
-      plans: [...RETRY_PLANS, ...STALE_READ_PLANS, ...ANSWER_PLANS, randomPlan],
+      plans: [
+        ...RETRY_PLANS,
+        ...STALE_READ_PLANS,
+        ...ANSWER_PLANS,
+        randomPlan,
+        changingLeadersPlan,
+      ],
     },
   ],
   demos: [

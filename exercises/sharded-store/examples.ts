@@ -9,15 +9,29 @@ import {
   THREE_GROUPS,
   TWO_GROUPS,
 } from "./cluster.ts";
+import { planMoves } from "./moving_shards.ts";
 import { SELL, STAGE_PLANS } from "./stage_plans.ts";
+import { planStall, STALLS } from "./stalled_moves.ts";
 import { WORLD } from "./world.ts";
 
-/** The public checks: every one watches the same scripts. */
+/** The names of the random plans differ from the hidden ones, and so do their seeds. */
+const PLANS = [
+  ...STAGE_PLANS,
+  planMoves("random moves between two groups", TWO_GROUPS, "audit", 5),
+  planMoves("random moves among three groups", THREE_GROUPS, "audit", 5),
+  planMoves("random moves, and a recovery", THREE_GROUPS, "recoverFromTrouble", 5),
+  planMoves("a move is repeated after a crash", TWO_GROUPS, "repeatAfterRestart", 8),
+  planMoves("a move is interrupted for minutes", TWO_GROUPS, "stallMove", 3),
+  planStall("more moves after a long outage", "moveAfterOutage"),
+  planStall("a move recovers under load", "recoverUnderLoad", STALLS[0]),
+];
+
+/** The public checks: every one watches the same runs. */
 export const suite: Suite = {
   slug: "sharded-store",
   exports: EXPORTS,
   world: WORLD,
-  checks: Object.values(CHECKS).map((check) => ({ ...check, plans: STAGE_PLANS })),
+  checks: Object.values(CHECKS).map((check) => ({ ...check, plans: PLANS })),
   demos: [
     {
       about: "n2 adds 1, and then its shard moves to n3. The client retries there. n3 has never " +

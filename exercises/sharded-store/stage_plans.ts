@@ -32,6 +32,8 @@ const NEXT_ATTEMPT = "drop n2>n3 all?\nheal\nurge n2 > n3?";
 const COMMIT_LATER_ENTRIES = Array.from({ length: 20 }, (_, at) => `deliver n2>n2#${at + 2}?\n`)
   .join("");
 
+const MANY_WRITES = Array.from({ length: 110 }, (_, at) => createAdd(`c${at + 1}`, 1));
+
 const SHARD_PLANS = [
   plan("clients ask the wrong group", TWO_GROUPS, [
     FIRST_WRITE + ask("n3", createGet("b"), createAdd("c", 2)),
@@ -45,6 +47,11 @@ const SHARD_PLANS = [
     ask("n2", createPut("a", 5, 2)),
     demand("n2", createGet("c"), createGet("d", 1), createGet("e", 2)),
   ]),
+  plan(
+    "commands keep coming",
+    TWO_GROUPS,
+    MANY_WRITES.map((add) => `${send("n2", add)}settle 10ms`),
+  ),
   plan("a read before its shard has arrived", TWO_GROUPS, [
     `${FIRST_WRITE}${publish({ 0: "n3" })}deliver n1>n3\nexchange n3`,
     `${send("n3", createGet("b"))}exchange n3`,
@@ -62,6 +69,10 @@ const HANDOVER_PLANS = [
     complete("n3", createAdd("b", 2, 1)) + FIRST_MOVE,
     `${send("n3", SELL, createAdd("b", 2, 1))}run 30ms`,
     ask("n3", createGet("c"), createGet("d", 1)),
+  ]),
+  plan("a retry after many other writes", TWO_GROUPS, [
+    FIRST_WRITE + ask("n2", ...MANY_WRITES.slice(0, 20)) + move({ 0: "n3" }),
+    ask("n3", SELL) + ask("n3", createGet("b")),
   ]),
   plan("two shards leave, and one stays", ONE_OWNER, [
     `${publish({ 1: "n3", 2: "n4" })}settle 7ms`,

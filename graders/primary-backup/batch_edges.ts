@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import { type Plan, planBatchEdges } from "@/engine/mod.ts";
 import { ANSWERED_WITHIN_MS, append, cluster, get } from "@/exercises/primary-backup/cluster.ts";
-import { type Adversary, planAttack } from "./adversary.ts";
+import { type Adversary, planAttack } from "@/exercises/primary-backup/adversary.ts";
 
 /** Enough for a batch of 256. */
 const WRITE_COUNT = 260;

@@ -8,16 +8,14 @@ import {
   suite as examples,
 } from "@/exercises/primary-backup/examples.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
-import { RECOVERY_PLANS, SAFETY_PLANS } from "./attacks.ts";
+import { RECOVERY_PLANS, SAFETY_PLANS } from "./attack_plans.ts";
 import { BATCH_PLANS } from "./batch_edges.ts";
-import { OUTAGE_PLANS } from "./long_outages.ts";
 import { HISTORY_PLAN, SCRIPTED_PLANS } from "./scripts.ts";
-import { STEADY_LOAD_PLANS } from "./steady_load.ts";
 import { SWARM_PLAN } from "./swarm.ts";
 import { EMPTY_BACKUP_PLAN, nothingLostOrVanished } from "./vanished_write.ts";
 
 const commonPlans = [...PUBLIC_PLANS, ...SCRIPTED_PLANS, SWARM_PLAN];
-const progressPlans = [...commonPlans, ...RECOVERY_PLANS, ...STEADY_LOAD_PLANS, ...OUTAGE_PLANS];
+const progressPlans = [...commonPlans, ...RECOVERY_PLANS];
 const safetyPlans = [...commonPlans, ...SAFETY_PLANS, ...BATCH_PLANS, HISTORY_PLAN];
 
 const HIDDEN_SUITE: Suite = {

@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import { drawByMagnitude } from "@/engine/mod.ts";
-import type { Adversary } from "./adversary.ts";
-import { recover, request, ROUND_MS, work } from "./moves.ts";
+import type { Adversary } from "@/exercises/primary-backup/adversary.ts";
+import { recover, request, ROUND_MS, work } from "@/exercises/primary-backup/moves.ts";
 
 /** Leaves room for the rest of the run within the world's longest outage. */
 const LONG_LOSS_MS_MAX = 50_000;

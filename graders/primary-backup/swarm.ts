@@ -18,7 +18,7 @@ import {
 } from "@/exercises/primary-backup/cluster.ts";
 import { ViewLog } from "@/exercises/primary-backup/view_log.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
-import { Workload } from "./workload.ts";
+import { Workload } from "@/exercises/primary-backup/workload.ts";
 
 export const SWARM_PLAN: Plan = planSwarm(WORLD, {
   work: 135_000,

@@ -19,7 +19,7 @@ import {
 } from "@/exercises/raft-kv/monitors.ts";
 import { WORLD } from "@/exercises/raft-kv/world.ts";
 import { BUSY_PLANS, LONGEST_PLAN } from "./busy_clients.ts";
-import { planChangingLeaders } from "./changing_leaders.ts";
+import { planChangingLeaders } from "@/exercises/raft-kv/changing_leaders.ts";
 import { LONG_FAULT_PLAN, READ_PLANS, RECOVERY_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
 import { READERS_PLAN, SWARM_PLAN } from "./swarm.ts";
 
@@ -73,8 +73,8 @@ const RANDOM_PLANS: readonly Plan[] = [
     },
     4,
   ),
-  planChangingLeaders(3, 160),
-  planChangingLeaders(5, 20),
+  planChangingLeaders("3 nodes whose leader keeps changing", 3, 160),
+  planChangingLeaders("5 nodes whose leader keeps changing", 5, 20),
 ];
 
 const recoveryScenario = withClients(threeNodeScenario, {

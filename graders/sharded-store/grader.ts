@@ -5,9 +5,9 @@ import { createCluster, THREE_GROUPS, TWO_GROUPS } from "@/exercises/sharded-sto
 import { suite as examples } from "@/exercises/sharded-store/examples.ts";
 import { SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { HEAVY_PLANS } from "./heavy_load.ts";
-import { planMoves } from "./moving_shards.ts";
+import { planMoves } from "@/exercises/sharded-store/moving_shards.ts";
 import { LONG_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
-import { STALL_PLANS } from "./stalled_moves.ts";
+import { planStall, STALLS } from "@/exercises/sharded-store/stalled_moves.ts";
 import { SWARM_PLAN } from "./swarm.ts";
 
 const GROUPS = ["n2", "n11", "n10", "n21", "n100"];
@@ -36,6 +36,17 @@ const RECOVERY_PLANS: readonly Plan[] = [
   planMoves("a long outage among two groups", TWO_GROUPS, "stallMove", 12),
   planMoves("a long outage among three groups", THREE_GROUPS, "stallMove", 8),
 ];
+
+/** Two runs for each stall, so that no step of a move is left to the seed. */
+const STALL_PLANS: readonly Plan[] = STALLS.flatMap((stall) => {
+  const { from, to, arrived } = stall;
+  const place = from === to ? `entry in the log of ${to}` : `message from ${from} to ${to}`;
+  const name = `a move stalls at the ${arrived === 0 ? "first" : "second"} ${place}`;
+  return [
+    planStall(`${name} for a minute, and more moves follow`, "moveAfterOutage", stall),
+    planStall(`${name}, and a steady stream follows`, "recoverUnderLoad", stall),
+  ];
+});
 
 // Audits come before recoveries: a wrong value is easier to explain without their long wait.
 const PLANS = [...SCRIPTED_PLANS, ...AUDIT_PLANS, ...RECOVERY_PLANS, SWARM_PLAN];

@@ -19,7 +19,7 @@ import {
   TWO_GROUPS,
 } from "@/exercises/sharded-store/cluster.ts";
 import { CONFIGS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
-import { MEAN_WORK_MAX as meanWorkMax } from "./moving_shards.ts";
+import { MEAN_WORK_MAX as meanWorkMax } from "@/exercises/sharded-store/moving_shards.ts";
 import { alternate, EVERY_SHARD, giveAllTo, MANY_SHARDS, planScripts, repeat } from "./scripts.ts";
 
 /** Leaves room for a few other commands. */

@@ -6,7 +6,7 @@ import {
   createCluster,
 } from "@/exercises/sharded-store/cluster.ts";
 import { CONFIGS_MAX, SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
-import { Workload } from "./workload.ts";
+import { Workload } from "@/exercises/sharded-store/workload.ts";
 
 /** Number of commands that a run leaves for the reads and writes after its recovery. */
 const LAST_COMMANDS_MAX = 10;

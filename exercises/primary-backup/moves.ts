@@ -1,5 +1,4 @@
-// hidden: truthlab-hidden-7f3a
-import { ANSWERED_WITHIN_MS, RECOVERED_WITHIN_MS } from "@/exercises/primary-backup/cluster.ts";
+import { ANSWERED_WITHIN_MS, RECOVERED_WITHIN_MS } from "./cluster.ts";
 import type { Adversary } from "./adversary.ts";
 
 /** Time for a round trip and one retry in most programs. */

@@ -1,7 +1,6 @@
-// hidden: truthlab-hidden-7f3a
 import type { NodeId } from "@/engine/mod.ts";
-import type { Command } from "@/exercises/primary-backup/api.ts";
-import { RECOVERED_WITHIN_MS } from "@/exercises/primary-backup/cluster.ts";
+import type { Command } from "./api.ts";
+import { RECOVERED_WITHIN_MS } from "./cluster.ts";
 import type { Adversary } from "./adversary.ts";
 import { failOver, ROUND_MS } from "./moves.ts";
 

@@ -1,4 +1,3 @@
-// hidden: truthlab-hidden-7f3a
 import {
   type FaultShares,
   type NodeId,
@@ -11,14 +10,10 @@ import {
   ValueDraws,
   type World,
 } from "@/engine/mod.ts";
-import type { Command, View } from "@/exercises/primary-backup/api.ts";
-import { cluster, RECOVERED_WITHIN_MS } from "@/exercises/primary-backup/cluster.ts";
-import { PING_TIMER, type ServerHost } from "@/exercises/primary-backup/server_host.ts";
-import {
-  nameSilenceTimer,
-  VIEW_SERVICE_ID,
-  type ViewService,
-} from "@/exercises/primary-backup/view_service.ts";
+import type { Command, View } from "./api.ts";
+import { cluster, RECOVERED_WITHIN_MS } from "./cluster.ts";
+import { PING_TIMER, type ServerHost } from "./server_host.ts";
+import { nameSilenceTimer, VIEW_SERVICE_ID, type ViewService } from "./view_service.ts";
 import { Workload } from "./workload.ts";
 
 export type Move = (adversary: Adversary) => void;

@@ -1,4 +1,3 @@
-// hidden: truthlab-hidden-7f3a
 import {
   digest,
   drawByMagnitude,
@@ -13,12 +12,8 @@ import {
   ValueDraws,
   type World,
 } from "@/engine/mod.ts";
-import {
-  ANSWERED_WITHIN_MS,
-  ARRIVED_WITHIN_MS,
-  type Cluster,
-} from "@/exercises/sharded-store/cluster.ts";
-import { SHUT_DOWN } from "@/exercises/sharded-store/group_server.ts";
+import { ANSWERED_WITHIN_MS, ARRIVED_WITHIN_MS, type Cluster } from "./cluster.ts";
+import { SHUT_DOWN } from "./group_server.ts";
 import { type Order, Workload } from "./workload.ts";
 
 /** The public methods of `Run` that play a whole run. */

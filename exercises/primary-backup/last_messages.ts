@@ -1,7 +1,6 @@
-// hidden: truthlab-hidden-7f3a
-import { RECOVERED_WITHIN_MS } from "@/exercises/primary-backup/cluster.ts";
-import type { Command } from "@/exercises/primary-backup/api.ts";
-import { WORLD } from "@/exercises/primary-backup/world.ts";
+import { RECOVERED_WITHIN_MS } from "./cluster.ts";
+import type { Command } from "./api.ts";
+import { WORLD } from "./world.ts";
 import type { Adversary } from "./adversary.ts";
 import { audit, failOver, leaveCommandsOpen, recover, request, ROUND_MS, work } from "./moves.ts";
 

@@ -1,4 +1,3 @@
-// hidden: truthlab-hidden-7f3a
 import {
   awaitReaction,
   deliverChosen,
@@ -7,17 +6,17 @@ import {
   planWalks,
   SteeredNetwork,
 } from "@/engine/mod.ts";
-import type { Command } from "@/exercises/raft-kv/api.ts";
-import { cluster, createAdd, createGet } from "@/exercises/raft-kv/cluster.ts";
-import { belongsToRaft, ELECTION_TIMER, HEARTBEAT_TIMER } from "@/exercises/raft-kv/raft.ts";
-import { WORLD } from "@/exercises/raft-kv/world.ts";
+import type { Command } from "./api.ts";
+import { cluster, createAdd, createGet } from "./cluster.ts";
+import { belongsToRaft, ELECTION_TIMER, HEARTBEAT_TIMER } from "./raft.ts";
+import { WORLD } from "./world.ts";
 
 /**
  * Creates runs in which leaders change every few commands. Each exchange reaches just a majority, so
  * old leaders go on, new ones lack commits, and the store's messages arrive many terms later.
  */
-export function planChangingLeaders(nodeCount: number, runs: number): Plan {
-  return planWalks(`${nodeCount} nodes whose leader keeps changing`, {
+export function planChangingLeaders(name: string, nodeCount: number, runs: number): Plan {
+  return planWalks(name, {
     ...cluster(nodeCount),
     walk: (world, random) => new ChangingLeaders(world, random).play(),
   }, runs);

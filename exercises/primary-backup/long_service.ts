@@ -1,7 +1,6 @@
-// hidden: truthlab-hidden-7f3a
-import type { Command } from "@/exercises/primary-backup/api.ts";
-import { ANSWERED_WITHIN_MS, RECOVERED_WITHIN_MS } from "@/exercises/primary-backup/cluster.ts";
-import { WORLD } from "@/exercises/primary-backup/world.ts";
+import type { Command } from "./api.ts";
+import { ANSWERED_WITHIN_MS, RECOVERED_WITHIN_MS } from "./cluster.ts";
+import { WORLD } from "./world.ts";
 import type { Adversary } from "./adversary.ts";
 
 const BATCH_SIZE = 5;

@@ -1,9 +1,7 @@
-// hidden: truthlab-hidden-7f3a
-import type { Plan } from "@/engine/mod.ts";
-import type { Command } from "@/exercises/primary-backup/api.ts";
-import { VIEW_SERVICE_ID } from "@/exercises/primary-backup/view_service.ts";
-import { WORLD } from "@/exercises/primary-backup/world.ts";
-import { type Adversary, type Move, planAttack } from "./adversary.ts";
+import type { Command } from "./api.ts";
+import { VIEW_SERVICE_ID } from "./view_service.ts";
+import { WORLD } from "./world.ts";
+import type { Adversary, Move } from "./adversary.ts";
 import { failOver, recover, request, ROUND_MS, work } from "./moves.ts";
 
 /** Duration of each third of an outage. The moves between them take some time, too. */
@@ -20,7 +18,7 @@ const STAGES: Readonly<Record<string, Move>> = {
   "a read": (adversary) => beginCommand(adversary, "get"),
 };
 
-const OUTAGES: Readonly<Record<string, Move>> = {
+export const OUTAGES: Readonly<Record<string, Move>> = {
   ...Object.fromEntries(
     Object.entries(STAGES).flatMap(([stage, begin]): [string, Move][] => [
       [`the link to the backup fails during ${stage}`, (adversary) => {
@@ -50,22 +48,20 @@ const OUTAGES: Readonly<Record<string, Move>> = {
 };
 
 /**
- * One run for each long outage. Timers run and clients keep asking, so a server may build up a long
+ * Plays one of the `OUTAGES`. Timers run and clients keep asking, so a server may build up a long
  * wait, a full queue or a flag. Some of that shows only at the next fault, or in its next role.
  */
-export const OUTAGE_PLANS: readonly Plan[] = Object.entries(OUTAGES).map(([name, begin]) =>
-  planAttack(`${name}, for a minute`, 2, 1, (adversary) => {
-    begin(adversary);
-    outlast(adversary);
-    endOutage(adversary);
-    loseMessages(adversary);
-    endOutage(adversary);
-    failOver(adversary);
-    adversary.stabilize();
-    loseMessages(adversary);
-    endOutage(adversary);
-  })
-);
+export function playOutage(adversary: Adversary, begin: Move): void {
+  begin(adversary);
+  outlast(adversary);
+  endOutage(adversary);
+  loseMessages(adversary);
+  endOutage(adversary);
+  failOver(adversary);
+  adversary.stabilize();
+  loseMessages(adversary);
+  endOutage(adversary);
+}
 
 /** The backup restarts, and the primary begins to copy this many keys to it. */
 function beginTransfer(

@@ -1,32 +1,20 @@
-// hidden: truthlab-hidden-7f3a
 import type { NodeId, Plan } from "@/engine/mod.ts";
-import { VIEW_SERVICE_ID } from "@/exercises/primary-backup/view_service.ts";
+import { VIEW_SERVICE_ID } from "./view_service.ts";
 import { type Adversary, type Move, planAttack } from "./adversary.ts";
-import { holdReplies } from "./held_replies.ts";
-import {
-  failAfterAnswer,
-  failAfterTransfer,
-  recoverFromTransfer,
-  repeatOldMessages,
-} from "./last_messages.ts";
-import { serveLong } from "./long_service.ts";
 import {
   audit,
   failOver,
   leaveCommandsOpen,
-  recover,
   request,
   retryElsewhere,
   ROUND_MS,
   work,
 } from "./moves.ts";
-import { repeatExchange } from "./repeated_exchange.ts";
-import { bringBackOldState } from "./returning_server.ts";
 
 // ---- Mistakes that need a rare order of events --------------------------------------------------
 
 /** The old primary sleeps through its replacement, and then gets commands and old messages. */
-function wakeOldPrimary(adversary: Adversary): void {
+export function wakeOldPrimary(adversary: Adversary): void {
   const { random, workload } = adversary;
   const [primary, backup] = adversary.servers;
   adversary.copyShare = 1;
@@ -55,7 +43,7 @@ function wakeOldPrimary(adversary: Adversary): void {
 }
 
 /** A backup is dropped without knowing it, with commands that the primary has not finished. */
-function askOldBackup(adversary: Adversary): void {
+export function askOldBackup(adversary: Adversary): void {
   const { random, servers: [, backup] } = adversary;
   adversary.awaitAcknowledgment();
   leaveCommandsOpen(adversary);
@@ -81,7 +69,7 @@ function askEverybody(adversary: Adversary): void {
 }
 
 /** A server loses its role, and becomes the backup again. Messages from before then arrive. */
-function reuseBackup(adversary: Adversary): void {
+export function reuseBackup(adversary: Adversary): void {
   const { random, servers } = adversary;
   adversary.copyShare = 1;
   adversary.awaitAcknowledgment();
@@ -111,7 +99,7 @@ function reuseBackup(adversary: Adversary): void {
 }
 
 /** The primary is replaced in the middle of its work, which includes a state transfer. */
-function interruptPrimary(adversary: Adversary): void {
+export function interruptPrimary(adversary: Adversary): void {
   const { random, view: { primary, backup } } = adversary;
   adversary.copyShare = random.pick([0, 1]);
   if (random.chance(0.5)) adversary.awaitAcknowledgment();
@@ -125,7 +113,7 @@ function interruptPrimary(adversary: Adversary): void {
 }
 
 /** A new backup misses the first messages of its view, gets later ones, and may take over. */
-function overtakeState(adversary: Adversary): void {
+export function overtakeState(adversary: Adversary): void {
   const { random, servers: [primary, backup, spare] } = adversary;
   adversary.awaitAcknowledgment();
   work(adversary, 4);
@@ -144,7 +132,7 @@ function overtakeState(adversary: Adversary): void {
 }
 
 /** Two servers take turns as the primary. Each leaves commands behind that no client retries. */
-function takeTurns(adversary: Adversary): void {
+export function takeTurns(adversary: Adversary): void {
   const { random, workload } = adversary;
   adversary.copyShare = random.pick([0, 0.5]);
   adversary.awaitAcknowledgment();
@@ -161,7 +149,7 @@ function takeTurns(adversary: Adversary): void {
 }
 
 /** A restarted server repeats its last life, and gets that life's replies instead of new ones. */
-function repeatLife(adversary: Adversary): void {
+export function repeatLife(adversary: Adversary): void {
   adversary.copyShare = 1;
   for (let left = adversary.random.between(2, 3); left >= 0; left--) {
     adversary.stabilize();
@@ -177,7 +165,7 @@ function repeatLife(adversary: Adversary): void {
 }
 
 /** View numbers get a second digit, while messages from the first views still arrive. */
-function changeViewsOften(adversary: Adversary): void {
+export function changeViewsOften(adversary: Adversary): void {
   adversary.copyShare = 0.5;
   for (let round = 0; round < 12; round++) {
     adversary.stabilize();
@@ -235,44 +223,9 @@ function moveAtRandom(adversary: Adversary): void {
   }
 }
 
-function planMoves(name: string, serverCount: number, runs: number, end: Move): Plan {
+export function planMoves(name: string, serverCount: number, runs: number, end: Move): Plan {
   return planAttack(name, serverCount, runs, (adversary) => {
     moveAtRandom(adversary);
     end(adversary);
   });
 }
-
-export const SAFETY_PLANS: readonly Plan[] = [
-  planAttack("an old primary wakes up", 3, 40, wakeOldPrimary),
-  planAttack("replies wait through a failover", 2, 200, holdReplies),
-  planAttack("a server fails right after an answer", 2, 60, failAfterAnswer),
-  planAttack("a small state is barely copied", 2, 100, (run) => failAfterTransfer(run, [1, 12])),
-  planAttack("an old backup is asked", 3, 40, askOldBackup),
-  planAttack("a server is the backup again", 2, 125, reuseBackup),
-  planAttack("the primary is interrupted", 2, 75, interruptPrimary),
-  planAttack("commands overtake the state", 3, 60, overtakeState),
-  planAttack("the servers take turns", 2, 60, takeTurns),
-  planAttack("a server repeats its last life", 2, 8, repeatLife),
-  planAttack("many views", 3, 8, changeViewsOften),
-  planMoves("two servers change roles", 2, 80, audit),
-  planMoves("three servers change roles", 3, 50, audit),
-  planAttack("a server returns with old state", 3, 120, bringBackOldState),
-  planAttack("a larger state is barely copied", 2, 16, (run) => failAfterTransfer(run, [35, 75])),
-  planAttack("a large state is barely copied", 2, 12, (run) => failAfterTransfer(run, [130, 270])),
-  planAttack("old messages keep arriving", 2, 1, repeatOldMessages),
-  // A third server would take over, and its messages would tell the restarted one of a newer view.
-  planAttack("an old primary wakes up, with no spare server", 2, 20, wakeOldPrimary),
-];
-
-export const RECOVERY_PLANS: readonly Plan[] = [
-  planMoves("two servers change roles, and recover", 2, 50, recover),
-  planAttack("an exchange is repeated, and lost", 2, 30, repeatExchange),
-  planMoves("three servers change roles, and recover", 3, 20, recover),
-  planAttack("a large transfer is interrupted", 2, 8, recoverFromTransfer),
-  planAttack("many writes in one view", 2, 1, (run) => serveLong(run, "append")),
-  planAttack("many reads in one view", 2, 1, (run) => serveLong(run, "get")),
-  planAttack("many views, and recovery", 3, 2, (adversary) => {
-    changeViewsOften(adversary);
-    recover(adversary);
-  }),
-];

@@ -1,6 +1,5 @@
-// hidden: truthlab-hidden-7f3a
 import type { NodeId } from "@/engine/mod.ts";
-import type { Command } from "@/exercises/primary-backup/api.ts";
+import type { Command } from "./api.ts";
 import type { Adversary } from "./adversary.ts";
 import { audit, ROUND_MS, work } from "./moves.ts";
 

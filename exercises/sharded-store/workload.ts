@@ -1,9 +1,8 @@
-// hidden: truthlab-hidden-7f3a
 import type { NodeId, Random, ValueDraws } from "@/engine/mod.ts";
-import type { Command, Config, GroupId } from "@/exercises/sharded-store/api.ts";
-import type { Cluster } from "@/exercises/sharded-store/cluster.ts";
-import { applyMove, CONTROLLER, type Move } from "@/exercises/sharded-store/controller.ts";
-import { CONFIGS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
+import type { Command, Config, GroupId } from "./api.ts";
+import type { Cluster } from "./cluster.ts";
+import { applyMove, CONTROLLER, type Move } from "./controller.ts";
+import { CONFIGS_MAX, WORLD } from "./world.ts";
 
 /** A command of a client or an operator, and the node that gets it. */
 export interface Order {

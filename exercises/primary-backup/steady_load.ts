@@ -1,11 +1,6 @@
-// hidden: truthlab-hidden-7f3a
 import { type Plan, planWalks } from "@/engine/mod.ts";
-import type { Command } from "@/exercises/primary-backup/api.ts";
-import {
-  ANSWERED_WITHIN_MS,
-  cluster,
-  RECOVERED_WITHIN_MS,
-} from "@/exercises/primary-backup/cluster.ts";
+import type { Command } from "./api.ts";
+import { ANSWERED_WITHIN_MS, cluster, RECOVERED_WITHIN_MS } from "./cluster.ts";
 import { Adversary } from "./adversary.ts";
 
 /** The longest time that the task allows a message without faults. */
@@ -14,13 +9,13 @@ const DELAY_MS = 30;
 const GAP_MS = 20;
 const OPEN_COMMANDS_MAX = 5;
 
-export const STEADY_LOAD_PLANS: readonly Plan[] = (["get", "append"] as const).map((op) =>
-  planWalks(`one ${op} waits among other commands`, {
+export function planSteadyLoad(name: string, op: Command["op"]): Plan {
+  return planWalks(name, {
     ...cluster(2),
     faults: { delayMs: [DELAY_MS, DELAY_MS] },
     walk: (world, random) => serveAmongOthers(new Adversary(world, random), op),
-  }, 1)
-);
+  }, 1);
+}
 
 /**
  * One command waits among a steady load of another kind. On a slow network some of those are always

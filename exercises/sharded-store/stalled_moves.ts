@@ -1,4 +1,3 @@
-// hidden: truthlab-hidden-7f3a
 import {
   type PendingEvent,
   type Plan,
@@ -7,7 +6,7 @@ import {
   SteeredNetwork,
   type World,
 } from "@/engine/mod.ts";
-import type { GroupId } from "@/exercises/sharded-store/api.ts";
+import type { GroupId } from "./api.ts";
 import {
   ANSWERED_WITHIN_MS,
   ARRIVED_WITHIN_MS,
@@ -15,9 +14,9 @@ import {
   createCluster,
   createGet,
   createPut,
-} from "@/exercises/sharded-store/cluster.ts";
-import { applyMove, CONTROLLER, type Move } from "@/exercises/sharded-store/controller.ts";
-import { CONFIGS_MAX } from "@/exercises/sharded-store/world.ts";
+} from "./cluster.ts";
+import { applyMove, CONTROLLER, type Move } from "./controller.ts";
+import { CONFIGS_MAX } from "./world.ts";
 
 /** Shard 0 moves first, while each group has another one to serve. */
 const CLUSTER = createCluster(["n2", "n3"], ["n2", "n2", "n3"]);
@@ -30,7 +29,7 @@ interface Stall {
 }
 
 /** The first two steps on each link, which fit pushing and pulling. A log is a link, too. */
-const STALLS: readonly Stall[] = [["n2", "n3"], ["n3", "n2"], ["n2", "n2"], ["n3", "n3"]]
+export const STALLS: readonly Stall[] = [["n2", "n3"], ["n3", "n2"], ["n2", "n2"], ["n3", "n3"]]
   .flatMap(([from, to]) => [0, 1].map((arrived) => ({ from, to, arrived })));
 
 /** Duration of each half of an outage. `moving_shards.ts` has longer ones, but skips most timers. */
@@ -42,27 +41,13 @@ const MOVE_MS = 600;
 /** Time between the commands of a stream: less than the task's suggestion for retries. */
 const GAP_MS = 90;
 
-/** Two runs for each stall, so that no step of a move is left to the seed. */
-export const STALL_PLANS: readonly Plan[] = STALLS.flatMap((stall) => [
-  // A long wait, a used-up count or a flag may show only in the moves after the outage.
-  planRun(stall, " for a minute, and more moves follow", (run) => {
-    run.stallMove();
-    run.outlast();
-    run.recover();
-    run.moveAgain();
-    run.recover();
-  }),
-  planRun(stall, ", and a steady stream follows", (run) => {
-    run.stallMove();
-    run.recover(GAP_MS);
-  }),
-]);
+/** The public methods of `Run` that play a whole run. */
+type Story = "moveAfterOutage" | "recoverUnderLoad";
 
-function planRun(stall: Stall, ending: string, play: (run: Run) => void): Plan {
-  const { from, to, arrived } = stall;
-  const place = from === to ? `entry in the log of ${to}` : `message from ${from} to ${to}`;
-  const name = `a move stalls at the ${arrived === 0 ? "first" : "second"} ${place}${ending}`;
-  const walk = (world: World, random: Random): void => play(new Run(world, random, stall));
+/** Creates a plan with one run, in which a move stalls. Default: at a random one of the `STALLS`. */
+export function planStall(name: string, story: Story, stall?: Stall): Plan {
+  const walk = (world: World, random: Random): void =>
+    new Run(world, random, stall ?? random.pick(STALLS))[story]();
   return planWalks(name, { ...CLUSTER, walk }, 1);
 }
 
@@ -76,8 +61,22 @@ class Run extends SteeredNetwork {
     this.#stall = stall;
   }
 
+  /** A long wait, a used-up count or a flag may show only in the moves after the outage. */
+  moveAfterOutage(): void {
+    this.#stallMove();
+    this.#outlast();
+    this.#recover();
+    this.#moveAgain();
+    this.#recover();
+  }
+
+  recoverUnderLoad(): void {
+    this.#stallMove();
+    this.#recover(GAP_MS);
+  }
+
   /** Moves shard 0 to n3, as far as the stall allows. */
-  stallMove(): void {
+  #stallMove(): void {
     this.#writeEverywhere();
     this.run(MOVE_MS);
     this.#publish({ 0: "n3" });
@@ -87,7 +86,7 @@ class Run extends SteeredNetwork {
   }
 
   /** Lets all timers run, while clients and the controller carry on. */
-  outlast(): void {
+  #outlast(): void {
     const { world, random } = this;
     for (const to of [{ 1: "n3" }, random.pick<Move["to"]>([{}, { 0: "n2" }, { 2: "n2" }])]) {
       const workMax = world.work + HALF_WORK_MAX;
@@ -103,7 +102,7 @@ class Run extends SteeredNetwork {
   }
 
   /** Ends the outage, and expects every shard at its owner. `gapMs` adds a stream of commands. */
-  recover(gapMs?: number): void {
+  #recover(gapMs?: number): void {
     this.#loseMessages();
     this.#settleAmongWrites(ARRIVED_WITHIN_MS, gapMs);
     for (const [shard, owner] of this.#config.owners.entries()) {
@@ -114,7 +113,7 @@ class Run extends SteeredNetwork {
   }
 
   /** Moves shards back and forth as often as the task allows, and loses the first attempts. */
-  moveAgain(): void {
+  #moveAgain(): void {
     this.block(this.#stall.from, this.#stall.to);
     for (let { number } = this.#config; number < CONFIGS_MAX - 1; number++) {
       const group = number % 2 === 0 ? "n2" : "n3";

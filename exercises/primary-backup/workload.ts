@@ -1,7 +1,6 @@
-// hidden: truthlab-hidden-7f3a
 import type { NodeId, Random, ValueDraws } from "@/engine/mod.ts";
-import type { Command } from "@/exercises/primary-backup/api.ts";
-import { WORLD } from "@/exercises/primary-backup/world.ts";
+import type { Command } from "./api.ts";
+import { WORLD } from "./world.ts";
 
 type Op = Command["op"];
 
