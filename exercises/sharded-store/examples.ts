@@ -24,6 +24,7 @@ const PLANS = [
   planMoves("a move is interrupted for minutes", TWO_GROUPS, "stallMove", 3),
   planStall("more moves after a long outage", "moveAfterOutage"),
   planStall("a move recovers under load", "recoverUnderLoad", STALLS[0]),
+  planStall("a group is shut down during a move", "shutDownSender", STALLS[1]),
 ];
 
 /** The public checks: every one watches the same runs. */

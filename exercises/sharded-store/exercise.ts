@@ -13,6 +13,21 @@ export default {
     "nothing-lost":
       "Look at the step that deletes the last copy of this shard. Where did that group expect the data to be, and what happened to it?",
     "answers": [
+      ...["commands keep coming", "a move recovers under load"].map((plan) => ({
+        when: [`run: ${plan}` as const],
+        text:
+          "Commands keep coming in this run. Does each one restart a timer, so that it never fires?",
+      })),
+      ...["a move is interrupted for minutes", "more moves after a long outage"].map((plan) => ({
+        when: [`run: ${plan}` as const, "fault" as const],
+        text:
+          "Follow this shard's move after the faults have ended. Do the groups still retry, and how long do they wait between two attempts?",
+      })),
+      {
+        when: ["run: a move is repeated after a crash"],
+        text:
+          "Old messages can arrive when a move is repeated, even after a crash. What does each group do with a message that belongs to an earlier move?",
+      },
       {
         needsRecipe: true,
         fromStage: 4,

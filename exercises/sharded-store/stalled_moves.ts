@@ -16,6 +16,7 @@ import {
   createPut,
 } from "./cluster.ts";
 import { applyMove, CONTROLLER, type Move } from "./controller.ts";
+import { SHUT_DOWN } from "./group_server.ts";
 import { CONFIGS_MAX } from "./world.ts";
 
 /** Shard 0 moves first, while each group has another one to serve. */
@@ -42,7 +43,7 @@ const MOVE_MS = 600;
 const GAP_MS = 90;
 
 /** The public methods of `Run` that play a whole run. */
-type Story = "moveAfterOutage" | "recoverUnderLoad";
+type Story = "moveAfterOutage" | "recoverUnderLoad" | "shutDownSender";
 
 /** Creates a plan with one run, in which a move stalls. Default: at a random one of the `STALLS`. */
 export function planStall(name: string, story: Story, stall?: Stall): Plan {
@@ -73,6 +74,13 @@ class Run extends SteeredNetwork {
   recoverUnderLoad(): void {
     this.#stallMove();
     this.#recover(GAP_MS);
+  }
+
+  /** The move stays stuck at this step for good. The other group must serve its other shard. */
+  shutDownSender(): void {
+    this.#stallMove();
+    this.command(this.#stall.from, SHUT_DOWN);
+    this.#recover();
   }
 
   /** Moves shard 0 to n3, as far as the stall allows. */

@@ -37,7 +37,7 @@ const RECOVERY_PLANS: readonly Plan[] = [
   planMoves("a long outage among three groups", THREE_GROUPS, "stallMove", 8),
 ];
 
-/** Two runs for each stall, so that no step of a move is left to the seed. */
+/** Three runs for each stall, so that no step of a move is left to the seed. */
 const STALL_PLANS: readonly Plan[] = STALLS.flatMap((stall) => {
   const { from, to, arrived } = stall;
   const place = from === to ? `entry in the log of ${to}` : `message from ${from} to ${to}`;
@@ -45,6 +45,7 @@ const STALL_PLANS: readonly Plan[] = STALLS.flatMap((stall) => {
   return [
     planStall(`${name} for a minute, and more moves follow`, "moveAfterOutage", stall),
     planStall(`${name}, and a steady stream follows`, "recoverUnderLoad", stall),
+    planStall(`${name}, and ${from} is shut down`, "shutDownSender", stall),
   ];
 });
 

@@ -247,7 +247,11 @@ export const LONG_PLANS: readonly Plan[] = [20, 130, WORLD.commands.countMax - 2
     `a retry after ${count} commands`,
     TWO_GROUPS,
     complete("n2", SELL) +
-      repeat(count, (index) => `${send("n2", createAdd(`c${index}`, 1))}run 10ms\n`) +
+      // The longest run leaves room for the first command, the move and the read.
+      repeat(
+        Math.min(count, WORLD.commands.countMax - 3),
+        (index) => `${send("n2", createAdd(`c${index}`, 1))}run 10ms\n`,
+      ) +
       `run 150ms\n${move({ 0: "n3" })}${complete("n3", SELL)}${ask("n3", createGet("b"))}`,
   )
 );

@@ -404,4 +404,15 @@ export default {
 ${INSTALL.replace("shard, data)", "shard, old?.data ?? data)")}`,
     ]],
   },
+  pauses_until_the_copy_is_deleted: {
+    fails: "keeps-serving",
+    why:
+      "A new owner serves nothing until the old one has deleted its copy, which may never happen.",
+    of: "variants/lockstep_with_one_table",
+    edits: [[
+      '    if (name === "flush") {',
+      `    if (name === "flush") {
+      if (this.status.includes("cleaning")) return this.context.setTimer("flush", 20);`,
+    ]],
+  },
 } satisfies Mutants;

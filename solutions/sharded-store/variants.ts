@@ -43,4 +43,46 @@ export default {
       ["      this.context.send(to, handover);\n", ""],
     ],
   },
+  takes_all_its_time: {
+    why:
+      "Keeps serving for 7 seconds before it follows a configuration, and holds commands 950 ms.",
+    edits: [
+      [
+        "  private config: Config;",
+        "  private config: Config;\n  private lateMs = 0;\n  private held: Command[] = [];",
+      ],
+      [
+        "    if (config !== undefined &&",
+        "    if (config === undefined) this.lateMs = 0;\n    else if (this.lateMs >= 7000 &&",
+      ],
+      [
+        "  onTimer(): void {",
+        `  onTimer(name: string): void {
+    if (name === "held") return this.held.splice(0).forEach((each) => this.context.append(each));
+    this.lateMs += RETRY_MS;`,
+      ],
+      [
+        "if (this.shards.has(command.shard)) this.context.append(command);",
+        'if (this.held.push(command) === 1) this.context.setTimer("held", 950);',
+      ],
+    ],
+  },
+  resends_the_oldest: {
+    why:
+      "Resends only the oldest handover. It repeats its first answers, even for a shard that has left.",
+    edits: [
+      ["of this.outbox) this", "of this.outbox.slice(0, 1)) this"],
+      ["  private outbox:", "  private answers = new Map<string, number>();\n  private outbox:"],
+      [
+        "    if (this.shards.has(command.shard))",
+        `    const answer = this.answers.get(command.id);
+    if (answer !== undefined) this.context.reply(command.id, answer);
+    else if (this.shards.has(command.shard))`,
+      ],
+      [
+        '    if (command.op === "get")',
+        '    if (!this.answers.has(id)) this.answers.set(id, value);\n    if (command.op === "get")',
+      ],
+    ],
+  },
 } satisfies Variants;
