@@ -65,7 +65,12 @@ export default {
         text:
           "A message was lost. Does the primary resend on a timer until its backup has replied?",
       },
-      MISSPELLED_TIMER,
+      {
+        when: ["run: a read among many writes"],
+        text: "Writes keep arriving in this run. Can they overtake this command again and again?",
+      },
+      // After a change of views, a resend timer often has nothing left to do.
+      { ...MISSPELLED_TIMER, unless: ["crash", "run: random faults, and a recovery"] },
       {
         fromStage: 4,
         when: ["no timer"],

@@ -24,6 +24,7 @@ import { serveLong } from "@/exercises/primary-backup/long_service.ts";
 import { audit, recover } from "@/exercises/primary-backup/moves.ts";
 import { bringBackOldState } from "@/exercises/primary-backup/returning_server.ts";
 import { planSteadyLoad } from "@/exercises/primary-backup/steady_load.ts";
+import { planLastingCrash } from "./lasting_crash.ts";
 import { repeatExchange } from "./repeated_exchange.ts";
 
 export const SAFETY_PLANS: readonly Plan[] = [
@@ -64,4 +65,6 @@ export const RECOVERY_PLANS: readonly Plan[] = [
   ...Object.entries(OUTAGES).map(([name, begin]) =>
     planAttack(`${name}, for a minute`, 2, 1, (adversary) => playOutage(adversary, begin))
   ),
+  planLastingCrash(2, 10),
+  planLastingCrash(3, 5),
 ];

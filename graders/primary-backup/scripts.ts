@@ -133,8 +133,7 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     "a retry after a long time",
     cluster(2),
     `${FIRST_WRITE}
-    skew n2 +3600000ms
-    skew n3 +3600000ms
+    ${"skew n2 +3600000ms\nskew n3 +3600000ms\n".repeat(5)}
     ${LONG_OUTAGE}
     ${append("n2", "c2", "+2")}
     run 500ms

@@ -455,4 +455,33 @@ export default {
       ],
     ],
   },
+  waits_for_a_backup_that_is_gone: {
+    fails: "answers",
+    why:
+      "After a command has gone unanswered, the primary waits for a backup, even in a view without one.",
+    edits: [
+      ["  private next = 0;", "  private next = 0;\n  private isWaiting = false;"],
+      [
+        "    this.next = 0;",
+        "    this.isWaiting = this.next > 0 && this.queue.length > 0;\n    this.next = 0;",
+      ],
+      [
+        "    if (backup === null) {",
+        "    if (backup === null) {\n      if (this.isWaiting) return;",
+      ],
+    ],
+  },
+  answers_expire_after_two_hours: {
+    fails: "once",
+    why: "The recorded answers are deleted after two hours, but a retry may come later.",
+    edits: [
+      ["  private next = 0;", "  private next = 0;\n  private sinceMs: number | undefined;"],
+      [
+        "    const known =",
+        `    this.sinceMs ??= this.context.now();
+    if (this.context.now() - this.sinceMs > 7_200_000) this.answers.clear();
+    const known =`,
+      ],
+    ],
+  },
 } satisfies Mutants;

@@ -47,4 +47,49 @@ export default {
       '    if (view !== this.view?.number) return;\n    if (message.type === "relay") return this.onCommand(message.command);\n',
     ]],
   },
+  takes_all_its_time: {
+    why: "Acknowledges a view after 1.5 seconds, and answers 1.85 seconds after a command arrives.",
+    edits: [
+      [
+        "  private next = 0;",
+        "  private next = 0;\n  private held = new Map<string, string | null>();",
+      ],
+      ["this.context.acknowledge(view);", "this.context.setTimer(`view ${view}`, 1500);"],
+      [
+        "    this.queue.push(command);",
+        `    if (!this.held.has(command.id)) this.context.setTimer("id " + command.id, 1850);
+    this.held.set(command.id, null);
+    this.queue.push(command);`,
+      ],
+      [
+        "    this.context.reply(command.id, this.execute(command));",
+        `    const answer = this.execute(command);
+    if (this.held.has(command.id)) this.held.set(command.id, answer);
+    else this.context.reply(command.id, answer);`,
+      ],
+      [
+        "  onTimer(): void {\n    this.advance();",
+        `  onTimer(name: string): void {
+    const [kind, id] = name.split(" ");
+    if (kind === "resend") return this.advance();
+    if (kind === "view") return this.context.acknowledge(Number(id));
+    const answer = this.held.get(id);
+    this.held.delete(id);
+    if (typeof answer === "string") this.context.reply(id, answer);`,
+      ],
+    ],
+  },
+  leaves_it_to_the_timer: {
+    why: "The first command waits for the timer, and the backup executes a repeated one again.",
+    edits: [
+      [
+        "this.context.acknowledge(view);\n    else this",
+        "return this.context.acknowledge(view);\n    this",
+      ],
+      [
+        "    if (index === this.next) {",
+        '    if (index < this.next && message.type === "forward") this.execute(message.command);\n    if (index === this.next) {',
+      ],
+    ],
+  },
 } satisfies Variants;
