@@ -90,6 +90,8 @@ class DeadServer implements Node {}
 /** A cluster in which some nodes may be dead from the start. */
 export interface Cluster extends Scenario {
   readonly deadNodes: readonly NodeId[];
+  /** Nodes that are dead from their first crash on. Default: none. */
+  readonly fragileNodes?: readonly NodeId[];
 }
 
 export function cluster(count: number, dead: readonly NodeId[] = []): Cluster {

@@ -331,8 +331,8 @@ class NoReadsInLog implements Monitor {
  * and Raft has a leader.
  */
 export const everyCommandAnswered: MonitorFactory = (_, scenario) => {
-  const { nodes, deadNodes } = scenario as Cluster;
-  return new EveryCommandAnswered(nodes.filter((node) => !deadNodes.includes(node)));
+  const { nodes, deadNodes, fragileNodes = [] } = scenario as Cluster;
+  return new EveryCommandAnswered(nodes.filter((node) => !deadNodes.includes(node)), fragileNodes);
 };
 
 /** Fair time without an election that shows that there is a leader: well over the longest timeout. */
@@ -354,9 +354,12 @@ class EveryCommandAnswered implements Monitor {
   /** By id. A client asks again because it has got no answer, so an earlier one does not count. */
   readonly requests = new Map<string, Request>();
 
-  constructor(readonly aliveNodes: readonly NodeId[]) {}
+  constructor(public aliveNodes: readonly NodeId[], readonly fragileNodes: readonly NodeId[]) {}
 
   observe(moment: Moment, observation: Observation): undefined {
+    if (observation.kind === "crash" && this.fragileNodes.includes(moment.node)) {
+      this.aliveNodes = this.aliveNodes.filter((node) => node !== moment.node);
+    }
     this.fairTime.observe(moment, observation);
     if (observation.kind === "command") this.recordCommand(moment, observation.command);
     else if (observation.kind === "reply") {

@@ -20,6 +20,7 @@ import {
 import { WORLD } from "@/exercises/raft-kv/world.ts";
 import { BUSY_PLANS, LONGEST_PLAN } from "./busy_clients.ts";
 import { planChangingLeaders } from "@/exercises/raft-kv/changing_leaders.ts";
+import { planLastingCrash } from "./lasting_crash.ts";
 import { LONG_FAULT_PLAN, READ_PLANS, RECOVERY_PLANS, SCRIPTED_PLANS } from "./scripts.ts";
 import { READERS_PLAN, SWARM_PLAN } from "./swarm.ts";
 
@@ -38,7 +39,12 @@ const PARTITION_FAULTS: FaultProfile = {
   clockJumpMs: [-1_000, 1_000],
 };
 
-const CRASH_FAULTS: FaultProfile = { ...PROFILES.crashes, loss: 0.03, crashRate: 15 };
+const CRASH_FAULTS: FaultProfile = {
+  ...PROFILES.crashes,
+  loss: 0.03,
+  crashRate: 15,
+  powerFailure: 0,
+};
 
 const RANDOM_PLANS: readonly Plan[] = [
   planWalks("reads and additions", {
@@ -69,7 +75,7 @@ const RANDOM_PLANS: readonly Plan[] = [
     "five nodes, everything at once",
     {
       ...withClients(cluster(5), { commandCount: 14, commandsUntilMs: 4_000 }),
-      faults: PROFILES.chaos,
+      faults: { ...PROFILES.chaos, powerFailure: 0 },
     },
     4,
   ),
@@ -94,6 +100,8 @@ const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
     { ...recoveryScenario, stepsMax: 300, faults: CRASH_FAULTS },
     4,
   ),
+  planLastingCrash(3, 3),
+  planLastingCrash(5, 1),
 ];
 
 const ALL_PLANS: readonly Plan[] = [

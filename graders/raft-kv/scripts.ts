@@ -229,6 +229,19 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
       scriptCommandsInTurn("n2", EXCHANGE_N2_N3, createAdd("b"))
     }${scriptCommand("n1", createGet("c"))}deliver n2>n1?`,
   ),
+  // The read "a" may be retried with its old confirmation. That proves nothing for the read "c".
+  ...Object.entries({ "an answered": "exchange n1 n3\n", "an open": "" }).flatMap((
+    [what, finish],
+  ) =>
+    Object.entries({ after: ["c", "a"], before: ["a", "c"] }).map(([when, ids]) =>
+      createScriptedPlan(
+        `${what} read is retried ${when} a new one, and gets a late confirmation`,
+        `${ELECT_N1_SCRIPT}${scriptCommand("n1", createGet("a"))}deliver n1>n2 all?\n${finish}
+        ${ELECT_N2_SCRIPT}${scriptCommandsInTurn("n2", EXCHANGE_N2_N3, createAdd("b"))}
+        ${scriptCommandsInTurn("n1", "", ...ids.map((id) => createGet(id)))}deliver n2>n1?`,
+      )
+    )
+  ),
   // n2 has the entry, but cannot know that it is committed. After a restart, it has applied nothing.
   ...[
     { suffix: "", restart: "", scenario: threeNodeScenario },

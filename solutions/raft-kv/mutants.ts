@@ -710,4 +710,35 @@ const MAX_REMEMBERED_IDS = 512;`,
       '    if (tenure?.term === term && round < tenure.round) this.context.clearTimer("retry");\n    if (tenure === null || tenure.term !== term',
     ]],
   },
+  confirmation_counts_for_earlier_reads: {
+    fails: "fresh-reads",
+    why:
+      "A confirmation also counts for all earlier reads, but a retry's may be older than they are.",
+    edits: [[
+      "    if (read?.term === term) read.confirmedBy.add(from);",
+      `    for (const earlier of read?.term === term ? this.reads.values() : []) {
+      if (earlier.term === term) earlier.confirmedBy.add(from);
+      if (earlier === read) break;
+    }`,
+    ]],
+  },
+  asks_only_its_last_quorum: {
+    fails: "answers",
+    why:
+      "Asks only the nodes that confirmed the term's last read, although one may be gone for good.",
+    edits: [
+      [
+        "  private appliedTerm = 0;",
+        "  private appliedTerm = 0;\n  private last: Read | undefined;",
+      ],
+      [
+        "      this.reads.delete(id);",
+        "      this.last = this.reads.get(id);\n      this.reads.delete(id);",
+      ],
+      [
+        "of this.context.peers) this",
+        "of this.context.peers) if (this.last?.term !== term || this.last.confirmedBy.has(peer)) this",
+      ],
+    ],
+  },
 } satisfies Mutants;

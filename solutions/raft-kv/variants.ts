@@ -314,4 +314,24 @@ so one of these two would know its term.`,
       [`{ kind: "ask", id, term }`, `{ kind: "ask", id: this.round, term }`],
     ],
   },
+  takes_all_its_time: {
+    why: "Holds commands for 1.85 seconds. A retried read keeps its earlier confirmations.",
+    edits: [
+      [
+        "  onCommand(command: Command): void {",
+        `  private held: Command[] = [];
+
+  onCommand(command: Command): void {
+    if (this.held.push(command) === 1) this.context.setTimer("held", 1850);
+  }
+
+  onTimer(): void {
+    for (const command of this.held.splice(0)) this.handle(command);
+  }
+
+  private handle(command: Command): void {`,
+      ],
+      ["    this.reads.set(id,", "    if (this.reads.get(id)?.term !== term) this.reads.set(id,"],
+    ],
+  },
 } satisfies Variants;
