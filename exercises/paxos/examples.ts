@@ -132,7 +132,11 @@ const DUELS = [planDuel(3, 30), planDuel(5, 30), planDuel(7, 33), planDuel(7, 37
 
 const RACES = [
   planRaces("messages get lost", { ...PROFILES.lossy, loss: 0.2, duplication: 0.2 }, 25),
-  planRaces("nodes crash", { ...PROFILES.crashes, crashRate: 80, downMs: [1, 40] }, 40),
+  planRaces(
+    "nodes crash",
+    { ...PROFILES.crashes, crashRate: 70, powerFailure: 0, downMs: [1, 40] },
+    40,
+  ),
 ];
 
 /** Later stages come first, so that a check tends to fail in a script that was written for it. */
