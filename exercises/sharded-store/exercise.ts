@@ -19,7 +19,7 @@ export default {
           "Commands keep coming in this run. Does each one restart a timer, so that it never fires?",
       })),
       ...["a move is interrupted for minutes", "more moves after a long outage"].map((plan) => ({
-        when: [`run: ${plan}` as const, "fault" as const],
+        when: [`run: ${plan}` as const],
         text:
           "Follow this shard's move after the faults have ended. Do the groups still retry, and how long do they wait between two attempts?",
       })),
