@@ -1,17 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import type { Plan } from "@/engine/mod.ts";
 import { planAttack } from "@/exercises/primary-backup/adversary.ts";
-import {
-  askOldBackup,
-  changeViewsOften,
-  interruptPrimary,
-  overtakeState,
-  planMoves,
-  repeatLife,
-  reuseBackup,
-  takeTurns,
-  wakeOldPrimary,
-} from "@/exercises/primary-backup/attacks.ts";
+import * as attacks from "@/exercises/primary-backup/attacks.ts";
 import { holdReplies } from "@/exercises/primary-backup/held_replies.ts";
 import {
   failAfterAnswer,
@@ -28,36 +18,36 @@ import { planLastingCrash } from "./lasting_crash.ts";
 import { repeatExchange } from "./repeated_exchange.ts";
 
 export const SAFETY_PLANS: readonly Plan[] = [
-  planAttack("an old primary wakes up", 3, 40, wakeOldPrimary),
+  planAttack("an old primary wakes up", 3, 40, attacks.wakeOldPrimary),
   planAttack("replies wait through a failover", 2, 200, holdReplies),
   planAttack("a server fails right after an answer", 2, 60, failAfterAnswer),
   planAttack("a small state is barely copied", 2, 100, (run) => failAfterTransfer(run, [1, 12])),
-  planAttack("an old backup is asked", 3, 40, askOldBackup),
-  planAttack("a server is the backup again", 2, 125, reuseBackup),
-  planAttack("the primary is interrupted", 2, 75, interruptPrimary),
-  planAttack("commands overtake the state", 3, 60, overtakeState),
-  planAttack("the servers take turns", 2, 60, takeTurns),
-  planAttack("a server repeats its last life", 2, 8, repeatLife),
-  planAttack("many views", 3, 8, changeViewsOften),
-  planMoves("two servers change roles", 2, 80, audit),
-  planMoves("three servers change roles", 3, 50, audit),
+  planAttack("an old backup is asked", 3, 40, attacks.askOldBackup),
+  planAttack("a server is the backup again", 2, 125, attacks.reuseBackup),
+  planAttack("the primary is interrupted", 2, 75, attacks.interruptPrimary),
+  planAttack("commands overtake the state", 3, 60, attacks.overtakeState),
+  planAttack("the servers take turns", 2, 60, attacks.takeTurns),
+  planAttack("a server repeats its last life", 2, 8, attacks.repeatLife),
+  planAttack("many views", 3, 8, attacks.changeViewsOften),
+  attacks.planMoves("two servers change roles", 2, 80, audit),
+  attacks.planMoves("three servers change roles", 3, 50, audit),
   planAttack("a server returns with old state", 3, 120, bringBackOldState),
   planAttack("a larger state is barely copied", 2, 16, (run) => failAfterTransfer(run, [35, 75])),
   planAttack("a large state is barely copied", 2, 12, (run) => failAfterTransfer(run, [130, 270])),
   planAttack("old messages keep arriving", 2, 1, repeatOldMessages),
   // A third server would take over, and its messages would tell the restarted one of a newer view.
-  planAttack("an old primary wakes up, with no spare server", 2, 20, wakeOldPrimary),
+  planAttack("an old primary wakes up, with no spare server", 2, 20, attacks.wakeOldPrimary),
 ];
 
 export const RECOVERY_PLANS: readonly Plan[] = [
-  planMoves("two servers change roles, and recover", 2, 50, recover),
+  attacks.planMoves("two servers change roles, and recover", 2, 50, recover),
   planAttack("an exchange is repeated, and lost", 2, 30, repeatExchange),
-  planMoves("three servers change roles, and recover", 3, 20, recover),
+  attacks.planMoves("three servers change roles, and recover", 3, 20, recover),
   planAttack("a large transfer is interrupted", 2, 8, recoverFromTransfer),
   planAttack("many writes in one view", 2, 1, (run) => serveLong(run, "append")),
   planAttack("many reads in one view", 2, 1, (run) => serveLong(run, "get")),
   planAttack("many views, and recovery", 3, 2, (adversary) => {
-    changeViewsOften(adversary);
+    attacks.changeViewsOften(adversary);
     recover(adversary);
   }),
   planSteadyLoad("one get waits among other commands", "get"),

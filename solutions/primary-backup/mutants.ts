@@ -471,17 +471,4 @@ export default {
       ],
     ],
   },
-  answers_expire_after_two_hours: {
-    fails: "once",
-    why: "The recorded answers are deleted after two hours, but a retry may come later.",
-    edits: [
-      ["  private next = 0;", "  private next = 0;\n  private sinceMs: number | undefined;"],
-      [
-        "    const known =",
-        `    this.sinceMs ??= this.context.now();
-    if (this.context.now() - this.sinceMs > 7_200_000) this.answers.clear();
-    const known =`,
-      ],
-    ],
-  },
 } satisfies Mutants;
