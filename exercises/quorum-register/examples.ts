@@ -1,9 +1,11 @@
 import { exactlyOnce, planWalks, PROFILES, type Scenario, type Suite } from "@/engine/mod.ts";
-import type { Request } from "./api.ts";
+import { planChosenQuorums } from "./chosen_quorums.ts";
+import { planFallingSilent } from "./falling_silent.ts";
 import { MajorityReached } from "./majority_reached.ts";
 import {
   ANSWERED_WITHIN_MS,
   createCommand,
+  drawCommands,
   everyCommandAnswered,
   linearizableRegister,
   noNewOldInversion,
@@ -34,16 +36,7 @@ const randomCommandsScenario: Scenario = {
   ...THREE_NODES,
   faults: PROFILES.lossy,
   settleMs: ANSWERED_WITHIN_MS,
-  commands: (random) =>
-    Array.from({ length: 8 }, (_, index) => {
-      const value = `v${index + 1}`;
-      const request: Request = random.chance(0.5) ? { op: "read" } : { op: "write", value };
-      return {
-        atMs: random.between(0, 400),
-        node: random.pick(THREE_NODES.nodes),
-        command: createCommand(index + 1, request),
-      };
-    }),
+  commands: (random) => drawCommands(random, THREE_NODES.nodes, { count: 8, untilMs: 400 }),
 };
 
 const randomCommandsPlan = planWalks("any time", randomCommandsScenario, 15);
@@ -120,7 +113,7 @@ export const suite: Suite = {
       name: "any-majority",
       promise: "The nodes keep working as long as more than half of them are up.",
       monitor: everyCommandAnswered,
-      plans: SILENT_NODE_SCRIPTS,
+      plans: [...SILENT_NODE_SCRIPTS, planFallingSilent(["n1", "n2", "n3"], ["n3"], 15)],
     },
     {
       name: "reads-agree",
@@ -132,7 +125,7 @@ export const suite: Suite = {
       name: "one-copy",
       promise: "The answers look as if a single copy had handled the commands one by one.",
       monitor: linearizableRegister,
-      plans: TIE_SCRIPTS,
+      plans: [...TIE_SCRIPTS, ...planChosenQuorums(5)],
     },
   ],
   demos: [

@@ -12,10 +12,13 @@ import {
   markProvided,
   type Moment,
   type Monitor,
+  type MonitorFactory,
   type Node,
   type NodeId,
   type Observation,
   type OpenTask,
+  type PlannedCommand,
+  type Random,
   registerModel,
   type Scenario,
   type TaskLog,
@@ -33,6 +36,11 @@ export const ANSWERED_WITHIN_MS = WORLD.deadlines.answered.ms;
 export const spawn: Scenario["spawn"] = (context, program) =>
   new (program.QuorumRegister as NodeClass)(context);
 
+export interface Cluster extends Pick<Scenario, "nodes" | "spawn"> {
+  /** The nodes that are silent, or will be. They need not answer their commands. */
+  readonly silentNodes: readonly NodeId[];
+}
+
 /** A broken node, which never answers. */
 class SilentNode implements Node {}
 
@@ -45,6 +53,28 @@ export function spawnWithSilentNodes(...silentNodes: readonly NodeId[]): Scenari
 /** Creates a client's command. */
 export function createCommand(number: number, request: Request): Command {
   return { id: `c${number}`, client: "a client", body: request as never };
+}
+
+interface CommandOptions {
+  readonly count: number;
+  readonly untilMs: number;
+  /** Draws a value to write. Default: a new value for each write. */
+  readonly draw?: (random: Random, number: number) => string;
+}
+
+/** Draws reads and writes at random nodes and times. */
+export function drawCommands(
+  random: Random,
+  nodes: readonly NodeId[],
+  { count, untilMs, draw = (_, number) => `v${number}` }: CommandOptions,
+): PlannedCommand[] {
+  const drawRequest = (number: number): Request =>
+    random.chance(0.5) ? { op: "read" } : { op: "write", value: draw(random, number) };
+  return Array.from({ length: count }, (_, index) => ({
+    atMs: random.between(0, untilMs),
+    node: random.pick(nodes),
+    command: createCommand(index + 1, drawRequest(index + 1)),
+  }));
 }
 
 /** Returns fault settings in which each message on these links takes 200 to 400 ms. */
@@ -249,19 +279,22 @@ export function linearizableRegister(): Monitor {
   });
 }
 
-/** Checks that the nodes answer all commands in time, once the network has recovered. */
-export function everyCommandAnswered(): Monitor {
+/** Checks that the working nodes answer all commands in time, once the network has recovered. */
+export const everyCommandAnswered: MonitorFactory = (_runContext, scenario) => {
+  const { silentNodes = [] } = scenario as Partial<Cluster>;
   const condition = "more than half of the nodes could reach each other";
-  return allDoneWithin(new CommandLog(), ANSWERED_WITHIN_MS, condition);
-}
+  return allDoneWithin(new CommandLog(silentNodes), ANSWERED_WITHIN_MS, condition);
+};
 
 class CommandLog implements TaskLog {
   readonly keepsDeadlines = true;
   readonly openCommands = new Map<string, { node: NodeId; request: Request; step: number }>();
 
+  constructor(readonly silentNodes: readonly NodeId[]) {}
+
   observe({ node, step }: Moment, observation: Observation): void {
     if (observation.kind === "reply") this.openCommands.delete(observation.id);
-    if (observation.kind !== "command") return;
+    if (observation.kind !== "command" || this.silentNodes.includes(node)) return;
     const { id, body } = observation.command;
     this.openCommands.set(id, { node, request: body as Request, step });
   }

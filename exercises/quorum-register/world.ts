@@ -2,7 +2,7 @@ import type { DeclaredWorld } from "@/engine/mod.ts";
 
 export const WORLD = {
   nodes: { min: 2, usual: 3, max: 9, hasSparseIds: true },
-  faults: ["loss", "duplication", "delay", "partition", "pause", "clock drift"],
+  faults: ["loss", "duplication", "delay", "partition", "pause", "clock drift", "clock jump"],
   commands: { what: "reads and writes", countMax: 400, backlogMax: 14 },
   values: {
     value: {

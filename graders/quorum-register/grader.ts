@@ -5,8 +5,8 @@ import {
   type FaultProfile,
   NO_FAULTS,
   type NodeId,
+  OUTAGE_MS_MAX,
   type Plan,
-  type PlannedCommand,
   planWalks,
   PROFILES,
   type Random,
@@ -16,10 +16,14 @@ import {
   withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
+import { planChosenQuorums } from "@/exercises/quorum-register/chosen_quorums.ts";
 import { EXPORTS, suite as examples } from "@/exercises/quorum-register/examples.ts";
+import { planFallingSilent } from "@/exercises/quorum-register/falling_silent.ts";
 import {
   ANSWERED_WITHIN_MS,
+  type Cluster,
   createCommand,
+  drawCommands,
   everyCommandAnswered,
   linearizableRegister,
   noNewOldInversion,
@@ -31,8 +35,7 @@ import {
   spawnWithSilentNodes,
 } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";
-import { QUORUM_PLANS } from "./chosen_quorums.ts";
-import { type Cluster, SWARM_PLAN } from "./swarm.ts";
+import { SWARM_PLAN } from "./swarm.ts";
 
 // ---- Networks ---------------------------------------------------------------------------------
 
@@ -77,29 +80,17 @@ interface Workload {
 }
 
 function createScenario(
-  {
-    nodes,
-    faults,
-    commandCount,
-    commandsUntilMs: endMs,
-    draw = (_, number) => `v${number}`,
-  }: Workload,
-) {
-  const drawRequest = (random: Random, number: number): Request =>
-    random.chance(0.5) ? { op: "read" } : { op: "write", value: draw(random, number) };
+  { nodes, faults, commandCount, commandsUntilMs, draw }: Workload,
+): Scenario {
   return {
     nodes,
     faults,
     spawn,
     stepsMax: 800,
     settleMs: ANSWERED_WITHIN_MS,
-    commands: (random: Random): PlannedCommand[] =>
-      Array.from({ length: commandCount }, (_, index) => ({
-        atMs: random.between(0, endMs),
-        node: random.pick(nodes),
-        command: createCommand(index + 1, drawRequest(random, index + 1)),
-      })),
-  } satisfies Scenario;
+    commands: (random) =>
+      drawCommands(random, nodes, { count: commandCount, untilMs: commandsUntilMs, draw }),
+  };
 }
 
 // ---- Scripts ----------------------------------------------------------------------------------
@@ -248,6 +239,12 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     )
   ),
 ];
+
+const LOST_ANSWERS_PLAN = createScriptedPlan(
+  "questions arrive for minutes, but their answers are lost",
+  ["n1", "n2"],
+  `cut n2 > n1\ncommand n1 {"op":"write","value":"Ana"}\nlinger ${OUTAGE_MS_MAX}ms`,
+);
 
 /** Some nodes never answer, but more than half of them work. */
 const SILENT_NODE_PLANS: readonly Plan[] = [
@@ -476,7 +473,8 @@ const PLANS: readonly Plan[] = [
   ),
   planWalks("as many writes as there can be", MOST_VERSIONS_SCENARIO, 1),
   planWalks("two writes at once after many others", LARGE_TIES_SCENARIO, 1),
-  ...QUORUM_PLANS,
+  ...planChosenQuorums(),
+  LOST_ANSWERS_PLAN,
   SWARM_PLAN,
 ];
 
@@ -490,11 +488,11 @@ const createCheck = (
 
 /** Checks the answers in only one kind of run, so that the failed check points to the cause. */
 function watchAnswers({ withSilentNodes }: { withSilentNodes: boolean }): Check["monitor"] {
-  return (_, scenario) => {
+  return (runContext, scenario) => {
     const { silentNodes = [] } = scenario as Partial<Cluster>;
     const isJudged = silentNodes.length > 0 === withSilentNodes &&
       !SLOW_SCENARIOS.includes(scenario);
-    return isJudged ? everyCommandAnswered() : { observe: () => undefined };
+    return isJudged ? everyCommandAnswered(runContext, scenario) : { observe: () => undefined };
   };
 }
 
@@ -525,7 +523,12 @@ const HIDDEN_SUITE: Suite = {
       name: "any-majority",
       promise: "The nodes keep working as long as more than half of them are up.",
       monitor: watchAnswers({ withSilentNodes: true }),
-      plans: [...SILENT_NODE_PLANS, SWARM_PLAN],
+      plans: [
+        ...SILENT_NODE_PLANS,
+        planFallingSilent(THREE_NODES, ["n2"], 120),
+        planFallingSilent(FIVE_NODES, ["n1", "n4"], 40),
+        SWARM_PLAN,
+      ],
     },
     createCheck(
       "only-written",

@@ -3,22 +3,22 @@ import {
   type ClientCommand,
   type ClientContext,
   type Clients,
-  type NodeId,
   type Plan,
   planSwarm,
-  type Scenario,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
-import { ANSWERED_WITHIN_MS, spawnWithSilentNodes } from "@/exercises/quorum-register/register.ts";
+import {
+  ANSWERED_WITHIN_MS,
+  type Cluster,
+  spawnWithSilentNodes,
+} from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";
 
-export interface Cluster extends Pick<Scenario, "nodes" | "spawn"> {
-  /** The nodes that never answer. */
-  readonly silentNodes: readonly NodeId[];
-}
+/** Clocks jump only before the first command, which the swarm's initial clock offsets cover. */
+const faults = WORLD.faults.filter((fault) => fault !== "clock jump");
 
-export const SWARM_PLAN: Plan = planSwarm(WORLD, {
-  work: 130_000,
+export const SWARM_PLAN: Plan = planSwarm({ ...WORLD, faults }, {
+  work: 120_000,
   setUp(nodes, random): Cluster {
     const silentCount = random.chance(0.15) ? (nodes.length - 1) >> 1 : 0;
     const silentNodes = random.shuffle(nodes).slice(0, silentCount);

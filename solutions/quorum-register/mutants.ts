@@ -526,4 +526,30 @@ function isNewer(a: Version, b: Version): boolean {
       ],
     ],
   },
+  keeps_its_first_majority: {
+    fails: "any-majority",
+    why: "The second round asks only the nodes that answered the first, even if one falls silent.",
+    edits: [
+      [
+        "if (!answers.has(node))",
+        "if (!answers.has(node) && (store?.group.includes(node) ?? true))",
+      ],
+      [
+        "this.choose(command, [...answers.values()])",
+        "{ ...this.choose(command, [...answers.values()]), group: [...answers.keys()] }",
+      ],
+    ],
+  },
+  ignores_a_flood_of_repeats: {
+    fails: "answers",
+    why: "Ignores a node that has asked 1,500 times, although all answers may have been lost.",
+    edits: [
+      ["private lastNumber = 0;", "private lastNumber = 0;\n  private asked = {};"],
+      [
+        "const { round, store } = message;",
+        `const { round, store } = message;
+    if ((this.asked[from + round] = (this.asked[from + round] ?? 0) + 1) > 1_500) return;`,
+      ],
+    ],
+  },
 } satisfies Mutants;

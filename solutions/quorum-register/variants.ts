@@ -26,4 +26,12 @@ export default {
       ],
     ],
   },
+  asks_everyone_at_the_last_moment: {
+    why:
+      "Waits almost until the deadline before it repeats a round, and then asks all nodes again.",
+    edits: [
+      ["RETRY_MS = 100", "RETRY_MS = 2_700"],
+      ["if (!answers.has(node))", "if (this.rounds.has(round))"],
+    ],
+  },
 } satisfies Variants;

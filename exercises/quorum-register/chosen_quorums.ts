@@ -1,4 +1,3 @@
-// hidden: truthlab-hidden-7f3a
 import {
   deliverChosen,
   type NodeId,
@@ -7,26 +6,29 @@ import {
   type Scenario,
   SteeredNetwork,
 } from "@/engine/mod.ts";
-import type { Request } from "@/exercises/quorum-register/api.ts";
-import { createCommand, spawn } from "@/exercises/quorum-register/register.ts";
-import { WORLD } from "@/exercises/quorum-register/world.ts";
+import type { Request } from "./api.ts";
+import { createCommand, spawn } from "./register.ts";
+import { WORLD } from "./world.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
-export const QUORUM_PLANS: readonly Plan[] = [
-  plan(NODES.slice(0, 3), "writes that do not know of each other", tieWrites, 120),
-  plan(["n1", "n10", "n11"], "other quorums for each round", drawRounds, 200),
-  plan(NODES, "other quorums for each round", drawRounds, 250),
-  plan(NODES.slice(0, 3), "a write that reaches only a reader", strandWrite, 65),
-  plan(NODES, "a write that reaches only a reader", strandWrite, 50),
-  plan(NODES.slice(0, 4), "a write that reaches no majority", splitWrite, 16),
-  plan(NODES, "a write that reaches no majority", splitWrite, 16),
-  plan(NODES.slice(0, 3), "a read behind slow answers", readBehindAnswers, 30),
-];
-
-function plan(nodes: NodeId[], name: string, play: (rounds: Rounds) => void, runs: number): Plan {
-  const walk: Scenario["walk"] = (world, random) => play(new Rounds(world, random));
-  return planWalks(`${nodes.length} nodes, and ${name}`, { nodes, spawn, stepsMax: 0, walk }, runs);
+/** Creates random runs in which each round reaches chosen nodes, at most `runsMax` of each kind. */
+export function planChosenQuorums(runsMax = Infinity): Plan[] {
+  const plan = (nodes: NodeId[], name: string, play: (rounds: Rounds) => void, runs: number) => {
+    const walk: Scenario["walk"] = (world, random) => play(new Rounds(world, random));
+    const scenario = { nodes, spawn, stepsMax: 0, walk };
+    return planWalks(`${nodes.length} nodes, and ${name}`, scenario, Math.min(runs, runsMax));
+  };
+  return [
+    plan(NODES.slice(0, 3), "writes that do not know of each other", tieWrites, 120),
+    plan(["n1", "n10", "n11"], "other quorums for each round", drawRounds, 200),
+    plan(NODES, "other quorums for each round", drawRounds, 250),
+    plan(NODES.slice(0, 3), "a write that reaches only a reader", strandWrite, 65),
+    plan(NODES, "a write that reaches only a reader", strandWrite, 50),
+    plan(NODES.slice(0, 4), "a write that reaches no majority", splitWrite, 16),
+    plan(NODES, "a write that reaches no majority", splitWrite, 16),
+    plan(NODES.slice(0, 3), "a read behind slow answers", readBehindAnswers, 30),
+  ];
 }
 
 interface Operation {
