@@ -30,7 +30,10 @@ const lostMessagesPlan = planWalks("messages get lost, and nodes pause", manyLin
 
 const crashesPlan = planWalks(
   "nodes crash",
-  { ...manyLinesScenario, faults: { ...PROFILES.crashes, crashRate: 40, downMs: [20, 300] } },
+  {
+    ...manyLinesScenario,
+    faults: { ...PROFILES.crashes, powerFailure: 0, crashRate: 40, downMs: [20, 300] },
+  },
   40,
 );
 
@@ -156,6 +159,15 @@ const lockCrashPlans = [
   createScriptedPlan(
     "the lock service restarts after a release",
     `${N3_RELEASES}\ncrash n1\nrestart n1\n${N4_ASKS}`,
+  ),
+  // The first restart is for programs that read the clock only when they start.
+  ...["", ", crash after 2"].map((crash) =>
+    createScriptedPlan(
+      `a restart with the clock an hour back, ${crash === "" ? "after" : "during"} a grant`,
+      `skew n1 +3600000ms\ncrash n1\nrestart n1\n${OUTLAST_LEASE}
+      command n3 "tea"\ndeliver n3>n1${crash}\nrestart n1?\npause n3\nrun 100ms
+      skew n1 -3600000ms\ncrash n1\nrestart n1\n${N4_ASKS}\n${OUTLAST_LEASE}`,
+    )
   ),
   ...[1, 2].map((count) =>
     createScriptedPlan(

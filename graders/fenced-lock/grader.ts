@@ -52,6 +52,7 @@ const PAUSE_FAULTS: FaultProfile = {
 /** Nodes crash often, half of the time inside a handler. */
 const CRASH_FAULTS: FaultProfile = {
   ...PROFILES.crashes,
+  powerFailure: 0,
   duplication: 0.1,
   crashRate: 60,
   downMs: [20, 600],
@@ -298,6 +299,13 @@ const SCRIPTED_PLANS: readonly Plan[] = [
       restart n2
       command n4 "milk"`,
     )
+  ),
+  // The repeated requests must not pile up, nor make the service wait longer and longer.
+  scriptedPlan(
+    "requests arrive for minutes, but the grants are lost",
+    { nodes: ["n1", "n2", "n3", "n4", "n5"], spawn, stepsMax: 400, faults: { delayMs: [20, 30] } },
+    `cut n1 > n3 n4\ncommand n3 "tea"\ncommand n4 "jam"\nlinger ${OUTAGE_MS_MAX}ms
+    heal\ncommand n5 "milk"\nsettle ${ADDED_WITHIN_MS}ms`,
   ),
   // Workers release the lock early. Waiting for the end of every lease would take too long.
   createScriptedPlan(

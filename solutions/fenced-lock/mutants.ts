@@ -584,4 +584,20 @@ export default {
       "The storage saves only the token. After a restart its answers have no lines at all, so the workers wait forever.",
     edits: [['this.context.save("file", this.file);', 'this.context.save("file", { token });']],
   },
+  queued_once_for_each_request: {
+    fails: "added",
+    why: "Each repeated request joins the queue again, but a turn removes only one of them.",
+    edits: [
+      ["Lease = { token: 0 };", "Lease = { token: 0 };\n  private queue: NodeId[] = [];"],
+      [
+        "    // Also if",
+        "    if (this.lease.worker !== worker) this.queue.push(worker);\n    // Also if",
+      ],
+      [
+        "this.update({ token: this.lease.token });",
+        `this.update({ token: this.lease.token });
+    if (this.queue.length > 0) this.onMessage(this.queue.shift()!, { type: "acquire" });`,
+      ],
+    ],
+  },
 } satisfies Mutants;

@@ -239,7 +239,7 @@ that again.`,
     ],
   },
   workers_queue: {
-    why: "The lock service keeps a queue, and gives the lock to the next worker in it.",
+    why: "The lock service keeps a queue, in which each new worker goes ahead of all that wait.",
     of: "variants/new_token_for_each_request",
     edits: [
       [
@@ -266,7 +266,7 @@ that again.`,
         `    if (type === "release") {
       if (token === this.token) this.next();
     } else if (!this.queue.includes(worker)) {
-      this.queue = [...this.queue, worker];
+      this.queue = this.queue.toSpliced(1, 0, worker);
       if (this.queue.length === 1) this.grant();
       else this.save();
     } else if (this.queue[0] === worker) {
@@ -297,5 +297,13 @@ that again.`,
   }`,
       ],
     ],
+  },
+  tiny_tokens_and_long_leases: {
+    why: "Tokens are the smallest positive numbers, and a lease takes most of the deadline.",
+    edits: [["token + 1", "token + Number.MIN_VALUE"], ["1_000", "7_000"]],
+  },
+  huge_tokens: {
+    why: "Tokens are far beyond the safe integers.",
+    edits: [["token + 1", "token + 1e300"]],
   },
 } satisfies Variants;

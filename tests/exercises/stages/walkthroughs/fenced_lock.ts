@@ -77,6 +77,10 @@ export default [{
     "sends first": [[SAVE_LEASE, ""], [GRANT, GRANT + SAVE_LEASE]],
     "saves no holder": ["holder: worker, ", ""],
     "saves no token": ["worker, token: this.token", "worker"],
+    "takes its tokens from the clock": [
+      ["worker, token: this.token", "worker"],
+      ["this.token += 1", "this.token = Math.max(this.token, this.context.now()) + 1"],
+    ],
     "saves the holder first": ["const isNew", `if (!this.holder) ${SAVE_LEASE}\nconst isNew`],
     "loses the timer": ["this.holder !== undefined", "false"],
     "shortens the lease": ["1000); // restart", "900);"],
