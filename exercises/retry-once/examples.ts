@@ -41,7 +41,10 @@ const lostMessagesPlan = planWalks("messages get lost", manyOrdersScenario, 15);
 
 const crashesPlan = planWalks(
   "messages get lost, and nodes crash",
-  { ...manyOrdersScenario, faults: { ...PROFILES.crashes, loss: 0.1, crashRate: 40 } },
+  {
+    ...manyOrdersScenario,
+    faults: { ...PROFILES.crashes, powerFailure: 0, loss: 0.1, crashRate: 40 },
+  },
   30,
 );
 

@@ -48,7 +48,10 @@ const fourTransactionsScenario: Scenario = {
 const lostMessagesPlan = planWalks("messages get lost", fourTransactionsScenario, 20);
 const crashesPlan = planWalks(
   "nodes crash",
-  { ...fourTransactionsScenario, faults: { ...PROFILES.crashes, crashRate: 50, downMax: 2 } },
+  {
+    ...fourTransactionsScenario,
+    faults: { ...PROFILES.crashes, powerFailure: 0, crashRate: 50, downMax: 2 },
+  },
   40,
 );
 

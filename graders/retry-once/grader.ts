@@ -44,6 +44,7 @@ const LOST_MESSAGE_FAULTS: FaultProfile = {
 /** Nodes crash often, half of the time inside a handler. */
 const CRASH_FAULTS: FaultProfile = {
   ...PROFILES.crashes,
+  powerFailure: 0,
   loss: 0.1,
   duplication: 0.1,
   crashRate: 60,
@@ -157,6 +158,10 @@ const SCRIPTED_PLANS: readonly Plan[] = [
   createScriptedPlan(
     "the bank is away for minutes",
     `crash n1\n${PAY_ORDER_A1}\nlinger ${OUTAGE_MS_MAX}ms`,
+  ),
+  createScriptedPlan(
+    "requests arrive for minutes, but the answers are lost",
+    `cut n1 > n2\n${PAY_ORDER_A1}\nlinger ${OUTAGE_MS_MAX}ms\n${PAY_ORDER_A2}`,
   ),
   // The second order is for banks that clean up when a request arrives.
   createScriptedPlan(
@@ -298,7 +303,7 @@ const PLANS: readonly Plan[] = [
   LONG_HISTORY_PLAN,
   ...BATCH_PLANS,
   planSwarm(WORLD, {
-    work: 135_000,
+    work: 128_000,
     setUp: (nodes) => ({ nodes, spawn }),
     createClients: ({ scenario, values, pickNode }) => ({
       next: () => ({

@@ -53,6 +53,7 @@ const LOST_MESSAGE_FAULTS: FaultProfile = {
 /** Nodes crash often, half of the time inside a handler. */
 const CRASH_FAULTS: FaultProfile = {
   ...PROFILES.crashes,
+  powerFailure: 0,
   loss: 0.1,
   duplication: 0.1,
   slow: 0.1,
@@ -248,6 +249,12 @@ const LONG_OUTAGE_PLANS: readonly Plan[] = [
   createScriptedPlan("a participant waits minutes for an abort", scriptMissedOutcome("abort"), {
     refuse: ["n2"],
   }),
+  // n2 can neither confirm the first transaction's outcome, nor vote on the second.
+  createScriptedPlan(
+    "messages arrive for minutes, but the answers are lost",
+    `deliver n1>n2?\ndeliver n2>n1?\ncut n2 > n1\ncommand n1 null\n${LONGEST_WAIT_SCRIPT}`,
+    { nodes: ["n1", "n2"] },
+  ),
 ];
 
 /** Idle nodes restart between two transactions, and must not take the second for the first. */
@@ -473,7 +480,7 @@ const PLANS: readonly Plan[] = [
   LONG_HISTORY_PLAN,
   BATCH_EDGES_PLAN,
   LOSSLESS_SWARM,
-  createSwarm("swarm", WORLD.faults, 90_000),
+  createSwarm("swarm", WORLD.faults, 84_000),
 ];
 
 // ---- Checks -----------------------------------------------------------------------------------

@@ -525,4 +525,12 @@ const MAX_NODES = 9;`,
       ],
     ],
   },
+  remembers_two_thousand_requests: {
+    fails: "charged-once",
+    why: "The bank forgets an order after 2,000 requests, even if all its answers were lost.",
+    edits: [
+      ["readonly Order[] = [];", "readonly Order[] = [];\n  private requestCount = 0;"],
+      ["if (!this.charged.some(", "if (++this.requestCount === 2_000 || !this.charged.some("],
+    ],
+  },
 } satisfies Mutants;

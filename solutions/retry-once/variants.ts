@@ -40,4 +40,16 @@ line stays empty until the shop asks again, so the lines are not filled in order
       ],
     ],
   },
+  slow_shop_and_scattered_lines: {
+    why: "The shop retries just in time and confirms twice. The bank fills its lines backward.",
+    edits: [
+      ["RETRY_MS = 100", "RETRY_MS = 2_900"],
+      [
+        "this.context.reply(paid.id);",
+        "this.context.reply(paid.id);\n    this.context.reply(paid.id);",
+      ],
+      ["apply(index + 1,", "apply(2 ** 53 - 1_000 * (index + 1),"],
+      ["apply(this.charged.length,", "apply(2 ** 53 - 1_000 * this.charged.length,"],
+    ],
+  },
 } satisfies Variants;

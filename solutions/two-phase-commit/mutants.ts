@@ -625,4 +625,16 @@ const RETENTION_MS = 60_000;`,
       ],
     ],
   },
+  ignores_a_flood_of_questions: {
+    fails: "finishes",
+    why: "A participant stops answering after 1,000 questions, although its votes may all be lost.",
+    edits: [
+      ["Record<string, State> = {};", "Record<string, State> = {};\n  private questionCount = 0;"],
+      [
+        "    this.states[id] = outcome ??",
+        `    if (outcome === undefined && id in this.states && ++this.questionCount > 1_000) return;
+    this.states[id] = outcome ??`,
+      ],
+    ],
+  },
 } satisfies Mutants;

@@ -17,4 +17,27 @@ export default {
       ],
     ],
   },
+  waits_for_all_votes: {
+    why: "The coordinator aborts only once all have voted, and a participant forgets its no.",
+    edits: [
+      [
+        `state === "yes" ? including(transaction.yes, from) : transaction.yes`,
+        "including(transaction.yes, from)",
+      ],
+      [
+        `const outcome = state === "no" ? "abort" : isAgreed ? "commit" : undefined;`,
+        `const hasNo = transaction.hasNo || state === "no";
+      const outcome = !isAgreed ? undefined : hasNo ? "abort" : "commit";`,
+      ],
+      ["yes, outcome }", "yes, hasNo, outcome }"],
+      [
+        "outcome ?? this.states[id] ?? (",
+        `outcome ?? (this.states[id] === "no" ? undefined : this.states[id]) ??\n      (`,
+      ],
+    ],
+  },
+  repeats_everything_slowly: {
+    why: "Repeats every question and outcome to everyone forever, just in time for the deadline.",
+    edits: [["RETRY_MS = 100", "RETRY_MS = 2_700"], ["if (answered.includes(peer)) continue;", ""]],
+  },
 } satisfies Variants;
