@@ -4,8 +4,10 @@ import {
   InventingRegister,
   LocalReadRegister,
   Register,
+  RegisterWithoutWriteBack,
   SingleServerRegister,
 } from "./programs.ts";
+import { createRandomPlan, SLOW_MESSAGE_FAULTS } from "./random_runs.ts";
 import { createCheck, createScriptedPlan } from "./register.ts";
 import { WORLD } from "./world.ts";
 
@@ -129,6 +131,7 @@ export const suite: Suite = {
         LocalReadRegister,
         OVERLAPPING_CALLS_SCRIPT,
       ),
+      createRandomPlan("one server", SingleServerRegister, SLOW_MESSAGE_FAULTS),
     ]),
     createCheck(
       "no-answer",
@@ -189,6 +192,7 @@ export const suite: Suite = {
         "deliver n2>n1",
         read("n1"),
       ]),
+      createRandomPlan("reads that store nothing", RegisterWithoutWriteBack, SLOW_MESSAGE_FAULTS),
     ]),
   ],
   demos: [

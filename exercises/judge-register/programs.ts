@@ -157,3 +157,10 @@ export class SingleServerRegister implements Node {
     return this.value;
   }
 }
+
+/** Does not store the value that a read returns, so the next read may find an older one. */
+export class RegisterWithoutWriteBack extends Register {
+  protected override read(id: string): void {
+    this.askNodes(null, ({ value }) => this.context.reply(id, value));
+  }
+}

@@ -1,5 +1,7 @@
 import { planWalks, PROFILES, type Scenario, scriptedPlan, type Suite } from "@/engine/mod.ts";
 import {
+  causeMonitor,
+  GOSSIP_FAULTS,
   lawChecks,
   otherCausesMonitor,
   randomReplicaCommands,
@@ -216,6 +218,11 @@ const randomChangesScenario: Scenario = {
 };
 
 const randomChangesPlan = planWalks("chance meetings", randomChangesScenario, 15);
+const crashesPlan = planWalks(
+  "chance meetings and crashes",
+  { ...randomChangesScenario, faults: GOSSIP_FAULTS.crashes },
+  15,
+);
 
 /** The public checks: scripts and some random runs. */
 export const suite: Suite = {
@@ -270,8 +277,10 @@ export const suite: Suite = {
       name: "survives-restart",
       promise:
         "A replica that restarts from its saved state has lost nothing, and its next add counts.",
-      monitor: specMonitor(exactContents),
-      plans: [restartPlan, lateRestartPlan],
+      monitor: causeMonitor(cart, exactContents, {
+        evidence: "Without crashes, the value would be right.",
+      }),
+      plans: [restartPlan, lateRestartPlan, crashesPlan],
     },
     {
       name: "refuses",

@@ -1,41 +1,20 @@
 // hidden: truthlab-hidden-7f3a
-import {
-  type FaultProfile,
-  NO_FAULTS,
-  type Plan,
-  type PlannedCommand,
-  planWalks,
-  type Random,
-  type Scenario,
-  type Suite,
-  withPublicPlans,
-} from "@/engine/mod.ts";
+import { type Suite, withPublicPlans } from "@/engine/mod.ts";
 import { suite as examples } from "@/exercises/judge-register/examples.ts";
 import { EXPORTS } from "@/lib/judging/mod.ts";
 import {
   type Copy,
   LocalReadRegister,
   Register,
-  type Request,
+  RegisterWithoutWriteBack,
   SingleServerRegister,
 } from "@/exercises/judge-register/programs.ts";
-import {
-  createCheck,
-  createRegisterScenario,
-  createScriptedPlan,
-  type Program,
-} from "@/exercises/judge-register/register.ts";
+import { createRandomPlan, SLOW_MESSAGE_FAULTS } from "@/exercises/judge-register/random_runs.ts";
+import { createCheck, createScriptedPlan } from "@/exercises/judge-register/register.ts";
 import { WORLD } from "@/exercises/judge-register/world.ts";
 import { swarmPlan } from "./drawn_runs.ts";
 
 // ---- Other programs ---------------------------------------------------------------------------
-
-/** Does not store the value that a read returns, so the next read may find an older one. */
-class RegisterWithoutWriteBack extends Register {
-  protected override read(id: string): void {
-    this.askNodes(null, ({ value }) => this.context.reply(id, value));
-  }
-}
 
 /** Confirms a write before the others have stored it. */
 class EarlyConfirmingRegister extends Register {
@@ -65,40 +44,6 @@ class LastArrivalRegister extends Register {
 }
 
 // ---- Runs -------------------------------------------------------------------------------------
-
-const SLOW_MESSAGE_FAULTS: FaultProfile = {
-  ...NO_FAULTS,
-  delayMs: [1, 40],
-  slow: 0.3,
-  slowMs: [50, 300],
-};
-const LOST_MESSAGE_FAULTS: FaultProfile = { ...SLOW_MESSAGE_FAULTS, loss: 0.03, duplication: 0.05 };
-
-/** Creates a scenario with seven random commands. Several of them may write the same value. */
-function createBusyScenarioOptions(faults: FaultProfile): Partial<Scenario> {
-  const drawRequest = (random: Random): Request =>
-    random.chance(0.6)
-      ? { op: "read" }
-      : { op: "write", value: random.pick(["Ana", "Ben", "Cem", "Dan"]) };
-  return {
-    faults,
-    commands: (random: Random): PlannedCommand[] =>
-      Array.from({ length: 7 }, (_, index) => ({
-        atMs: random.between(0, 600),
-        node: random.pick(["n1", "n2", "n3"]),
-        command: { id: `c${index + 1}`, client: "client", body: drawRequest(random) as never },
-      })),
-  };
-}
-
-function createRandomPlan(
-  name: string,
-  Program: Program,
-  faults = LOST_MESSAGE_FAULTS,
-  runs = 8,
-): Plan {
-  return planWalks(name, createRegisterScenario(Program, createBusyScenarioOptions(faults)), runs);
-}
 
 const WRITE_ANA = `{"op":"write","value":"Ana"}`;
 const WRITE_BEN = `{"op":"write","value":"Ben"}`;
