@@ -204,6 +204,20 @@ const closeTimestampPlans = CLOSE_TIMESTAMPS
     )
   );
 
+/** A write may be 20 ms ahead of the one that it replaces, but not 21. */
+const pastAllowancePlans = [["n1", "n2"], ["n2", "n1"]].map(([one, other]) =>
+  scriptedPlan(
+    `${one} replaces a write that is 21 ms before that of ${other}`,
+    threeReplicaScenario,
+    `
+    command ${one} {"update":{"set":"tea","now":479}}
+    command ${one} {"update":{"set":"milk","now":100}}
+    command ${other} {"update":{"set":"coffee","now":500},"to":["${one}"]}
+    deliver ${other}>${one}
+    `,
+  )
+);
+
 const deletePlan = scriptedPlan(
   "deleted, and an old value arrives",
   threeReplicaScenario,
@@ -467,7 +481,13 @@ const HIDDEN_SUITE = crdtSuite(register, {
       name: "later-wins",
       promise: "Of two concurrent writes, the later one wins.",
       spec: laterTimestampWins,
-      plans: [...closeTimestampPlans, ...smallestIdWinsPlans, rewrittenValuePlan, ...plans.all],
+      plans: [
+        ...closeTimestampPlans,
+        ...smallestIdWinsPlans,
+        rewrittenValuePlan,
+        ...pastAllowancePlans,
+        ...plans.all,
+      ],
     },
     converges("Replicas that have seen the same writes show the same value."),
     {

@@ -721,4 +721,9 @@ export class LWWRegister {
       ],
     ],
   },
+  steps_of_twenty_one: {
+    fails: "later-wins",
+    why: "A write is 21 ms ahead of the one that it replaces, 1 ms more than the task allows.",
+    edits: [["this.written.time + 1", "this.written.time && this.written.time + 21"]],
+  },
 } satisfies Mutants;
