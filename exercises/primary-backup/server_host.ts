@@ -11,7 +11,7 @@ import { type Announcement, type Ping, VIEW_SERVICE_ID } from "./view_service.ts
 
 export const PING_TIMER = "view-service:ping";
 const PING_INTERVAL_MS = 100;
-const WRAPPER = {
+export const WRAPPER = {
   field: "server",
   timers: [PING_TIMER],
   keys: ["incarnation"],

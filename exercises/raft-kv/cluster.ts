@@ -16,7 +16,7 @@ import { WORLD } from "./world.ts";
 
 type StoreClass = new (context: StoreContext) => StoreNode<Data, Data>;
 
-const WRAPPER = {
+export const WRAPPER = {
   field: "store",
   timers: [ELECTION_TIMER, HEARTBEAT_TIMER],
   keys: ["Raft"],

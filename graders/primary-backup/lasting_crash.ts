@@ -3,6 +3,7 @@ import { markProvided, type Plan, planWalks } from "@/engine/mod.ts";
 import { Adversary } from "@/exercises/primary-backup/adversary.ts";
 import { cluster } from "@/exercises/primary-backup/cluster.ts";
 import { leaveCommandsOpen, recover, work } from "@/exercises/primary-backup/moves.ts";
+import { WRAPPER } from "@/exercises/primary-backup/server_host.ts";
 
 /** Creates runs in which a server crashes in the middle of its work, and never runs again. */
 export function planLastingCrash(serverCount: number, runs: number): Plan {
@@ -12,8 +13,7 @@ export function planLastingCrash(serverCount: number, runs: number): Plan {
     // A recovery restarts every node, so an empty one takes the server's place.
     spawn(context, program) {
       if (!context.load("incarnation")) return scenario.spawn(context, program);
-      context.note("stays down for good");
-      return markProvided({});
+      return markProvided({}, { ...WRAPPER, staysDown: true });
     },
     walk: (world, random) => crashForGood(new Adversary(world, random)),
   }, runs);

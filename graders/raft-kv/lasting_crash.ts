@@ -15,6 +15,7 @@ import {
   elect,
   scriptCommand,
   scriptRecovery,
+  WRAPPER,
 } from "@/exercises/raft-kv/cluster.ts";
 
 /** Like all keys that begin with "Raft", it does not count as the store's. */
@@ -30,10 +31,7 @@ export function planLastingCrash(nodeCount: number, runs: number): Plan {
     fragileNodes,
     // A recovery restarts every node, so an empty one takes the server's place.
     spawn(context, program) {
-      if (context.load(STARTED_KEY)) {
-        context.note("stays down for good");
-        return markProvided({});
-      }
+      if (context.load(STARTED_KEY)) return markProvided({}, { ...WRAPPER, staysDown: true });
       if (fragileNodes.includes(context.id)) context.save(STARTED_KEY, true);
       return spawn(context, program);
     },
