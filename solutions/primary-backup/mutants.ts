@@ -185,6 +185,16 @@ export default {
       '    if (command.op === "get") return this.context.reply(command.id, this.execute(command));\n    this.queue.push(command);\n',
     ]],
   },
+  forgets_after_two_hours: {
+    fails: "once",
+    why: "A server forgets its answers after two quiet hours, but a retry can come even later.",
+    edits: [["  private next = 0;\n", "  private next = 0;\n  private lastMs = Infinity;\n"], [
+      "    const known = this.answers.get(command.id);\n",
+      `    if (this.context.now() > this.lastMs + 7_200_000) this.answers.clear();
+    this.lastMs = this.context.now();
+    const known = this.answers.get(command.id);\n`,
+    ]],
+  },
   reads_under_a_lease: {
     fails: "fresh-reads",
     why:
