@@ -2,6 +2,17 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  passes_on_snapshot_with_old_term: {
+    fails: "snapshot-fits",
+    why: "It sends an installed snapshot with the term in which it received that snapshot.",
+    edits: [
+      ["{ index, term, state };", "{ index, term, state, sentTerm: this.term } as Snapshot;"],
+      [
+        "lastIncludedTerm: this.snapshot.term",
+        "lastIncludedTerm: Object(this.snapshot).sentTerm ?? this.snapshot.term",
+      ],
+    ],
+  },
   keeps_entries_for_known_followers: {
     fails: "short-log",
     why: "A leader takes no snapshot while a follower that has once confirmed an entry is behind.",
