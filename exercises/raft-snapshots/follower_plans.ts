@@ -79,11 +79,11 @@ export const OWN_SNAPSHOT_PLANS: readonly Plan[] = [
   ),
 ];
 
-/** The deadline for the answer counts only after a `settle`. */
+/** The deadline for the answer counts only after a `settle`. A follower may need it to apply. */
 export const APPLIED_SNAPSHOT_PLAN: Plan = createPlan(
   "a snapshot of entries that are applied",
   leader.append(0, 3, 3),
-  "settle 10ms\n",
+  "settle 60ms\n",
   leader.snapshot(2),
   leader.append(3, 4, 4),
 );

@@ -303,6 +303,7 @@ export const LEADER_COMMIT_PLANS: readonly Plan[] = [
     "a heartbeat that vouches for less",
     scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),
     scriptAppendEntries("n3", 3, [1, 1], [], 3),
+    WAIT_FOR_APPLY,
     scriptAppendEntries("n3", 3, [1, 1], [createEntry(2, "x"), createEntry(3, "y")], 3),
   ),
   // n1 may or may not hear of term 2, in which n3 has replaced two of n2's entries.

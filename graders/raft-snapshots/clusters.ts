@@ -311,6 +311,15 @@ export const CLUSTER_PLANS: readonly Plan[] = [
     threeNodeScenario,
     `${elect("n1", "n3")}drop n1>n2 all?\ncrash n1\nrestart n1\n${elect("n2", "n1")}`,
   ),
+  // n5 votes, so n4 hears that it is behind before n4 applies any entry of its own.
+  scriptedPlan(
+    "n4 installs a snapshot, leads, and passes it on",
+    cluster(5),
+    `partition n1 n2 n3 | n4 n5\n${elect("n1", "n2", "n3")}${scriptManyCommands("n1", "n2 n3", 1)}
+    ${heartbeat("n1", "n2 n3")}run 60ms\n${elect("n2", "n1", "n3")}
+    heal\npartition n1 n2 n3 n4 | n5\n${heartbeat("n2", "n4").repeat(2)}
+    heal\ncrash n2\n${elect("n4", "n3", "n5")}${heartbeat("n4", "n5").repeat(2)}`,
+  ),
   // As text, the index of the conflict is below that of the snapshot.
   scriptedPlan(
     "n3 has a snapshot of four entries, and a conflict at the twelfth",

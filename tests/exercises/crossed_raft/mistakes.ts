@@ -67,6 +67,8 @@ export const MISTAKES: Record<string, Record<string, Mistake>> = {
           this.persist();`,
         ],
       ],
+      whyHarmless: (uses) =>
+        uses("saved commit") && !uses("later sync") && "The entry is saved with the commit index.",
       stage: 4,
     },
     "a leader counts its own copy before the sync": {
