@@ -33,11 +33,13 @@ export {
 export { withLoyalVoters, withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
 
 // Checks and monitors
+export { addBackstops, type Backstop } from "./add_backstops.ts";
 export { describeRecovery, withBrokenLink } from "./broken_link.ts";
 export { EndlessRefusal } from "./endless_refusal.ts";
 export { RAFT_CALLS } from "./awaited_calls.ts";
 export { FairTime } from "./fair_time.ts";
 export { type FollowerAspect, followerLog } from "./follower_log.ts";
+export { followerPromises } from "./follower_promises.ts";
 export { type Heir, inheritChecks, type ScriptedRun } from "./inherit_checks.ts";
 export { LastCrashes } from "./last_crashes.ts";
 export { joinNames } from "../counterexamples/name_node.ts";

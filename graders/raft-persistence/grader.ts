@@ -10,8 +10,10 @@ import {
   withPublicPlans,
 } from "@/engine/mod.ts";
 import {
+  addBackstops,
   cluster,
   followerLog,
+  followerPromises,
   inheritChecks,
   RAFT_ADAPTER,
   RAFT_PROPERTIES as P,
@@ -48,6 +50,7 @@ import {
   VOTE_PLANS,
 } from "./one_node.ts";
 import { SEARCH_PLANS } from "./searches.ts";
+import { planTornVotes } from "./torn_votes.ts";
 import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
 /** Nodes restart quickly, so that messages from before their crash still arrive. */
@@ -214,7 +217,11 @@ const HIDDEN_SUITE: Suite = {
     },
     safetyRules: RAFT_SAFETY_RULES,
   },
-  checks: inheritElectionChecks(inheritChecks(PERSISTENCE_CHECKS, REPLICATION, HEIR), HEIR),
+  checks: addBackstops(
+    inheritElectionChecks(inheritChecks(PERSISTENCE_CHECKS, REPLICATION, HEIR), HEIR),
+    planTornVotes(singleNodeWithScriptedPeers.spawn, followerPromises()),
+    { plans: [SWARM], names: ["sends-again"], monitors: followerPromises() },
+  ),
 };
 
 export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -11,11 +11,13 @@ import {
   withPublicPlans,
 } from "@/engine/mod.ts";
 import {
+  addBackstops,
   cluster,
   clusterWithDeadNodes,
   DONE_WITHIN_MS,
   type FollowerAspect,
   followerLog,
+  followerPromises,
   leaderReplies,
   leaderRetries,
   leaderStays,
@@ -253,6 +255,8 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   },
 ];
 
+const HEIR = { world: WORLD, swarm: SWARM, spawn: threeNodeScenario.spawn };
+
 const HIDDEN_SUITE: Suite = {
   slug: "raft-replication",
   exports: EXPORTS,
@@ -264,11 +268,10 @@ const HIDDEN_SUITE: Suite = {
     otherBasicWork: { "majority-is-enough": "3 of 3" },
     safetyRules: RAFT_SAFETY_RULES,
   },
-  checks: inheritElectionChecks(REPLICATION_CHECKS, {
-    world: WORLD,
-    swarm: SWARM,
-    spawn: threeNodeScenario.spawn,
-  }),
+  checks: addBackstops(
+    inheritElectionChecks(REPLICATION_CHECKS, HEIR),
+    { plans: [SWARM], names: ["sends-again"], monitors: followerPromises() },
+  ),
 };
 
 export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

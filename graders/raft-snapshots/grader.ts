@@ -1,6 +1,11 @@
 // hidden: truthlab-hidden-7f3a
 import { type Check, type Plan, type Suite, withPublicPlans } from "@/engine/mod.ts";
-import { RAFT_PROPERTIES as P, raftCheck } from "@/engine/raft/mod.ts";
+import {
+  addBackstops,
+  followerPromises,
+  RAFT_PROPERTIES as P,
+  raftCheck,
+} from "@/engine/raft/mod.ts";
 import { EXPORTS, suite as examples } from "@/exercises/raft-snapshots/examples.ts";
 import {
   appliedInOrder,
@@ -10,12 +15,18 @@ import {
   OldSnapshotsRefused,
   recoveryAfterFaults,
 } from "@/exercises/raft-snapshots/monitors.ts";
-import { cluster, oneNodeScenario } from "@/exercises/raft-snapshots/state_machine.ts";
+import {
+  cluster,
+  oneNodeScenario,
+  readRestoredIndex,
+} from "@/exercises/raft-snapshots/state_machine.ts";
 import { APPLIED_COMMANDS_MAX, shortLogs } from "@/exercises/raft-snapshots/short_logs.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
 import { ACCURATE_VOTE_REQUESTS } from "@/graders/raft-election/accurate_vote_requests.ts";
+import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
 import { AppliedEntriesKept } from "@/graders/raft-persistence/applied_entries_kept.ts";
 import { planFollowerEdges, planLeaderEdges } from "@/graders/raft-persistence/batch_edges.ts";
+import { planTornVotes } from "@/graders/raft-persistence/torn_votes.ts";
 import {
   CLUSTER_PLANS,
   IDLE_LEADER_PLAN,
@@ -23,11 +34,13 @@ import {
   RECOVERY_PLANS,
   SWARM_PLAN,
 } from "./clusters.ts";
-import { inheritEarlierChecks } from "./inherit_earlier_checks.ts";
+import { BACKSTOPS_OF_SWARM, inheritEarlierChecks } from "./inherit_earlier_checks.ts";
+import { FRESH_SNAPSHOTS, INTERRUPTED_APPLIES } from "./late_applies.ts";
 import {
   OLD_LEADER_PLAN,
   ONE_NODE_PLANS,
   REPEATED_SNAPSHOT_PLANS,
+  SPEAKER,
   TERM_EDGE_PLANS,
   TORN_COMPACTION_PLANS,
   TORN_SNAPSHOT_PLANS,
@@ -131,7 +144,15 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
   ),
 ];
 
-const CHECKS = inheritEarlierChecks(SNAPSHOT_CHECKS, SWARM_PLAN);
+const PROMISES = followerPromises(readRestoredIndex);
+
+const CHECKS = addBackstops(
+  inheritEarlierChecks(SNAPSHOT_CHECKS, SWARM_PLAN),
+  INTERRUPTED_APPLIES,
+  FRESH_SNAPSHOTS,
+  planTornVotes(spawnAmongPeers(SPEAKER), PROMISES),
+  { plans: [SWARM_PLAN], names: BACKSTOPS_OF_SWARM, monitors: PROMISES },
+);
 
 const HIDDEN_SUITE: Suite = {
   slug: "raft-snapshots",

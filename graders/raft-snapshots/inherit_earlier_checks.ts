@@ -28,11 +28,17 @@ const NEED_WHOLE_LOG = [
   "rebuilds-what-is-committed",
 ];
 
-/**
- * The inherited checks that watch the swarm, too. Each one slows it down, and snapshots hardly
- * affect the others.
- */
+/** The inherited checks that watch the swarm, too. */
 const CHECKS_OF_SWARM = ["term-monotone", "answered-stays", "answers-clients"];
+
+/** Those that watch it as a backstop. Each one slows it down, so the checks of timing stay out. */
+export const BACKSTOPS_OF_SWARM = [
+  "leader-authority",
+  "leader-append-only",
+  "apply-what-was-asked",
+  "answer-after-apply",
+  "old-terms-refused",
+];
 
 /** By inherited check: the plans that this exercise adds to it. */
 const ADDED_PLANS: Readonly<Record<string, readonly Plan[]>> = {

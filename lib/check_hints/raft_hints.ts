@@ -31,6 +31,18 @@ export const NO_TIMER: Hint = {
     "A node has no timer left. Is the election timer set at the start, at each election, and whenever a leader steps down?",
 };
 
+const REVIVED_VOTE: Hint = {
+  when: ["own crash"],
+  text:
+    "Look at the term, the vote and the log that the node loads. Does an old vote now count for the new term, or is an entry missing?",
+};
+
+const COMPARE_FOR_VOTE: Hint = {
+  unless: ["stall"],
+  text:
+    "Step through your condition for a vote with this request, the voter's last entry and any earlier vote. Which part gives the wrong answer?",
+};
+
 const COMPARE_LOGS =
   "Did this node have the entry when it asked for votes? If so, find the step that changed its log; if not, check how each voter compared the logs.";
 const APPLY_IN_ORDER =
@@ -118,13 +130,7 @@ export const ELECTION_HINTS: CheckHints = {
     },
     "Follow the node's record of its first vote. Was it never set, was it cleared within the term, or did a yes go out despite it?",
   ],
-  "up-to-date": [
-    {
-      unless: ["stall"],
-      text:
-        "Step through your condition for a vote with this request, the voter's last entry and any earlier vote. Which part gives the wrong answer?",
-    },
-  ],
+  "up-to-date": [COMPARE_FOR_VOTE],
   "votes-when-asked": [
     {
       when: ["stall"],
@@ -326,6 +332,7 @@ export const REPLICATION_HINTS: CheckHints = {
 
 export const PERSISTENCE_HINTS: CheckHints = {
   ...REPLICATION_HINTS,
+  "up-to-date": [REVIVED_VOTE, COMPARE_FOR_VOTE],
   "keeps-its-log": [
     UNSYNCED_WRITE,
     {

@@ -1344,4 +1344,13 @@ export default {
       ["HEARTBEAT_MS = 50", "HEARTBEAT_MS = 150"],
     ],
   },
+  new_term_revives_old_vote: {
+    fails: "up-to-date",
+    why:
+      "It saves a new term before it clears the vote, and repeats a vote without comparing logs.",
+    edits: [
+      ["      this.votedFor = null;\n", "      this.persist();\n      this.votedFor = null;\n"],
+      ["isFree && isUpToDate", "isFree && (isUpToDate || this.votedFor === from)"],
+    ],
+  },
 } satisfies Mutants;

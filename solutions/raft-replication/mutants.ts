@@ -1770,4 +1770,27 @@ export default {
       ["lastLogTerm: this.termAt(lastLogIndex)", "lastLogTerm: this.termAt(1)"],
     ],
   },
+  known_entries_commit_nothing: {
+    fails: "commits-what-it-knows",
+    why: "A follower ignores the commit index of a message whose entries it already has.",
+    edits: [[
+      "        this.append(prevLogIndex, entries);\n",
+      `        const isKnown = this.termAt(matchIndex) === entries.at(-1)?.term;
+        this.append(prevLogIndex, entries);
+        if (!isKnown)`,
+    ]],
+  },
+  takes_silence_for_a_gap: {
+    fails: "consistency-check",
+    why: "After 120 ms of silence, a follower assumes that it has missed entries, and refuses.",
+    edits: [
+      ["  private lastApplied = 0;", "  private lastApplied = 0;\n  private heardMs = Infinity;"],
+      [
+        "      success = prevLogIndex",
+        `      const hasGap = prevLogIndex > 0 && this.context.now() - this.heardMs > 120;
+      this.heardMs = this.context.now();
+      success = !hasGap && prevLogIndex`,
+      ],
+    ],
+  },
 } satisfies Mutants;

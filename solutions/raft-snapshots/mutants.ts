@@ -1,6 +1,26 @@
 // hidden: truthlab-hidden-7f3a
 import type { Mutants } from "@/engine/mod.ts";
 
+/** A correct change: the node applies committed entries 5 ms later. */
+const APPLY_LATER = [
+  [
+    '    if (name === "election")',
+    '    if (name === "apply") this.applyAll();\n    else if (name === "election")',
+  ],
+  [
+    "    while (this.lastApplied < this.commitIndex) {",
+    `    if (!this.isApplying) this.context.setTimer("apply", 5);
+    this.isApplying = true;
+  }
+
+  private isApplying = false;
+
+  private applyAll(): void {
+    this.isApplying = false;
+    while (this.lastApplied < this.commitIndex) {`,
+  ],
+] as const;
+
 export default {
   passes_on_snapshot_with_old_term: {
     fails: "snapshot-fits",
@@ -867,6 +887,36 @@ export default {
         "of this.votes.slice(1)) this.sendAppend(peer);",
       ],
       ["HEARTBEAT_MS = 50", "HEARTBEAT_MS = 150"],
+    ],
+  },
+  late_snapshot_lowers_commit_index: {
+    fails: "keeps-its-log",
+    why: "A snapshot that arrives before the node has applied its entries lowers the commit index.",
+    edits: [...APPLY_LATER, ["if (index > this.commitIndex) {", "if (index > this.lastApplied) {"]],
+  },
+  fresh_snapshot_under_commit_index: {
+    fails: "snapshot-fits",
+    why:
+      "The leader sends its current state under its commit index, which it may not have applied yet.",
+    edits: [
+      ...APPLY_LATER,
+      ["lastIncludedIndex: this.snapshot.index", "lastIncludedIndex: this.commitIndex"],
+      ["lastIncludedTerm: this.snapshot.term", "lastIncludedTerm: this.termAt(this.commitIndex)"],
+      ["data: this.snapshot.state", "data: this.context.snapshot()"],
+    ],
+  },
+  installed_term_is_not_passed_on: {
+    fails: "message-shape",
+    why:
+      "The leader sends the term of the last snapshot that it took, even if it has installed one since.",
+    edits: [
+      ["  private lastApplied = 0;", "  private lastApplied = 0;\n  private takenTerm = 0;"],
+      ["= saved.snapshot;", "= saved.snapshot;\n    this.takenTerm = this.snapshot.term;"],
+      [
+        "this.snapshot = snapshot;",
+        "this.snapshot = snapshot;\n    this.takenTerm = snapshot.term;",
+      ],
+      ["lastIncludedTerm: this.snapshot.term", "lastIncludedTerm: this.takenTerm"],
     ],
   },
 } satisfies Mutants;

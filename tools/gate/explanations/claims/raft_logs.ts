@@ -217,6 +217,21 @@ export const LOG_CLAIMS: readonly Claim[] = [
     ({ nodes, step }, run) => !run.has("send", { node: oneOf(nodes), step: above(step) }),
   ),
   claim(
+    "at step {step}, {node} had confirmed entry {index} of term {term}",
+    ({ node, step, term, index }, run) =>
+      run.has("send", { node, step, message: ACCEPTANCE }) &&
+      [carries(index, { term }), { prevLogIndex: index, prevLogTerm: term }].some((message) =>
+        run.has("deliver", { node, step: atMost(step), message })
+      ),
+  ),
+  claim(
+    "At step {earlier}, {node} confirmed a message that commits entry {index}… at step {step}, it had not applied it",
+    ({ node, step, earlier, index }, run) =>
+      run.has("send", { node, step: earlier, message: ACCEPTANCE }) &&
+      run.has("deliver", { node, message: { leaderCommit: above(index - 1) } }) &&
+      !run.has("apply", { node, index, step: between(earlier, step - 1) }),
+  ),
+  claim(
     "{node} refused the entries after entry {index} at step {step}",
     ({ node, step, index }, run) =>
       run.has("send", { node, step, message: REFUSAL }) &&
