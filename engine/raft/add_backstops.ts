@@ -1,4 +1,4 @@
-import type { Check, MonitorFactory, Plan, Scenario } from "../suite.ts";
+import type { Check, MonitorFactory, Plan, PlanResult, Scenario } from "../suite.ts";
 import type { Monitor } from "../types.ts";
 
 /** Plans for some checks to watch in addition to their own. */
@@ -41,6 +41,8 @@ function addBackstop(checks: readonly Check[], backstop: Backstop): Check[] {
   });
 }
 
+const NOT_RUN: PlanResult = { found: [], coverage: "0 random schedules (0 events)" };
+
 class IdleMonitor implements Monitor {
   readonly observedKinds = 0;
   observe(): undefined {}
@@ -50,6 +52,10 @@ function copyPlan(plan: Plan, backstop: Backstop, added: WeakSet<Monitor>): Plan
   const { scenario, scenarioOf } = plan;
   const mark = (unmarked: Scenario): MarkedScenario => ({ ...unmarked, backstop });
   const run: Plan["run"] = (runContext, monitors) => {
+    const isIdle = (create: MonitorFactory) =>
+      create(runContext, mark(scenario)) instanceof IdleMonitor;
+    // Skip a plan that nobody watches: an exception in it would be one more failure.
+    if (runContext.hasFailed && monitors.every(isIdle)) return NOT_RUN;
     const isAdded: boolean[] = [];
     const marked = monitors.map((create, index): MonitorFactory => (context, ofRun) => {
       const monitor = create(context, mark(ofRun));
