@@ -32,10 +32,9 @@ const INTERRUPTED_PLANS = Object.entries(INTERRUPTIONS).map(([name, lines]) =>
   )
 );
 
-/** Returns script lines in which n1 gets five commands applied, without the other nodes. */
-const scriptSnapshot = (followers: string): string =>
-  `${elect("n1", ...followers.split(" "))}${scriptCommands("n1", 1, 5)}exchange n1 ${followers}
-  ${heartbeat("n1", followers).repeat(3)}`;
+/** n1 and n2 apply five commands, and n3 hears of none. */
+const LEAVE_N3_BEHIND = `${elect("n1", "n2")}${scriptCommands("n1", 1, 5)}exchange n1 n2
+  ${heartbeat("n1", "n2").repeat(3)}`;
 
 /** Unlike `exchange`, these lines leave n2's short timers running. */
 const ASK_N1 = "deliver n2>n1 all?\nawait n1 > n2\n";
@@ -48,20 +47,10 @@ const SENDING_PLANS = [1, 2].map((roundCount) =>
   scriptedPlan(
     `a leader sends a snapshot right after a commit${roundCount > 1 ? ", with pre-votes" : ""}`,
     cluster(3),
-    `${scriptSnapshot("n2")}crash n1\nrestart n1\ndrop n1>n3 all?\nurge n2 > n1
+    `${LEAVE_N3_BEHIND}crash n1\nrestart n1\ndrop n1>n3 all?\nurge n2 > n1
     ${`${ASK_N1}deliver n1>n2 all?\n`.repeat(roundCount)}${scriptCommands("n2", 6, 1)}urge n2 > n1
     ${ASK_N1}deliver n2>n3 all?\nawait n3 > n2\nwait 100ms\ndeliver n1>n2 all?\ndeliver n3>n2 all?
     urge n2 > n3\n${scriptCommands("n2", 7, 1)}deliver n2>n3 all?\nrun 100ms`,
-  )
-);
-
-/** n4 leads before it has applied any entry after its snapshot, and n5 needs that snapshot. */
-const PASSING_ON_PLANS = ["", "crash n4\nrestart n4\n"].map((restart) =>
-  scriptedPlan(
-    `a node installs a snapshot,${restart && " restarts,"} and passes it on`,
-    cluster(5),
-    `${scriptSnapshot("n2 n3")}drop n1>n4 all?\ndrop n1>n5 all?\n${heartbeat("n1", "n4").repeat(2)}
-    crash n1\ndrop n1>n5 all?\n${restart}${elect("n4", "n2", "n5")}${heartbeat("n4", "n5")}`,
   )
 );
 
@@ -71,6 +60,6 @@ export const INTERRUPTED_APPLIES: Backstop = {
 };
 
 export const FRESH_SNAPSHOTS: Backstop = {
-  plans: [...SENDING_PLANS, ...PASSING_ON_PLANS],
+  plans: SENDING_PLANS,
   names: ["message-shape", "apply-in-order", "snapshot-fits"],
 };

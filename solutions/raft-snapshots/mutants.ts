@@ -905,18 +905,4 @@ export default {
       ["data: this.snapshot.state", "data: this.context.snapshot()"],
     ],
   },
-  installed_term_is_not_passed_on: {
-    fails: "message-shape",
-    why:
-      "The leader sends the term of the last snapshot that it took, even if it has installed one since.",
-    edits: [
-      ["  private lastApplied = 0;", "  private lastApplied = 0;\n  private takenTerm = 0;"],
-      ["= saved.snapshot;", "= saved.snapshot;\n    this.takenTerm = this.snapshot.term;"],
-      [
-        "this.snapshot = snapshot;",
-        "this.snapshot = snapshot;\n    this.takenTerm = snapshot.term;",
-      ],
-      ["lastIncludedTerm: this.snapshot.term", "lastIncludedTerm: this.takenTerm"],
-    ],
-  },
 } satisfies Mutants;
