@@ -154,9 +154,9 @@ Deno.test("termMonotone() expects a node without a leader to adopt the term of a
     return monitor.observe({ node: "n1", step: 2, timeMs: 700 }, sends("n1", "n3", refusal)[1]);
   };
 
-  assert.equal(judge(200), undefined);
+  assert.equal(judge(50), undefined);
   assert.equal(
-    judge(50)?.message,
+    judge(49)?.message,
     "At step 2, n3 asked n1 for its vote in term 9, and n1 replied to n3 with term 1: a node " +
       "adopts a higher term whether or not it grants its vote.",
   );
