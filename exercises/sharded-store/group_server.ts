@@ -35,8 +35,10 @@ const PROPOSAL_PREFIX = "log:";
 
 /** One node that stands for a whole group: it keeps the log, and runs the learner's class. */
 export class GroupServer implements Node {
-  /** Undefined once the group is shut down. */
-  group: GroupNode<Data, Data> | undefined;
+  /** Undefined if the node has restarted after it was shut down. */
+  readonly group: GroupNode<Data, Data> | undefined;
+  /** The same, until the group is shut down. Traces keep showing its last fields. */
+  running: GroupNode<Data, Data> | undefined;
   readonly #context: Context;
   readonly #configs: Config[];
   #logLength = 0;
@@ -51,6 +53,7 @@ export class GroupServer implements Node {
     this.#context = context;
     this.#configs = loadConfigs(context, first);
     if (!context.load(SHUT_DOWN.op)) this.group = new Group(this.#createGroupContext());
+    this.running = this.group;
   }
 
   onStart(): void {
@@ -67,22 +70,22 @@ export class GroupServer implements Node {
 
   onCommand({ body }: EngineCommand): void {
     const command = body as Command | typeof SHUT_DOWN;
-    if (command.op !== SHUT_DOWN.op) return void this.group?.onCommand(command);
+    if (command.op !== SHUT_DOWN.op) return void this.running?.onCommand(command);
     this.#context.save(SHUT_DOWN.op, true);
-    this.group = undefined;
+    this.running = undefined;
   }
 
   onMessage(from: NodeId, message: Data): void {
-    if (this.group === undefined) return;
+    if (this.running === undefined) return;
     if (from === CONTROLLER) this.#hear(message as Announcement);
     else if (from === this.#context.id && isProposal(message)) {
       this.#context.save(`log ${++this.#logLength}`, { entry: message.entry });
-      this.group.onApply(message.entry);
-    } else this.group.onMessage?.(from, message);
+      this.running.onApply(message.entry);
+    } else this.running.onMessage?.(from, message);
   }
 
   onTimer(name: string): void {
-    this.group?.onTimer?.(name);
+    this.running?.onTimer?.(name);
   }
 
   #loadNext(): Pick<Proposal, "entry"> | undefined {

@@ -113,7 +113,7 @@ class LossMonitor implements Monitor {
     const openIds = new Set(this.openCommands.keys());
     const underWay = this.messages.filter(({ timeMs }) => timeMs > this.nowMs - ARRIVAL_MS);
     if (underWay.length === MESSAGES_MAX) return;
-    const holders = [underWay, cluster.groups.map((id) => cluster.lastSpawned.get(id)!.group)];
+    const holders = [underWay, cluster.groups.map((id) => cluster.lastSpawned.get(id)!.running)];
     const writes = [...this.confirmed.values()].filter(({ value }) =>
       !this.maybeZero.has(value.key)
     );
