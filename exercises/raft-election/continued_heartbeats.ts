@@ -14,7 +14,7 @@ export const CONTINUED_HEARTBEATS: ElectionProperty = {
   watch: (scenario) => new ContinuedHeartbeats(scenario),
 };
 
-const { heartbeatMsMax } = RAFT_TIMING;
+const { answerMsMax, heartbeatMsMax } = RAFT_TIMING;
 /** Time without replies from a majority after which a leader may step down. */
 const SILENCE_MS_MAX = 1.5 * heartbeatMsMax;
 
@@ -36,6 +36,8 @@ class ContinuedHeartbeats implements Monitor {
     NodeId,
     Map<NodeId, { readonly term: number; readonly ms: number }>
   >();
+  /** By node: the time by which it has read the last message that may depose it. */
+  readonly readByMs = new Map<NodeId, number>();
   /** No heartbeat in `leaderships` is older, so most observations need not look at them. */
   oldestHeartbeatMs = Infinity;
   readonly fairTime = new FairTime();
@@ -61,7 +63,7 @@ class ContinuedHeartbeats implements Monitor {
   private recordSend({ node, step, timeMs: ms }: Moment, to: NodeId, data: unknown): void {
     const message = readMessage(data);
     if (message?.kind === "vote request") this.leaderships.delete(node);
-    if (message?.kind !== "append") return;
+    if (message?.kind !== "append" || ms <= (this.readByMs.get(node) ?? -1)) return;
     const { term } = message;
     let leadership = this.leaderships.get(node);
     if (leadership?.term !== term) {
@@ -77,6 +79,7 @@ class ContinuedHeartbeats implements Monitor {
     // A message of a type that the learner has added may ask the leader to step down.
     if (message === undefined || leadership !== undefined && message.term > leadership.term) {
       this.leaderships.delete(node);
+      this.readByMs.set(node, ms + answerMsMax);
     } else if (message.kind === "vote" || message.kind === "append reply") {
       // The leader may have stepped down before this reply arrived.
       const hadMajority = ms - this.lastMajorityMs(node, message.term) <= SILENCE_MS_MAX;
