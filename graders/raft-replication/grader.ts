@@ -52,6 +52,7 @@ import {
   LARGE_NUMBERS_PLAN,
   LONG_FAULT_PLANS,
   OLD_HEARTBEATS_PLAN,
+  SILENT_NODE_PLAN,
 } from "./progress_scripts.ts";
 import { SEARCH_PLANS } from "./searches.ts";
 import {
@@ -249,7 +250,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
   {
     name: "majority-is-enough",
     promise: "A majority of the nodes is enough to apply commands.",
-    plans: [...MAJORITY_PLANS, LARGE_NUMBERS_PLAN],
+    plans: [...MAJORITY_PLANS, LARGE_NUMBERS_PLAN, SILENT_NODE_PLAN],
     monitor: (_, { nodes, aliveCount = majorityOf(nodes.length) }: MajorityScenario) =>
       watchProgress(nodes.slice(0, aliveCount), "applied everywhere", nodes.slice(aliveCount)),
   },

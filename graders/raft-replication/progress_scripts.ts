@@ -186,6 +186,13 @@ export function spawnWithSilentNode({ spawn }: Scenario): Scenario["spawn"] {
   };
 }
 
+/** n3 confirms the first command. The others must be committed without it. */
+export const SILENT_NODE_PLAN: Plan = scriptedPlan(
+  "2 of 3, after n3 falls silent",
+  { ...threeNodeScenario, spawn: spawnWithSilentNode(threeNodeScenario) },
+  `${elect("n1", "n2", "n3")}${scriptCommand("n1", "a")}${recoveryScript(["n1", "n2"])}`,
+);
+
 const OLD_TERM = 999;
 
 /** Returns script lines in which n3 sends a follower the entries after `start`, up to `end`. */

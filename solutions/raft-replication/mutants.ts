@@ -2,6 +2,15 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  waits_for_known_followers: {
+    fails: "majority-is-enough",
+    why: "A leader commits nothing while a follower that has once confirmed an entry lacks it.",
+    edits: [[
+      "    if (this.termAt(index) === this.term) this.commit(index);",
+      `    if (matches.some((match) => match > 0 && match < index)) return;
+    if (this.termAt(index) === this.term) this.commit(index);`,
+    ]],
+  },
   log_of_fixed_size: {
     fails: "catches-up",
     why: "A leader refuses commands once its log has 384 entries.",
