@@ -48,6 +48,11 @@ export default {
         text:
           "Compare snapshot and log before the crash with what the node loads. Is everything that it confirmed on the disk?",
       },
+      {
+        when: ["label: entry never applied"],
+        text:
+          "Which message arrived before the node applied its entries? It must not lower the commit index, or cancel that work.",
+      },
       "Write down the index and term of the snapshot and of each entry after every step. Where does your node lose one, or look it up in the wrong place?",
     ],
     "log-matching": [
@@ -106,7 +111,7 @@ export default {
       {
         when: ["crash before saving"],
         text:
-          "A crash between two saves can leave stale entries beside a new snapshot. Does the voter take its last index and term from those?",
+          "A crash between two saves can leave stale entries beside a new snapshot. Does the voter take its last index and term from those, or does an old vote count for the new term?",
       },
       "Which last index and term does the voter compare with? They must count the snapshot, even if the log is empty.",
     ],
