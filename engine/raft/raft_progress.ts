@@ -28,7 +28,7 @@ export interface RaftProgressOptions {
   readonly afterWords: string;
   /** Time within which a late command must be done. */
   readonly withinMs: number;
-  /** Nodes that are down for the whole run. Default: none. */
+  /** Nodes that are down for the whole run, or that the test silences. Default: none. */
   readonly down?: readonly NodeId[];
 }
 
@@ -77,12 +77,17 @@ class RaftProgress implements Monitor {
   /** Terms in which a node has started an election since all faults ended. */
   readonly electionTerms = new Set<number>();
   endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
+  /** True if a node of `down` has sent a message before the test silenced it. */
+  wasDownHeard = false;
 
   constructor(readonly options: RaftProgressOptions) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { timeMs } = moment;
     this.fairTime.observe(moment, observation);
+    if (observation.kind === "send" && this.options.down?.includes(moment.node)) {
+      this.wasDownHeard = true;
+    }
     if (timeMs > this.fairTime.endMs) return;
     switch (observation.kind) {
       case "settle":
@@ -199,6 +204,8 @@ class RaftProgress implements Monitor {
     const { startStep } = this.fairTime;
     const downText = down.length === 0
       ? ""
+      : this.wasDownHeard
+      ? ` In this run, the test lets only the first messages of ${joinNames(down)} through.`
       : ` All that time, ${joinNames(down)} sent no messages.`;
     const stall = {
       message: `There were no faults after step ${startStep}. ${sentText}. Another ` +
