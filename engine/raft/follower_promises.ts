@@ -84,7 +84,7 @@ class Follower {
   appliedIndex = 0;
   /** The highest index that it has ever applied, or received a snapshot of. */
   coveredIndex = 0;
-  /** The oldest commit that it may not have applied yet. */
+  /** The newest commit, until the node has applied it. */
   due: { readonly index: number; readonly step: number; readonly timeMs: number } | undefined;
   /** The network decides how long a node takes that sends messages to itself. */
   isExempt = false;
@@ -265,7 +265,10 @@ function confirm(follower: Follower, { step, timeMs }: Moment, open: readonly Re
   if (leaderTerm === follower.leaderTerm && endOf(shortest) >= (follower.held?.index ?? 1)) {
     follower.held = entryAt(endOf(shortest));
   }
-  if (commitIndex > follower.appliedIndex) follower.due ??= { index: commitIndex, step, timeMs };
+  // A program that sets its timer again at each commit applies only after the last one.
+  if (commitIndex > Math.max(follower.appliedIndex, follower.due?.index ?? 0)) {
+    follower.due = { index: commitIndex, step, timeMs };
+  }
 }
 
 function formatLogEnd(request: RaftMessage): string {

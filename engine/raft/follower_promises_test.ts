@@ -48,6 +48,9 @@ Deno.test("followerPromises() gives each broken promise to one check", () => {
 Deno.test("followerPromises() allows late replies, late applies and replaced entries", () => {
   assert.deepEqual(judge(append(0, 1), append(1, 1), reply(true), ...VOTES), []);
   assert.deepEqual(judge(...COMMITS, TIMER, TIMER, APPLY, TIMER), []);
+  const commitsOneByOne = [append(0, 2, 1, 1), reply(true), TIMER, append(2, 0, 1, 2), reply(true)];
+  const isKnown = [{ ...APPLY, index: 1 }, APPLY, START];
+  assert.deepEqual(judge(...isKnown, ...commitsOneByOne, TIMER, TIMER, APPLY), []);
   assert.deepEqual(judge(...CONFIRMS, append(1, 0, 2), ...VOTES), []);
   assert.deepEqual(judge(...CONFIRMS, append(2, 0), reply(false, 2)), []);
 });
