@@ -1894,6 +1894,11 @@ export interface SuiteResult {
  */
 export declare function runSuite(suite: Suite, guest: Guest, options: SuiteOptions): SuiteResult;
 /**
+ * Adds the plans of each public check to the hidden check of the same name. They keep their public
+ * monitor and seed, so a program that fails one of them in Run also fails it in Submit.
+ */
+export declare function withPublicPlans(hidden: Suite, examples: Suite): Suite;
+/**
  * Returns an object of the program if it has all the methods that will be called. Without this
  * check, the learner would see an error from the engine's code.
  *
@@ -2181,6 +2186,8 @@ interface SwarmRunSpec {
 	readonly longOutageMs: number;
 	/** If set, the long outage consists of these faults, and the recovery follows it at once. */
 	readonly messageFaults?: readonly MessageFault[];
+	/** If set, the long outage is of this kind, has its full length, and is the only fault. */
+	readonly outage?: Fault;
 	/** True if the run ends with a recovery. */
 	readonly recovers: boolean;
 	/** Number of commands that arrive at equal intervals after the faults, if any are open then. */

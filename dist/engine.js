@@ -3293,6 +3293,67 @@ var BacklogMeter = class {
   }
 };
 
+// engine/counterexamples/fault_meter.ts
+var IMPLIED_FAULTS = ["loss", "delay", "pause"];
+var FaultMeter = class extends Recorder {
+  faults = /* @__PURE__ */ new Set();
+  /** By link and payload: the number of duplicates, less the dropped messages. */
+  #spareCopies = /* @__PURE__ */ new Map();
+  constructor(guest) {
+    super(guest, { eventsMax: 0 });
+  }
+  deliver(world, message) {
+    if (this.faults.has("delay")) return;
+    const [minMs, maxMs] = world.faultsOn(message.from, message.node).delayMs;
+    const latestMs = ({ dueMs }) => dueMs + maxMs - minMs;
+    const [oldest] = world.messagesOn(message.from, message.node).values();
+    const overtakes = oldest?.ordinal < message.ordinal && latestMs(oldest) <= message.dueMs;
+    if (overtakes || world.nowMs > latestMs(message)) this.faults.add("delay");
+  }
+  duplicate(world, message) {
+    this.faults.add("duplication");
+    this.#addCopies(world, message, 1);
+  }
+  drop(world, message) {
+    if (this.#addCopies(world, message, -1) < 0) this.faults.add("loss");
+  }
+  crash(_world, _node, losesUnsynced) {
+    this.faults.add("crash");
+    if (losesUnsynced) this.faults.add("power failure");
+  }
+  tear(_world) {
+    this.faults.add("torn crash");
+  }
+  changeNode(_world, kind, _node) {
+    if (kind === "pause") this.faults.add("pause");
+  }
+  changeLinks(_world, kind, _from, _to) {
+    if (kind === "cut") this.faults.add("partition");
+  }
+  skew() {
+    this.faults.add("clock jump");
+  }
+  afterHandler(world, node) {
+    const { clockRate, overdueMs } = world.states[node];
+    if (clockRate !== 1) this.faults.add("clock drift");
+    if (overdueMs > -Infinity) this.faults.add("pause");
+  }
+  #addCopies(world, message, count) {
+    const { from, to, digest: digest3 } = world.nameOf(message);
+    const key = `${from}>${to} ${digest3}`;
+    const spareCount = (this.#spareCopies.get(key) ?? 0) + count;
+    this.#spareCopies.set(key, spareCount);
+    return spareCount;
+  }
+};
+function listFaults(options, schedule) {
+  const { runContext, scenario, monitor } = options;
+  const recorder = new FaultMeter(runContext.guest);
+  const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
+  replay(createWorld({ ...options, monitors, recorder }), schedule);
+  return [...recorder.faults];
+}
+
 // engine/counterexamples/shrink_replay.ts
 var START_ACTION_NUMBER = -1;
 var SourceRecorder = class extends Recorder {
@@ -3422,10 +3483,14 @@ var FailingSchedule = class _FailingSchedule {
   #maySkipEvents = true;
   /** Undefined until the original schedule has been replayed. */
   #backlogMax;
+  /** The faults that a change could create, although the world excludes them. */
+  #excludedFaults;
   constructor(options, budget, settleStepsMax) {
     this.options = options;
     this.budget = budget;
     this.#settleStepsMax = settleStepsMax;
+    const { allowedFaults = IMPLIED_FAULTS } = options;
+    this.#excludedFaults = IMPLIED_FAULTS.filter((fault) => !allowedFaults.includes(fault));
   }
   /** Replays the schedule, even if the budget is spent. Returns undefined if it does not fail. */
   static start(options, budget, settleStepsMax) {
@@ -3433,6 +3498,8 @@ var FailingSchedule = class _FailingSchedule {
     const performed = failing.#replay(numberActions(options.schedule));
     if (performed === void 0) return void 0;
     failing.#entries = performed;
+    const present = failing.#listExcludedFaults(performed);
+    failing.#excludedFaults = failing.#excludedFaults.filter((fault) => !present.includes(fault));
     return failing;
   }
   get entries() {
@@ -3460,6 +3527,7 @@ var FailingSchedule = class _FailingSchedule {
   tryEntries(candidate) {
     const performed = this.budget.isSpent ? void 0 : this.#replay(candidate);
     if (performed === void 0 || performed.length > this.length) return false;
+    if (this.#listExcludedFaults(performed).length > 0) return false;
     this.#entries = performed;
     return true;
   }
@@ -3469,19 +3537,25 @@ var FailingSchedule = class _FailingSchedule {
    */
   record() {
     const { runContext, scenario } = this.options;
-    const createMonitor = () => this.options.monitor?.(runContext, scenario);
-    const { recorder, perform: perform2 } = createShrinkReplay(runContext.guest, false);
-    const monitors = [createMonitor() ?? []].flat();
-    perform2(createWorld({ ...this.options, monitors, recorder }), this.#entries);
-    const monitor = createMonitor();
-    const run = replayScenario({
-      ...this.options,
-      schedule: recorder.schedule,
-      monitor,
-      eventsMax: 0
-    });
+    const schedule = this.#nameMessages(this.#entries);
+    const monitor = this.options.monitor?.(runContext, scenario);
+    const run = replayScenario({ ...this.options, schedule, monitor, eventsMax: 0 });
     const violation = monitor === void 0 ? run.exception : run.violation;
     return violation && { schedule: run.schedule, culprit: violation.steps.at(-1) ?? run.world.step };
+  }
+  /** Returns some actions as a schedule, with the current names of their messages. */
+  #nameMessages(entries, settleStepsMax) {
+    const { runContext, scenario, monitor } = this.options;
+    const { recorder, perform: perform2 } = createShrinkReplay(runContext.guest, false);
+    const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
+    perform2(createWorld({ ...this.options, monitors, recorder, settleStepsMax }), entries);
+    return recorder.schedule;
+  }
+  #listExcludedFaults(entries) {
+    if (this.#excludedFaults.length === 0) return [];
+    const settleStepsMax = this.#settleStepsMax;
+    const schedule = this.#nameMessages(entries, settleStepsMax);
+    return listFaults({ ...this.options, settleStepsMax }, schedule).filter((fault) => this.#excludedFaults.includes(fault));
   }
   /** Replays a candidate. Returns the actions that took place if it still fails. */
   #replay(candidate) {
@@ -9596,7 +9670,8 @@ var SuiteRun = class {
         scenario: scenarioOfRun(plan, run.seed),
         keepsSeed: plan.scenarioOf !== void 0,
         monitor: check2.monitor,
-        backlogMax: this.#suite.world?.commands?.backlogMax
+        backlogMax: this.#suite.world?.commands?.backlogMax,
+        allowedFaults: this.#suite.world?.faults
       });
       if (shrunk === void 0) {
         throw new Error(`Cannot reproduce ${check2.name} in plan ${plan.name}`);
@@ -9695,6 +9770,52 @@ function createEmptyResult(check2) {
 }
 function createRanOutResult(check2, message) {
   return { ...createEmptyResult(check2), verdict: "ran out", message };
+}
+
+// engine/public_check_seed.ts
+var PUBLIC_CHECK_SEED = 1;
+
+// engine/with_public_plans.ts
+function withPublicPlans(hidden, examples) {
+  const hiddenNames = new Set(listPlans(hidden).map(({ name }) => name));
+  const copies = new Map(listPlans(examples).map((plan) => [plan, copyPlan(plan, hiddenNames)]));
+  const checks = hidden.checks.map((check2) => {
+    const example = examples.checks.find(({ name }) => name === check2.name);
+    if (example === void 0) return check2;
+    const added = example.plans.filter((plan) => !check2.plans.includes(plan));
+    const monitor = (runContext, scenario) => scenario.isPublic ? example.monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario) : check2.monitor(runContext, scenario);
+    return {
+      ...check2,
+      monitor,
+      plans: [...check2.plans, ...added.map((plan) => copies.get(plan))]
+    };
+  });
+  return { ...hidden, checks };
+}
+function listPlans({ checks }) {
+  return checks.flatMap(({ plans }) => plans);
+}
+function copyPlan(plan, hiddenNames) {
+  const { name, scenario, scenarioOf } = plan;
+  return {
+    ...plan,
+    // Counterexamples refer to a plan by its name.
+    name: hiddenNames.has(name) ? `${name} (public)` : name,
+    scenario: markAsPublic(scenario),
+    scenarioOf: scenarioOf && ((seed) => markAsPublic(scenarioOf(seed))),
+    survey: void 0,
+    run(hiddenContext, monitors) {
+      const seed = hiddenContext.effort === void 0 ? PUBLIC_CHECK_SEED : hiddenContext.seed;
+      const runContext = { ...hiddenContext, seed };
+      const marked = monitors.map(
+        (monitor) => (context, ofRun) => monitor(context, markAsPublic(ofRun))
+      );
+      return plan.survey?.(runContext, marked) ?? plan.run(runContext, marked);
+    }
+  };
+}
+function markAsPublic(scenario) {
+  return { ...scenario, isPublic: true };
 }
 
 // engine/world/assert_methods.ts
@@ -10191,7 +10312,7 @@ function runOnce({ runContext, scenario, factories, history }) {
   const { seed, stats, guest } = runContext;
   const log = history.createLog?.() ?? new ReplyLog();
   const observer = { observe: (moment, seen) => void log.observe(moment, seen) };
-  const recorder = new Recorder(guest, { eventsMax: 0 });
+  const recorder = runContext.createRecorder?.(seed) ?? new Recorder(guest, { eventsMax: 0 });
   const monitors = factories.map((factory) => factory(runContext, scenario));
   const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
   const nothing = { found: monitors.map(() => void 0) };
@@ -10310,6 +10431,7 @@ var EdgeSweep = class {
       for (const edge of finder.listEdges()) {
         crashRuns.push(...listCrashRuns(edge, recorder, commandEnds));
       }
+      if (!world.isOver) world.settle(this.#options.scenario.settleMs ?? 0);
     }, observer);
     return crashRuns;
   }
@@ -11640,13 +11762,15 @@ var Outages = class {
   /** Begins the run's long outage. */
   beginLong(kind, actingNode, forMs) {
     const node = this.#drawNode(actingNode);
-    if (kind === "pause" && this.#random.chance(0.4)) {
-      return this.#world.nodes.forEach((_, each) => this.#begin(kind, each, forMs));
-    }
+    if (kind === "pause" && this.#random.chance(0.4)) return this.pauseAll(forMs);
     if (kind !== "partition") return this.#begin(kind, node, forMs);
     for (const heal of this.#plannedHeals.filter(({ isGone }) => !isGone)) this.end(heal);
     this.#noPartitionsUntilMs = this.#world.nowMs + forMs;
     this.#begin(kind, node, forMs);
+  }
+  /** Pauses all nodes. That takes no steps, however long it lasts. */
+  pauseAll(forMs) {
+    this.#world.nodes.forEach((_, node) => this.#begin("pause", node, forMs));
   }
   /** Allows as many short faults again as at the start of the run. */
   renew() {
@@ -11839,6 +11963,7 @@ var ValueDraws = class {
 
 // engine/schedulers/swarm/swarm_run.ts
 var CALM_SHARE = 0.75;
+var AFTER_OUTAGE_WORK = 300;
 var LAST_COMMANDS = 3;
 var PATIENCE_MS = 2 * SHORT_OUTAGE_MS_MAX;
 var SwarmRun = class {
@@ -11867,6 +11992,8 @@ var SwarmRun = class {
   #tailMs;
   /** Number of steps until the long outage begins; Infinity before its command, and afterwards. */
   #stepsUntilLongOutage = Infinity;
+  /** Undefined until the long outage has begun. */
+  #longOutageEndMs;
   /** Number of commands left at which `#renewOutages` is due; -1 for never. */
   #renewalCommand = -1;
   /** While commands are spread over the long outage: its end, and their average distance. */
@@ -11881,7 +12008,8 @@ var SwarmRun = class {
     this.#options = options;
     const random = this.#random = new Random(seed, "swarm");
     const world = this.world = options.createWorld(this);
-    const isCalm = options.spec.messageFaults !== void 0 && random.chance(CALM_SHARE);
+    const { outage, messageFaults } = options.spec;
+    const isCalm = outage !== void 0 || messageFaults !== void 0 && random.chance(CALM_SHARE);
     const faults = isCalm ? [] : declared.faults;
     const mix = drawFaultMix({ ...declared, faults }, world.nodes.length, random);
     this.#shapes = new Shapes(declared);
@@ -11918,11 +12046,24 @@ var SwarmRun = class {
     const { spec, recovery } = this.#options;
     let { recovers } = spec;
     if (this.#steering !== void 0) recovers = this.#steering.steer();
-    else while (!world.isOver && world.work < spec.workMax && this.#advance()) ;
+    else this.#runFaults(spec.workMax);
+    if (spec.outage !== void 0 && !world.isOver) this.#completeOutage();
     this.workWithFaults = world.work;
     this.#network.returnAll();
     if (recovery !== void 0 && recovers && !world.isOver) this.#recover(recovery);
     world.finish();
+  }
+  #runFaults(workMax) {
+    while (!this.world.isOver && this.world.work < workMax && this.#advance()) ;
+  }
+  /** Lets the rest of the long outage pass. Minutes of heartbeats would cost too much. */
+  #completeOutage() {
+    const { world } = this;
+    if (this.#longOutageEndMs === void 0) this.#beginLongOutage(this.#commands.actingNode);
+    const leftMs = (this.#longOutageEndMs ?? 0) - world.nowMs;
+    if (leftMs <= 0) return;
+    if (this.#options.declared.faults.includes("pause")) this.#outages.pauseAll(leftMs);
+    this.#runFaults(world.work + AFTER_OUTAGE_WORK);
   }
   /** Handles the next command or event. Returns false at the end of the part with faults. */
   #advance() {
@@ -12031,14 +12172,15 @@ var SwarmRun = class {
   }
   /** Begins an outage, or a long time in which some kinds of messages fail, or nothing does. */
   #beginLongOutage(node) {
-    const { declared, spec: { longOutageMs, messageFaults } } = this.#options;
+    const { declared, spec: { longOutageMs, messageFaults, outage } } = this.#options;
     this.#stepsUntilLongOutage = Infinity;
-    if (longOutageMs === 0) return;
-    this.#busyUntilMs = this.world.nowMs + longOutageMs;
+    if (longOutageMs === 0 || this.#longOutageEndMs !== void 0) return;
+    this.#busyUntilMs = this.#longOutageEndMs = this.world.nowMs + longOutageMs;
     if (this.#pace.isSteady && this.#commandsLeft > 0) {
       const gapMs = Math.ceil(longOutageMs / this.#commandsLeft);
       this.#steady = { untilMs: this.#busyUntilMs, gapMs };
     }
+    if (outage !== void 0) return this.#outages.beginLong(outage, node, longOutageMs);
     if (messageFaults !== void 0) {
       this.#tailMs = 0;
       return this.#network.beginLongFaults(messageFaults, longOutageMs);
@@ -12113,6 +12255,11 @@ var RUN_WORK_MAX = {
   "fault pair": 8e3,
   steered: 4e3
 };
+var LONGEST_OUTAGES = [
+  ["partition", 0.06],
+  ["crash", 0.01],
+  ["pause", 0.01]
+];
 var SHAPES_MAX = 24;
 var RECOVERY_SHARE_MAX = 0.4;
 var STEADY_WORK_SHARE_MAX = 0.06;
@@ -12129,9 +12276,14 @@ var SwarmRuns = class {
   #recoveryWork = 0;
   #steadyWork = 0;
   #constants;
+  #longestOutagesLeft;
   constructor(options) {
     this.#options = options;
     this.#shares = listRunKinds(options.world, options.createSteering !== void 0);
+    const { faults, outageMsMax } = options.world;
+    this.#longestOutagesLeft = LONGEST_OUTAGES.filter(
+      ([outage]) => faults.includes(outage) && outageMsMax !== 0
+    );
     const { source, literals } = options.runContext.guest;
     this.#constants = readProgramConstants(source, literals);
   }
@@ -12142,8 +12294,10 @@ var SwarmRuns = class {
     let workMax = effort * (hasFailed || sample !== void 0 ? work / 4 : work);
     let [runCount, eventCount] = [0, 0];
     let end;
-    while (runCount < runsMax && this.#work < workMax && !end && found.includes(void 0)) {
-      const spec = this.#drawSpec(runCount++);
+    while (runCount < runsMax && !end && found.includes(void 0)) {
+      const spec = this.#work < workMax ? this.#drawSpec(runCount) : this.#drawLongestOutage(runCount, workMax);
+      if (spec === void 0) break;
+      runCount++;
       const watching = monitors.filter((_, index) => found[index] === void 0);
       const run = this.#runOnce(spec, watching);
       this.#recordWork(spec.kind, run);
@@ -12179,6 +12333,19 @@ var SwarmRuns = class {
     const messageFaults = kind === "fault pair" ? drawFaultPair(world, { ...size, shapes: this.#shapes }, random) : void 0;
     const spec = { seed, kind, recovers, steadyCount, messageFaults, workMax, constants };
     return withSize({ ...spec, isSteered: kind === "steered" }, size);
+  }
+  /** Returns the next run of `LONGEST_OUTAGES`, if one is left. */
+  #drawLongestOutage(index, budget) {
+    const { name, world, runContext } = this.#options;
+    const [outage, share = 0] = this.#longestOutagesLeft.shift() ?? [];
+    if (outage === void 0) return void 0;
+    const seed = deriveSeed(runContext.seed, name, index);
+    const [kind, constants] = ["long outage", this.#constants];
+    const { commandCount } = drawRunSize("small", world, new Random(seed, "size"), constants);
+    const { nodes, outageMsMax = OUTAGE_MS_MAX } = world;
+    const size = { nodeCount: nodes.usual, commandCount, longOutageMs: outageMsMax };
+    const spec = { seed, kind, outage, recovers: true, workMax: share * budget, constants };
+    return withSize({ ...spec, isSteered: false }, size);
   }
   /** Returns the kind of run that is furthest behind its share of the work. */
   #chooseKind() {
@@ -13286,7 +13453,8 @@ export {
   scriptPeerMessage,
   scriptedPlan,
   selectKinds,
-  trustedGuest
+  trustedGuest,
+  withPublicPlans
 };
 function groupBy_(items, keyOf) {
   const groups = new Map();
