@@ -1896,8 +1896,11 @@ export declare function runSuite(suite: Suite, guest: Guest, options: SuiteOptio
 /**
  * Adds the plans of each public check to the hidden check of the same name. They keep their public
  * monitor and seed, so a program that fails one of them in Run also fails it in Submit.
+ *
+ * @param ownMonitors names of hidden checks that judge these plans with their own monitor, because
+ * the public one also fails for mistakes that belong to other checks.
  */
-export declare function withPublicPlans(hidden: Suite, examples: Suite): Suite;
+export declare function withPublicPlans(hidden: Suite, examples: Suite, ownMonitors?: readonly string[]): Suite;
 /**
  * Returns an object of the program if it has all the methods that will be called. Without this
  * check, the learner would see an error from the engine's code.

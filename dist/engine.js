@@ -9776,14 +9776,14 @@ function createRanOutResult(check2, message) {
 var PUBLIC_CHECK_SEED = 1;
 
 // engine/with_public_plans.ts
-function withPublicPlans(hidden, examples) {
+function withPublicPlans(hidden, examples, ownMonitors = []) {
   const hiddenNames = new Set(listPlans(hidden).map(({ name }) => name));
   const copies = new Map(listPlans(examples).map((plan) => [plan, copyPlan(plan, hiddenNames)]));
   const checks = hidden.checks.map((check2) => {
     const example = examples.checks.find(({ name }) => name === check2.name);
     if (example === void 0) return check2;
     const added = example.plans.filter((plan) => !check2.plans.includes(plan));
-    const monitor = (runContext, scenario) => scenario.isPublic ? example.monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario) : check2.monitor(runContext, scenario);
+    const monitor = (runContext, scenario) => scenario.isPublic && !ownMonitors.includes(check2.name) ? example.monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario) : check2.monitor(runContext, scenario);
     return {
       ...check2,
       monitor,

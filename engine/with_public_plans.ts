@@ -9,8 +9,15 @@ interface MarkedScenario extends Scenario {
 /**
  * Adds the plans of each public check to the hidden check of the same name. They keep their public
  * monitor and seed, so a program that fails one of them in Run also fails it in Submit.
+ *
+ * @param ownMonitors names of hidden checks that judge these plans with their own monitor, because
+ * the public one also fails for mistakes that belong to other checks.
  */
-export function withPublicPlans(hidden: Suite, examples: Suite): Suite {
+export function withPublicPlans(
+  hidden: Suite,
+  examples: Suite,
+  ownMonitors: readonly string[] = [],
+): Suite {
   const hiddenNames = new Set(listPlans(hidden).map(({ name }) => name));
   // Checks that share a plan must still share it, or it would run once for each of them.
   const copies = new Map(listPlans(examples).map((plan) => [plan, copyPlan(plan, hiddenNames)]));
@@ -19,7 +26,7 @@ export function withPublicPlans(hidden: Suite, examples: Suite): Suite {
     if (example === undefined) return check;
     const added = example.plans.filter((plan) => !check.plans.includes(plan));
     const monitor: MonitorFactory = (runContext, scenario: MarkedScenario) =>
-      scenario.isPublic
+      scenario.isPublic && !ownMonitors.includes(check.name)
         ? example.monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario)
         : check.monitor(runContext, scenario);
     return {

@@ -49,6 +49,13 @@ Deno.test("a hidden plan keeps its monitor, also if a public plan has the same s
   assert.equal(runSuite(suite, guest, { seed: 7 }).verdict, "passed");
 });
 
+Deno.test("a hidden check can judge public plans with its own monitor", () => {
+  const examples = createSuite(forbidCrashes("up", crash));
+  const suite = withPublicPlans(createSuite(accept("up", pause)), examples, ["up"]);
+
+  assert.equal(runSuite(suite, guest, { seed: 7 }).verdict, "passed");
+});
+
 Deno.test("a public plan runs once with the seed of Run, and with new seeds in a deep check", () => {
   const seeds: number[] = [];
   const walks = planWalks("walks", scenario, 1);

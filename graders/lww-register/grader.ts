@@ -506,4 +506,4 @@ const HIDDEN_SUITE = crdtSuite(register, {
   ],
 });
 
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples, ["deletes"]);

@@ -620,4 +620,4 @@ const HIDDEN_SUITE = crdtSuite(cart, {
   ],
 });
 
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples, ["names-apart"]);

@@ -298,4 +298,4 @@ const HIDDEN_SUITE = crdtSuite(pncounter, {
   ],
 });
 
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);
+export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples, ["below-zero"]);
