@@ -111,7 +111,7 @@ export default {
       {
         when: ["crash before saving"],
         text:
-          "A crash between two saves can leave stale entries beside a new snapshot. Does the voter take its last index and term from those, or does an old vote count for the new term?",
+          "Compare what the voter loads with what it had before the crash. Are there stale entries beside a new snapshot, or an old vote beside a new term?",
       },
       "Which last index and term does the voter compare with? They must count the snapshot, even if the log is empty.",
     ],

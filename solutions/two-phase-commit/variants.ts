@@ -30,6 +30,7 @@ export default {
       const outcome = !isAgreed ? undefined : hasNo ? "abort" : "commit";`,
       ],
       ["yes, outcome }", "yes, hasNo, outcome }"],
+      ["interface Transaction {", "interface Transaction {\n  readonly hasNo?: boolean;"],
       [
         "outcome ?? this.states[id] ?? (",
         `outcome ?? (this.states[id] === "no" ? undefined : this.states[id]) ??\n      (`,

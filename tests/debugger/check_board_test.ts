@@ -21,9 +21,9 @@ const editValues = (edit) =>
 /** Wrong boards, by the complaint that each must cause. */
 const LIES = {
   "changes later": (layout, step) => fillBoard(layout, Math.max(0, step - 1)),
-  "is not pending": editRows((row) => ({ ...row, node: "n1" })),
+  "is not pending": editRows((row) => ({ ...row, node: "n2" })),
   "is not under": editRows((row) => ({ ...row, cells: row.cells.toReversed() })),
-  '"7" is': editValues((value) => ({ ...value, text: value.text.replace(/^2$/, "7") })),
+  '"7" is': editValues((value) => ({ ...value, text: value.text.replace(/^3$/, "7") })),
   "change is not marked": editValues((value) => ({ ...value, change: undefined })),
   "it exists": editValues((value) => ({ ...value, kind: "absent" })),
 };
