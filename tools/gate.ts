@@ -2,7 +2,6 @@
 import { LANGUAGES } from "@/languages/languages.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
 import { ROOT } from "@/lib/root.ts";
-import { isOwnExercise } from "@/server/path/places.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
 import { assertKnownSlugs, readExerciseFolders } from "./check/exercise_folders.ts";
@@ -10,6 +9,7 @@ import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade
 import { startWorkerPool } from "./check/worker_pool.ts";
 import { catchWrongPrograms } from "./gate/catch_wrong_programs.ts";
 import type { TaskJob } from "./gate/check_task.ts";
+import { isBuiltIn } from "./gate/checkout.ts";
 import { chooseSample, listChangedExercises, VARIANTS_MAX } from "./gate/choose_sample.ts";
 import { listUsers } from "./gate/permissions.ts";
 import { checkPoints } from "./score/check_points.ts";
@@ -72,10 +72,10 @@ async function runGate(
   return 0;
 }
 
-/** Returns the built-in tasks of some programs. Other people's tasks were written to other rules. */
+/** Returns the built-in tasks of some programs. */
 function readTasks(programs: readonly TestProgram[]): Promise<TaskJob[]> {
   const bySlug = Map.groupBy(
-    programs.filter(({ slug }) => !isOwnExercise(slug)),
+    programs.filter(({ slug }) => isBuiltIn(slug)),
     ({ slug }) => slug,
   );
   return Promise.all([...bySlug].map(async ([slug, programs]) => {

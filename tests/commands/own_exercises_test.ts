@@ -47,7 +47,9 @@ const append = (path: string, text: string) =>
   Deno.writeTextFile(`${own}/${path}`, text, { append: true });
 
 async function listBundles(): Promise<string[]> {
-  return (await listFiles(home, ["truthlab"])).filter((path) => /\/child-\w+\.js$/.test(path));
+  return (await listFiles(home, ["truthlab"])).filter((path) =>
+    /_fresh\/child-\w+\.js$/.test(path)
+  );
 }
 
 const STEPS = {

@@ -3,10 +3,10 @@ import type { RunFact } from "@/engine/check_hints.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { listRunFacts } from "@/explanations/hints/list_run_facts.ts";
-import { isOwnExercise } from "@/server/path/places.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { loadProgram } from "../check/load_program.ts";
+import { isBuiltIn } from "./checkout.ts";
 import { describeCatch, type ExpectedFailure, findCatchingPlan } from "./find_catching_plan.ts";
 import { findImpossibilities } from "./find_impossibilities.ts";
 
@@ -36,7 +36,7 @@ export async function catchProgram(program: CatchJob): Promise<CatchResult> {
     const caught = findCatchingPlan(suite, runContext, program);
     if (caught === undefined) return complain("no plan catches it: strengthen the check");
     const plan = caught.plan.name;
-    if (!program.checksExplanation && isOwnExercise(slug)) return { plan, complaints: [] };
+    if (!program.checksExplanation && !isBuiltIn(slug)) return { plan, complaints: [] };
     const result = describeCatch(suite, runContext, caught);
     if (!program.checksExplanation) {
       const complaints = result.checks.filter(({ counterexample }) => counterexample !== null)

@@ -1,9 +1,9 @@
-import { existsSync } from "node:fs";
 import { ROOT } from "@/lib/root.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { startWorkerPool } from "../check/worker_pool.ts";
 import type { CatchJob, CatchResult } from "./catch_program.ts";
+import { isCheckout } from "./checkout.ts";
 import { findUnmetFacts } from "./find_unmet_facts.ts";
 
 const PLANS_FILE = "tools/gate/plans.json";
@@ -42,8 +42,8 @@ export async function catchWrongPrograms(
   const text = formatPlans({ ...stored, ...found });
   if (complaints.length === 0 && text !== storedText) {
     await Deno.writeTextFile(PLANS_FILE, text);
-    // The installed program keeps this file in its cache, beside a source without tests.
-    if (existsSync("tests")) console.log(`Updated ${PLANS_FILE}: commit it to keep the gate fast`);
+    // The installed program keeps this file in its cache.
+    if (isCheckout()) console.log(`Updated ${PLANS_FILE}: commit it to keep the gate fast`);
   }
   return complaints;
 }
