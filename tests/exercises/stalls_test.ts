@@ -65,7 +65,7 @@ const LINKS = [{
   opensAt: "AppendEntriesReply",
   typescript: ["this.context.reply(command.id, { ok: true })", ""],
   python: ["self.context.reply(command.id, Reply(ok=True))", "pass"],
-  batching: ["this.context.reply(command.id, { ok: true })", ""],
+  batching: ["this.context.reply(id, { ok: true })", ""],
 }];
 
 for (const { finding: pattern, opensAt, ...edits } of LINKS) {

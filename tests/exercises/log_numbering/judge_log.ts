@@ -17,9 +17,10 @@ export function judgeLog(run: RecordedRun): string {
     if (log === undefined || log.entries.some(({ term, label }) => !term || label.includes(CUT))) {
       continue;
     }
-    const misplaced = log.entries.find(({ index, term, command }) =>
-      sentIndices.get(JSON.stringify([term, command]))?.has(index) === false
-    );
+    // Two commands can have the same body, and the later one may not have been sent yet.
+    const twins = Map.groupBy(log.entries, ({ term, command }) => JSON.stringify([term, command]));
+    const misplaced = [...twins].map(([name, [first]]) => ({ name, ...first }))
+      .find(({ name, index }) => sentIndices.get(name)?.has(index) === false);
     // A handler may change the log after it has applied an entry, or sent a message.
     const before = field.read(history![step - 1]) ?? log;
     const wrong = misplaced ??

@@ -26,7 +26,11 @@ const MEANINGS: readonly (readonly [form: string, ...Pattern[]])[] = [
   ["to abort|abort decision", { outcome: "abort" }],
   ["the commit of|commit confirmation", { state: "commit" }],
   ["the abort of|abort confirmation", { state: "abort" }],
-  ["question", { outcome: isAbsent, state: isAbsent }],
+  ["question", {
+    outcome: isAbsent,
+    state: isAbsent,
+    type: (type: unknown) => !/^(RequestVote|AppendEntries)/.test(String(type)),
+  }],
   ["refuses it|refusals?\\b(?! to| for)", { success: false }, { type: "refused" }],
   ["(?<!answers? to (a )?)snapshot", { type: "InstallSnapshot" }],
   ["answers? to (a )?snapshot", { type: "InstallSnapshotReply" }],
