@@ -1895,7 +1895,7 @@ export interface SuiteResult {
 export declare function runSuite(suite: Suite, guest: Guest, options: SuiteOptions): SuiteResult;
 /**
  * Adds the plans of each public check to the hidden check of the same name. They keep their public
- * monitor and seed, so a program that fails one of them in Run also fails it in Submit.
+ * monitor, and the seed that Run tries first. A public check without such a partner is left out.
  *
  * @param ownMonitors names of hidden checks that judge these plans with their own monitor, because
  * the public one also fails for mistakes that belong to other checks.

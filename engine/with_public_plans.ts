@@ -8,7 +8,7 @@ interface MarkedScenario extends Scenario {
 
 /**
  * Adds the plans of each public check to the hidden check of the same name. They keep their public
- * monitor and seed, so a program that fails one of them in Run also fails it in Submit.
+ * monitor, and the seed that Run tries first. A public check without such a partner is left out.
  *
  * @param ownMonitors names of hidden checks that judge these plans with their own monitor, because
  * the public one also fails for mistakes that belong to other checks.
@@ -57,7 +57,7 @@ function copyPlan(plan: Plan, hiddenNames: ReadonlySet<string>): Plan {
     scenarioOf: scenarioOf && ((seed) => markAsPublic(scenarioOf(seed))),
     survey: undefined,
     run(hiddenContext, monitors) {
-      // Only a deep check sets the effort, and it wants runs that nobody has seen.
+      // Deep checks and hunts set `effort`. They need new runs, so they keep their own seed.
       const seed = hiddenContext.effort === undefined ? PUBLIC_CHECK_SEED : hiddenContext.seed;
       const runContext = { ...hiddenContext, seed };
       const marked = monitors.map((monitor): MonitorFactory => (context, ofRun) =>

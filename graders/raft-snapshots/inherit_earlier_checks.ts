@@ -31,7 +31,7 @@ const NEED_WHOLE_LOG = [
 /** The inherited checks that watch the swarm, too. */
 const CHECKS_OF_SWARM = ["term-monotone", "answered-stays", "answers-clients"];
 
-/** Those that watch it as a backstop. Each one slows it down, so the checks of timing stay out. */
+/** The checks that watch the swarm as a backstop. Timing checks are left out, to save CPU time. */
 export const BACKSTOPS_OF_SWARM = [
   "leader-authority",
   "leader-append-only",

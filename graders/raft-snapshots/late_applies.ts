@@ -23,7 +23,7 @@ const INTERRUPTIONS = {
   "an old heartbeat": leader.append(2, 2, 1),
 };
 
-/** A message arrives before n1 has applied six of its eight entries. None reminds it later. */
+/** A message arrives before n1 has applied its six committed entries. No heartbeat follows. */
 const INTERRUPTED_PLANS = Object.entries(INTERRUPTIONS).map(([name, lines]) =>
   scriptedPlan(
     `entries are committed, and n1 gets ${name}`,

@@ -11,7 +11,7 @@ import { RunMeter } from "./run_meter.ts";
 /**
  * Returns the reasons why a counterexample cannot happen: it exceeds the world, or the solution fails
  * it too. A replay skips the messages and timers that the solution does not have, so for a program
- * of another design, only the first reason counts for much.
+ * of another design, only the comparison with the world is reliable.
  */
 export function findImpossibilities(failed: FailedProgram): string[] {
   return [

@@ -36,5 +36,5 @@ const HIDDEN_SUITE: Suite = {
   ],
 };
 
-// Submit also makes the runs of Run, so it never accepts a program that they reject.
+// Adds the plans of each public check to the hidden check of the same name.
 export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);
