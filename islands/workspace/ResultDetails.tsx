@@ -13,10 +13,11 @@ import MistakeHint from "../MistakeHint.tsx";
 import { Demos } from "../trace_viewer/Demos.tsx";
 import type { Submission } from "./api_client.ts";
 import { CheckRuns } from "./CheckRuns.tsx";
+import { HelpOffer } from "./HelpOffer.tsx";
 import { JumpButton } from "./JumpButton.tsx";
 import { listChecks } from "./list_checks.ts";
 import { PassNote } from "./PassNote.tsx";
-import { RecipeOffer, StagePass } from "./StageNotes.tsx";
+import { StagePass } from "./StageNotes.tsx";
 import { useDeepCheck } from "./use_deep_check.ts";
 import type { RunStatus } from "./use_run_result.ts";
 import type { Workspace } from "./use_workspace.ts";
@@ -49,7 +50,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
       </div>
       <Warnings workspace={workspace} />
       <LimitNotes checks={listChecks(status)} class="mx-4 mb-2" />
-      {ran?.recipeToOffer && <RecipeOffer workspace={workspace} number={ran.recipeToOffer} />}
+      <HelpOffer workspace={workspace} />
       {hasPassed && stages && <StagePass workspace={workspace} result={stages} />}
       {graded && <Finding workspace={workspace} submission={{ ...graded.submission, deepCheck }} />}
       {hasPassed && graded !== undefined && (
