@@ -44,7 +44,7 @@ export default {
     ],
   },
   waits_for_equal_counts: {
-    does: "waits until its counts equal those in the message, even when its own are larger",
+    does: "holds a post back forever if it has delivered more than the author had seen",
     mutants: ["waits_for_equal_counters"],
   },
   delivers_duplicates: {

@@ -3,7 +3,7 @@ import type { Families } from "@/lib/families.ts";
 
 export default {
   trusts_clock: {
-    does: "trusts its clock, even when the value that it replaces has a later timestamp",
+    does: "lets a write lose against the value that it replaced if its clock is behind",
     mutants: [
       "trusts_the_clock",
       "set_trusts_the_clock",
@@ -13,19 +13,19 @@ export default {
     ],
   },
   same_timestamp: {
-    does: "can give a write the same timestamp as the value that it replaces",
+    does: "can treat a write and the value that it replaced as a tie",
     mutants: ["not_after_but_at"],
   },
   drops_write: {
-    does: "ignores a local write unless its clock is ahead of the stored timestamp",
+    does: "ignores a local write if its clock is behind the time of the current value",
     mutants: ["stale_write_dropped"],
   },
   ignores_clock: {
-    does: "counts writes and ignores the clock, so the later of two concurrent writes can lose",
+    does: "ignores the clock, so the later of two concurrent writes can lose",
     mutants: ["no_clock_at_all"],
   },
   ties: {
-    does: "does not break ties between equal timestamps the same way at every replica",
+    does: "does not pick the same winner at every replica when two writes have the same time",
     mutants: [
       "tie_keeps_mine",
       "tie_takes_theirs",
@@ -37,7 +37,7 @@ export default {
     ],
   },
   name_beats_time: {
-    does: "lets the writer's name decide even when the timestamps differ",
+    does: "lets an earlier write win because of the replica that made it",
     mutants: ["name_before_time", "name_decides_without_tie"],
   },
   merge_overwrites: {
@@ -49,19 +49,19 @@ export default {
     mutants: ["first_writer_wins", "merge_compares_backwards"],
   },
   compares_values: {
-    does: "compares the values instead of the timestamps when it merges",
+    does: "picks the winner of a merge by its value, instead of its time",
     mutants: ["larger_value_wins"],
   },
   keeps_old_timestamp: {
-    does: "takes the winning value when it merges, but not its timestamp",
+    does: "forgets when a merged write was made, so an earlier write can replace it",
     mutants: ["merge_keeps_old_time", "merge_takes_value_only"],
   },
   compares_as_text: {
-    does: 'compares timestamps as text, where "9" is larger than "10"',
+    does: 'orders times like text, where "9" comes after "10"',
     mutants: ["times_as_text"],
   },
   delete_without_timestamp: {
-    does: "does not give a delete a new timestamp",
+    does: "does not treat a delete as newer than the value that it deletes",
     mutants: ["delete_without_time", "delete_keeps_old_time"],
   },
   merge_loses_deletes: {

@@ -3,7 +3,7 @@ import type { Families } from "@/lib/families.ts";
 
 export default {
   no_tombstones: {
-    does: "keeps no record of what it removed, so a merge brings removed items back",
+    does: "forgets what it has removed, so a merge brings removed items back",
     mutants: [
       "union_of_both",
       "reading_tidies_up",
@@ -16,7 +16,7 @@ export default {
     mutants: ["tombstones_stay_at_home", "known_adds_stay_live"],
   },
   merge_undoes_removes: {
-    does: "overwrites its own removes when it merges, so an old state brings items back",
+    does: "lets an old state undo its own removes when it merges",
     mutants: ["merge_replaces_tombstones", "merge_revives_adds"],
   },
   merge_drops_adds: {
@@ -28,7 +28,7 @@ export default {
     mutants: ["merge_adds_quantities"],
   },
   removes_by_name: {
-    does: "records a remove by the item's name, so the item can never be added again",
+    does: "never lets a removed item be added again",
     mutants: ["removed_for_ever", "tombstone_is_the_name"],
   },
   remove_wins: {
@@ -44,19 +44,19 @@ export default {
     mutants: ["remove_empties_cart"],
   },
   tags_restart: {
-    does: "starts numbering its tags again after a restart",
+    does: "loses an add that is made after a restart",
     mutants: ["numbers_begin_anew"],
   },
   reuses_removed_tags: {
-    does: "uses a tag again after its add was removed",
+    does: "loses an add that is made after a remove",
     mutants: ["counts_living_tags"],
   },
   tags_without_id: {
-    does: "leaves the replica's id out of its tags, so two replicas use the same tag",
+    does: "mistakes adds at two replicas for the same add",
     mutants: ["tag_without_the_replica"],
   },
   tags_not_unique: {
-    does: "does not give each add a new tag",
+    does: "mixes up two adds at the same replica, and so loses one of them",
     mutants: [
       "tag_is_the_replica",
       "tag_is_replica_and_name",
@@ -87,7 +87,7 @@ export default {
     mutants: ["accepts_fractions", "accepts_negative", "accepts_zero"],
   },
   checks_too_late: {
-    does: "stores an add before it checks that the quantity is valid",
+    does: "keeps an add even though it rejects its quantity",
     mutants: ["adds_and_then_refuses"],
   },
   shared_variable: {

@@ -33,7 +33,7 @@ export default {
     mutants: ["answers_reads_at_once", "every_node_answers_reads", "trusts_a_lease"],
   },
   confirms_old_leader: {
-    does: "confirms a leader from an earlier term",
+    does: "lets a replaced leader answer a read as long as it can reach other nodes",
     mutants: [
       "confirms_by_applied_term",
       "confirms_by_the_applied_term",
@@ -42,7 +42,7 @@ export default {
     ],
   },
   counts_old_confirmations: {
-    does: "counts confirmations that were sent before the read began",
+    does: "takes messages from before a read began as proof that it still leads",
     mutants: [
       "acks_outlive_round_counter",
       "agreement_of_earlier_term_counts",
@@ -58,15 +58,15 @@ export default {
     ],
   },
   majority_too_small: {
-    does: "answers a read before more than half of the nodes have confirmed it",
+    does: "answers a read without having heard from more than half of the nodes",
     mutants: ["any_confirmation_is_enough", "counts_messages"],
   },
   majority_too_large: {
-    does: "waits for more than a majority, itself included, before it answers a read",
+    does: "does not answer a read even though a majority, itself included, is working",
     mutants: ["does_not_count_itself", "waits_for_everybody"],
   },
   new_leader_too_early: {
-    does: "answers reads as a new leader before it has applied an entry of its own term",
+    does: "answers a read as a new leader with a value from before it had caught up",
     mutants: [
       "any_null_makes_leader_ready",
       "new_leader_answers_too_early",
@@ -75,7 +75,7 @@ export default {
     ],
   },
   reads_wait_forever: {
-    does: "never answers reads, because it waits for a confirmation or an entry that does not come",
+    does: "never answers reads",
     mutants: ["first_term_only", "never_confirms"],
   },
   reads_use_log: {
@@ -87,7 +87,7 @@ export default {
     mutants: ["confirms_before_the_log"],
   },
   skips_own_writes: {
-    does: "marks a write as done before it has taken effect",
+    does: "skips a new write as if it were a retry",
     mutants: ["done_on_arrival"],
   },
   no_default_value: {
