@@ -72,11 +72,9 @@ export default {
           "A worker repeats its write until it gets an answer. Does the storage also answer a write that it refuses?",
       },
       {
-        needsRecipe: true,
-        when: ["run: a grant is lost"],
+        when: ["lost: granted", "unanswered: acquire"],
         unless: ["received: read"],
-        text:
-          "The lock is taken, but by the very worker that asks. Does your service tell that apart from another worker's request?",
+        text: "A grant was lost. What does your service do when that worker asks again?",
       },
       {
         when: ["crash", "run: the lock service restarts during a lease", "unanswered: acquire"],
@@ -105,9 +103,9 @@ export default {
           "Look at the last request that the storage refused. Had a worker with a newer lease really been there?",
       },
       {
-        unless: ["received: release"],
+        unless: ["received: release", "fault"],
         text:
-          "Look at the last answer that the worker got. Does it carry the worker's token, and is that a positive number?",
+          "Find the worker's last request. Did it get an answer, in the task's format and with a valid token?",
       },
       {
         when: ["unanswered: acquire"],

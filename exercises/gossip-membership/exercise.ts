@@ -92,7 +92,7 @@ export default {
       "Compare incarnations first, as numbers, and statuses only if those are equal. Does every change of opinion follow that rule, even on an ack?",
     ],
     "refutes":
-      "Your incarnation must end up above the one in the accusation, which may be far ahead of yours, and never go down. Has it got there by the time you answer?",
+      "Find what this message says about its sender. Is it alive there, with an incarnation above that of every accusation so far, even one far ahead of yours?",
     "spreads-news":
       "Every change of opinion goes into three messages, and an accusation into every ping to the accused. Which one did this message leave out?",
     "few-messages": [

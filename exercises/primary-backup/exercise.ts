@@ -49,8 +49,7 @@ export default {
       },
       {
         when: ["run: retries pile up"],
-        text:
-          "Many retries were ahead of this command. How long does the primary take from one to the next?",
+        text: "Many retries arrived before this command. How much time does each of them cost?",
       },
       {
         when: ["run: a primary without a backup"],

@@ -36,7 +36,7 @@ export default {
       "Find the command that gets no answer. What is its node waiting for, and what became of that?",
     ],
     "any-majority":
-      "Count the answers that this command can get, including the node's own. How many does your node wait for?",
+      "Count the nodes that still work, including this one. What does this command wait for that they can't give it?",
     "majority-reached":
       "List the nodes that had the write when it was confirmed. What made your node reply at that step?",
     "latest-write": [
@@ -89,7 +89,7 @@ export default {
       "Look at what each node holds when the first read returns. Where does the second read get its answer?",
     ],
     "once":
-      "More nodes may answer after you have a majority. Does each late answer make your node reply to the client again?",
+      "Find the two steps at which your node answered this command. What did it know about the first answer when it gave the second?",
     "only-written":
       "A read returns the value alone, and `null` before the first write. Check what you pass to `context.reply`, and what a new node starts with.",
     "one-copy": [{

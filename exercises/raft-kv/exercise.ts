@@ -13,11 +13,6 @@ export default {
     "answers": [
       MISSPELLED_TIMER,
       {
-        when: ["loss"],
-        text:
-          "A message was lost. What is this command still waiting for, and will that ever arrive?",
-      },
-      {
         fromStage: 4,
         needsRecipe: true,
         when: ["received: get"],
@@ -33,7 +28,7 @@ export default {
         text:
           "If the read is unanswered, count by hand: which nodes were asked, which confirmed, and are they a majority with the leader?",
       },
-      "Follow the command's last attempt through the leader's `onCommand`. What does it wait for, and is that still under way?",
+      "Follow the command's last attempt from the leader's `onCommand` on. What does it wait for, and what becomes of that?",
     ],
     "once": [
       {

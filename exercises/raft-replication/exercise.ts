@@ -27,13 +27,7 @@ export default {
       { ...ENDLESS_REFUSALS, fromStage: 5 },
       ...CATCH_UP_HINTS.filter((hint) => hint !== ENDLESS_REFUSALS),
     ],
-    "majority-is-enough": [
-      {
-        when: ["run: an old entry, and then a new one"],
-        text:
-          "A majority has an entry of the leader's own term. Does an older entry before it hold up the commit?",
-      },
+    "majority-is-enough":
       "Follow the entry among the nodes that still answer. Is it confirmed, counted with the leader's own copy, committed, and announced in `leaderCommit`?",
-    ],
   },
 } satisfies Exercise;

@@ -3,6 +3,7 @@ import {
   NO_TIMER,
   PERSISTENCE_HINTS,
   UNSYNCED_WRITE,
+  WRONG_APPLY,
 } from "@/lib/check_hints/raft_hints.ts";
 import type { Exercise } from "@/engine/mod.ts";
 
@@ -35,7 +36,7 @@ export default {
       },
     ],
     "snapshot-fits":
-      "`context.snapshot()` returns the state after the last applied entry. The index and the term that go with it must be that entry's.",
+      "Compare the snapshot's state, index and term with the entries up to that index. Which of the three doesn't fit, and where did it get its value?",
     "keeps-its-log": [
       UNSYNCED_WRITE,
       {
@@ -68,7 +69,7 @@ export default {
         text:
           "A restarted node has not heard from a leader yet. What makes it apply an entry of its log?",
       },
-      "Work out by hand which entries this message both confirms and commits. Does `context.apply` get exactly those?",
+      WRONG_APPLY,
     ],
     "catches-up": [
       NO_TIMER,

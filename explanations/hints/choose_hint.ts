@@ -29,7 +29,7 @@ const RETRIED_WRITE: Hint = {
 const MISSING_AFTER_CRASH: Hint = {
   when: ["own crash"],
   text:
-    "A value is missing here. After a crash, a node is a new object, and has only what it loads.",
+    "A value is missing here, and this node has restarted. Do its fields right after the restart fit together?",
 };
 
 /** Returns the hint for a failed check, or undefined if none fits. Text in backticks is code. */

@@ -5,11 +5,11 @@ export type { CheckHints };
 /** Name of the check that the engine adds to every exercise. */
 export const EXCEPTION_CHECK = "no-exception";
 
-/** For a stall in an exercise that leaves the design to the learner. It names a slip, not a fix. */
+/** For a stall with an idle timer. The run cannot tell a wrong name from a wrong condition. */
 export const MISSPELLED_TIMER: Hint = {
   when: ["idle timer", "no timer"],
   text:
-    "A timer fired, and `onTimer` did nothing. If that surprises you, check that it tests for exactly the name that you gave `setTimer`.",
+    "A timer fired, and `onTimer` did nothing. Step through it with the name that you gave `setTimer`: why does it find nothing to do?",
 };
 
 /** @deprecated `chooseHint` has a hint for each kind of exception. */

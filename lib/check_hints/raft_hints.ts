@@ -51,6 +51,8 @@ const CHECK_LOG =
   "Is the follower's log what the earlier messages should have left? If not, find the step that stored them wrongly; if so, step through your check of this one.";
 export const EARLY_ELECTION =
   "Find the step that set the timer for this election. Was its delay too short, or should a later step have reset or stopped it?";
+export const WRONG_APPLY =
+  "Compare what `context.apply` got with what the leader had committed. Where do they part: in this node's log, in its commit index, or in the call?";
 const APPLY_COMMITTED =
   "Look at the follower after the message with this `leaderCommit`. Did its commit index get that far, and did it apply up to and including that index?";
 
@@ -177,7 +179,7 @@ export const ELECTION_HINTS: CheckHints = {
       text:
         "Count by hand: a candidate needs granted votes of this term from more than half of all nodes, each counted once. What did yours count?",
     },
-    "Find the step at which this node entered the term. Did it become a follower there, and what still makes it send heartbeats?",
+    "Find the step at which this node began to act as the leader. Which votes did it have by then, and were they for the term that it now sends?",
   ],
   "election-safety": [
     {
@@ -251,7 +253,7 @@ export const REPLICATION_HINTS: CheckHints = {
   "accepts-what-follows": CHECK_LOG,
   "applies-what-is-committed": [
     { when: ["stall"], text: APPLY_COMMITTED },
-    "Work out by hand which entries this message both confirms and commits. Does `context.apply` get exactly their indices and their commands?",
+    WRONG_APPLY,
   ],
   "state-machine-safety": [
     {
@@ -358,7 +360,7 @@ export const PERSISTENCE_HINTS: CheckHints = {
     {
       when: ["crash"],
       text:
-        "Was this entry on the disks of a majority when the leader answered? The leader counts itself, so it must have saved the entry, too.",
+        "Was this entry on the disks of a majority when the leader answered? Check every node that was counted, including the leader.",
     },
   ],
   "goes-on": [
@@ -393,7 +395,7 @@ export const PERSISTENCE_HINTS: CheckHints = {
     {
       when: ["crash"],
       text:
-        "An entry counts as a copy only once it is on the disk. Does the leader save the entries that it appends, too?",
+        "Which nodes had this entry on their disks when it was committed? If too few did, who confirmed or counted it unsaved; if enough did, how was it lost?",
     },
     COMPARE_LOGS,
   ],

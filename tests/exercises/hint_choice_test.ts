@@ -32,6 +32,9 @@ const CASES: readonly (readonly [slug: string, check: string, Mistake, hint: Reg
   ["vector-clock", "happens-before", "merge_takes_theirs", /^`merge` must keep/],
   // In a cluster, this mistake needs a restart, but the run that shows it has none.
   ["gossip-membership", "refutes", "refutes_by_one", /far ahead of yours/],
+  // These runs lose a message, and the hint must not guess at another cause.
+  ["two-phase-commit", "finishes", "outcome_is_told_once", /why does it find nothing to do/],
+  ["raft-kv", "answers", "appends_only_once", /^Follow the command's last attempt/],
   // These checks only see a symptom.
   ["fenced-lock", "added", [
     "token: this.lease.token + 1",
