@@ -72,7 +72,7 @@ function FramedPanes({ exercise, taskHtml, section, isEmbedded = false }: Worksp
     task: <Task workspace={workspace} html={taskHtml} />,
     hints: (
       <div class="px-5 py-4">
-        <Hints {...exercise.hints} />
+        <Hints workspace={workspace} />
       </div>
     ),
   };

@@ -1,27 +1,55 @@
-import { RECIPE_HEADING, RECIPE_OFFER } from "@/lib/stages/recipes.ts";
-import { revealRecipe } from "./recipe_folds.ts";
+import { OFFER_LEAD, type Rung, RUNGS, TRIES_BEFORE_OFFER } from "@/lib/stages/failed_runs.ts";
+import { STEPS_HEADING } from "@/lib/stages/recipes.ts";
+import { useElementId } from "./id_prefix.ts";
 import type { Workspace } from "./use_workspace.ts";
 
-/** Offers a recipe, if the task has it and it is still closed. */
+const LABELS: Readonly<Record<Rung, string>> = {
+  question: "Go to the first hint",
+  idea: "Show me the idea",
+  steps: STEPS_HEADING,
+  code: "Go to the next hint",
+};
+
+/** Offers a learner who seems stuck the least help that they have not taken yet. */
 export function HelpOffer({ workspace }: { workspace: Workspace }) {
-  const { exercise, task, help, staging, status, openTask } = workspace;
-  const number = status.kind === "ran" ? status.recipeToOffer : undefined;
-  if (number === undefined) return null;
-  if (!exercise.recipeNumbers.includes(number) || help.openRecipes?.includes(number)) return null;
+  const { exercise, status, staging, openFolds, hintsRead } = workspace;
+  const hintsId = useElementId("hints");
+  if (status.kind !== "ran" || status.outcome.kind !== "done") return null;
+  if ((status.failedTries ?? 0) < TRIES_BEFORE_OFFER) return null;
+  const stage = Math.min(
+    (status.outcome.stages?.passedCount ?? 0) + 1,
+    exercise.stages.length || 1,
+  );
+  const group = Math.min(stage, exercise.hints.groups.length);
+  const hasRecipe = exercise.recipeNumbers.includes(stage);
+  const isLeft: Record<Rung, boolean> = {
+    question: group > 0 && hintsRead[group] === undefined,
+    idea: hasRecipe && !openFolds.idea.includes(stage),
+    steps: hasRecipe && !openFolds.steps.includes(stage),
+    code: hintsRead[group] === "some",
+  };
+  const rung = RUNGS.find((each) => isLeft[each]);
+  if (rung === undefined) return null;
+  const isRecipe = rung === "idea" || rung === "steps";
   const open = () => {
-    staging.show(number);
-    openTask();
-    requestAnimationFrame(() => revealRecipe(task.current!, number));
+    if (isRecipe) return workspace.openRecipe(stage);
+    staging.show(stage);
+    workspace.openHints();
+    // Instructors see which hints were opened, so the learner takes that last step.
+    const next = "details:not([open]) > summary, form button";
+    requestAnimationFrame(() =>
+      document.getElementById(`${hintsId}-${group}`)!.querySelector<HTMLElement>(next)?.focus()
+    );
   };
   return (
     <p class="px-4 pb-1.5 text-sm">
-      {RECIPE_OFFER}{" "}
+      {OFFER_LEAD} {isRecipe && "Looking it up costs you nothing. "}
       <button
         type="button"
         onClick={open}
         class="font-semibold text-accent underline underline-offset-4"
       >
-        {RECIPE_HEADING}
+        {LABELS[rung]}
       </button>
     </p>
   );

@@ -1,10 +1,11 @@
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Button } from "@/components/Button.tsx";
+import { Chevron } from "@/components/Chevron.tsx";
 import { Html } from "@/components/Html.tsx";
-import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
-import { findUsedLanguage, useLanguage } from "../use_language.ts";
+import { RECIPE_HEADING } from "@/lib/stages/recipes.ts";
 import { ApiError, requestHint, type ShownHints } from "./api_client.ts";
 import { useElementId } from "./id_prefix.ts";
+import type { Workspace } from "./use_workspace.ts";
 
 export interface HintsProps extends ShownHints {
   readonly slug: string;
@@ -12,35 +13,50 @@ export interface HintsProps extends ShownHints {
   readonly count: number;
   /** The numbers of each stage's hints. Hints without stages are a single group. */
   readonly groups: readonly (readonly number[])[];
-  /** The languages that the learner may use. Default: only the default language. */
-  readonly languages?: readonly LanguageName[];
   /** Whether the learner is in a cohort, whose instructors see which hints were opened. */
   readonly hasInstructor?: boolean;
 }
 
+/** How much of a stage's hints the learner has opened, once they have opened one. */
+export type HintsRead = "some" | "all";
+
 const LOADING_FAILED_TEXT = "The hint could not be loaded. Check your connection and try again.";
+/** What follows this heading in a hint builds on the steps of the stage's recipe. */
+const RECIPE_MARK = new RegExp(`<h3 [^>]*><a[^>]*>${RECIPE_HEADING}</a></h3>`);
 
 /** An exercise's hints. As in the task, the stylesheet shows only those of the chosen stage. */
-export function Hints(props: HintsProps) {
-  const { groups } = props;
-  if (groups.length === 1) return <HintGroup {...props} title="Hints" numbers={groups[0]} />;
+export function Hints({ workspace }: { workspace: Workspace }) {
+  const { groups } = workspace.exercise.hints;
+  if (groups.length === 1) return <HintGroup workspace={workspace} stage={1} title="Hints" />;
   return (
     <div class="grid grid-cols-1 gap-8">
-      {groups.map((numbers, index) => (
+      {groups.map((_, index) => (
         <div key={index} data-stage={index + 1}>
-          <HintGroup {...props} title={`Hints for stage ${index + 1}`} numbers={numbers} />
+          <HintGroup
+            workspace={workspace}
+            stage={index + 1}
+            title={`Hints for stage ${index + 1}`}
+          />
         </div>
       ))}
     </div>
   );
 }
 
-/** Shows the hints that the learner opened, and opens the next one on request. */
-function HintGroup(props: HintsProps & { title: string; numbers: readonly number[] }) {
-  const { slug, title, numbers, languages = [DEFAULT_LANGUAGE.name], hasInstructor } = props;
-  const [{ shown, shownByLanguage, shownNumbers }, setShown] = useState<ShownHints>(props);
-  const [choice] = useLanguage();
-  const texts = shownByLanguage?.[findUsedLanguage(choice, languages)] ?? shown;
+interface StageProps {
+  readonly workspace: Workspace;
+  readonly stage: number;
+}
+
+/**
+ * Shows the hints that the learner opened, and opens the next one on request. The server records
+ * that request, so it must not depend on a recipe.
+ */
+function HintGroup({ workspace, stage, title }: StageProps & { title: string }) {
+  const { language, exercise: { hints } } = workspace;
+  const { slug, hasInstructor, groups: { [stage - 1]: numbers } } = hints;
+  const [{ shown, shownByLanguage, shownNumbers }, setShown] = useState<ShownHints>(hints);
+  const texts = shownByLanguage?.[language] ?? shown;
   const [newHint, setNewHint] = useState<number>();
   const [error, setError] = useState("");
   const hintId = useElementId("hint");
@@ -50,6 +66,12 @@ function HintGroup(props: HintsProps & { title: string; numbers: readonly number
   }, [newHint]);
   const opened = numbers.filter((number) => shownNumbers.includes(number));
   const [nextNumber] = numbers.filter((number) => !opened.includes(number));
+  const group = useRef<HTMLDivElement>(null);
+  const recordRead = () => {
+    const hasMore = group.current!.querySelector("form, details:not([open])") !== null;
+    if (opened.length > 0) workspace.recordHintsRead(stage, hasMore ? "some" : "all");
+  };
+  useLayoutEffect(recordRead, [opened.length]);
   const showNextHint = async () => {
     setError("");
     try {
@@ -61,7 +83,7 @@ function HintGroup(props: HintsProps & { title: string; numbers: readonly number
     }
   };
   return (
-    <>
+    <div ref={group} id={useElementId(`hints-${stage}`)}>
       <div class="flex items-baseline justify-between gap-4">
         <h2 class="text-lg">{title}</h2>
         <p class="text-sm tabular-nums text-muted">{opened.length} of {numbers.length} shown</p>
@@ -74,7 +96,12 @@ function HintGroup(props: HintsProps & { title: string; numbers: readonly number
           tabindex={-1}
           class="mt-3 border-t border-line pt-1 outline-none"
         >
-          <Html html={texts[shownNumbers.indexOf(number)]} class="prose prose-small" />
+          <Hint
+            workspace={workspace}
+            stage={stage}
+            html={texts[shownNumbers.indexOf(number)]}
+            onToggle={recordRead}
+          />
         </section>
       ))}
       {opened.length < numbers.length && (
@@ -97,6 +124,33 @@ function HintGroup(props: HintsProps & { title: string; numbers: readonly number
         </form>
       )}
       {error !== "" && <p role="alert" class="mt-2 text-sm text-warn">{error}</p>}
+    </div>
+  );
+}
+
+/** A hint. Its part for the recipe's design stays hidden until the recipe's steps are open. */
+function Hint(props: StageProps & { html: string; onToggle: () => void }) {
+  const { workspace, stage, html, onToggle } = props;
+  const [forAll, forRecipe] = html.split(RECIPE_MARK);
+  const open = () => workspace.openRecipe(stage);
+  return (
+    <>
+      <Html html={forAll} class="prose prose-small" />
+      {forRecipe && (
+        <div class="recipe-hint" data-has-steps={workspace.openFolds.steps.includes(stage)}>
+          <p>
+            {forAll ? "The rest of this hint" : "This hint"} builds on the steps under{" "}
+            <button type="button" onClick={open}>{RECIPE_HEADING}</button>. Open them to see it.
+          </p>
+          <details open={!forAll} onToggle={onToggle} class="task-fold group">
+            <summary>
+              If you follow our steps
+              <Chevron />
+            </summary>
+            <Html html={forRecipe} class="prose prose-small" />
+          </details>
+        </div>
+      )}
     </>
   );
 }

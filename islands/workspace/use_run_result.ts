@@ -24,8 +24,8 @@ export type RunStatus =
     readonly source?: string;
     readonly stageHeadline?: string;
     readonly isUntouched?: boolean;
-    /** The number of the recipe to offer, after several failed Runs in its stage. */
-    readonly recipeToOffer?: number;
+    /** The number of tries since the learner last made progress. */
+    readonly failedTries?: number;
   }
   /** The run that opens a stage. It is no try of the learner's. */
   | { readonly kind: "opening"; readonly title: string; readonly check: RunCheckResult }
@@ -86,6 +86,8 @@ export interface RunResultOptions {
   readonly read: () => string;
   /** True while the program is unchanged from the earlier part. */
   readonly isUntouched: boolean;
+  /** The starter, or the program from the earlier part. */
+  readonly givenSource: string | undefined;
 }
 
 const NO_RESULT: RunStatus = { kind: "none" };
@@ -122,9 +124,9 @@ export function useRunResult(options: RunResultOptions) {
     if (outcome.kind === "stopped" || !isLatest()) return show({ kind: "stopped" });
     const stages = outcome.kind === "done" ? outcome.stages : undefined;
     const stageHeadline = stages && staging.record(stages.passedCount, isUntouched);
-    const hasFailed = outcome.kind === "done" && outcome.verdict !== "passed";
-    const recipeToOffer = hasFailed ? loaded.failedRuns.add(stages?.passedCount) : undefined;
-    show({ kind: "ran", outcome, source, stageHeadline, isUntouched, recipeToOffer });
+    const program = { source, isGiven: source === options.givenSource };
+    const failedTries = outcome.kind === "done" ? loaded.failedRuns.add(outcome, program) : 0;
+    show({ kind: "ran", outcome, source, stageHeadline, isUntouched, failedTries });
   };
 
   const stop = () => {

@@ -6,6 +6,7 @@ import { useModule } from "../lazy/use_module.ts";
 import { type ExerciseFiles, loadExerciseFiles } from "../run/load_exercise_files.ts";
 import { findUsedLanguage, hasChosenLanguage, useLanguage } from "../use_language.ts";
 import { type Beginning, chooseBeginning } from "./earlier_part.ts";
+import type { OpenFolds } from "./recipe_folds.ts";
 import type { ExerciseWork } from "./use_workspace.ts";
 
 /** The exercise's files in one language, and the program with which the learner starts. */
@@ -24,6 +25,9 @@ export interface WorkInLanguage {
   /** The element with the task's HTML. Its open recipes add to the help. */
   readonly task: RefObject<HTMLDivElement>;
   readonly help: ExerciseHelp;
+  readonly openFolds: OpenFolds;
+  /** Opens the next part of a recipe, whose task must be in view. */
+  revealRecipe(number: number): void;
 }
 
 /** Follows the learner's choice of a language. The page brings only the default language's files. */
@@ -54,16 +58,17 @@ export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
     });
   }, [language]);
   const task = useRef<HTMLDivElement>(null);
-  const [openRecipes, setOpenRecipes] = useState<readonly number[]>([]);
+  const [openFolds, setOpenFolds] = useState<OpenFolds>({ idea: [], steps: [] });
   const folds = useModule(exercise.recipeNumbers.length > 0, () => import("./recipe_folds.ts"));
-  useEffect(() => folds?.followRecipes(task.current!, slug, setOpenRecipes), [folds]);
+  useEffect(() => folds?.followRecipes(task.current!, slug, setOpenFolds), [folds]);
   const help = {
-    openRecipes,
+    openRecipes: openFolds.steps,
     language,
     taskRules: exercise.taskRules[language] ?? [],
     checkHints: { ...exercise.checkHints, ...exercise.checkHintsByLanguage[language] },
   };
-  return { language, files, task, help };
+  const revealRecipe = (number: number) => folds?.revealRecipe(task.current!, number);
+  return { language, files, task, help, openFolds, revealRecipe };
 }
 
 function addPrograms(

@@ -8,7 +8,7 @@ import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { NextStop } from "../path/next_stop.ts";
-import type { HintsProps } from "./Hints.tsx";
+import type { HintsProps, HintsRead } from "./Hints.tsx";
 import type { AfterPass } from "./after_pass.ts";
 import type { EarlierPart } from "./earlier_part.ts";
 import { type Carry, useCarry } from "./use_carry.ts";
@@ -17,8 +17,8 @@ import { type SyncedDraft, useDraftSync } from "./use_draft_sync.ts";
 import { type ProgramEditor, type ProgramOptions, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
 import { useShortcuts } from "./use_shortcuts.ts";
-import { useStages } from "./use_stages.ts";
-import { useWorkInLanguage } from "./use_work_in_language.ts";
+import { type LearnerStages, useStages } from "./use_stages.ts";
+import { useWorkInLanguage, type WorkInLanguage } from "./use_work_in_language.ts";
 
 /** An exercise and a learner's work on it, as the server gives them to the workspace. */
 export interface ExerciseWork {
@@ -63,7 +63,7 @@ export interface ExerciseWork {
 /** What the state of a workspace needs from its panes and its frame. */
 export interface WorkspaceLayout {
   /** Brings a part into view. */
-  open(part: "task" | "code" | "result"): void;
+  open(part: "task" | "hints" | "code" | "result"): void;
   /** Restores a maximized pane, or else returns to the text. */
   escape(): void;
   /** False while the learner is only reading. The type checker and the workers wait until then. */
@@ -103,6 +103,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     warmsUp: layout.isInUse && program.hasEditor,
     read: program.read,
     isUntouched: carry.state === "untouched",
+    givenSource: files?.beginning.source,
   });
   const start = (operation: () => void): void => {
     if (files === undefined) return;
@@ -139,10 +140,27 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     run,
     send,
     openTask: () => layout.open("task"),
+    ...useHelp(work, staging, layout),
     /** Goes to a place in the program. */
     jump(place: SourcePosition) {
       openProgram();
       program.jump(place);
+    },
+  };
+}
+
+/** Leads to a stage's hints and recipe, and keeps how far the learner has read the hints. */
+function useHelp(work: WorkInLanguage, staging: LearnerStages, layout: WorkspaceLayout) {
+  const [hintsRead, setHintsRead] = useState<Readonly<Record<number, HintsRead>>>({});
+  return {
+    hintsRead,
+    recordHintsRead: (stage: number, read: HintsRead) =>
+      setHintsRead((all) => all[stage] === read ? all : { ...all, [stage]: read }),
+    openHints: () => layout.open("hints"),
+    openRecipe(number: number) {
+      staging.show(number);
+      layout.open("task");
+      requestAnimationFrame(() => work.revealRecipe(number));
     },
   };
 }

@@ -1,12 +1,11 @@
 /**
  * A recipe is the folded part of a task, which says how to reach its goal: see "Goals and recipes"
- * in docs/hints.md. It has the number of its stage, or 1 in a task without stages.
+ * in docs/hints.md. It has the number of its stage, or 1 in a task without stages. Its first
+ * paragraph is the idea, and the rest are the steps. It counts as open once its steps are.
  */
 
 export const RECIPE_HEADING = "Show me one way";
-export const RECIPE_OFFER = "This one is tricky. Looking up an idea costs you nothing.";
-
-const FAILED_RUNS_BEFORE_OFFER = 3;
+export const STEPS_HEADING = "Show me the steps";
 
 export interface Recipe {
   readonly number: number;
@@ -36,17 +35,6 @@ export function removeRecipes(
     RECIPE_PATTERN,
     (_, _text, index: number) => standIn(findRecipeNumber(markdown, index)),
   );
-}
-
-/** Counts failed Runs by stage, to notice that a learner may be stuck. */
-export class FailedRuns {
-  readonly #counts: number[] = [];
-
-  /** Returns the number of the failed stage's recipe, once it is time to offer it. */
-  add(passedCount = 0): number | undefined {
-    this.#counts[passedCount] = (this.#counts[passedCount] ?? 0) + 1;
-    return this.#counts[passedCount] >= FAILED_RUNS_BEFORE_OFFER ? passedCount + 1 : undefined;
-  }
 }
 
 function findRecipeNumber(markdown: string, index: number): number {

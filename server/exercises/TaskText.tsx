@@ -1,9 +1,9 @@
-import type { FunctionComponent } from "preact";
+import type { ComponentChildren, FunctionComponent } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { Chevron } from "@/components/Chevron.tsx";
 import { Html, InlineHtml } from "@/components/Html.tsx";
 import { STAGE_HEADING } from "@/lib/stages/parse_stages.ts";
-import { RECIPE_HEADING } from "@/lib/stages/recipes.ts";
+import { RECIPE_HEADING, STEPS_HEADING } from "@/lib/stages/recipes.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 
 /** A part of a README: a main heading and what follows it, as HTML. */
@@ -74,15 +74,27 @@ function Prose({ html, recipeNumber = 1 }: { html: string; recipeNumber?: number
   return (
     <>
       <Prose html={html.slice(0, match.index)} />
-      <Fold id={id} heading={RECIPE_HEADING} html={recipe} recipeNumber={recipeNumber} />
+      <Recipe id={id} html={recipe} number={recipeNumber} />
       {rest !== "" && <Prose html={rest} recipeNumber={recipeNumber} />}
     </>
   );
 }
 
-function Fold({ id, heading, html, recipeNumber }: TaskPart & { recipeNumber?: number }) {
+/** Opens with its idea alone. Without a first paragraph, or with nothing more, it has one part. */
+function Recipe({ id, html, number }: { id: string; html: string; number: number }) {
+  const [, idea = html, steps = ""] = /^\s*(<p>.*?<\/p>)\s*(.*)/s.exec(html) ?? [];
+  const marks = { "data-recipe": number, "data-steps": steps === "" ? number : undefined };
   return (
-    <details data-recipe={recipeNumber} class="task-fold group">
+    <Fold id={id} heading={RECIPE_HEADING} html={idea} {...marks}>
+      {steps !== "" && <Fold heading={STEPS_HEADING} html={steps} data-steps={number} />}
+    </Fold>
+  );
+}
+
+function Fold(props: Omit<TaskPart, "id"> & { id?: string; children?: ComponentChildren }) {
+  const { id, heading, html, children, ...marks } = props;
+  return (
+    <details {...marks} class="task-fold group">
       <summary>
         <InlineHtml html={heading} />
         <Chevron />
@@ -91,6 +103,7 @@ function Fold({ id, heading, html, recipeNumber }: TaskPart & { recipeNumber?: n
       <div id={id}>
         <Prose html={html} />
       </div>
+      {children}
     </details>
   );
 }

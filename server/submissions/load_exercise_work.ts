@@ -65,11 +65,7 @@ export async function loadExerciseWork(
     workedIn: stops.find(({ id }) => id === `exercise/${slug}`)?.workedIn,
     earlierPart: await loadEarlierPart(db, learner?.id, listEarlierParts(exercises, exercise)),
     afterPass: planAfterPass(exercise, exercises, stops),
-    hints: {
-      ...await renderHints(slug, openedHints),
-      languages,
-      hasInstructor: cohorts.length > 0,
-    },
+    hints: { ...await renderHints(slug, openedHints), hasInstructor: cohorts.length > 0 },
     ...await readCheckHints(exercise, languages, hidesChecks === true),
     languages,
     attempts: attempts.map(summarizeAttempt),

@@ -4,9 +4,9 @@ import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { sha256 } from "@/lib/hash_files.ts";
-import { listRecipes, RECIPE_HEADING, removeRecipes } from "@/lib/stages/recipes.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 import type { ExerciseFiles } from "./exercise_files.ts";
+import { moveRecipesOut } from "./help_files.ts";
 import { PROGRAM_FILES } from "./program_file.ts";
 
 /** Marks the folder of an exercise. Contains a `FolderRecord`. */
@@ -81,11 +81,10 @@ export async function writeExerciseFolder(
     const record = await readRecord(folder);
     if (record === undefined) await assertNoOtherProject(folder, Object.keys(files));
     const programFile = PROGRAM_FILES.find((name) => name in files)!;
-    const { [programFile]: starter, ...others } = moveRecipesOut(files);
+    const { [programFile]: starter, ...others } = moveRecipesOut(removeComments(files));
     const hashes = { ...record?.hashes };
     const outdated: string[] = [];
-    for (const [name, source] of Object.entries(others)) {
-      const text = name.endsWith(".md") ? removeComments(source) : source;
+    for (const [name, text] of Object.entries(others)) {
       const hash = await sha256(text);
       await mkdir(dirname(join(folder, name)), { recursive: true });
       if (await updateFile(join(folder, name), text, hashes[name])) hashes[name] = hash;
@@ -133,31 +132,12 @@ export async function isUntouchedCopy(path: string, source: string): Promise<boo
   return (await readRecord(dirname(path)))?.hashes?.[basename(path)] === await sha256(source);
 }
 
-/** Returns the path of a recipe's file within an exercise's folder. */
-export function locateRecipe(number: number): string {
-  return `one-way/${number}.md`;
-}
-
-/** An editor folds nothing, so each recipe gets a file of its own, and the README links to it. */
-function moveRecipesOut(files: ExerciseFiles): ExerciseFiles {
-  const readme = files["README.md"];
-  if (readme === undefined) return files;
-  const moved: Record<string, string> = {
-    "README.md": removeRecipes(
-      readme,
-      (number) => `[${RECIPE_HEADING}](${locateRecipe(number)})\n\n`,
-    ),
-  };
-  for (const { number, text } of listRecipes(readme)) {
-    const path = locateRecipe(number);
-    moved[path] = `${moved[path] ?? "# One way\n"}\n${text}\n`;
-  }
-  return { ...files, ...moved };
-}
-
 /** Removes the comments that tie a task to its checks, since an editor shows them. Keeps code. */
-function removeComments(markdown: string): string {
-  return markdown.replace(/(```.*?```|`[^`]*`)|\s*<!--.*?-->/gs, "$1");
+function removeComments(files: ExerciseFiles): ExerciseFiles {
+  const pattern = /(```.*?```|`[^`]*`)|\s*<!--.*?-->/gs;
+  const strip = (name: string, text: string) =>
+    name.endsWith(".md") ? text.replace(pattern, "$1") : text;
+  return Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strip(name, text)]));
 }
 
 /** Returns undefined if the folder has no valid record. */

@@ -1,4 +1,4 @@
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { describeLimits } from "@/explanations/results/describe_limits.ts";
 import { describeResults } from "@/explanations/results/describe_results.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
@@ -7,8 +7,8 @@ import type { RunOutcome } from "@/islands/run/protocol.ts";
 import { findLanguageOfFile } from "@/languages/languages.ts";
 import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { formatCount } from "@/lib/format_count.ts";
+import { FailedRuns } from "@/lib/stages/failed_runs.ts";
 import { parseStages } from "@/lib/stages/parse_stages.ts";
-import { FailedRuns, listRecipes, RECIPE_OFFER } from "@/lib/stages/recipes.ts";
 import { formatWarnings } from "../grade/format_verdict.ts";
 import { readProgram } from "../grade/read_program.ts";
 import { fitReport, type ReportFormat, type ReportPart } from "../terminal/fit_report.ts";
@@ -17,7 +17,8 @@ import { formatOutput } from "../terminal/format_output.ts";
 import type { Inspection } from "../terminal/inspect_failure.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 import { detectScreen, joinLines, type Screen, wrapText } from "../terminal/wrap_text.ts";
-import { isUntouchedCopy, locateRecipe } from "./exercise_folder.ts";
+import { isUntouchedCopy } from "./exercise_folder.ts";
+import { describeOffer } from "./help_files.ts";
 import { describeMisnamedCopy } from "./program_file.ts";
 import type { RuntimeInput } from "./runtime_input.ts";
 import { type ProgramOrigin, StageReporter } from "./stage_reporter.ts";
@@ -105,7 +106,8 @@ function startChecks(source: string, options: Watch): PublicCheckRun {
   Promise.all([run.outcome, findOrigin(source, options)]).then(
     ([outcome, origin]) => {
       if (outcome.kind !== "stopped") {
-        printResults(outcome, options, { inspection, origin, tookMs: performance.now() - startMs });
+        const tookMs = performance.now() - startMs;
+        printResults(outcome, options, { inspection, source, origin, tookMs });
       }
     },
   );
@@ -128,8 +130,9 @@ function showProgress({ schedules, events }: Stats): void {
 function printResults(
   outcome: RunOutcome,
   { path, nextCommand, readme, checkHints, isUnfolded, reporter, failedRuns }: Watch,
-  { inspection, origin, tookMs }: {
+  { inspection, source, origin, tookMs }: {
     readonly inspection?: Inspection;
+    readonly source: string;
     readonly origin: ProgramOrigin;
     readonly tookMs: number;
   },
@@ -158,17 +161,15 @@ function printResults(
   const isFinished = verdict === "passed" && !outcome.stages?.hasMore;
   // A check that has passed so far may be the very one that the new stage fails.
   const listsChecks = !report?.isChallenge || isUnfolded;
-  const offered = origin === "edited" && verdict !== "passed" &&
-    failedRuns.add(outcome.stages?.passedCount);
-  const recipe = listRecipes(readme).find(({ number }) => number === offered);
-  const recipePath = recipe && join(dirname(path), locateRecipe(recipe.number));
+  const failedTries = failedRuns.add(outcome, { source, isGiven: origin !== "edited" });
+  const offer = describeOffer(dirname(path), (outcome.stages?.passedCount ?? 0) + 1, failedTries);
   printReport([
     output,
     formatHeadline(`${headline} (${totals}, ${seconds} s)`, limits, format),
     ...listsChecks ? listCheckParts(checks, { ...format, inspection }) : [],
     ...report?.parts ?? [],
     formatWarnings(outcome.warnings, format),
-    recipePath ? wrapText(`${RECIPE_OFFER} ${recipePath} shows one way.`, format) : "",
+    wrapText(offer, format),
     isFinished ? `To run the hidden checks: ${nextCommand}` : "",
   ], format);
 }

@@ -54,13 +54,14 @@ test(
 );
 
 test(
-  "a stage opens with the program's own run, and offers its recipe to a stuck learner",
+  "a stage opens with the program's own run, and offers a stuck learner one rung after another",
   "/exercises/quorum-register",
   async (page) => {
     const workspace = page.locator(".workspace");
     const program = writeUpToStage(3, "quorum-register", await readWalkthrough("quorum-register"));
-    const offer = page.getByRole("button", { name: "Show me one way" });
-    const openRecipe = page.locator('[data-recipe="4"][open]:visible');
+    const offer = page.locator("p", { hasText: "This one is tricky" }).getByRole("button");
+    const openSteps = page.locator('[data-steps="4"][open]:visible');
+    const hint = page.getByRole("region", { name: "Hint 1" });
     const opening = page.locator(".stage-note", { hasText: "older value" });
     await run(workspace, program, ": passed");
     await page.locator(".known-as", { hasText: "lost write" }).waitFor();
@@ -71,16 +72,34 @@ test(
     await page.getByText("your next challenge").waitFor();
     await page.getByRole("group", { name: /Story of the run/ }).waitFor();
 
-    for (const offerCount of [0, 0, 1]) {
-      await run(workspace, program, ": not yet");
+    for (const [tries, offerCount] of [0, 0, 0, 1].entries()) {
+      await run(workspace, program + "//".repeat(tries), ": not yet");
       assert.equal(await offer.count(), offerCount);
     }
-    await offer.press("Enter");
-    await openRecipe.locator("summary:focus").waitFor();
+    const follow = async (label: string, focused: string) => {
+      await page.getByRole("tab", { name: "Result" }).click();
+      await offer.getByText(label).press("Enter");
+      await page.locator(":focus", { hasText: focused }).waitFor();
+    };
+    await follow("the first hint", "Show the first hint");
+    await page.keyboard.press("Enter");
+    await hint.getByText("Open them to see it").waitFor();
+    const requests: string[] = [];
+    page.on("request", (request) => requests.push(request.url()));
+    await follow("the idea", "Show me one way");
+    assert.equal(await openSteps.count(), 0);
+    await follow("the steps", "Show me the steps");
     await assertAccessible(page);
+    await follow("the next hint", "If you follow our steps");
+    await page.keyboard.press("Enter");
+    await hint.getByText("second round").waitFor();
+    await offer.waitFor({ state: "detached" });
+    assert.deepEqual(requests.filter((url) => !url.includes("draft")), []);
 
+    // Browsers from before the idea had a fold of its own store only the steps.
+    await page.evaluate(() => localStorage.removeItem("truthlab:ideas:quorum-register"));
     await page.reload();
-    await openRecipe.waitFor();
+    await openSteps.waitFor();
     await opening.waitFor();
     assert.equal(await page.locator('[data-recipe][open]:not([data-recipe="4"])').count(), 0);
   },
