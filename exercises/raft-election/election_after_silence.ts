@@ -131,8 +131,8 @@ class ElectionAfterSilence implements Monitor {
       ? "the time within which a candidate must try again"
       : `and must start one after ${electionMsMax} ms at the latest`;
     const message = lastHeartbeat === undefined
-      ? `After step ${step}, n1 knew of term ${this.term} and received ${receivedText}. It started no election for ` +
-        `${this.silenceMsMax} ms, ${rule}.`
+      ? `After step ${step}, n1 knew of term ${this.term} and received ${receivedText}. It started no election ` +
+        `in a new term for ${this.silenceMsMax} ms, ${rule}.`
       : `At step ${step}, n1 sent AppendEntries for term ${lastHeartbeat.term}, as only its leader does. Then it received ${receivedText}. ` +
         `For ${this.silenceMsMax} ms, it sent neither a vote request nor a heartbeat.`;
     const call = lastHeartbeat === undefined ? RAFT_CALLS.election : RAFT_CALLS.heartbeat;

@@ -136,10 +136,10 @@ export const ELECTION_CLAIMS: readonly Claim[] = [
       run.has("send", { step, timeMs: run.timeOf(earlier) + ms, message: { ...REQUEST, term } }),
   ),
   claim(
-    "After step {step}, {node} … It started no election for {ms}",
-    ({ node, step, ms }, run) =>
+    "After step {step}, {node} … It started no election( in a new {word})? for {ms}",
+    ({ node, step, ms, word }, run) =>
       run.within(step, ms).list("send", { node, message: REQUEST }).every(({ message }) =>
-        run.has("send", { node, step: atMost(step), message })
+        word && run.has("send", { node, step: atMost(step), message })
       ),
   ),
   claim(
