@@ -9,7 +9,7 @@ import { isDone } from "./answer_after_apply.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
 import { readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
-import { type Reign, ReignLog, type Request } from "./reign_log.ts";
+import { isSentSnapshot, type Reign, ReignLog, type Request, type Transfer } from "./reign_log.ts";
 import {
   formatSubmitted,
   recordCommand,
@@ -63,7 +63,9 @@ class LinkFinder implements Monitor {
   readonly #applies: Apply[] = [];
   readonly #doneIds = new Set<unknown>();
   /** The votes, and the requests for them, that arrive while the check waits. */
-  readonly #ballots: (Moment & { readonly from: NodeId; readonly noun: string })[] = [];
+  readonly #ballots: (Moment & { from: NodeId; noun: string; term: number })[] = [];
+  /** The last AppendEntries that any node has sent, even a malformed one. */
+  #lastAppend = { step: 0, term: 0 };
   #endMs = 0;
 
   constructor(readonly stall: LinkedStall) {}
@@ -76,10 +78,14 @@ class LinkFinder implements Monitor {
     } else if (observation.kind === "command") {
       recordCommand(this.#submitted, observation.command);
       this.#commands.push({ ...moment });
+    } else if (observation.kind === "send") {
+      const { type, term } = Object(observation.message);
+      if (type === "AppendEntries") this.#lastAppend = { step: moment.step, term };
     } else if (observation.kind === "deliver" && moment.step > this.stall.awaited!.sinceStep) {
       const message = readRaft(RAFT_ADAPTER, observation.message);
       if (message?.kind === "vote request" || (message?.kind === "vote" && message.granted)) {
-        this.#ballots.push({ ...moment, from: observation.from, noun: message.kind });
+        const { kind: noun, term } = message;
+        this.#ballots.push({ ...moment, from: observation.from, noun, term });
       }
     } else if (observation.kind === "apply") {
       const { index, command } = observation;
@@ -104,14 +110,22 @@ class LinkFinder implements Monitor {
     const { flags, messageType } = this.stall.awaited!;
     if (flags?.ok) return this.#findUnanswered();
     const reign = this.#reigns.findLastReign();
-    if (messageType === "AppendEntries") return this.#findUnelected(reign);
     const isLeading = reign !== undefined && this.stall.nodes!.includes(reign.leader) &&
-      this.#endMs - reign.requests.at(-1)!.timeMs <= RAFT_TIMING.electionMsMax;
+      [...reign.requests, ...reign.transfers.filter(isSentSnapshot)].some((sent) =>
+        this.#isRecent(sent)
+      );
+    const repeated = isLeading ? this.#findRepeatedSnapshot(reign) : undefined;
+    if (messageType === "AppendEntries") return repeated ?? this.#findUnelected();
     // A flood of refusals ends its run early, before the leader's time for anything else is up.
     if (this.stall.label === REFUSAL_LABEL) return isLeading ? this.#findRefused(reign) : undefined;
     const conflict = this.#findConflict();
     if (conflict !== undefined || !isLeading) return conflict;
-    return this.#findRefused(reign) ?? this.#findUnsent(reign) ?? this.#findUnannounced(reign);
+    return this.#findRefused(reign) ?? repeated ?? this.#findUnsent(reign) ??
+      this.#findUnannounced(reign);
+  }
+
+  #isRecent({ timeMs }: Moment): boolean {
+    return this.#endMs - timeMs <= RAFT_TIMING.electionMsMax;
   }
 
   #isIdle(node: NodeId): boolean {
@@ -147,18 +161,20 @@ class LinkFinder implements Monitor {
     }
   }
 
-  /** Nodes stand for election, and none of them leads. */
-  #findUnelected(reign: Reign | undefined): BrokenLink | undefined {
-    const early = this.#ballots.slice(0, FIRST_BALLOTS_COUNT);
+  /** Nodes stand for election in vain. Messages cannot tell whether one of them thinks that it won. */
+  #findUnelected(): BrokenLink | undefined {
+    const early = this.#ballots.filter(({ term }) => term > this.#lastAppend.term)
+      .slice(0, FIRST_BALLOTS_COUNT);
     const { step = 0, node = "", from = "", noun } = early.find(({ noun }) => noun === "vote") ??
       early[0] ?? {};
-    if (step <= (reign?.requests.at(-1)?.step ?? 0)) return undefined;
-    const message = `At step ${step}, ${node} got ${from}'s ${noun}, but no node went on to lead.`;
+    if (step <= this.#lastAppend.step) return undefined;
+    const message = `At step ${step}, ${node} got ${from}'s ${noun}, but no node went on to send ` +
+      "AppendEntries.";
     return { message, nodes: [node, from], stuckSteps: [step] };
   }
 
   /** A follower refuses a position that it has never accepted, and the leader does not go back. */
-  #findRefused({ leader, requests, answers, snapshotSteps }: Reign): BrokenLink | undefined {
+  #findRefused({ leader, requests, answers, transfers }: Reign): BrokenLink | undefined {
     for (const [follower, own] of Map.groupBy(answers, ({ request }) => request.to)) {
       // The leader's own copy can only wait for a follower if no other one accepts entries.
       const lastYes = (this.#isIdle(leader) ? answers : own).findLast(({ success }) => success);
@@ -172,7 +188,9 @@ class LinkFinder implements Monitor {
       const { step } = refusal;
       const tries = requests.filter((each) => each.to === follower && each.step >= step);
       const goesBack = tries.some(({ previousIndex }) => previousIndex < lowest) ||
-        (snapshotSteps.get(follower) ?? 0) >= step;
+        transfers.filter(isSentSnapshot).some((each) =>
+          each.follower === follower && each.step >= step
+        );
       const hadIt = own.some(({ success, request }) => success && findEnd(request) >= lowest);
       if (tries.length < 2 || goesBack || hadIt) continue;
       const message = `At step ${step}, ${leader} learned that ${follower} had refused to append ` +
@@ -181,12 +199,30 @@ class LinkFinder implements Monitor {
     }
   }
 
+  /** The leader sends a follower snapshots to the end, and one of the two does not do its part. */
+  #findRepeatedSnapshot(reign: Reign): BrokenLink | undefined {
+    for (const [follower, own] of Map.groupBy(reign.transfers, ({ follower }) => follower)) {
+      const sent = own.filter(isSentSnapshot);
+      if (!this.#isIdle(follower) || !sent.some((each) => this.#isRecent(each))) continue;
+      const { step, fact } = listSnapshotFacts(reign, follower).find(({ step, node }) =>
+        sent.filter((each) =>
+            each.step >= step
+          ).length > 1 &&
+        // A follower that the test plays or silences is never behind.
+        (node === reign.leader || this.stall.idleNodes?.includes(node))
+      ) ?? {};
+      if (step === undefined) continue;
+      const message = `At step ${step}, ${fact}.`;
+      return { message, nodes: [reign.leader, follower], stuckSteps: [step] };
+    }
+  }
+
   /** The leader gets a command, and a follower is ready for it, but no entry goes out. */
-  #findUnsent({ leader, requests, answers, snapshotSteps }: Reign): BrokenLink | undefined {
+  #findUnsent({ leader, requests, answers, transfers }: Reign): BrokenLink | undefined {
     const sinceStep = Math.max(
-      requests[0].step,
+      requests[0]?.step ?? 0,
       requests.findLast(({ entries }) => entries.length > 0)?.step ?? 0,
-      ...snapshotSteps.values(),
+      transfers.findLast(isSentSnapshot)?.step ?? 0,
     );
     const { step = Infinity, timeMs = 0 } =
       this.#commands.find(({ node, step }) => node === leader && step > sinceStep) ?? {};
@@ -230,6 +266,38 @@ class LinkFinder implements Monitor {
       "told its client that the command is done.";
     return { message, nodes: [apply.node], stuckSteps: [apply.step] };
   }
+}
+
+/** Returns the steps at which a node left a snapshot without effect. Infinity if it never did. */
+function listSnapshotFacts(
+  { leader, requests, answers, transfers }: Reign,
+  follower: NodeId,
+): { step: number; node: NodeId; fact: string }[] {
+  const own = transfers.filter((each) => each.follower === follower);
+  const findAfter = (event: Transfer["event"], last: Moment | undefined): number =>
+    own.find((each) => each.event === event && each.step > (last?.step ?? 0))?.step ?? Infinity;
+  const replies = answers.filter(({ request }) => request.to === follower);
+  const refusal = replies.slice(replies.findLastIndex(({ success }) => success) + 1)
+    .find(({ request, sentStep }) =>
+      own.some(({ event, step, lastIndex }) =>
+        event === "deliver snapshot" && step < sentStep && lastIndex === request.previousIndex
+      )
+    );
+  return [{
+    step: findAfter("deliver snapshot", own.findLast(({ event }) => event === "send reply")),
+    node: follower,
+    fact: `${follower} got ${leader}'s snapshot, but sent no InstallSnapshotReply then or later`,
+  }, {
+    step: findAfter("deliver reply", requests.findLast(({ to }) => to === follower)),
+    node: leader,
+    fact: `${leader} got ${follower}'s answer to a snapshot, but went on sending it snapshots, ` +
+      "and no AppendEntries",
+  }, {
+    step: refusal?.sentStep ?? Infinity,
+    node: follower,
+    fact: `${follower} refused to append after entry ${refusal?.request.previousIndex}, ` +
+      "although it had received a snapshot up to that entry",
+  }];
 }
 
 /** Returns the index up to which a request describes the log. */

@@ -10,8 +10,17 @@ export interface Request extends Moment, Append {
 /** A follower's answer to a request of its term, at the step in which the leader gets it. */
 export interface Answer {
   readonly step: number;
+  readonly sentStep: number;
   readonly request: Request;
   readonly success: boolean;
+}
+
+/** An InstallSnapshot or its reply, at the moment at which it leaves or arrives. */
+export interface Transfer extends Moment {
+  readonly event: `${"send" | "deliver"} ${"snapshot" | "reply"}`;
+  readonly follower: NodeId;
+  readonly term: number;
+  readonly lastIndex?: number;
 }
 
 /** The messages of the leader with the highest term. */
@@ -19,11 +28,10 @@ export interface Reign {
   readonly leader: NodeId;
   readonly requests: readonly Request[];
   readonly answers: readonly Answer[];
-  /** By follower: the last step in which it was sent a snapshot. */
-  readonly snapshotSteps: ReadonlyMap<NodeId, number>;
+  readonly transfers: readonly Transfer[];
 }
 
-/** Records the AppendEntries of a run, and pairs them with their answers. */
+/** Records the snapshots and AppendEntries of a run, and pairs the latter with their answers. */
 export class ReignLog {
   /** By message. An observer sees the same object at its sender and at its receiver. */
   readonly #requests = new Map<Data, Request>();
@@ -31,9 +39,10 @@ export class ReignLog {
   /** By link: the requests that have arrived since the follower's last answer. */
   readonly #unanswered = new Map<string, Request[]>();
   readonly #answers: Answer[] = [];
-  readonly #snapshotSteps = new Map<NodeId, number>();
+  readonly #transfers: (Transfer & { readonly leader: NodeId })[] = [];
 
   observe(moment: Moment, observation: Observation): void {
+    this.#recordTransfer(moment, observation);
     if (observation.kind === "send") this.#recordSend(moment, observation.to, observation.message);
     if (observation.kind !== "deliver") return;
     const request = this.#requests.get(observation.message);
@@ -46,21 +55,36 @@ export class ReignLog {
 
   /** Returns undefined if no node has led. */
   findLastReign(): Reign | undefined {
-    const all = [...this.#requests.values()];
+    const requests = [...this.#requests.values()];
+    const all = [...requests, ...this.#transfers.filter(isSentSnapshot)]
+      .sort((one, other) => one.step - other.step);
     if (all.length === 0) return undefined;
-    const { node: leader, term } = all.reduce((one, other) => other.term > one.term ? other : one);
+    const first = all.reduce((one, other) => other.term > one.term ? other : one);
+    const { node: leader, term } = first;
     const isOwn = (request: Request): boolean => request.node === leader && request.term === term;
     return {
       leader,
-      requests: all.filter(isOwn),
+      requests: requests.filter(isOwn),
       answers: this.#answers.filter(({ request }) => isOwn(request)),
-      snapshotSteps: this.#snapshotSteps,
+      transfers: this.#transfers.filter((each) =>
+        each.leader === leader && each.step >= first.step
+      ),
     };
+  }
+
+  #recordTransfer(moment: Moment, seen: Observation): void {
+    if (seen.kind !== "send" && seen.kind !== "deliver") return;
+    const { type, term, lastIncludedIndex: lastIndex } = Object(seen.message);
+    const isReply = type === "InstallSnapshotReply";
+    if (!isReply && type !== "InstallSnapshot") return;
+    const ends = seen.kind === "send" ? [moment.node, seen.to] : [seen.from, moment.node];
+    const [leader, follower] = isReply ? ends.reverse() : ends;
+    const event = `${seen.kind} ${isReply ? "reply" : "snapshot"}` as const;
+    this.#transfers.push({ ...moment, event, leader, follower, term, lastIndex });
   }
 
   #recordSend(moment: Moment, to: NodeId, data: Data): void {
     const message = readRaft(RAFT_ADAPTER, data);
-    if (Object(data).type === "InstallSnapshot") this.#snapshotSteps.set(to, moment.step);
     if (message?.kind === "append") this.#requests.set(data, { ...moment, ...message, to });
     if (message?.kind !== "append reply") return;
     const link = `${to} ${moment.node}`;
@@ -69,6 +93,10 @@ export class ReignLog {
     // A follower that answers later may have several requests, and its answer need not say which.
     const isClear = others.every(({ previousIndex }) => previousIndex === request.previousIndex);
     if (request?.term !== message.term || !isClear) return;
-    this.#answersUnderWay.set(data, { request, success: message.success });
+    this.#answersUnderWay.set(data, { sentStep: moment.step, request, success: message.success });
   }
+}
+
+export function isSentSnapshot({ event }: Transfer): boolean {
+  return event === "send snapshot";
 }

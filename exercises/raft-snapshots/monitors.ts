@@ -418,8 +418,8 @@ class RecoveryAfterFaults implements Monitor {
    * Index of the last entry that any node had applied before the first command after the recovery.
    */
   indexBeforeCommands = 0;
-  /** By node: the last snapshot that was sent to it after the faults, and how often. */
-  readonly sentSnapshots = new Map<NodeId, { message: InstallSnapshot; count: number }>();
+  /** Nodes that were sent a snapshot after the faults. */
+  readonly snapshotReceivers = new Set<NodeId>();
   /** The last of the nodes that sent AppendEntries after the faults, if any did. */
   leader: NodeId | undefined;
   readonly endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
@@ -490,18 +490,12 @@ class RecoveryAfterFaults implements Monitor {
 
   private recordSend(from: NodeId, to: NodeId, data: Data): void {
     if (Object(data).type === "AppendEntries" && this.nodes.includes(from)) this.leader = from;
-    const message = Object(data) as InstallSnapshot;
-    if (message.type !== "InstallSnapshot") return;
-    this.sentSnapshots.set(to, { message, count: (this.sentSnapshots.get(to)?.count ?? 0) + 1 });
+    if (Object(data).type === "InstallSnapshot") this.snapshotReceivers.add(to);
   }
 
   private describeSnapshots(node: NodeId): string {
-    const sent = this.sentSnapshots.get(node);
-    if (sent === undefined) return `. In that time, nobody had sent ${node} a snapshot`;
-    const { count, message: { lastIncludedIndex, lastIncludedTerm } } = sent;
-    return `. In that time, ${node} had been sent ` +
-      `${count === 1 ? "one snapshot, which ended" : `${count} snapshots. The last one ended`} ` +
-      `with entry ${lastIncludedIndex} of term ${lastIncludedTerm}`;
+    const isSent = this.snapshotReceivers.has(node);
+    return isSent ? "" : `. In that time, nobody had sent ${node} a snapshot`;
   }
 
   private lastIndex(): number {

@@ -35,12 +35,12 @@ async function runFirst(source, language = "typescript", slug = SLUG) {
 }
 
 const LINKS = [{
-  finding: /^At step \d+, n\d got n\d's vote, but no node went on to lead/,
+  finding: /^At step \d+, n\d got n\d's vote, but no node went on to send AppendEntries/,
   opensAt: "RequestVoteReply",
   typescript: ["this.votes.push(from)", "this.votes.includes(from)"],
   python: ["self.votes.add(sender)", "pass"],
 }, {
-  finding: /^At step \d+, n\d got n\d's vote request, but no node went on to lead/,
+  finding: /^At step \d+, n\d got n\d's vote request, but no node went on to send AppendEntries/,
   opensAt: "RequestVote",
   typescript: ["&& isFree &&", "&& false &&"],
   python: ["and is_free and", "and False and"],
@@ -80,6 +80,24 @@ for (const { finding: pattern, opensAt, ...edits } of LINKS) {
       if (opensAt) assert.equal(opening.payload.type, opensAt);
     });
   }
+}
+
+const SNAPSHOT_LINKS = {
+  sends_the_snapshot_forever: /^At step \d+, n\d got n\d's answer to a snapshot, but went on/,
+  leads_from_the_length_of_its_log: /^At step \d+, n\d got n\d's answer to a snapshot, but went on/,
+  does_not_answer_an_old_snapshot: /^At step \d+, n\d got n\d's snapshot, but sent no/,
+  ignores_the_snapshot: /^At step \d+, n\d refused to append .* had received a snapshot/,
+  counts_its_own_copy_wrongly: /^There were no faults/,
+};
+
+for (const [name, pattern] of Object.entries(SNAPSHOT_LINKS)) {
+  Deno.test(`repeated snapshots are blamed only on a node that stops the log: ${name}`, async () => {
+    const slug = "raft-snapshots";
+
+    const { checks } = await runHiddenSuite(slug, await readMutant(slug, name), ["catches-up"]);
+
+    assert.match(sortChecks(checks)[0].message, pattern);
+  });
 }
 
 Deno.test("a stall with another command at its index blames no refusal", async () => {

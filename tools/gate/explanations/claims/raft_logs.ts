@@ -13,6 +13,8 @@ import { type Blanks, type Claim, claim } from "./claim.ts";
 
 const ACCEPTANCE = { type: "AppendEntriesReply", success: Boolean };
 const REFUSAL = { type: "AppendEntriesReply", success: false };
+const SNAPSHOT = { type: "InstallSnapshot" };
+const SNAPSHOT_REPLY = { type: "InstallSnapshotReply" };
 
 export const LOG_CLAIMS: readonly Claim[] = [
   claim(
@@ -187,12 +189,35 @@ export const LOG_CLAIMS: readonly Claim[] = [
         .every(({ leaderCommit }) => leaderCommit <= number),
   ),
   claim(
-    "At step {step}, {node} got {peer}'s vote( {word})?, but no node went on to lead",
+    "At step {step}, {node} got {peer}'s vote( {word})?, but no node went on to send AppendEntries",
     ({ node, peer, step, word }, run) => {
       const message = word ? { type: "RequestVote" } : { voteGranted: true };
       return run.has("deliver", { node, from: peer, step, message }) &&
         listAppends(run, { step: above(step - 1) }).length === 0;
     },
+  ),
+  // A node may call itself the leader and send nothing, so no message can back these words.
+  claim("no node went on to lead", () => false),
+  claim(
+    "At step {step}, {node} got {peer}'s snapshot, but sent no InstallSnapshotReply",
+    ({ node, peer, step }, run) =>
+      run.has("deliver", { node, from: peer, step, message: SNAPSHOT }) &&
+      !run.has("send", { node, to: peer, step: above(step - 1), message: SNAPSHOT_REPLY }),
+  ),
+  claim(
+    "At step {step}, {node} got {peer}'s answer to a snapshot, but went on sending it snapshots",
+    ({ node, peer, step }, run) =>
+      run.has("send", { node, to: peer, step: above(step), message: SNAPSHOT }) &&
+      run.has("deliver", { node, from: peer, step, message: SNAPSHOT_REPLY }) &&
+      listAppends(run, { node, to: peer, step: above(step - 1) }).length === 0,
+  ),
+  claim(
+    "At step {step}, {node} refused to append after entry {index}, although it had received",
+    ({ node, step, index }, run) =>
+      run.has("send", { node, step, message: REFUSAL }) &&
+      [{ prevLogIndex: index }, { lastIncludedIndex: index }].every((message) =>
+        run.has("deliver", { node, step: atMost(step), message })
+      ),
   ),
   claim(
     "{node} applied {value} <{id}> as entry {index} at step {step}",
@@ -263,14 +288,7 @@ export const LOG_CLAIMS: readonly Claim[] = [
   ),
   claim(
     "after step {step}… nobody had sent {node} a snapshot",
-    ({ node, step }, run) =>
-      !run.has("send", { to: node, step: above(step), message: { type: "InstallSnapshot" } }),
-  ),
-  claim(
-    "after step {step}… {node} had been sent {count} snapshots",
-    ({ node, step, count }, run) =>
-      run.list("send", { to: node, step: above(step), message: { type: "InstallSnapshot" } })
-        .length === count,
+    ({ node, step }, run) => !run.has("send", { to: node, step: above(step), message: SNAPSHOT }),
   ),
 ];
 
