@@ -52,7 +52,7 @@ export function describeOffer(folder: string, stage: number, failedTries: number
     `Try the first hint, in ${hints}.`,
     idea && `Looking up the idea costs you nothing: it's in ${idea}.`,
     steps && `Looking up the steps costs you nothing: they're in ${steps}.`,
-    `There's more help in ${code ?? hints}.`,
+    code ? `There's more help in ${code}.` : `Have you read all the hints in ${hints}?`,
   ].filter((offer) => offer !== undefined);
   const offer = offers.slice(0, Math.floor(failedTries / TRIES_BEFORE_OFFER)).at(-1);
   return offer === undefined ? "" : `${OFFER_LEAD} ${offer}`;
