@@ -66,6 +66,7 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
       // What the nodes did long before the request says little about it.
       culprit: requestStep > culprit + STALL_EVENTS_MAX ? requestStep : culprit,
       events,
+      requestStep,
       suspects: [...idleNodes, ...namedNodes],
     }),
     ...stallDetails,
@@ -188,7 +189,11 @@ function extendToStall(counterexample: Counterexample, run: RepeatableRun): Coun
     namedSteps: [...new Set([...namedSteps, ...shownSteps])],
   });
   const lastNews = findLastNews(events.slice(Math.max(culprit, requestStep), lastStep));
-  const extensions = [extend(steps, lastNews), extend(steps), extend(steps.slice(0, 1))];
+  const chances = steps.filter((step) => nodes[0]?.handlers.some((each) => each.step === step));
+  const extensions = [
+    extend(steps, lastNews),
+    ...[steps, chances, steps.slice(0, 1)].map((shownSteps) => extend(shownSteps)),
+  ];
   return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
 }
 

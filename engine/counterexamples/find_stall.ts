@@ -45,6 +45,8 @@ export interface StallOptions extends RepeatableRun {
   readonly suspects: readonly NodeId[];
   /** The events up to the culprit. Default: messages are counted from the start. */
   readonly events?: readonly TraceEvent[];
+  /** The step of the command that was not served, if there is one. */
+  readonly requestStep?: number;
 }
 
 /**
@@ -88,12 +90,12 @@ export function findStall(options: StallOptions): Stall {
 function tallyRun(
   { messages }: MessageLog,
   waiting: NodeId,
-  { world, culprit, events = [] }: StallOptions,
+  { world, culprit, events = [], requestStep = 0 }: StallOptions,
 ): Required<Pick<Stall, "fromStep" | "exchanges" | "losses">> {
   const isRequest = ({ kind }: TraceEvent) => kind === "command" || kind === "settle";
-  const requestStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
-  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= requestStep && !isAnswer);
-  const fromStep = isActive && requestStep > 1 ? requestStep : 0;
+  const waitStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
+  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= waitStep && !isAnswer);
+  const fromStep = isActive && waitStep > 1 ? waitStep : 0;
   const silentNodes = world.nodes.filter((node, index) => {
     const { provided } = world.states[index];
     return provided?.staysDown ||
@@ -114,7 +116,7 @@ function tallyRun(
       ? !silentNodes.includes(from) && !silentNodes.includes(to)
       : from === loop.from && loop.to.includes(to) &&
         type === (splitMessage(loop.payload).type ?? "");
-  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter)) };
+  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter), requestStep) };
 }
 
 function findIdleTimer(

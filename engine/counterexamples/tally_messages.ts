@@ -69,8 +69,11 @@ export function findAnsweredLoop([first]: readonly Exchange[]): Exchange | undef
   return first?.count >= LOOP_ROUNDS_MIN && first.answers.length > 0 ? first : undefined;
 }
 
-/** Returns the lost messages that were not sent again, first those without any successor. */
-export function listLosses(messages: Series): LostMessage[] {
+/**
+ * Returns the lost messages that were not sent again, first those without any successor. A loss
+ * before the request does not explain its stall if a message of that type is answered after it.
+ */
+export function listLosses(messages: Series, requestStep: number): LostMessage[] {
   return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
     const lastByContent = new Map(series.map((each) => [each.digest, each]));
     const arrived = new Set(series.flatMap((each) => each.arrivalStep ? each.digest : []));
@@ -80,6 +83,8 @@ export function listLosses(messages: Series): LostMessage[] {
     );
     if (lost === undefined) return [];
     const { from, to, payload, sentStep, dropStep } = lost;
+    const isAnsweredLater = series.some((each) => each.sentStep >= requestStep && each.answer);
+    if (dropStep! < requestStep && isAnsweredLater) return [];
     return [{
       from,
       to,
