@@ -111,7 +111,8 @@ class OldTokensRefused implements Monitor {
       message: `${STORAGE_ID} confirmed the write of ${worker} that arrived at step ${step} with ` +
         `token ${request.token}, although it had answered a ${newerArrival.request.type} of ` +
         `${newerArrival.worker} with token ${newerArrival.request.token}, which had arrived at step ` +
-        `${newerArrival.step}.`,
+        `${newerArrival.step}. Even if no line is lost here, one worker could overwrite the ` +
+        "other's change.",
       steps: [...new Set([newerArrival.step, step, moment.step])],
       nodes: [STORAGE_ID, worker, newerArrival.worker],
     };

@@ -1,4 +1,5 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import { LastCrashes } from "@/engine/raft/mod.ts";
 import { LOCK_SERVICE_ID, readAnswer } from "./answers.ts";
 import type { LockRequest } from "./api.ts";
 import { WORLD } from "./world.ts";
@@ -34,10 +35,12 @@ class OneHolder implements Monitor {
   lease: Lease | undefined;
   /** Repeating one of these does not begin a lease. */
   readonly sentGrants = new Set<string>();
+  readonly crashes = new LastCrashes();
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs } = moment;
     if (node !== LOCK_SERVICE_ID) return;
+    this.crashes.observe(moment, observation);
     if (observation.kind === "deliver") {
       const request = observation.message as LockRequest;
       const isRelease = request?.type === "release" && request.token === this.lease?.token;
@@ -48,10 +51,14 @@ class OneHolder implements Monitor {
     const { lease } = this;
     const remainingMs = lease === undefined ? 0 : lease.startMs + LEASE_MS - timeMs;
     if (lease !== undefined && lease.worker !== grant.worker && remainingMs > 0) {
+      const crash = this.crashes.describeCrashSince(node, lease.step);
       return {
         message: `At step ${step}, ${node} gave the lock to ${grant.worker}. ${lease.worker} had ` +
-          `got it at step ${lease.step}, and its lease had ${remainingMs} ms left.`,
+          `got it at step ${lease.step}, and its lease had ${remainingMs} ms left.` +
+          (crash === undefined ? "" : ` In between, ${node} ${crash}.`) +
+          " Both workers could now change the file at once.",
         steps: [lease.step, step],
+        otherSteps: crash === undefined ? [] : this.crashes.listLastStep(node),
         nodes: [node, grant.worker, lease.worker],
       };
     }
@@ -82,7 +89,7 @@ class LargerTokens implements Monitor {
       return {
         message: `At step ${step}, ${LOCK_SERVICE_ID} gave ${grant.worker} a lease with token ` +
           `${grant.token}, but ${largestGrant.worker} had got token ${largestGrant.token} at step ` +
-          `${largestGrant.step}.`,
+          `${largestGrant.step}. The storage could no longer tell which of them is late.`,
         steps: [largestGrant.step, step],
         nodes: [LOCK_SERVICE_ID, grant.worker, largestGrant.worker],
       };

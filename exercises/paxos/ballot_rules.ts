@@ -17,6 +17,8 @@ type Output = CheckedMessage | { readonly type: "reply"; readonly value: string 
 
 type Rule = (history: BallotHistory, moment: Moment, output: Output) => Violation | undefined;
 
+const RISK = "Two clients could then get different values.";
+
 /** Creates the monitors of a rule. */
 export function watchRule(rule: Rule): MonitorFactory {
   return (_runContext, { nodes }) => new RuleMonitor(new BallotHistory(nodes), rule);
@@ -37,7 +39,8 @@ class RuleMonitor implements Monitor {
     }
     const violation = output && this.rule(this.history, moment, output);
     this.history.observe(moment, observation);
-    return violation;
+    // The rules stop a run before it does harm.
+    return violation && { ...violation, message: `${violation.message} ${RISK}` };
   }
 }
 

@@ -25,7 +25,8 @@ export class MajorityReached implements Monitor {
     return {
       message:
         `At step ${step}, ${node} confirmed a write that only ${nodes.join(" and ")} could ` +
-        `know about. It takes ${majority} of the ${this.nodeCount} nodes.`,
+        `know about. It takes ${majority} of the ${this.nodeCount} nodes, or a read at the ` +
+        "others could miss it.",
       steps: [...new Set([write.step, step])],
       nodes,
     };

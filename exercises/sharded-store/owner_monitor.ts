@@ -71,7 +71,7 @@ function reportAnswer(answered: NewCommand, group: GroupId, step: number): Viola
       `${evidence.step}, and ${group} has not owned it in configuration ${evidence.number} or later`;
   return {
     message: `At step ${step}, ${group} answered ${describeCommand(command)}, which was first ` +
-      `sent at step ${answered.step}. But ${reason}.`,
+      `sent at step ${answered.step}. But ${reason}. Two groups could then have different values.`,
     steps: sortSteps(evidence?.step ?? step, answered.step, step),
     nodes: [group, evidence?.group ?? group],
     label: "not the owner",

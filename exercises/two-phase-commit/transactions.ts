@@ -180,7 +180,8 @@ class EveryoneCanCommit implements Monitor {
     if (!earlier.isCommitted && (this.lastCrashSteps.get(node) ?? -1) >= earlier.step) return;
     return {
       message: `At step ${step}, ${node} asked again whether it can commit ${id}, although the ` +
-        `answer at step ${earlier.step} was yes.`,
+        `answer at step ${earlier.step} was yes. The answer could now be no, after the others ` +
+        "have committed.",
       steps: [...new Set([earlier.step, step])],
       nodes: [node],
     };
@@ -198,7 +199,8 @@ class EveryoneCanCommit implements Monitor {
         ? `${participant} had not called canCommit for it`
         : `${participant} had said at step ${answer.step} that it cannot`;
       return {
-        message: `At step ${step}, ${node} committed ${id}, although ${reason}.`,
+        message: `At step ${step}, ${node} committed ${id}, although ${reason}. Only a part of ` +
+          "the transaction could then happen.",
         steps: answer === undefined ? [step] : [answer.step, step],
         nodes: [node, participant],
       };
@@ -226,7 +228,8 @@ class NothingAborted implements Monitor {
     if (this.hasCrash || this.refusedIds.has(observation.id)) return;
     return {
       message: `At step ${step}, ${node} aborted ${observation.id}, although canCommit had not ` +
-        "said no to it, no message was lost and no node had crashed.",
+        "said no to it, no message was lost and no node had crashed. However slow its " +
+        "messages are, the transaction could still have committed.",
       steps: [step],
       nodes: [node],
     };
