@@ -6,6 +6,7 @@ import type {
   TraceEvent,
 } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
+import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import { nameNode } from "@/engine/counterexamples/name_node.ts";
 import { CUT } from "@/engine/world/to_json.ts";
 import { type Actor, formatSentence, type Sentence, words } from "../sentence.ts";
@@ -37,11 +38,13 @@ export class IndexedRun {
   readonly #eventsByNode: ReadonlyMap<NodeId | null, TraceEvent[]>;
   /** Older traces do not list the test's nodes, but its instructions give some of them away. */
   readonly #instructedNodes = new Set<NodeId | null>();
+  readonly #subjects: RegExp | undefined;
 
   constructor(readonly counterexample: Counterexample, readonly isRedacted = false) {
     const { events, slug, provided } = counterexample.trace;
     this.events = events;
     this.#twins = findTwins(events);
+    this.#subjects = findSubjects(counterexample);
     const vocabulary = fitVocabulary(findVocabulary(slug), events);
     this.vocabulary = {
       ...vocabulary,
@@ -85,6 +88,11 @@ export class IndexedRun {
   identify(clause: Sentence | undefined, id: string): Sentence | undefined {
     if (!clause?.length || !this.#twins.has(id)) return clause;
     return formatSentence(clause).split(/\W/).includes(id) ? clause : words`${clause} (${id})`;
+  }
+
+  /** Counts how often some data has what the failure is about: see `findSubjects`. */
+  countSubjects(data: unknown): number {
+    return (this.#subjects && JSON.stringify(data ?? null).match(this.#subjects)?.length) ?? 0;
   }
 
   /** Returns the exercise's code at a node, if it has any. */
@@ -152,6 +160,22 @@ function findTwins(events: readonly TraceEvent[]): Set<unknown> {
     .filter(({ id, body }) => typeof id === "string" && body?.id === undefined);
   const groups = [...Map.groupBy(commands, ({ body }) => JSON.stringify(body)).values()];
   return new Set(groups.filter(({ length }) => length > 1).flat().map(({ id }) => id));
+}
+
+/** Returns a pattern for those ids, keys and values of the clients' commands that the finding names. */
+function findSubjects({ sentence = [], trace }: Counterexample): RegExp | undefined {
+  const finding = sentence.filter((part) => typeof part === "string").join(" ");
+  const texts = trace.events.filter((event) => event.kind === "command" && !isInstruction(event))
+    .map(({ payload }) => Object(payload))
+    .flatMap(({ id, body }) =>
+      typeof body === "object"
+        ? [id, ...Object.values(Object(splitMessage(body).content))]
+        : [id, body]
+    );
+  const patterns = [...new Set(texts)].filter((text) => typeof text === "string" && text !== "")
+    .map((text) => `(?<!\\w)${text.replace(/\W/g, "\\$&")}(?!\\w)`)
+    .filter((pattern) => new RegExp(pattern).test(finding));
+  return patterns.length === 0 ? undefined : new RegExp(patterns.join("|"), "g");
 }
 
 function fitVocabulary(vocabulary: Vocabulary, events: readonly TraceEvent[]): Vocabulary {

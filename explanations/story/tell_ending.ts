@@ -2,6 +2,7 @@
 import { formatDuration } from "@/engine/counterexamples/kept_steps.ts";
 import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { Exchange, LostMessage, RepeatedEvent, Stall } from "@/engine/types.ts";
+import { isWrapperTimer } from "@/engine/world/provided_code.ts";
 import { joinSentences, mentionStep, type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import type { IndexedRun } from "./indexed_run.ts";
@@ -21,7 +22,7 @@ export function tellEnding(stall: Stall, run: IndexedRun): Sentence[] {
     stall.lastStep > events.length && (count > 1 || sentStep > events.length)
   ).map((exchange) => words`${tellSince(stall, run)} ${tellExchange(exchange, run)}`);
   const facts = [
-    ...loss ? [tellLoss(loss, run)] : [],
+    ...loss ? [tellLoss(loss, run), ...tellPostponedTimer(loss, run)] : [],
     ...(exchanges ?? stall.repeats.map((repeat) => tellRepeat(repeat, run))).slice(
       0,
       EXCHANGES_MAX,
@@ -44,6 +45,22 @@ function tellLoss(loss: LostMessage, run: IndexedRun): Sentence {
   const verb = earlierCount === 0 ? "never repeats" : "no longer repeats";
   const when = mentionStep(lostStep);
   return words`${run.nameActor(from)} ${verb} ${lost} that was lost at ${when}${others}`;
+}
+
+/** Setting a timer again replaces it, so a busy node may never get to its retry. */
+function tellPostponedTimer({ from, sentStep }: LostMessage, run: IndexedRun): Sentence[] {
+  const { name } = run.events[sentStep - 1]?.effects.find(({ kind }) => kind === "setTimer") ?? {};
+  if (name === undefined || isWrapperTimer(run.findProvided(from), name)) return [];
+  const later = run.events.slice(sentStep).filter(({ node }) => node === from);
+  const resets = later.filter(({ effects }) =>
+    effects.some((effect) => effect.kind === "setTimer" && effect.name === name)
+  );
+  const hasEnded = later.some(({ kind, payload }) => kind === "restart" || payload === name);
+  // An election timer is meant to be postponed.
+  if (resets.length < 2 || hasEnded || run.vocabulary.isDrivenByTimers) return [];
+  const span = words`From ${mentionStep(resets[0].step)} to ${mentionStep(resets.at(-1)!.step)}`;
+  const deed = words`sets its timer ${{ code: name }} again ${resets.length} times`;
+  return [words`${span}, ${run.nameActor(from)} ${deed}, always before it fires`];
 }
 
 /** "n1 sends 40 vote requests to n2 and n3, with a new `term` each time, all refused" */

@@ -24,9 +24,12 @@ export function tellChanges(step: ToldStep): Sentence[] {
   );
 }
 
-/** Tells the first value that a step replaces, or part that it removes. */
+/** Tells one value that a step replaces, or part that it removes, if possible of the failure's subject. */
 export function tellDestruction(step: ToldStep, kinds: readonly Difference["kind"][]): Sentence[] {
+  const countLost = ({ keys, before, after }: Difference) =>
+    step.run.countSubjects([keys, before.data]) - step.run.countSubjects(after.data);
   return listFieldDifferences(step).filter(({ kind }) => kinds.includes(kind))
+    .sort((one, other) => countLost(other) - countLost(one))
     .slice(0, 1).map(tellDifference);
 }
 

@@ -2,8 +2,9 @@
 import { findType } from "@/engine/counterexamples/message_type.ts";
 import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import type { NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { CUT, listKeys } from "@/engine/world/to_json.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { abridge, countTimes, formatSentence } from "../sentence.ts";
+import { abridge, countTimes, formatSentence, joinItems } from "../sentence.ts";
 import { type Sentence, words } from "../sentence.ts";
 import { TraceValue } from "../trace_value.ts";
 import { findRetry } from "./find_retry.ts";
@@ -16,6 +17,8 @@ import { findMessageWords, tellMessage, tellOutcomes, type ToldMessage } from ".
 const TYPES_MAX = 2;
 /** Maximum number of nodes that a fold names. */
 const NODES_MAX = 3;
+/** Maximum number of fields that a fold names. */
+const FIELDS_MAX = 2;
 
 /** The other faults and repairs that a fold counts. */
 const NOUNS: Partial<Record<TraceEvent["kind"], string>> = {
@@ -45,11 +48,19 @@ export function tellFoldedEvents(events: readonly TraceEvent[], run: IndexedRun)
 }
 
 function tellActivity(events: readonly TraceEvent[], run: IndexedRun): Sentence {
+  const [first = [], ...others] = [...tellInputs(events, run), ...tellConsequences(events, run)];
+  // A row that is too long loses its last clauses.
+  return words`${first}${
+    others.reduceRight((rest, clause) => [abridge(words`; ${clause}${rest}`, ["; and more"])], [])
+  }`;
+}
+
+function tellInputs(events: readonly TraceEvent[], run: IndexedRun): Sentence[] {
   const handled = events.filter(({ kind }) => ["deliver", "fire", "command"].includes(kind));
   const isBackground = (event: TraceEvent) => isUnseen(event, run) || isProvidedTraffic(event, run);
   if (handled.length > 0 && handled.every(isBackground)) {
-    if (run.isWatched) return words`The nodes work, unseen by the monitor`;
-    return words`${run.vocabulary.background ?? "The provided code"} works in the background`;
+    if (run.isWatched) return [words`The nodes work, unseen by the monitor`];
+    return [words`${run.vocabulary.background ?? "The provided code"} works in the background`];
   }
   const commands = events.filter((event) => event.kind === "command" && !run.isScripted(event));
   const retryCount = commands.filter((event) => findRetry(event, run)).length;
@@ -57,14 +68,39 @@ function tellActivity(events: readonly TraceEvent[], run: IndexedRun): Sentence 
     ? ""
     : ` (${retryCount} ${retryCount > 1 ? "retries" : "retry"})`;
   const traffic = tellTraffic(events, run);
-  const [first = [], ...others] = [
+  return [
     ...commands.length === 0
       ? []
       : [words`${tellWho(commands, "get")} ${formatCount(commands.length, "command")}${retries}`],
     ...traffic.length > 0 ? traffic : tellFirings(events),
   ];
-  if (others.length === 0) return first;
-  return words`${first}${abridge(others.flatMap((clause) => words`; ${clause}`), ["; and more"])}`;
+}
+
+/** Tells what the program does besides sending: it answers clients, and changes its fields. */
+function tellConsequences(events: readonly TraceEvent[], run: IndexedRun): Sentence[] {
+  const own = events.filter(({ node }) => run.runsProgram(node) && !run.isWatched);
+  const replies = own.flatMap(({ node, effects }) =>
+    effects.filter(({ kind }) => kind === "reply").map(() => ({ node }))
+  );
+  const changes = own.flatMap(({ node, changes }) => {
+    const { field, isData } = run.findProvided(node) ?? {};
+    return changes.map((change) => ({ node, keys: listKeys(change), isRemoved: change.isRemoved }))
+      .filter(({ keys }) => field === undefined || keys[0] === field)
+      .map((change) => ({ ...change, name: change.keys[field && !isData ? 1 : 0] }));
+  }).filter(({ name }) => name !== undefined && name !== CUT);
+  // A removal says the most, and a counter that changes all the time the least.
+  const names = [...Map.groupBy(changes, ({ name }) => name)]
+    .map(([code, group]) => ({
+      code,
+      rank: group.some(({ isRemoved }) => isRemoved) ? 0 : group.length,
+    }))
+    .sort((one, other) => one.rank - other.rank).map(({ code }): Sentence => [{ code }]);
+  const fields = names.length > FIELDS_MAX ? [names[0], ["other fields"]] : names;
+  return [
+    replies.length > 0 &&
+    words`${tellWho(replies, "give")} ${formatCount(replies.length, "answer")}`,
+    changes.length > 0 && words`${tellWho(changes, "change")} ${joinItems(fields)}`,
+  ].filter((clause) => clause !== false);
 }
 
 /** Counts the messages that are sent, or else those that arrive. */

@@ -329,5 +329,54 @@ Deno.test("ticks that only count time are folded, even in a short run", () => {
 
   const rows = tell(createRun("", [...ticks, { kind: "crash" }]));
 
-  assert.deepEqual(rows, ["n1 handles the timer `tick` 4 times", "n1 crashes"]);
+  assert.deepEqual(rows, ["n1 handles the timer `tick` 4 times; n1 changes `quiet`", "n1 crashes"]);
+});
+
+/** Returns a run that has a step between many heartbeats, and fails much later. */
+function bury(slug: string, step: Step, provided?: object) {
+  const command = { kind: "command", payload: { id: "c1", body: { op: "put", key: "cart" } } };
+  const noise = listHeartbeats([true, true, true]);
+  const run = createRun(slug, [command, ...noise, step, ...noise], { sentence: ["cart is gone."] });
+  return { ...run, trace: { ...run.trace, provided } };
+}
+
+const remove = (path: string) => ({ path, before: "tea", after: null, isRemoved: true });
+const DECISIONS = {
+  "a result": bury("", { effects: [{ kind: "reply", name: "c1" }] }),
+  "a call from a timer": bury("primary-backup", {
+    changes: [{ path: "acknowledged", before: 2, after: 3 }],
+  }),
+  "a call that makes a wrapper send": bury("", { node: "n2", effects: [send("n2>n3#1", {})] }, {
+    n2: { field: "store", peer: "n3" },
+  }),
+  "a removed key": bury("", { changes: [remove("values.cart")] }),
+  "a removed item": bury("", { changes: [{ path: "keys", before: ["cart"], after: [] }] }),
+  "a smaller count": bury("", { changes: [{ path: "counts.cart", before: 2, after: 1 }] }),
+};
+
+for (const [name, run] of Object.entries(DECISIONS)) {
+  Deno.test(`a decision keeps its row in the shortest story: ${name}`, () => {
+    assert.ok(tellStory(run, { rowsMax: 1 }).rows.some(({ step }) => step === 11));
+  });
+}
+
+Deno.test("a fold names the fields that change in it, and counts its answers", () => {
+  const run = bury("", { changes: [remove("values.fridge")] });
+  const answers = createRun("", [1, 2, 3, 4].map(() => ({ effects: [{ kind: "reply" }] })));
+
+  assert.match(tell(run, { rowsMax: 1 })[0], /; n1 changes `values`$/);
+  assert.match(tell(answers, { rowsMax: 1 })[0], /; n1 gives 3 answers$/);
+});
+
+Deno.test("a stall says that the timer for a lost message is set again and again", () => {
+  const [order, timer] = [send("n1>n2#1", "A1"), { kind: "setTimer", name: "retry" }];
+  const loss = { from: "n1", to: "n2", payload: "A1", sentStep: 1, lostStep: 2, laterCount: 0 };
+  const reset = { kind: "command", effects: [timer] };
+  const tellStall = (...steps: Step[]) =>
+    tell(createRun("", [{ effects: [order, timer] }, { kind: "drop", node: null }, ...steps], {
+      stall: { lastStep: 5, endMs: 5, repeats: [], nodes: [], losses: [loss] },
+    })).join("\n");
+
+  assert.match(tellStall(reset, reset), /n1 sets its timer `retry` again 2 times, always before/);
+  assert.doesNotMatch(tellStall(reset, { payload: "retry" }, reset), /again 2 times/);
 });

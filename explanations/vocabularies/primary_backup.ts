@@ -53,6 +53,7 @@ export const PRIMARY_BACKUP: Vocabulary = {
       sends: ({ view }, to) => words`announces ${tellView(view)} to ${to}`,
     }),
   },
+  isCall: ({ changes }) => changes.some(({ path, after }) => path === "acknowledged" && after),
   timer(name, { node }) {
     const [, server] = /^silent:(n\d+)$/.exec(name) ?? [];
     return node === "n1" && server ? words`stops hearing from ${server}` : undefined;

@@ -1,3 +1,4 @@
+import { findType } from "@/engine/counterexamples/message_type.ts";
 import { joinNames } from "@/engine/counterexamples/name_node.ts";
 import { nameMessageType } from "../format_trace_data.ts";
 import { abridge, joinItems, type Sentence, words } from "../sentence.ts";
@@ -49,6 +50,8 @@ export const SHARDED_STORE: Vocabulary = {
     if (op === "shut down") return words`is shut down for good`;
     return op === "move" ? tellMove(body.field("to")) : KEY_VALUE_STORE.command(body, id);
   },
+  isCall: ({ node, effects }) =>
+    effects.some(({ to, payload }) => to === node && findType(payload).startsWith("log:")),
   providedKeys: /^log \d+$/,
 };
 

@@ -28,6 +28,8 @@ export interface Vocabulary {
   timer?(name: string, event: TraceEvent): Sentence | undefined;
   /** Tells a change of the node's state that its messages do not show, such as a new role. */
   change?(event: TraceEvent): Sentence | undefined;
+  /** Returns whether the program calls a function that the exercise adds, such as `append`. */
+  isCall?(event: TraceEvent): boolean;
   /** Matches the values of a field for the node's role, whose changes need no further words. */
   readonly roles?: RegExp;
   /** The name of the provided code that works under the learner's. */

@@ -68,6 +68,29 @@ const SPAN_CLAIMS: readonly Claim<Span>[] = [
       countEvents(span, { kind: "fire", node: nodes && oneOf(nodes), payload: text }) ===
         (count ?? { once: 1, twice: 2 }[word]),
   ),
+  claim("({nodes}|{number} nodes) gives? {count} answer", ({ nodes, count }, span) => {
+    const replies = listOwnEvents(span).flatMap(({ node, effects }) =>
+      effects.filter(({ kind }) => kind === "reply").map(() => node)
+    );
+    return replies.length === count && (nodes ?? []).every((node) => replies.includes(node));
+  }),
+  claim("({nodes}|{number} nodes) changes? {text}$", ({ nodes, text }, span) => {
+    const events = listOwnEvents(span).filter(({ changes }) => changes.length > 0);
+    const keys = events.flatMap(({ changes }) => changes)
+      .flatMap(({ path }) => path.split(".").slice(0, 2).map(simplifyName));
+    return (nodes ?? []).every((node) => events.some((event) => event.node === node)) &&
+      [...text.matchAll(/`(.*?)`/g)].every(([, name]) => keys.includes(simplifyName(name)));
+  }),
+  claim(
+    "From step {earlier} to step {step}, …{node} sets its timer `{text}` again {count} times",
+    ({ earlier, step, node, text, count }, { run }) => {
+      const events = run.events.slice(earlier - 1, step).filter((event) => event.node === node);
+      const sets = events.filter(({ effects }) =>
+        effects.some((effect) => matches(effect, { kind: "setTimer", name: text }))
+      );
+      return sets.length === count && events.every(({ payload }) => payload !== text);
+    },
+  ),
   claim(
     "{count} power failure",
     ({ count }, span) => countPowerFailures(span) === count,
@@ -224,6 +247,10 @@ function listAnswers({ from, arrivals }: RawMessage, { run, lastStep }: Span): u
 
 function listTimers({ world }: RawRun, node: string): string[] {
   return [...world.states[world.indexOf(node)].timers.keys()];
+}
+
+function listOwnEvents({ events, run }: Span): TraceEvent[] {
+  return events.filter(({ node }) => run.ownNodes.has(node!));
 }
 
 function countEvents({ events }: Span, pattern: Pattern): number {
