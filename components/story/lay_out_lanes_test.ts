@@ -26,6 +26,18 @@ function describeFirstLane(trace: Trace, rows: readonly StoryRow[]): string {
     .map(({ status, fromRow, toRow }) => `${status} ${fromRow}-${toRow}`).join(", ");
 }
 
+Deno.test("the message to a step that an opening skips stays under way", () => {
+  const trace = toTrace(
+    { effects: [{ kind: "send", message: "n1>n2#1", to: "n2" }] },
+    { kind: "deliver", node: "n2", from: "n1", message: "n1>n2#1" },
+    { node: "n2" },
+  );
+  const listFates = (...steps) => placeArrows(trace, toRows(...steps)).map(({ fate }) => fate);
+
+  assert.deepEqual([listFates(1, 2), listFates(1, 3)], [["delivered"], ["under way"]]);
+  assert.deepEqual(listFates(2, 3), []);
+});
+
 const lead = (path: string) => ({ changes: [{ path, before: null, after: "Leader" }] });
 
 Deno.test("a lane shows when its node leads, is paused and is down", () => {

@@ -6,10 +6,14 @@ import { describeFailure } from "./describe_failure.ts";
 import { sortChecks } from "./sort_checks.ts";
 
 export const OPENING_LEAD = "Your challenge: here's what your program does so far.";
+export const OUTDATED_OPENING_LEAD =
+  "Your challenge: here's what your program did before you changed it.";
 
 /** Learners should be able to follow the run before they know the stage. */
 const EVENT_COUNT_MAX = 60;
-const SENTENCE_COUNT_MAX = 2;
+const LEADING_SENTENCE_COUNT = 2;
+/** Matches a sentence about an event of the run, or about the harm that could follow. */
+const CAUSE_OR_RISK = /\bstep \d|\bcould\b/;
 
 export interface Opening extends CheckResult {
   readonly counterexample: Counterexample;
@@ -23,13 +27,14 @@ export function chooseOpening(checks: readonly CheckResult[]): Opening | undefin
   return openings.find(({ name }) => name === first?.name);
 }
 
-/** Returns the beginning of the finding. The rest is detail, which needs the run beside it. */
+/** Returns the finding without its details, which need the whole run beside them. */
 export function describeOpening(opening: Opening): string {
   // A quoted value may contain a period.
-  const finding = describeFailure(opening);
-  const ends = [...finding.matchAll(/"[^"]*"|(\.) /g)].filter(([, period]) => period);
-  const end = ends.at(SENTENCE_COUNT_MAX - 1)?.index;
-  return end === undefined ? finding : finding.slice(0, end + 1);
+  const sentences = describeFailure(opening).match(/(?:"[^"]*"|[^.]|\.(?! ))+\.?/g) ?? [];
+  return sentences.filter((text, index) =>
+    index < LEADING_SENTENCE_COUNT || CAUSE_OR_RISK.test(text)
+  )
+    .join("");
 }
 
 function showsProblem(check: CheckResult): check is Opening {

@@ -4,22 +4,27 @@ import type { LanguageName } from "@/languages/languages.ts";
 import type { RunOutcome } from "../run/protocol.ts";
 import type { Workspace } from "./use_workspace.ts";
 
+export interface StageOpening extends Opening {
+  readonly stage: number;
+  readonly source: string | undefined;
+}
+
 interface TriedProgram {
   readonly source: string | undefined;
-  readonly opening?: Opening & { readonly stage: number };
+  readonly opening?: StageOpening;
 }
 
 /**
  * Keeps the run that opens the first stage which the program fails. It comes from the last Run. If
  * there was none for this program, the program is tried quietly when a stage is shown.
  */
-export function useOpening(workspace: Workspace): TriedProgram["opening"] {
+export function useOpening(workspace: Workspace): StageOpening | undefined {
   const { language, status, staging, carry, program, loadRunner, exercise: { stages } } = workspace;
   const { progress, shown } = staging;
   const [tried, setTried] = useState<Partial<Record<LanguageName, TriedProgram>>>({});
   const recordOpening = (source: string | undefined, outcome: RunOutcome): void => {
     const result = outcome.kind === "done" ? outcome.stages : undefined;
-    const opening = result?.opening && { ...result.opening, stage: result.passedCount + 1 };
+    const opening = result?.opening && { ...result.opening, source, stage: result.passedCount + 1 };
     setTried((all) => ({ ...all, [language]: { source, opening } }));
   };
   useLayoutEffect(() => {
@@ -33,7 +38,10 @@ export function useOpening(workspace: Workspace): TriedProgram["opening"] {
   useEffect(() => {
     if (!isDue) return;
     const source = program.read();
-    if (source === tried[language]?.source && !hasJustArrived) return;
+    // A Run that changes the shown stage gets here before it is recorded.
+    const hasRun = source === tried[language]?.source ||
+      (status.kind === "ran" && source === status.source);
+    if (hasRun && !hasJustArrived) return;
     // Up to the current stage, a failure ends the run without a wait for further seeds.
     const request = hasJustArrived ? staging.request! : { stages, current: stages.length };
     loadRunner().then(async (runner) => {

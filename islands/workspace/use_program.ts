@@ -43,6 +43,8 @@ export interface ProgramEditor extends BrowserDraft {
   readonly typeCheck: TypeCheckState;
   /** Error message if the program could not be formatted, or "". */
   readonly formatError: string;
+  /** Fires "change" after each edit. A state would render the whole workspace for each key. */
+  readonly changes: EventTarget;
   read(): string;
   format(): void;
   jump(place: SourcePosition): void;
@@ -62,8 +64,12 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const hasEditor = loadedEditor !== undefined && loadedEditor === editor.current;
   const [typeCheck, setTypeCheck] = useState<TypeCheckState>({ kind: "waiting" });
   const { formatError, format } = useFormat(editor);
+  const changes = useMemo(() => new EventTarget(), []);
   const draft = useDraft(program, {
-    onChange: () => latestOptions.current.onChange(),
+    onChange() {
+      latestOptions.current.onChange();
+      changes.dispatchEvent(new Event("change"));
+    },
     onOtherTab: () => latestOptions.current.onOtherTab(),
   });
   useEffect(() => {
@@ -98,7 +104,7 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   }, [options.checksTypes, loadedEditor]);
 
   const elements = { textarea, host, editor, formId, notesId, label };
-  const state = { hasScript, hasEditor, typeCheck, formatError };
+  const state = { hasScript, hasEditor, typeCheck, formatError, changes };
   return { ...elements, ...state, ...draft, format, read: program.read, jump: program.jump };
 }
 

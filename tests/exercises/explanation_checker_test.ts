@@ -12,7 +12,7 @@ import { findQuotedMessages } from "@/tools/gate/explanations/find_quoted_messag
 import { presentFailure } from "@/tools/gate/explanations/present_failure.ts";
 import { recordRawRun } from "@/tools/gate/explanations/raw_run.ts";
 import { isTrueChange } from "@/tools/gate/explanations/story/check_change.ts";
-import { checkStory } from "@/tools/gate/explanations/story/check_story.ts";
+import { checkGist, checkStory } from "@/tools/gate/explanations/story/check_story.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { checkPairs } from "./check_pairs.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
@@ -134,6 +134,17 @@ Deno.test("a vocabulary that says no for yes tells a false story", () => {
   } finally {
     vote.replies = replies;
   }
+});
+
+Deno.test("an opening must show its fault, and what the node has really lost in it", () => {
+  const { run, present, counterexample } = doubleVote;
+  const { gist } = present();
+  const check = (rows) => checkGist(rows, run, counterexample).join();
+  const lie = gist.map((row) => ({ ...row, text: row.text.replace(': "n2"`', ': "n3"`') }));
+
+  assert.equal(check(gist), "");
+  assert.equal(check(gist.filter(({ text }) => !/crashes/.test(text))), "no row has a fault");
+  assert.match(check(lie), /has lost `votedFor: "n3"/);
 });
 
 Deno.test("a message of the test must have words", () => {

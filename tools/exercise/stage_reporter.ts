@@ -3,6 +3,7 @@ import {
   type Opening,
   OPENING_LEAD,
 } from "@/explanations/results/choose_opening.ts";
+import { tellGist } from "@/explanations/story/tell_gist.ts";
 import type { StagesResult, Staging } from "@/islands/run/protocol.ts";
 import type { WrittenStage } from "@/lib/stages/parse_stages.ts";
 import {
@@ -16,6 +17,7 @@ import {
 } from "@/lib/stages/stage_progress.ts";
 import type { ReportFormat, ReportPart } from "../terminal/fit_report.ts";
 import { removeBoldMarkup } from "../terminal/format_failure.ts";
+import { formatRows } from "../terminal/format_rows.ts";
 import { createStoryPart } from "../terminal/format_story.ts";
 import { createPaint } from "../terminal/paint.ts";
 import { countLines, type Screen, wrapText } from "../terminal/wrap_text.ts";
@@ -99,9 +101,12 @@ export class StageReporter {
 }
 
 function listOpeningParts(opening: Opening, format: ReportFormat): ReportPart[] {
+  const { counterexample, message } = opening;
   return [
     wrapText(`${OPENING_LEAD} ${describeOpening(opening)}`, format),
-    createStoryPart(opening.counterexample, { message: opening.message }, format),
+    format.isUnfolded
+      ? createStoryPart(counterexample, { message }, format)
+      : formatRows(tellGist(counterexample), {}, format),
   ];
 }
 

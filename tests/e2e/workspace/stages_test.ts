@@ -40,10 +40,19 @@ test(
     await assertAccessible(page);
 
     await run(workspace, writeUpToStage(1), "Stage 2 of 5, Votes: not yet");
+    await page.evaluate(() => {
+      const { postMessage } = Worker.prototype;
+      globalThis.runCount = 0;
+      Worker.prototype.postMessage = function (request) {
+        if (request.kind === "run") globalThis.runCount++;
+        postMessage.call(this, request);
+      };
+    });
     await run(workspace, writeUpToStage(0), "Stage 1 of 5, Terms: passed before, but fails now");
     await page.getByRole("tab", { name: "Task" }).click();
     assert.deepEqual(await listShownStages(workspace), ["Stage 1: Terms"]);
     await run(workspace, writeUpToStage(3), "Stage 3 of 5, Disk: passed");
+    assert.equal(await page.evaluate(() => globalThis.runCount), 2);
 
     await page.reload();
     await page.getByRole("radio", { name: "Stage 4, Timers: not yet", checked: true }).waitFor();
@@ -102,6 +111,30 @@ test(
     await openSteps.waitFor();
     await opening.waitFor();
     assert.equal(await page.locator('[data-recipe][open]:not([data-recipe="4"])').count(), 0);
+  },
+);
+
+test(
+  "an opening shows its fault above the goal, and says when the program has changed",
+  "/exercises/sharded-store",
+  async (page) => {
+    const rows = page.getByRole("group", { name: "How the run gets there" }).getByRole("listitem");
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.getByText("what your program does so far").waitFor();
+    assert.equal(await rows.count(), 0);
+
+    const program = writeUpToStage(2, "sharded-store", await readWalkthrough("sharded-store"));
+    await run(page.locator(".workspace"), program, ": passed");
+    await page.getByRole("button", { name: "Go on to stage 3" }).click();
+
+    await rows.getByText("crashes. It restarts, and has lost").waitFor();
+    const goal = await page.locator("p:visible", { hasText: /^Goal:/ }).boundingBox();
+    assert.ok(goal.y + goal.height <= 650, JSON.stringify(goal));
+    await assertAccessible(page);
+    await page.locator(".cm-content").press("Space");
+    await page.getByText("what your program did before you changed it").waitFor();
+    await page.keyboard.press("Backspace");
+    await page.getByText("what your program does so far").waitFor();
   },
 );
 

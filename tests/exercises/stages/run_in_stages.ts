@@ -12,6 +12,8 @@ import { parseStages } from "@/lib/stages/parse_stages.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
+import { loadProgram } from "@/tools/check/load_program.ts";
+import { checkFailure } from "@/tools/gate/explanations/check_failures.ts";
 import { loadCheckoutRuntime } from "@/tools/exercise/load_checkout_runtime.ts";
 
 export const STAGED_SLUGS = (await listExercises(Deno.cwd())).map(({ slug }) => slug)
@@ -42,6 +44,13 @@ export async function runInStages(
   const outcome = answers.at(-1)!;
   assert(outcome.kind === "done", JSON.stringify(outcome));
   return { ...outcome, ...outcome.stages! };
+}
+
+/** Returns what the gate has against the sentences and the rows of an opening. */
+export async function checkOpening(slug: string, check: CheckResult, language?: LanguageName) {
+  const { suite } = await import(`@/exercises/${slug}/examples.ts`);
+  const program = { slug, language, path: slug, source: check.counterexample!.program };
+  return checkFailure({ suite, program, check, guest: await loadProgram(suite, program) });
 }
 
 /** Saves each failing run as a test, and runs these tests with another program. */

@@ -1,4 +1,4 @@
-import { readStages, runInStages, STAGED_SLUGS } from "./run_in_stages.ts";
+import { checkOpening, readStages, runInStages, STAGED_SLUGS } from "./run_in_stages.ts";
 import assert from "node:assert/strict";
 import { describeOpening } from "@/explanations/results/choose_opening.ts";
 import { getLanguage, LANGUAGES, locateFiles } from "@/languages/languages.ts";
@@ -43,6 +43,7 @@ for (const slug of STAGED_SLUGS) {
 
       assert.deepEqual([result.verdict, result.passedCount], ["failed", 0]);
       assert.match(describeOpening(result.opening!), /step/);
+      assert.deepEqual(await checkOpening(slug, result.opening!, language), []);
     });
 
     Deno.test(`${slug} in ${language}: the solution passes all stages, and has a run to watch`, async () => {

@@ -1,5 +1,6 @@
 /** For one exercise: `EXERCISE=paxos deno task test tests/exercises/stages/walkthroughs_test.ts`. */
 import {
+  checkOpening,
   listFailures,
   readStages,
   replayFailures,
@@ -37,6 +38,7 @@ for (const slug of chosen ? [chosen] : STAGED_SLUGS) {
       assert.ok(result.demo!.run.trace.events.length > 0);
       const hasOpening = result.hasMore && !(`${slug} ${current + 1}` in WITHOUT_OPENING);
       assert.equal(result.opening !== undefined, hasOpening, result.opening?.message);
+      if (hasOpening) assert.deepEqual(await checkOpening(slug, result.opening), []);
     });
 
     Deno.test(`${slug}: stage ${current} stops each slip, with runs that the mended program passes`, async (test) => {

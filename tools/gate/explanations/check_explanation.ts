@@ -4,7 +4,7 @@ import type { CheckResult, TraceEvent } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import { findFalseClaims, typeOf } from "./check_sentences.ts";
 import { type RawRun, recordRawRun } from "./raw_run.ts";
-import { checkStory, type StoryText } from "./story/check_story.ts";
+import { checkGist, checkStory, type RowText, type StoryText } from "./story/check_story.ts";
 
 /** A failure as a learner sees it. */
 export interface Presentation {
@@ -13,6 +13,8 @@ export interface Presentation {
   readonly story: StoryText;
   /** The shorter story below a board. */
   readonly boardStory: StoryText;
+  /** The rows that the run has if it opens a stage. */
+  readonly gist: readonly RowText[];
   readonly startStep: number;
   /** The node of that step, unless it is down. */
   readonly state?: { readonly node: string; readonly fields: object };
@@ -48,6 +50,7 @@ export function checkExplanation(failure: ExplainedFailure): Record<string, stri
       : findFalseClaims(shown.message, run, readme),
     "tells a false story": [shown.story, shown.boardStory]
       .flatMap((story) => checkStory(story, run, counterexample.trace)),
+    "would open a stage wrongly": checkGist(shown.gist, run, counterexample),
     "lets two numbers collide": [shown.message, shown.firstNaN]
       .flatMap((paragraph) => paragraph.match(/\S*\d[.!?] \d\S*/g) ?? []),
     "folds away": findFoldedSteps(shown, run, namedSteps),

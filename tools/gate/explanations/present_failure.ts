@@ -7,13 +7,14 @@ import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult, TraceEvent } from "@/engine/types.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import type { Story, StoryRow } from "@/explanations/story/story.ts";
+import { tellGist } from "@/explanations/story/tell_gist.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { listProgramHistories } from "@/explanations/state/program_history.ts";
 import { getLanguage, locateFiles } from "@/languages/languages.ts";
 import { translateResult } from "@/languages/translate_result.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import type { Presentation } from "./check_explanation.ts";
-import type { StoryText } from "./story/check_story.ts";
+import type { RowText, StoryText } from "./story/check_story.ts";
 
 /** A wrong program with a check that it has failed. */
 export interface FailedProgram {
@@ -43,6 +44,7 @@ export function presentFailure({ suite, guest, check, program }: FailedProgram):
       tellStory(translated, { hasBoard: true }),
       counterexample.trace.events,
     ),
+    gist: tellGist(translated).map(writeOut),
     startStep,
     stepCount: counterexample.trace.events.length,
     shownSteps: rows.flatMap((row) => row.kind === "step" ? row.step : []),
@@ -50,11 +52,11 @@ export function presentFailure({ suite, guest, check, program }: FailedProgram):
   };
 }
 
+function writeOut(row: StoryRow): RowText {
+  return { ...row, text: formatSentence(row.sentence) };
+}
+
 function writeOutStory({ cast, rows, tellStep }: Story, events: readonly TraceEvent[]): StoryText {
-  const writeOut = <Row extends StoryRow>(row: Row) => ({
-    ...row,
-    text: formatSentence(row.sentence),
-  });
   return {
     cast: formatSentence(cast),
     rows: rows.map(writeOut),

@@ -1,5 +1,5 @@
 /** Compares the text of a story with the raw run. It uses none of the code that tells stories. */
-import type { Trace, TraceEvent } from "@/engine/types.ts";
+import type { Counterexample, Trace, TraceEvent } from "@/engine/types.ts";
 import { type Claim, claim, listFalseClaims } from "../claims/claim.ts";
 import type { RawRun } from "../raw_run.ts";
 import { checkStep } from "./check_step.ts";
@@ -9,7 +9,7 @@ import { isFault } from "./step_claims.ts";
 /** Maximum number of complaints about one story. A wrong word repeats in many rows. */
 const COMPLAINTS_MAX = 3;
 
-type RowText =
+export type RowText =
   & { readonly text: string; readonly timeMs: number }
   & (
     | { readonly kind: "step"; readonly step: number }
@@ -59,13 +59,37 @@ export function checkStory({ cast, rows, steps }: StoryText, run: RawRun, trace:
   const complaints = new Set([
     ...listFalseClaims(CAST_CLAIMS, cast, run),
     ...isComplete ? [] : ["the rows do not have each step once"],
-    ...[...rows, ...steps].flatMap((row) =>
-      checkRow(row, run, trace).map((part) =>
-        `"${part}" in row ${listSteps(row)[0] ?? "end"}, "${row.text}"`
-      )
-    ),
+    ...checkRows([...rows, ...steps], run, trace),
   ]);
   return [...complaints].slice(0, COMPLAINTS_MAX);
+}
+
+/** Returns what the rows of an opening say wrongly, or leave out. */
+export function checkGist(
+  rows: readonly RowText[],
+  run: RawRun,
+  failure: Counterexample,
+): string[] {
+  const faults = run.events.slice(0, failure.culprit).filter(isFault).map(({ step }) => step);
+  const hasFault = faults.length === 0 ||
+    rows.flatMap(listSteps).some((step) => faults.includes(step));
+  // A crash shares its row with the restart.
+  const sentences = rows.flatMap((row) => {
+    const [text, restart] = row.text.split(/\. It (?=restarts|begins to restart)/);
+    if (row.kind !== "step" || restart === undefined) return row;
+    const { node } = run.events[row.step - 1];
+    const { step, timeMs } = run.events.slice(row.step).find((event) => event.node === node)!;
+    return [{ ...row, text }, { ...row, step, timeMs, text: `${node} ${restart}` }];
+  });
+  return [...hasFault ? [] : ["no row has a fault"], ...checkRows(sentences, run, failure.trace)];
+}
+
+function checkRows(rows: readonly RowText[], run: RawRun, trace: Trace): string[] {
+  return rows.flatMap((row) =>
+    checkRow(row, run, trace).map((part) =>
+      `"${part}" in row ${listSteps(row)[0] ?? "end"}, "${row.text}"`
+    )
+  );
 }
 
 /** Returns whether a step is a `settle` that ends no fault. It needs no row. */
