@@ -1,3 +1,4 @@
+import { useEffect, useState } from "preact/hooks";
 import { OFFER_LEAD, type Rung, RUNGS, TRIES_BEFORE_OFFER } from "@/lib/stages/failed_runs.ts";
 import { STEPS_HEADING } from "@/lib/stages/recipes.ts";
 import { useElementId } from "./id_prefix.ts";
@@ -10,23 +11,25 @@ const LABELS: Readonly<Record<Rung, string>> = {
   code: "Go to the next hint",
 };
 
+/** Matches what opens more of a stage's hints. */
+const NEXT_HINT = "details:not([open]) > summary, form button";
+
 /** Offers a learner who seems stuck the least help that they have not taken yet. */
 export function HelpOffer({ workspace }: { workspace: Workspace }) {
-  const { exercise, status, staging, openFolds, hintsRead } = workspace;
-  const hintsId = useElementId("hints");
+  const { exercise, status, staging, openFolds } = workspace;
+  const panel = useHintsPanel();
   if (status.kind !== "ran" || status.outcome.kind !== "done") return null;
   if ((status.failedTries ?? 0) < TRIES_BEFORE_OFFER) return null;
-  const stage = Math.min(
-    (status.outcome.stages?.passedCount ?? 0) + 1,
-    exercise.stages.length || 1,
-  );
-  const group = Math.min(stage, exercise.hints.groups.length);
+  const passedCount = status.outcome.stages?.passedCount ?? 0;
+  const stage = Math.min(passedCount + 1, exercise.stages.length || 1);
+  const hints = panel.querySelector(`[data-stage="${stage}"]`) ?? panel;
+  const nextHint = hints.querySelector<HTMLElement>(NEXT_HINT);
   const hasRecipe = exercise.recipeNumbers.includes(stage);
   const isLeft: Record<Rung, boolean> = {
-    question: group > 0 && hintsRead[group] === undefined,
+    question: nextHint !== null && hints.querySelector("section") === null,
     idea: hasRecipe && !openFolds.idea.includes(stage),
     steps: hasRecipe && !openFolds.steps.includes(stage),
-    code: hintsRead[group] === "some",
+    code: nextHint !== null,
   };
   const rung = RUNGS.find((each) => isLeft[each]);
   if (rung === undefined) return null;
@@ -36,10 +39,7 @@ export function HelpOffer({ workspace }: { workspace: Workspace }) {
     staging.show(stage);
     workspace.openHints();
     // Instructors see which hints were opened, so the learner takes that last step.
-    const next = "details:not([open]) > summary, form button";
-    requestAnimationFrame(() =>
-      document.getElementById(`${hintsId}-${group}`)!.querySelector<HTMLElement>(next)?.focus()
-    );
+    requestAnimationFrame(() => nextHint!.focus());
   };
   return (
     <p class="px-4 pb-1.5 text-sm">
@@ -53,4 +53,16 @@ export function HelpOffer({ workspace }: { workspace: Workspace }) {
       </button>
     </p>
   );
+}
+
+/** Returns the Hints tab, which alone knows what is open in it, and renders again when it changes. */
+function useHintsPanel(): HTMLElement {
+  const panel = document.getElementById(useElementId("hints"))!;
+  const [, setChanges] = useState<MutationRecord[]>();
+  useEffect(() => {
+    const observer = new MutationObserver(setChanges);
+    observer.observe(panel, { subtree: true, childList: true, attributeFilter: ["open"] });
+    return () => observer.disconnect();
+  }, []);
+  return panel;
 }

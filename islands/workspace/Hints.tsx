@@ -1,8 +1,6 @@
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { Button } from "@/components/Button.tsx";
-import { Chevron } from "@/components/Chevron.tsx";
 import { Html } from "@/components/Html.tsx";
-import { RECIPE_HEADING } from "@/lib/stages/recipes.ts";
 import { ApiError, requestHint, type ShownHints } from "./api_client.ts";
 import { useElementId } from "./id_prefix.ts";
 import type { Workspace } from "./use_workspace.ts";
@@ -17,12 +15,7 @@ export interface HintsProps extends ShownHints {
   readonly hasInstructor?: boolean;
 }
 
-/** How much of a stage's hints the learner has opened, once they have opened one. */
-export type HintsRead = "some" | "all";
-
 const LOADING_FAILED_TEXT = "The hint could not be loaded. Check your connection and try again.";
-/** What follows this heading in a hint builds on the steps of the stage's recipe. */
-const RECIPE_MARK = new RegExp(`<h3 [^>]*><a[^>]*>${RECIPE_HEADING}</a></h3>`);
 
 /** An exercise's hints. As in the task, the stylesheet shows only those of the chosen stage. */
 export function Hints({ workspace }: { workspace: Workspace }) {
@@ -43,16 +36,13 @@ export function Hints({ workspace }: { workspace: Workspace }) {
   );
 }
 
-interface StageProps {
-  readonly workspace: Workspace;
-  readonly stage: number;
-}
-
 /**
  * Shows the hints that the learner opened, and opens the next one on request. The server records
  * that request, so it must not depend on a recipe.
  */
-function HintGroup({ workspace, stage, title }: StageProps & { title: string }) {
+function HintGroup(
+  { workspace, stage, title }: { workspace: Workspace; stage: number; title: string },
+) {
   const { language, exercise: { hints } } = workspace;
   const { slug, hasInstructor, groups: { [stage - 1]: numbers } } = hints;
   const [{ shown, shownByLanguage, shownNumbers }, setShown] = useState<ShownHints>(hints);
@@ -66,12 +56,9 @@ function HintGroup({ workspace, stage, title }: StageProps & { title: string }) 
   }, [newHint]);
   const opened = numbers.filter((number) => shownNumbers.includes(number));
   const [nextNumber] = numbers.filter((number) => !opened.includes(number));
-  const group = useRef<HTMLDivElement>(null);
-  const recordRead = () => {
-    const hasMore = group.current!.querySelector("form, details:not([open])") !== null;
-    if (opened.length > 0) workspace.recordHintsRead(stage, hasMore ? "some" : "all");
-  };
-  useLayoutEffect(recordRead, [opened.length]);
+  // The button is in the server's HTML: see `RecipeHint`.
+  const followNote = ({ target }: MouseEvent) =>
+    (target as Element).matches(".recipe-hint > p > button") && workspace.openRecipe(stage);
   const showNextHint = async () => {
     setError("");
     try {
@@ -83,7 +70,7 @@ function HintGroup({ workspace, stage, title }: StageProps & { title: string }) 
     }
   };
   return (
-    <div ref={group} id={useElementId(`hints-${stage}`)}>
+    <div data-has-steps={workspace.openFolds.steps.includes(stage)} onClick={followNote}>
       <div class="flex items-baseline justify-between gap-4">
         <h2 class="text-lg">{title}</h2>
         <p class="text-sm tabular-nums text-muted">{opened.length} of {numbers.length} shown</p>
@@ -96,12 +83,7 @@ function HintGroup({ workspace, stage, title }: StageProps & { title: string }) 
           tabindex={-1}
           class="mt-3 border-t border-line pt-1 outline-none"
         >
-          <Hint
-            workspace={workspace}
-            stage={stage}
-            html={texts[shownNumbers.indexOf(number)]}
-            onToggle={recordRead}
-          />
+          <Html html={texts[shownNumbers.indexOf(number)]} class="prose prose-small" />
         </section>
       ))}
       {opened.length < numbers.length && (
@@ -125,32 +107,5 @@ function HintGroup({ workspace, stage, title }: StageProps & { title: string }) 
       )}
       {error !== "" && <p role="alert" class="mt-2 text-sm text-warn">{error}</p>}
     </div>
-  );
-}
-
-/** A hint. Its part for the recipe's design stays hidden until the recipe's steps are open. */
-function Hint(props: StageProps & { html: string; onToggle: () => void }) {
-  const { workspace, stage, html, onToggle } = props;
-  const [forAll, forRecipe] = html.split(RECIPE_MARK);
-  const open = () => workspace.openRecipe(stage);
-  return (
-    <>
-      <Html html={forAll} class="prose prose-small" />
-      {forRecipe && (
-        <div class="recipe-hint" data-has-steps={workspace.openFolds.steps.includes(stage)}>
-          <p>
-            {forAll ? "The rest of this hint" : "This hint"} builds on the steps under{" "}
-            <button type="button" onClick={open}>{RECIPE_HEADING}</button>. Open them to see it.
-          </p>
-          <details open={!forAll} onToggle={onToggle} class="task-fold group">
-            <summary>
-              If you follow our steps
-              <Chevron />
-            </summary>
-            <Html html={forRecipe} class="prose prose-small" />
-          </details>
-        </div>
-      )}
-    </>
   );
 }

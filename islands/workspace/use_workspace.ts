@@ -8,7 +8,7 @@ import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { Definition } from "../language/protocol.ts";
 import type { NextStop } from "../path/next_stop.ts";
-import type { HintsProps, HintsRead } from "./Hints.tsx";
+import type { HintsProps } from "./Hints.tsx";
 import type { AfterPass } from "./after_pass.ts";
 import type { EarlierPart } from "./earlier_part.ts";
 import { type Carry, useCarry } from "./use_carry.ts";
@@ -17,8 +17,8 @@ import { type SyncedDraft, useDraftSync } from "./use_draft_sync.ts";
 import { type ProgramEditor, type ProgramOptions, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
 import { useShortcuts } from "./use_shortcuts.ts";
-import { type LearnerStages, useStages } from "./use_stages.ts";
-import { useWorkInLanguage, type WorkInLanguage } from "./use_work_in_language.ts";
+import { useStages } from "./use_stages.ts";
+import { useWorkInLanguage } from "./use_work_in_language.ts";
 
 /** An exercise and a learner's work on it, as the server gives them to the workspace. */
 export interface ExerciseWork {
@@ -140,27 +140,16 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     run,
     send,
     openTask: () => layout.open("task"),
-    ...useHelp(work, staging, layout),
-    /** Goes to a place in the program. */
-    jump(place: SourcePosition) {
-      openProgram();
-      program.jump(place);
-    },
-  };
-}
-
-/** Leads to a stage's hints and recipe, and keeps how far the learner has read the hints. */
-function useHelp(work: WorkInLanguage, staging: LearnerStages, layout: WorkspaceLayout) {
-  const [hintsRead, setHintsRead] = useState<Readonly<Record<number, HintsRead>>>({});
-  return {
-    hintsRead,
-    recordHintsRead: (stage: number, read: HintsRead) =>
-      setHintsRead((all) => all[stage] === read ? all : { ...all, [stage]: read }),
     openHints: () => layout.open("hints"),
     openRecipe(number: number) {
       staging.show(number);
       layout.open("task");
       requestAnimationFrame(() => work.revealRecipe(number));
+    },
+    /** Goes to a place in the program. */
+    jump(place: SourcePosition) {
+      openProgram();
+      program.jump(place);
     },
   };
 }

@@ -6,7 +6,11 @@ import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { loadExerciseHints } from "@/server/chapter/sections.ts";
 import { ROOT } from "@/lib/root.ts";
+import { RECIPE_HEADING } from "@/lib/stages/recipes.ts";
 import { readHintGroups } from "./read_stages.ts";
+import { RecipeHint } from "./RecipeHint.tsx";
+
+const RECIPE_PART = new RegExp(`<h3 [^>]*><a[^>]*>${RECIPE_HEADING}</a></h3>(.*)`, "s");
 
 /**
  * Returns the hints of an exercise that the learner has opened, as HTML in each language, and the
@@ -22,7 +26,7 @@ export async function renderHints(
   const render = async (language: Language) =>
     (await loadExerciseHints(slug, language))
       .filter((_, index) => shownNumbers.includes(index + 1))
-      .map((Hint) => renderToString(h(Hint, {})));
+      .map((Hint) => foldRecipePart(renderToString(h(Hint, {}))));
   const shownByLanguage: HintsProps["shownByLanguage"] = {};
   for (const language of LANGUAGES.filter((each) => each !== DEFAULT_LANGUAGE)) {
     const shown = await render(language);
@@ -30,4 +34,12 @@ export async function renderHints(
   }
   const shown = await render(DEFAULT_LANGUAGE);
   return { slug, count, groups, shownNumbers, shown, shownByLanguage };
+}
+
+function foldRecipePart(hint: string): string {
+  return hint.replace(
+    RECIPE_PART,
+    (_, html: string, index: number) =>
+      renderToString(h(RecipeHint, { html, isWhole: index === 0 })),
+  );
 }
