@@ -15,7 +15,9 @@ interface SentenceTextProps {
 export function SentenceText({ sentence, renderStep }: SentenceTextProps) {
   const renderPart = (part: Sentence[number]): ComponentChildren => {
     if (typeof part === "string") return part;
-    if ("step" in part) return renderStep?.(part) ?? joinSentence([part]);
+    if ("step" in part) {
+      return renderStep?.(part) ?? <span class="whitespace-nowrap">{joinSentence([part])}</span>;
+    }
     if ("actor" in part) return <b class="notranslate font-semibold">{part.text}</b>;
     if ("loss" in part) return <b class="font-semibold text-bad">{part.loss}</b>;
     if (isDetail(part)) return part.full.map(renderPart);

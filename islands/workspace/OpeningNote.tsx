@@ -44,7 +44,8 @@ export function OpeningNote({ opening, program, onWatch }: OpeningNoteProps) {
   return (
     <div>
       <p>
-        <b>{isOutdated ? OUTDATED_OPENING_LEAD : OPENING_LEAD}</b> {describeOpening(opening)}{" "}
+        <b>{isOutdated ? OUTDATED_OPENING_LEAD : OPENING_LEAD}</b>{" "}
+        {describeOpening(opening).replace(/step (?=\d)/g, "step\u00a0")}{" "}
         <button
           type="button"
           onClick={onWatch}
@@ -71,9 +72,13 @@ export function OpeningNote({ opening, program, onWatch }: OpeningNoteProps) {
 /** Returns how far below the screen the stage's goal ends, or else its first paragraph. */
 function measureHiddenGoal(gist: HTMLElement): number {
   const pane = gist.closest(".pane-body")!;
-  const paragraphs = [...gist.closest("[data-stage]")!.querySelectorAll(".prose > p")];
-  const goal = paragraphs.find(({ textContent }) => textContent!.startsWith("Goal:")) ??
-    paragraphs[0];
+  const blocks = [...gist.closest("[data-stage]")!.querySelectorAll(".prose > p, .prose li")];
+  const index = Math.max(
+    0,
+    blocks.findIndex(({ textContent }) => textContent!.startsWith("Goal:")),
+  );
+  // A goal may be a list.
+  const goal = blocks[blocks[index]?.textContent === "Goal:" ? index + 1 : index];
   if (goal === undefined || pane.clientHeight === 0) return 0;
   return goal.getBoundingClientRect().bottom + pane.scrollTop - pane.getBoundingClientRect().bottom;
 }
