@@ -39,6 +39,11 @@ function mayHideTestNodes(run: IndexedRun): boolean {
 }
 
 function isCalmStall({ events, counterexample: { stall, schedule, trace } }: IndexedRun): boolean {
+  // A test that silences a node of the learner says so in a note.
+  const isSilenced = events.some(({ effects }) =>
+    effects.some(({ kind, name }) => kind === "note" && name?.startsWith("the test discards"))
+  );
   return stall !== undefined && trace.provided === undefined && !events.some(isFault) &&
+    !isSilenced &&
     !schedule.some(isFaultAction);
 }

@@ -111,6 +111,17 @@ Deno.test("the cast claims nothing about the nodes that an older trace does not 
   assert.match(formatSentence(tellStory(newer, { isOthers: true }).cast), /^n1 runs the program/);
 });
 
+Deno.test("the cast calls a stall calm only if the test has silenced no node", () => {
+  const stall = { lastStep: 1, endMs: 1, repeats: [], nodes: [] };
+  const tellCast = (name: string) =>
+    formatSentence(
+      tellStory(createRun("", [{ effects: [{ kind: "note", name }] }], { stall })).cast,
+    );
+
+  assert.match(tellCast("leads"), /Nothing crashes or gets lost/);
+  assert.doesNotMatch(tellCast("the test discards all further messages from n3"), /Nothing/);
+});
+
 Deno.test("a message that its protocol's words do not fit is quoted", () => {
   const tellSend = (slug: string, payload: unknown) =>
     tell(createRun(slug, [{ kind: "restart", effects: [send("n1>n2#1", payload)] }]))[0]
