@@ -47,7 +47,7 @@ export function explainMissingInput(
   const labels = listLabels(history, target, dispatch).filter(isWanted);
   const handled = new Set(history.listRuns(owner).map(({ frame }) => frame.turn));
   const mayHaveCome = history.listTurns(target.scope).some((turn) => {
-    if (turn.input.kind !== kind) return false;
+    if (turn.input.kind !== kind || target.subject?.isOtherDelivery(turn)) return false;
     const label = dispatch.readLabel(turn);
     // A label may have come in another place than the one that is tested.
     const found = [
@@ -110,7 +110,9 @@ function explainMessage(
   const kinds = { labels, path: dispatch?.path };
   const names = listAlternatives(labels.map((label) => mentionLabel(label, kinds.path)));
   const steps = describeSteps(scope, recording);
-  const absence = words`No message${names} reached ${nameAnyOf(scope.nodes)} ${steps}.`;
+  const hasOthers = history.listTurns(scope).some((turn) => subject?.isOtherDelivery(turn));
+  const topic = hasOthers ? words` with ${mentionString(subject!.name)}` : [];
+  const absence = words`No message${names}${topic} reached ${nameAnyOf(scope.nodes)} ${steps}.`;
   const senders = listPeers(history, scope);
   const last = recording.messages.findLast(({ to, payload, sentStep }) =>
     scope.nodes.includes(to) && sentStep <= scope.to &&

@@ -1,23 +1,28 @@
 /** Keeps a question on its command, node or entry. This only chooses among the recorded facts. */
 import { toJson } from "@/engine/world/to_json.ts";
 import { type Code, findChild, isInside, listAroundInFunction } from "../recording/code_tree.ts";
-import type { Recording, Report, Request } from "../recording/recording.ts";
+import type { Recording, Report, Request, Turn } from "../recording/recording.ts";
 
 export class Subject {
   readonly isCommand: boolean;
+  /** Its name, and the ids of the requests that carry it. */
+  readonly #own: readonly string[];
   /** The other commands or nodes of the run. */
   readonly #others: ReadonlySet<string>;
 
-  /** @param name the id of a command or node, or the index of an entry. */
+  /** @param name the id of a command or node, a field that identifies a command, or the index of an entry. */
   constructor(readonly name: string, { turns }: Recording) {
-    const commands = turns.flatMap(({ input }) =>
-      input.kind === "command" ? String(Object(input.command.body).id ?? input.command.id) : []
-    );
+    const all = turns.flatMap(({ input }) => input.kind === "command" ? input.command : []);
     const nodes = turns.map(({ node }) => node);
-    this.isCommand = commands.includes(name);
-    this.#others = new Set(
-      [commands, nodes].find((ids) => ids.includes(name))?.filter((id) => id !== name),
-    );
+    const isId = /^\d+$/.test(name) || nodes.includes(name) || all.some(({ id }) => id === name);
+    const [key = "id"] = all.flatMap(({ body }) => Object.entries(Object(body)))
+      .find(([, value]) => value === name && !isId) ?? [];
+    const commands = all.map(({ id, body }) => [String(Object(body)[key] ?? id), id]);
+    const own = commands.filter(([each]) => each === name).flat();
+    this.isCommand = own.length > 0;
+    this.#own = [name, ...own];
+    const names = this.isCommand ? commands.flat() : nodes.includes(name) ? nodes : [];
+    this.#others = new Set(names.filter((each) => !this.#own.includes(each)));
   }
 
   /** Returns whether a call of the context has another command, receiver or index as its target. */
@@ -43,14 +48,22 @@ export class Subject {
     }
     if (this.isCommand) levels.push(listStrings(input));
     const deciding = levels.find((names) =>
-      names.some((name) => name === this.name || (name !== node && this.#others.has(name)))
+      names.some((name) => this.#own.includes(name) || (name !== node && this.#others.has(name)))
     );
-    return deciding !== undefined && !deciding.includes(this.name);
+    return deciding !== undefined && !this.#isNamedIn(deciding);
+  }
+
+  isOtherDelivery({ input }: Turn): boolean {
+    return input.kind === "deliver" && this.isOtherMessage(input.message);
   }
 
   isOtherMessage(message: unknown): boolean {
     const names = this.isCommand ? listStrings(message) : [];
-    return !names.includes(this.name) && names.some((name) => this.#others.has(name));
+    return !this.#isNamedIn(names) && names.some((name) => this.#others.has(name));
+  }
+
+  #isNamedIn(names: readonly string[]): boolean {
+    return names.some((name) => this.#own.includes(name));
   }
 }
 

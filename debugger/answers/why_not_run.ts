@@ -102,6 +102,11 @@ export function findChain(history: History, targets: readonly Target[], known?: 
   };
 }
 
+/** Returns whether a chain gets to a test without waiting for any message or timer. */
+export function isWithinNode({ facts, ending = "ran" }: Chain): boolean {
+  return ending !== "ran" && facts.every(({ code }) => code !== undefined);
+}
+
 /** Offers the question for each of the targets that did not run. */
 export function offerTargets(history: History, targets: readonly Target[]): Chain["followUps"] {
   return targets.filter(({ code, scope }) =>
@@ -289,5 +294,7 @@ function explainCallback(history: History, scope: Scope, callback: Code): Reason
   if (run === undefined) {
     return explainInFunction(history, { code: findSkippable(code), scope }, outer);
   }
-  return { facts: [factAt(run, ["ran without calling that function"])], next: [], ending: "stop" };
+  const facts = [factAt(run, ["ran without calling that function"])];
+  // Code that restores a node's state has nothing to do at its first start.
+  return { facts, next: [], ...stepOf(run) > 0 && { ending: "stop" } };
 }

@@ -2,8 +2,9 @@
 import { nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import type { AwaitedCall } from "@/engine/types.ts";
 import { words } from "@/explanations/sentence.ts";
+import { isPrevented } from "../notes/list_notes.ts";
 import { type Code, findFunction, isInside, isSameName } from "../recording/code_tree.ts";
-import { type Report, stepOf } from "../recording/recording.ts";
+import { isRestart, type Report, stepOf } from "../recording/recording.ts";
 import { type Fact, factAt, type Findings, mentionFunction, tidyFacts } from "./fact.ts";
 import { findLastTest } from "./find_blocker.ts";
 import type { History, Scope } from "./history.ts";
@@ -17,7 +18,8 @@ import {
   type Target,
   toTargets,
 } from "./targets.ts";
-import { type Chain, describeRuns, findChain } from "./why_not_run.ts";
+import { explainBound } from "./why_no_work.ts";
+import { type Chain, describeRuns, findChain, isWithinNode } from "./why_not_run.ts";
 
 /** A call that was made more often counts as stopped only if it misses the second half of the wait. */
 const FEW_RUNS = 3;
@@ -39,7 +41,11 @@ export function explainStall(history: History, awaited: AwaitedCall, lastStep: n
   const name = awaited.subject ?? awaited.target ??
     Object.values(awaited.flags ?? {}).find((flag) => typeof flag === "string");
   const subject = name === undefined ? undefined : new Subject(String(name), history.recording);
-  const chain = explainAwaited(history, awaited, { scope, subject });
+  const first = explainAwaited(history, awaited, { scope, subject });
+  // If the line ran for other commands, there may have been work, and this command was passed over.
+  const isPassedOver = subject?.isCommand &&
+    listTargets(history, awaited, scope).some((target) => listRuns(history, target).length > 0);
+  const chain = isPassedOver ? first : explainBound(history, first, scope);
   const last = findLastProgress(history, scope, subject);
   const isNews = last !== undefined && !chain.facts.some((fact) => isSamePlace(fact, last.code!));
   const facts = tidyFacts(isNews ? [...chain.facts, last] : chain.facts, history.recording);
@@ -125,8 +131,25 @@ function explainAwaited(
     (latest.runs.length <= FEW_RUNS || scope.to - from > from - scope.from);
   if (!hasStopped) return { facts: [ran], focus: ran, followUps: [], ending: "ran" };
   const later = targets.map((target) => ({ ...target, scope: { ...target.scope, from } }));
+  if (name !== "send" && isPrevented(latest.runs.at(-1)!)) {
+    return explainPrevented(history, ran, later);
+  }
   const chain = findChain(history, later);
   return { ...chain, facts: [ran, ...chain.facts] };
+}
+
+/** The node had all it needed for the call, so a chain counts only within it, or up to its restart. */
+function explainPrevented(history: History, ran: Fact, later: readonly Target[]): Chain {
+  const chains = later.map((target) => findChain(history, [target]));
+  const chain = chains.find(isWithinNode) ??
+    chains.find(({ focus }) => focus?.shown && isRestart(focus.shown));
+  if (chain !== undefined) return { ...chain, facts: [ran, ...chain.facts] };
+  const { scope } = later[0];
+  const restart = history.listTurns(scope).find(({ input }) => input.kind === "start");
+  const end = restart &&
+    findLastProgress(history, { ...scope, from: restart.step, to: restart.step });
+  const facts = [ran, ...chains.flatMap(({ facts }) => facts.slice(0, 1)), ...end ? [end] : []];
+  return { facts, focus: ran, followUps: [], ending: "ran" };
 }
 
 /** Returns whether a turn made the call for the receiver, command or item that the check had in mind. */

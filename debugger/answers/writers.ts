@@ -58,7 +58,7 @@ export function findWriteBeforeCrash(history: History, write: Report): Fact | un
   return factAt(last, words`changed ${mentionCode(last.code)} in memory`, addition);
 }
 
-function listWritingCode(history: History, read: Code): Code[] {
+export function listWritingCode(history: History, read: Code): Code[] {
   if (read.kind === "call" && read.name === "load") {
     const keyOf = (call: Code) => findChild(call, "argument")?.constant?.forms[0];
     return listContextCalls(history, "save").filter((save) => keyOf(save) === keyOf(read));

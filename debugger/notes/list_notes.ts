@@ -130,7 +130,7 @@ function findRemark(report: Report): string | undefined {
   return isPrevented(report) ? "the crash prevented this" : undefined;
 }
 
-function isPrevented(report: Report): boolean {
+export function isPrevented(report: Report): boolean {
   const { requests, hasThrown } = report.frame.turn;
   const own = requests.filter(({ call, kind }) => call === report && kind !== "load");
   return !hasThrown && own.length > 0 && own.every(({ effect }) => effect === undefined);

@@ -99,6 +99,12 @@ const PHRASES: Readonly<Record<string, (it: LinkReader, ...words: string[]) => b
       .some(({ node, step }) => it.witness.findTurn(node, step).values.size > 0),
 
   // Messages.
+  "No messageNAMES with CODE reached NODES PERIOD": (it, names, subject, nodes, period) =>
+    !it.has("deliver", {
+      ...readScope(nodes, period),
+      message: (data: unknown) =>
+        [names, `\`${subject}\``].every((each) => listLabels(toJson(data)).some(isNamed(each))),
+    }),
   "No messageNAMES reached NODES PERIOD": (it, names, nodes, period) =>
     !it.has("deliver", {
       ...readScope(nodes, period),

@@ -6,10 +6,10 @@ import { formatSentence } from "@/explanations/sentence.ts";
 import { chooseNotes } from "@/islands/debugger/choose_notes.ts";
 import { openProgram } from "@/tools/check/load_program.ts";
 
-const command = (id) => ({
+const command = (id, number = "A1") => ({
   kind: "command",
   node: "n1",
-  command: { id, client: "client", body: { number: "A1", cents: 1 } },
+  command: { id, client: "client", body: { number, cents: 1 } },
   atMs: 0,
 });
 const pass = (kind) => ({
@@ -238,6 +238,51 @@ Deno.test("a stall is explained by the round of its own command", async () => {
     tell({ kind: "stall" }),
     /^6 .* did not do so for `"c2"`.*\n5 led to an early `continue`/,
   );
+});
+
+/** In each, line 5 keeps line 6 from raising the bound of the loop that applies. */
+const IDLE_LOOPS = [
+  typescript(
+    "this.a = this.b = 0 ¦ if (!id) { ¦ this.b = 1 } ¦ while (this.more()) this.next() ¦ } more() { return this.a < this.b } next() { this.io.apply(++this.a)",
+  ),
+  typescript(
+    "this.a = this.b = 0 ¦ if (!id) { ¦ this.b = 1 } ¦ for (let i = this.a + 1; i <= this.b; i++) this.io.apply(i)",
+  ),
+  python(
+    "self.a = self.b = 0 ¦ if not command: ¦  self.b = 1 ¦ for i in range(self.a, self.b): ¦  self.a += 1 ¦  self.io.apply(i + 1, 0)",
+  ),
+];
+
+for (const program of IDLE_LOOPS) {
+  Deno.test(`a stall goes on to the bound of ${/(while|for) .*/.exec(program.source)[0]}`, async () => {
+    const awaited = { what: "apply", name: "apply", target: 1, nodes: ["n1"], sinceStep: 0 };
+    const { tell } = await open(program, undefined, awaited);
+    assert.match(tell({ kind: "stall" }), /^7 .*\n6 can change `\w+.b`.*\n5 skipped line 6/m);
+  });
+}
+
+Deno.test("a stall is not explained by another order, or by messages that the node no longer needs", async () => {
+  const program = typescript(
+    'this.io.send("n2", id === "c1" ? "A1" : "A2") ¦ } onMessage(from, number) { ¦ this.io.apply(1, { number })',
+  );
+  const awaited = {
+    what: "charge",
+    name: "apply",
+    flags: { number: "A1" },
+    nodes: ["n2"],
+    sinceStep: 0,
+  };
+  const second = { ...pass("deliver"), message: { from: "n1", to: "n2", ordinal: 2, digest: 0 } };
+  const orders = [command("c1"), pass("drop"), command("c2", "A2"), second];
+  const torn = [command("c1"), { ...pass("deliver"), torn: 0 }, {
+    kind: "restart",
+    node: "n2",
+    atMs: 0,
+  }];
+  const tell = async (schedule) => (await open(program, schedule, awaited)).tell({ kind: "stall" });
+
+  assert.match(await tell(orders), /No message with `"A1"` reached n2.*\n4 sent .* lost at step 2/);
+  assert.doesNotMatch(await tell(torn), /No message/);
 });
 
 Deno.test("a stall finds the line that sends a subclass of the awaited message", async () => {
