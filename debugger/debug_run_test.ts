@@ -213,7 +213,17 @@ Deno.test("the note that stores the arriving message is marked, also inside a he
   const source = PROGRAM.replace("if (message.round > 0)", "this.keep(from, message.round);\n")
     .replace("  ask() {", "keep(node, round) { this.newest = round; this.asker = node; }\nask() {");
 
-  const { notes } = open(ROUND_TRIP, source).ask({ kind: "values", step: 3 }).steps[0];
+  const findStore = (source: string, step: number) =>
+    open(ROUND_TRIP, source).ask({ kind: "values", step }).steps[0].notes.find((
+      { storesMessage },
+    ) => storesMessage)!;
 
-  assert.deepEqual(notes.filter(({ storesMessage }) => storesMessage).map(spell), ["newest = 1"]);
+  assert.equal(spell(findStore(source, 3)), "newest = 1");
+  assert.equal(
+    spell(
+      findStore(source.replace("message) {", "{ type, round }) {").replaceAll("message.", ""), 3),
+    ),
+    "newest = 1",
+  );
+  assert.equal(spell(findStore(source, 4)), 'acks = Set {"n2"}');
 });
