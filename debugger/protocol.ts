@@ -37,8 +37,11 @@ export interface FieldQuestion {
   readonly step: number;
   /** The keys into the program's fields, as a trace spells them: `["log", "2"]`. */
   readonly path: readonly string[];
-  /** "disk": the path starts with a key. "timer": it is a timer's name. Default: "field". */
-  readonly place?: "field" | "disk" | "timer";
+  /**
+   * "disk": the path starts with a key. "timer": it is a timer's name. "message": it is a field of the
+   * message that arrives, and the question is about the sender's line. Default: "field".
+   */
+  readonly place?: "field" | "disk" | "timer" | "message";
 }
 
 export interface DebugReply {
@@ -94,6 +97,8 @@ export interface Note {
   readonly distance?: number;
   /** True for the last note of a step that puts a part of its message into a field. */
   readonly storesMessage?: true;
+  /** True for a test that only tells the kinds of input apart, such as a `switch` on a message's type. */
+  readonly isDispatch?: true;
 }
 
 export interface ShownValue {

@@ -43,7 +43,7 @@ const QUESTION_READERS: Readonly<Record<DebugQuestion["kind"], Reader<DebugQuest
     node: readText,
     step: readNumber,
     path: listReader(textReader(KEY_LENGTH_MAX), PATH_KEYS_MAX),
-    place: optionalField(choiceReader("field", "disk", "timer")),
+    place: optionalField(choiceReader("field", "disk", "timer", "message")),
   }),
 };
 const readQuestionKind = choiceReader(...Object.keys(QUESTION_READERS) as DebugQuestion["kind"][]);
@@ -86,6 +86,7 @@ const readNote = objectReader({
   remark: textField,
   distance: numberField,
   storesMessage: optionalField(choiceReader(true)),
+  isDispatch: optionalField(choiceReader(true)),
 });
 
 const readStatement = objectReader({

@@ -17,16 +17,12 @@ export interface Origin {
 /** Explains a parameter of a function that the simulator or the exercise has called. */
 export function findOriginOfInput(history: History, parameter: Report): Origin {
   const { code, turn } = parameter.frame;
-  const { input, node, sentStep = 0 } = turn;
+  const { input, node } = turn;
   const isHandler = findInputKind(code) === input.kind;
   const set = isHandler ? findTimerSetter(history, turn) : undefined;
   if (set !== undefined) return { facts: [set] };
   if (isHandler && input.kind === "deliver") {
-    const send = history.listTurns({ nodes: [input.from], from: sentStep, to: sentStep })
-      .flatMap(({ requests }) => requests).find(({ effect }) =>
-        effect?.kind === "send" && effect.to === node &&
-        encode(effect.message) === encode(input.message)
-      )?.call;
+    const send = findSend(history, turn);
     if (send !== undefined) {
       const arrival = words`, and it reached ${node} at ${mentionStep(turn.step)}`;
       const original = parameter.code.position === 1 ? listArguments(send).at(-1) : undefined;
@@ -39,6 +35,19 @@ export function findOriginOfInput(history: History, parameter: Report): Origin {
   if (result === undefined) return { facts: [fact] };
   const deed = words`returned an equal value from ${mentionFunction(result.frame.code!)}`;
   return { facts: [fact, factAt(result, deed)], original: result };
+}
+
+/** Returns the program's call that sent the message of a turn. */
+export function findSend(
+  history: History,
+  { input, node, sentStep = 0 }: Turn,
+): Report | undefined {
+  if (input.kind !== "deliver") return undefined;
+  return history.listTurns({ nodes: [input.from], from: sentStep, to: sentStep })
+    .flatMap(({ requests }) => requests).find(({ effect }) =>
+      effect?.kind === "send" && effect.to === node &&
+      encode(effect.message) === encode(input.message)
+    )?.call;
 }
 
 /** Names the line that set the timer of a turn. */

@@ -18,12 +18,14 @@ import {
 import type { History } from "./history.ts";
 import { mentionKey } from "./origins.ts";
 import { ValueTracer } from "./trace_value.ts";
+import { explainMessage } from "./why_message.ts";
 
 /** Returns undefined if the record does not tell the line. */
 export function explainField(history: History, question: FieldQuestion): Findings | undefined {
   const { recording } = history;
   const { path: [first, ...rest], place } = question;
   if (place === "timer") return explainTimer(history, question);
+  if (place === "message") return explainMessage(history, question);
   const isOnDisk = place === "disk";
   const cause = isOnDisk ? findSave(history, question) : recording.causeOfChange;
   if (cause === undefined) return undefined;

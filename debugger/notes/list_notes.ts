@@ -58,7 +58,14 @@ export function createNote(report: Report, isAlone = false): Note {
   const { id, code } = report;
   const remark = findRemark(report);
   const parts = joinTexts(spell(report, kind, isAlone));
-  return { kind, id, site: code.id, line: code.line, within: [], parts, ...remark && { remark } };
+  const marks = { ...remark && { remark }, ...isDispatch(code) && { isDispatch: true as const } };
+  return { kind, id, site: code.id, line: code.line, within: [], parts, ...marks };
+}
+
+/** Recognizes a switch, and a test for a name or a class, unless it is about the node's own state. */
+function isDispatch({ kind, name, parent, children, text, dialect }: Code): boolean {
+  const isForName = kind === "comparison" && !!name && children.some(({ constant }) => constant);
+  return (isForName || parent?.kind === "switch") && !text.includes(`${dialect.selfName}.`);
 }
 
 /** Returns whether a report is the value of a test, an assignment, a call or a result. */

@@ -1,4 +1,5 @@
 import { type EditorView, ViewPlugin } from "@codemirror/view";
+import type { Note } from "@/debugger/protocol.ts";
 import type { Target } from "./shown_step.ts";
 import { valuesField } from "./values_field.ts";
 
@@ -17,14 +18,25 @@ export const scrollToValues = ViewPlugin.define((view) => {
     if (line === undefined && shown.values === undefined) return;
     reached = shown.target;
     if (view.hasFocus || isOutdated) return;
-    const lines = line === undefined ? ranLines : [line];
-    // After Run, the learner may still be looking at the lines that they have just written.
-    if (isOpening && !view.state.readOnly && lines.some((line) => isInView(view, line))) return;
+    const deciding = line === undefined ? listDecidingLines(shown.values!.notes) : [line];
+    const lines = deciding.length > 0 ? deciding : ranLines;
+    // After Run, the learner may still be looking at the line that they have just written.
+    const { number } = view.state.doc.lineAt(view.state.selection.main.head);
+    if (isOpening && lines.includes(number) && isInView(view, number)) return;
     scrollToLines(view, lines);
   };
   // CodeMirror allows no measuring during an update.
   return { update: () => void requestAnimationFrame(scroll) };
 });
+
+/** Leaves out the lines that only led to a handler: heads of functions, and tests up to the dispatch. */
+export function listDecidingLines(notes: readonly Note[]): number[] {
+  const first = notes.findIndex(({ isDispatch }) => isDispatch);
+  const lines = notes.filter(({ kind, isDispatch }, place) =>
+    kind !== "parameters" && !isDispatch && !(kind === "test" && place < first)
+  ).map(({ line }) => line);
+  return [...new Set(lines)].sort((one, other) => one - other);
+}
 
 /** Moves the cursor to the next or previous line that ran. Returns false if there is none. */
 export function goToRanLine(view: EditorView, by: 1 | -1): boolean {

@@ -79,7 +79,10 @@ export function useDebugger({ run, replayer, display, steps, panels }: DebuggerO
   useEffect(() => {
     if (answer === undefined || steps?.selectionCount !== countAtQuestion) return;
     if (answer !== stall?.answer) choose(answer.links[answer.focus]);
-    else if (run.startRow === undefined) choose(chooseFirstView(run.counterexample, answer).place);
+    else if (run.startRow === undefined) {
+      const { place } = chooseFirstView(run.counterexample, answer);
+      choose(place.note?.isDispatch ? { ...place, line: undefined } : place);
+    }
   }, [answer]);
 
   const [showsAll, setShowsAll] = useState(false);

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { debugRun } from "@/debugger/debug_run.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { chooseNotes } from "@/islands/debugger/choose_notes.ts";
+import { listDecidingLines } from "@/islands/debugger/scroll_to_values.ts";
 import { openProgram } from "@/tools/check/load_program.ts";
 
 const command = (id, number = "A1") => ({
@@ -212,6 +213,33 @@ for (const [path, line, program] of CHANGES) {
     assert.equal(answer?.links[answer.focus].line, line);
   });
 }
+
+const REPLY = "@dataclass\nclass Reply:\n term: int\n last_index: int";
+/** In each program, line 5 computes the message's last index. */
+const SENDERS = [
+  typescript('this.a = 1 ¦ const m = { lastIndex: this.a } ¦ this.io.send("n2", { ...m, a: 1 })'),
+  typescript('const m = { lastIndex: 1 } ¦ m.lastIndex = 2 ¦ this.io.send("n2", m)'),
+  python('a = 1 ¦ b = a + 1 ¦ self.io.send("n2", Reply(a, b))', REPLY),
+  python('a = 1 ¦ m = {"last_index": a + 1} ¦ self.io.send("n2", m)'),
+];
+
+for (const program of SENDERS) {
+  Deno.test(`a message's field leads to its line in ${program.source.split("\n")[4]}`, async () => {
+    const { ask } = await open(program, [command("c1"), pass("deliver")]);
+    const { links, focus } =
+      ask({ kind: "field", place: "message", node: "n2", step: 2, path: ["last_index"] }).answer;
+    assert.deepEqual([links[focus].line, links[focus].step], [5, 1]);
+  });
+}
+
+Deno.test("the editor opens at the lines after a dispatch", async () => {
+  for (
+    const program of [
+      typescript('if (id > "z") return ¦ if (id === "c0") return ¦ if (this.a === "x") return'),
+      python('match command.id: ¦  case "c1": ¦   self.a = command.id'),
+    ]
+  ) assert.deepEqual(listDecidingLines((await open(program)).values.notes), [6]);
+});
 
 Deno.test("a field leads to its first value after a restart, and a key to its save", async () => {
   const program = typescript(
