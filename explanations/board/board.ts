@@ -1,6 +1,6 @@
 /**
  * The board: all nodes at one step of a run, as tables. It is drawn from the shapes of the recorded
- * fields, and never from their names. `planBoard` chooses the columns once for a run, `fitBoard` gives
+ * fields, whatever their names. `planBoard` chooses the columns once for a run, `fitBoard` gives
  * them their widths, and `fillBoard` reads a step.
  */
 import type { NodeId } from "@/engine/types.ts";
@@ -45,7 +45,8 @@ export interface Row {
   readonly isDisk: boolean;
   /** A node that is down shows the memory that it has lost. */
   readonly status: "running" | "paused" | "down";
-  /** One for each header, or a single one that spans the row. */
+  /** True if it has a single cell, as wide as the table. Otherwise, it has one for each header. */
+  readonly isOneCell: boolean;
   readonly cells: readonly Cell[];
 }
 

@@ -98,6 +98,7 @@ function fillTable(table: TableAtStep): BoardTable {
         node,
         name,
         isDisk,
+        isOneCell: isDisk && group.isDiskApart,
         status: isPaused && !isDisk ? "paused" : status,
         cells: readCells(row),
       };

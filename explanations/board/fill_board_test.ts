@@ -4,9 +4,10 @@ import { createTestCounterexample, createTestEvent } from "../story/create_test_
 import { fillBoard } from "./fill_board.ts";
 import { fitBoard } from "./fit_board.ts";
 import { planBoard } from "./plan_board.ts";
+import { readInput } from "./read_input.ts";
 
 /** Lays out the board of a run in which n1 has these fields, and n2 keeps the first ones. */
-function layOut([first, ...steps], { widthPx = 730, hasLog = false, sentence } = {}) {
+function layOut([first, ...steps], { widthPx = 730, hasLog = false, sentence, help } = {}) {
   const events = steps.map(({ fields, ...event }, place) =>
     createTestEvent(place + 1, {
       ...event,
@@ -17,7 +18,7 @@ function layOut([first, ...steps], { widthPx = 730, hasLog = false, sentence } =
   );
   const start = ["n1", "n2"].map((node) => ({ node, fields: first, timers: [] }));
   const run = createTestCounterexample(events, { start, sentence });
-  return fitBoard(planBoard({ ...run, trace: { ...run.trace, hasLog } }), widthPx);
+  return fitBoard(planBoard({ ...run, trace: { ...run.trace, hasLog } }, help), widthPx);
 }
 
 /** Returns a row's cells by their headers. A star marks a change, and "!" a warning. */
@@ -40,7 +41,7 @@ function readRow(layout, step, place = 0) {
   }));
 }
 
-Deno.test("records and small maps become columns, and a constant goes to the footnote", () => {
+Deno.test("records and small maps become columns, and a constant is left out", () => {
   const layout = layOut([
     { a: 0, b: null, c: {}, d: [], limit: 3 },
     { fields: { a: 1, b: { x: 2, y: "Ana" }, c: { n2: 5 }, d: ["n2"], limit: 3 } },
@@ -53,7 +54,6 @@ Deno.test("records and small maps become columns, and a constant goes to the foo
     "c n2": "5*",
     d: "n2*",
   });
-  assert.deepEqual(layout.groups[0].constants, [{ name: "limit", text: "3" }]);
 });
 
 Deno.test("a queue shows the item that left, and a click finds the step that added one", () => {
@@ -91,6 +91,7 @@ Deno.test("a journal on the disk stands below no field", () => {
   ]);
 
   const [, disk] = fillBoard(layout, 3).tables[0].rows;
+  assert.ok(disk.isOneCell);
   assert.deepEqual(disk.cells[0].values.map(({ text }) => text), [
     "page 1: {count: 1}",
     "page 2: {count: 2}",
@@ -151,7 +152,7 @@ Deno.test("a column that is empty at the failure gives way to one that is not", 
   assert.deepEqual(layout.groups[0].shown.map(({ path }) => path[0]), ["a"]);
 });
 
-Deno.test("a long log shows the entry that the finding names", () => {
+Deno.test("a long log shows the entry that the finding names, beside the fields that matter", () => {
   const list = Array.from({ length: 30 }, (_, index) => ({ term: 1, command: `c${index}` }));
   const payload = {
     type: "AppendEntries",
@@ -160,9 +161,28 @@ Deno.test("a long log shows the entry that the finding names", () => {
     prevLogTerm: 0,
     entries: list,
   };
-  const steps = [{ list: [] }, { fields: { list }, kind: "deliver", from: "n2", payload }];
+  const fields = { list, role: "follower", heardAt: { n2: 900 }, upTo: { n2: 3 }, _my_limit: 9 };
+  const steps = [{ list: [], _my_limit: 9 }, { fields, kind: "deliver", from: "n2", payload }];
+  const listFields = (sentence, help) =>
+    layOut(steps, { hasLog: true, widthPx: 330, sentence, help }).groups[0].shown.map(({ path }) =>
+      path[0]
+    );
   const showsThird = (sentence) =>
     "list 3" in readRow(layOut(steps, { hasLog: true, sentence }), 1);
 
   assert.deepEqual([["n1 applied entry 3."], []].map(showsThird), [true, false]);
+  assert.deepEqual(listFields(["n1 lacks entry 3."], "Raise `myLimit`."), [
+    "list",
+    "_my_limit",
+    "upTo",
+  ]);
+  assert.deepEqual(listFields(["n1 voted twice."], ""), ["list"]);
+});
+
+Deno.test("a message leads to its sender only if that runs the program", () => {
+  const event = createTestEvent(1, { kind: "deliver", from: "n2", payload: { term: 1 } });
+  assert.deepEqual([{}, { n2: {} }].map((provided) => readInput(event, { provided }).isOwn), [
+    true,
+    false,
+  ]);
 });

@@ -2,6 +2,7 @@
 import { isContainer } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { formatBriefly, formatItems } from "../state/format_briefly.ts";
+import { findMention } from "./find_subject.ts";
 import { DISK_ONLY } from "./mirror_disk.ts";
 import { readPart, startsWith } from "../state/parts.ts";
 import { type BoardPlan, isDiskOnly, listStates, type NodeGroup } from "./plan_board.ts";
@@ -43,8 +44,10 @@ const CHARS_MAX = 90;
 export const SHORT_NUMBER_MAX = 3;
 /** Maximum room that is added to a column which has enough. */
 const SPARE_MAX_PX = 20;
-/** Number of a log's indices that are shown before any other column. */
+/** Number of a log's indices that are shown before any column that the failure is not about. */
 const INDICES_MIN = 4;
+/** The columns up to this rank are what the failure is about. The log shrinks for them. */
+const PEER_INDEX_RANK = -1;
 /** Number of lines that a board with few rows may fill with items. */
 const LINES_MAX = 3;
 /** The least and the greatest number of characters that an entry has room for. */
@@ -66,21 +69,31 @@ function fitGroup(group: NodeGroup, plan: BoardPlan, widthPx: number): GroupLayo
   const isDiskApart = group.copies.every(isDiskOnly);
   const columns = group.columns.filter(({ path }) => !isDiskApart || path[0] !== DISK_ONLY);
   const states = listStates(group.rows.map(({ history }) => history));
-  const measured = columns.map((column) =>
-    column.kind === "log" ? measureLog(column, states, plan) : measure(column, states, columns)
+  const ranked = columns.map((column) => ({ ...column, rank: rank(column, group, states, plan) }));
+  const urgentPx = sum(
+    ranked.filter(({ kind, rank }) => kind !== "log" && rank <= PEER_INDEX_RANK).map((column) =>
+      measure(column, states, columns).widthPx
+    ),
   );
-  const empty = measured.filter((column) => isEmptyAt(plan.subject.steps, column, group));
+  const measured = ranked.map((column) => ({
+    ...column,
+    ...column.kind === "log"
+      ? measureLog(column, states, plan, widthPx - urgentPx)
+      : measure(column, states, columns),
+  }));
+  const empty = measured.filter((column) =>
+    column.rank > PEER_INDEX_RANK && isEmptyAt(plan.subject.steps, column, group)
+  );
   // The keys of a map are shown or hidden together.
-  const byMap = Map.groupBy(
-    measured.filter((column) => !empty.includes(column)),
+  const bundles = Map.groupBy(
+    measured.filter((column) => !empty.includes(column)).sort((one, other) =>
+      one.rank - other.rank
+    ),
     ({ map, path, inner }) => `${map ?? path} ${inner}`,
-  );
-  const bundles = [...byMap.values()].sort(([one], [other]) =>
-    rank(one, group) - rank(other, group)
   );
   const chosen = new Set<MeasuredColumn>();
   let roomPx = widthPx;
-  for (const bundle of bundles) {
+  for (const bundle of bundles.values()) {
     // Part of a map is better than an empty board.
     for (const part of chosen.size === 0 ? bundle.map((column) => [column]) : [bundle]) {
       const neededPx = sum(part.map((column) => column.widthPx));
@@ -123,17 +136,50 @@ function isEmptyAt(steps: readonly number[], { kind, path }: Column, { rows }: N
 }
 
 /** Columns with a lower rank get their room first. */
-function rank({ kind, path, map, isConstant }: Column, { copies, rows }: NodeGroup): number {
+function rank(
+  column: Column,
+  { copies, rows }: NodeGroup,
+  states: readonly NodeView[],
+  plan: BoardPlan,
+): number {
+  const { kind, path, map, isConstant } = column;
+  const mention = findMention(column, plan.subject);
   const isSaved = rows.some(({ memory }) => memory) &&
     copies.some((copy) => !isDiskOnly(copy) && startsWith(path, copy.field));
   const isDeep = path.length > 2 || path[0] === DISK_ONLY;
+  if (kind === "log") return -3;
+  if (mention === "code") return -2;
+  if (!plan.subject.isElection && isPeerIndex(column, states, plan)) return PEER_INDEX_RANK;
+  if (mention === "word") return 0;
   if (isConstant) return 7;
-  if (kind === "log") return 0;
   if (isSaved && !isDeep) return 1;
   if (kind === "value" && path.length === 1) return 2;
   if (kind === "timers") return 3;
   if (kind === "peer" || isSaved || (map !== undefined && !isDeep)) return 4;
   return isDeep ? 6 : 5;
+}
+
+/** Returns whether a column has a number for each peer that points into the log at some step. */
+function isPeerIndex(
+  { kind, path, inner = [] }: Column,
+  states: readonly NodeView[],
+  plan: BoardPlan,
+): boolean {
+  const lastIndex = findLastIndex(states, plan);
+  const numbers = states.map(({ fields }) => readPart(fields, path)).flatMap((value) => {
+    if (kind === "peer" || Array.isArray(value)) {
+      return Object.values(value ?? {}).map((each) => readPart(each, inner));
+    }
+    return path.some((key) => /^n?\d+$/.test(key)) ? [value] : [];
+  }).filter((value) => typeof value === "number");
+  const isTime = max(numbers) > 0 && numbers.every((each) => each <= 0 || each > lastIndex + 1);
+  return lastIndex > 0 && numbers.length > 0 && !isTime;
+}
+
+function findLastIndex(states: readonly NodeView[], { readLog }: BoardPlan): number {
+  return max(
+    states.map(readLog).map((log) => log?.entries.at(-1)?.index ?? log?.snapshotIndex ?? 0),
+  );
 }
 
 /** Shares the room that is left: among the columns that cut their values, constants last, then among all. */
@@ -211,22 +257,28 @@ function countCharacters(value: unknown): number {
   return typeof value === "number" && length <= SHORT_NUMBER_MAX ? 2 * length + 1 : length;
 }
 
-function measureLog(column: Column, states: readonly NodeView[], plan: BoardPlan): MeasuredColumn {
+function measureLog(
+  column: Column,
+  states: readonly NodeView[],
+  plan: BoardPlan,
+  roomPx: number,
+): MeasuredColumn {
   const logs = states.flatMap((state) => plan.readLog(state) ?? []);
-  const lastIndex = max(logs.map((log) => log.entries.at(-1)?.index ?? log.snapshotIndex));
   const labelLength = max(logs.map(({ entries }) => max(entries.map(({ label }) => label.length))));
   const termLength = max(logs.map(({ entries }) => String(entries.at(-1)?.term ?? 0).length));
   const measureEntry = (charsMax: number) =>
     Math.ceil(SIZES.entry + (Math.min(labelLength + 1, charsMax) + termLength - 1) * SIZES.char);
   // A leader's next index is one beyond its log.
   const slots = {
-    count: lastIndex + 1,
+    count: findLastIndex(states, plan) + 1,
     leastPx: measureEntry(LABEL_CHARS.least),
     fullPx: measureEntry(LABEL_CHARS.most) + SIZES.item,
   };
+  const fittingCount = Math.floor((roomPx - SIZES.cell - 2 * SIZES.more) / slots.leastPx);
+  const shownCount = Math.max(1, Math.min(INDICES_MIN, fittingCount));
   const leastPx = Math.min(
     slots.count * slots.leastPx,
-    INDICES_MIN * slots.leastPx + 2 * SIZES.more,
+    shownCount * slots.leastPx + 2 * SIZES.more,
   );
   const fullPx = Math.max(leastPx, Math.min(slots.count * slots.fullPx, CHARS_MAX * SIZES.char));
   return { ...column, slots, widthPx: leastPx + SIZES.cell, fullPx: fullPx + SIZES.cell };

@@ -1,12 +1,11 @@
 /** Chooses the rows and columns of a run's board. They are the same at every step. */
 import type { Counterexample, Trace } from "@/engine/types.ts";
-import { selectTypes } from "@/engine/world/data_types.ts";
 import { isSameData } from "@/engine/world/to_json.ts";
 import type { NodeView } from "../state/cluster_state.ts";
 import { findLog, type Log } from "../state/find_log.ts";
 import { formatBriefly } from "../state/format_briefly.ts";
 import { listProgramHistories, type ProgramHistory } from "../state/program_history.ts";
-import { findSubject, type Subject } from "./find_subject.ts";
+import { findMention, findSubject, type Subject } from "./find_subject.ts";
 import { type Copy, DISK_ONLY, listCopies, mirrorDisk } from "./mirror_disk.ts";
 import { type Path, readPart } from "../state/parts.ts";
 import { type Column, splitFields } from "./split_fields.ts";
@@ -24,8 +23,6 @@ export interface BoardPlan {
 export interface NodeGroup {
   readonly rows: readonly PlannedRow[];
   readonly columns: readonly Column[];
-  /** The plain fields that all of these nodes keep at one value. In a stall, one may be the bug. */
-  readonly constants: readonly { readonly name: string; readonly text: string }[];
   readonly copies: readonly Copy[];
 }
 
@@ -40,12 +37,16 @@ const SAVED_CHARS_MAX = 50;
 /** A program with no more columns than this may keep most of its state on the disk. */
 const FEW_COLUMNS_MAX = 3;
 
-export function planBoard(run: Counterexample): BoardPlan {
+/** @param help the hint and the rule that the reader sees with the finding. */
+export function planBoard(run: Counterexample, help = ""): BoardPlan {
   const { trace } = run;
+  const subject = findSubject(run, help);
   const histories = listProgramHistories(run);
   const logField = findLog(trace, histories);
   const byFields = Map.groupBy(histories, ([{ fields }]) => Object.keys(fields).sort().join());
-  const groups = [...byFields.values()].map((group) => planGroup(group, trace, logField?.path));
+  const groups = [...byFields.values()].map((group) =>
+    planGroup(group, run, logField?.path, subject)
+  );
   const logs = new Map<NodeView, Log | undefined>();
   const readLog = (state: NodeView): Log | undefined => {
     if (!logs.has(state)) logs.set(state, logField?.read(state));
@@ -54,7 +55,7 @@ export function planBoard(run: Counterexample): BoardPlan {
   for (const row of groups.flatMap(({ rows }) => rows)) {
     for (const disk of listShiftedDisks(row, readLog)) logs.set(disk, undefined);
   }
-  return { trace, histories, groups, subject: findSubject(run), readLog };
+  return { trace, histories, groups, subject, readLog };
 }
 
 /**
@@ -79,8 +80,9 @@ function listShiftedDisks(
 
 function planGroup(
   histories: readonly ProgramHistory[],
-  { nodes }: Trace,
+  { trace: { nodes }, stall }: Counterexample,
   logPath: Path | undefined,
+  subject: Subject,
 ): NodeGroup {
   const states = listStates(histories);
   const hasPeerRows = logPath !== undefined && histories.length > 1;
@@ -88,18 +90,12 @@ function planGroup(
   const changing = all.filter(({ kind, path, map }) =>
     kind === "log" || histories.some((history) => everChanges(history, map ?? path))
   );
-  const unchanged = all.filter((column) =>
-    !changing.includes(column) && !isAboutCluster(column, states)
-  );
-  // The footnote takes plain values that all nodes share, unless that would leave no column.
-  const constants = changing.length === 0
-    ? []
-    : unchanged.filter((column) => isSharedValue(column, states));
   const columns = all.flatMap((column) => {
     if (changing.includes(column)) return column;
-    return unchanged.includes(column) && !constants.includes(column)
-      ? { ...column, isConstant: true }
-      : [];
+    // In a stall, a field that never changes may be the bug.
+    const isNeeded = stall || changing.length === 0 || findMention(column, subject) ||
+      !isSharedValue(column, states);
+    return isNeeded && !isAboutCluster(column, states) ? { ...column, isConstant: true } : [];
   });
   const copies = listCopies(histories);
   const rows = histories.flatMap((history): PlannedRow[] =>
@@ -116,7 +112,6 @@ function planGroup(
       ...hasDiskOnly ? [{ kind: "items", path: [DISK_ONLY] } as const] : [],
       ...hasTimers ? [{ kind: "timers", path: ["timers"] } as const] : [],
     ],
-    constants: describeConstants(constants, states[0]),
     copies,
   };
 }
@@ -181,16 +176,4 @@ function mergeEqualColumns(
     else merged[place] = { ...merged[place], alias: column.path[0] };
   }
   return merged;
-}
-
-/** Numbers come first. */
-function describeConstants(
-  columns: readonly Column[],
-  { fields, fieldTypes }: NodeView,
-): NodeGroup["constants"] {
-  const isNumber = ({ path }: Column) => Number(typeof readPart(fields, path) === "number");
-  return columns.toSorted((one, other) => isNumber(other) - isNumber(one)).map(({ path }) => ({
-    name: path.join("."),
-    text: formatBriefly(readPart(fields, path), selectTypes(fieldTypes, ...path)),
-  }));
 }

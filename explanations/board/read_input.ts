@@ -1,8 +1,8 @@
 /** Reads what reaches a node in a step: a message, a command, a timer or a call of the program. */
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
-import type { ProvidedCode, Trace, TraceEvent } from "@/engine/types.ts";
+import type { Data, ProvidedCode, Trace, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
-import { runsProgram } from "@/engine/world/provided_code.ts";
+import { isProvidedMessage, runsProgram } from "@/engine/world/provided_code.ts";
 import { CUT, listParts } from "@/engine/world/to_json.ts";
 import { nameCall } from "../calls/describe_calls.ts";
 import { toEngineName } from "../engine_names.ts";
@@ -17,11 +17,15 @@ export interface Input {
   readonly type: string;
   /** A part without a name is all of the data. */
   readonly parts: readonly InputPart[];
+  /** True for a message that the learner's program has made. */
+  readonly isOwn?: boolean;
 }
 
 export interface InputPart {
   readonly name: string;
   readonly text: string;
+  /** The message's field that has this value. Default: its name. */
+  readonly field?: string;
   /** True if `readArrivingEntries` tells it too. */
   readonly isInLog?: boolean;
 }
@@ -50,7 +54,10 @@ export function readInput(event: TraceEvent, trace: Trace): Input | undefined {
   if (kind === "fire") {
     return { way, type: "timer", parts: [{ name: "", text: String(data.data) }] };
   }
-  if (kind === "deliver") return { way, ...splitData(data, from) };
+  if (kind === "deliver") {
+    const isOwn = !isProvidedMessage(trace.provided?.[from!], node!, event.payload as Data);
+    return { way, ...splitData(data, from), isOwn };
+  }
   // An instruction only tells a node of the test what to send.
   if (kind !== "command" || (isInstruction(event) && !runsProgram(trace.provided?.[node!]))) {
     return undefined;

@@ -32,7 +32,7 @@ export function openLogWindow(plan: BoardPlan, column: FittedColumn, step: numbe
   const isPartial = roomPx < indexCount * leastPx;
   const count = isPartial ? Math.floor((roomPx - 2 * SIZES.more) / leastPx) : indexCount;
   const { steps, index: named } = plan.subject;
-  const focus = findFocus(plan, step) + 1;
+  const focus = findFocus(plan, step) + Number(count > 1);
   const wanted = named && steps.includes(step)
     ? Math.max(named, Math.min(focus, named + count - 1))
     : focus;

@@ -1,6 +1,5 @@
 import type { RefObject } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { DataText } from "@/components/DataText.tsx";
 import { LogCell } from "@/components/log/LogCell.tsx";
 import { OperationBars } from "@/components/OperationBars.tsx";
 import type { ClientOperation } from "@/engine/types.ts";
@@ -19,6 +18,8 @@ export interface BoardProps {
   /** A history of reads and writes. Its bars take the place of the tables at first. */
   readonly operations?: readonly ClientOperation[];
   readonly onOrigin: (origin: Origin) => void;
+  /** Asks about a field of the arriving message. Absent if the run cannot be replayed. */
+  readonly onField?: (field: string) => void;
   /** Shows all fields in full, beginning with these. */
   readonly showAllFields: (first: readonly string[]) => void;
 }
@@ -44,12 +45,12 @@ export function Board(props: BoardProps) {
           {...props}
           key={place}
           table={table}
-          caption={`The nodes ${when}. Arrow keys move between values, and Enter goes to a value's last change.`}
+          caption={`The nodes ${when}. Arrow keys move between values, and Enter goes to the line behind a value.`}
           actor={event?.node}
           namesPx={layout.namesPx}
         >
           {place === board.tables.length - 1 && (
-            <InputRow event={event} trace={plan.trace} headers={table.headers} />
+            <InputRow {...props} event={event} trace={plan.trace} headers={table.headers} />
           )}
         </BoardTable>
       ))}
@@ -78,9 +79,6 @@ function Footnote({ plan, board, hasStart, showAllFields }: BoardProps & { board
       plan.histories.some((states) => states.some((state) => plan.readLog(state)?.snapshotIndex)),
     [plan],
   );
-  const gap = describeGap(plan, hasStart);
-  // A field may be constant in one group of nodes, and change in another.
-  const constants = plan.groups.length === 1 && !gap ? plan.groups[0].constants : [];
   return (
     <>
       {hasLog && (
@@ -96,18 +94,7 @@ function Footnote({ plan, board, hasStart, showAllFields }: BoardProps & { board
           )}
         </span>
       )}
-      <p class={gap ? "" : "board-constants"}>
-        {gap}
-        {constants.length > 0 && "Same in all these steps:"}
-        {constants.map(({ name, text }) => (
-          <span key={name} class="notranslate">
-            {` ${name} `}
-            <code>
-              <DataText text={text} />
-            </code>
-          </span>
-        ))}
-      </p>
+      <p>{describeGap(plan, hasStart)}</p>
       <button
         type="button"
         class="why-link"
@@ -134,7 +121,7 @@ function describeGap({ histories, groups }: BoardPlan, hasStart: boolean): strin
   if (!hasFields) {
     return "No field is recorded. The board cannot see closures or top-level variables.";
   }
-  return groups.every(({ columns, constants }) => columns.length + constants.length === 0)
+  return groups.every(({ columns }) => columns.length === 0)
     ? "The recorded fields have only the ids of the nodes."
     : "";
 }

@@ -92,8 +92,7 @@ function NodeRow({ row, headers, isActor, ...actions }: Actions & {
   headers: readonly Header[];
   isActor: boolean;
 }) {
-  const { name, isDisk, status, cells } = row;
-  const isOneCell = isDisk && cells.length === 1 && headers.length !== 1;
+  const { name, isDisk, isOneCell, status, cells } = row;
   return (
     <tr data-status={status} data-disk={isDisk || undefined} data-actor={isActor || undefined}>
       <th scope="row" title={isDisk ? undefined : name}>

@@ -4,12 +4,14 @@ import { FailureHint } from "@/components/failure/FailureHelp.tsx";
 import { SentenceText } from "@/components/story/SentenceText.tsx";
 import type { Output } from "@/engine/types.ts";
 import { planBoard } from "@/explanations/board/plan_board.ts";
+import { chooseHint } from "@/explanations/hints/choose_hint.ts";
 import { chooseTaskRule } from "@/explanations/rules/task_rules.ts";
 import type { Story, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { Board } from "../board/Board.tsx";
 import { AnswerShortcut } from "../debugger/AnswerPanel.tsx";
 import { useDebugger } from "../debugger/use_debugger.ts";
+import { canDebug } from "../debugger/use_recording.ts";
 import type { RunProps } from "../TraceViewer.tsx";
 import { PlaybackControls } from "./PlaybackControls.tsx";
 import { RunPanels } from "./RunPanels.tsx";
@@ -35,8 +37,10 @@ export function Branch(props: BranchProps) {
   const { trace } = counterexample;
   const failure = { ...props, name: counterexample.check, openRecipes: help?.openRecipes };
   const { story, steps, shown } = useStory(props);
-  const plan = useMemo(() => planBoard({ ...counterexample, start }), [trace, start]);
   const rule = help && depth === 0 ? chooseTaskRule(help.taskRules, failure) : undefined;
+  const hint = help && depth === 0 ? chooseHint(help.checkHints, failure, help.language) : "";
+  const text = [hint, rule].join(" ");
+  const plan = useMemo(() => planBoard({ ...counterexample, start }, text), [trace, start, text]);
   const output = findOtherOutput(run, shown);
   const panels = usePanels(rule && RULE_PANEL);
   useEffect(() => {
@@ -47,6 +51,10 @@ export function Branch(props: BranchProps) {
   const showAllFields = (first: readonly string[]) => {
     setFirstFields(first);
     panels.open(DATA_PANEL, "focus");
+  };
+  const askAboutMessage = (field: string) => {
+    const { node, step } = trace.events[debug.step - 1];
+    debug.ask({ kind: "field", place: "message", node: node!, step, path: [field] });
   };
   const openRow = (row: StoryRow) => {
     if (row.kind === "fold") shown.unfold(row);
@@ -70,6 +78,7 @@ export function Branch(props: BranchProps) {
           hasStart={start.length > 0 || run.isLoading}
           operations={counterexample.operations}
           onOrigin={debug.showOrigin}
+          onField={canDebug(run) ? askAboutMessage : undefined}
           showAllFields={showAllFields}
         />
         <PlaybackControls steps={steps} eventCount={trace.events.length} />

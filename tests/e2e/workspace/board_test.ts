@@ -25,6 +25,10 @@ Deno.test("Figure 8 can be read in a laptop's window", (t) =>
     await page.getByRole("link", { name: "Submission page" }).click();
     await page.getByRole("link", { name: "Watch it step by step" }).first().click();
     await t.step("on the run's page", () => assertRunInView(page));
+    await t.step("a field of the message leads to its sender", async () => {
+      await board(page).getByRole("button", { name: /^term \d/ }).press("Enter");
+      await page.locator(":focus").getByText(/^Where did term come from/).waitFor();
+    });
     await t.step("the keyboard moves between values, and goes to a change", () => useKeys(page));
     await t.step("the columns stay put", () => stepThrough(page));
     await t.step("it passes axe in both themes, also on a phone", () => checkWithAxe(page));
