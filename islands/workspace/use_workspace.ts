@@ -17,8 +17,8 @@ import { type SyncedDraft, useDraftSync } from "./use_draft_sync.ts";
 import { type ProgramEditor, type ProgramOptions, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
 import { useShortcuts } from "./use_shortcuts.ts";
-import { useStages } from "./use_stages.ts";
-import { useWorkInLanguage } from "./use_work_in_language.ts";
+import { type LearnerStages, useStages } from "./use_stages.ts";
+import { useWorkInLanguage, type WorkInLanguage } from "./use_work_in_language.ts";
 
 /** An exercise and a learner's work on it, as the server gives them to the workspace. */
 export interface ExerciseWork {
@@ -139,17 +139,24 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     staging,
     run,
     send,
+    ...createWaysToHelp(work, staging, layout),
+    /** Goes to a place in the program. */
+    jump(place: SourcePosition) {
+      openProgram();
+      program.jump(place);
+    },
+  };
+}
+
+/** Returns the functions that bring the task, the hints or a recipe into view. */
+function createWaysToHelp(work: WorkInLanguage, staging: LearnerStages, layout: WorkspaceLayout) {
+  return {
     openTask: () => layout.open("task"),
     openHints: () => layout.open("hints"),
     openRecipe(number: number) {
       staging.show(number);
       layout.open("task");
       requestAnimationFrame(() => work.revealRecipe(number));
-    },
-    /** Goes to a place in the program. */
-    jump(place: SourcePosition) {
-      openProgram();
-      program.jump(place);
     },
   };
 }
