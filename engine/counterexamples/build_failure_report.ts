@@ -10,7 +10,13 @@ import { causalSlice } from "./causal_slice.ts";
 import { EVENTS_MAX, EVENTS_SHOWN } from "./events_shown.ts";
 import { findFirstNaN } from "./find_first_nan.ts";
 import { findPointOfNoReturn } from "./find_point_of_no_return.ts";
-import { findStall, recordEventsUntil, type RepeatableRun, replayUntil } from "./find_stall.ts";
+import {
+  findStall,
+  recordEventsUntil,
+  type RepeatableRun,
+  replayUntil,
+  type StallOptions,
+} from "./find_stall.ts";
 import { countRows } from "./fold_events.ts";
 import { listExplainedSteps } from "./kept_steps.ts";
 import { findType } from "./message_type.ts";
@@ -57,20 +63,13 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const details = readViolationDetails(violation, events.length, world.nodes);
   const namedNodes = listNamedNodes(details.sentence);
   const idleNodes = findIdleNodes({ ...run, events });
-  const stallDetails = readStallDetails(violation, events);
-  const { requestStep = 0 } = stallDetails;
-  const stall = idleNodes && {
-    ...findStall({
-      ...repeatable,
-      world,
-      // What the nodes did long before the request says little about it.
-      culprit: requestStep > culprit + STALL_EVENTS_MAX ? requestStep : culprit,
-      events,
-      requestStep,
-      suspects: [...idleNodes, ...namedNodes],
-    }),
-    ...stallDetails,
-  };
+  const stall = idleNodes && describeStall(violation, {
+    ...repeatable,
+    world,
+    culprit,
+    events,
+    suspects: [...idleNodes, ...namedNodes],
+  });
   const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
   const firstNaN = findFirstNaN(events, start);
   const counterexample = extendToStall({
@@ -149,6 +148,14 @@ export function readViolationDetails(
     ...position && { position },
     ...exception && { exception },
   };
+}
+
+function describeStall(violation: Violation, options: StallOptions): Stall {
+  const details = readStallDetails(violation, options.events ?? []);
+  const { requestStep = 0 } = details;
+  // What the nodes did long before the request says little about it.
+  const culprit = requestStep > options.culprit + STALL_EVENTS_MAX ? requestStep : options.culprit;
+  return { ...findStall({ ...options, culprit, requestStep }), ...details };
 }
 
 function readStallDetails(
