@@ -13,6 +13,8 @@ export interface Story {
   readonly startStep: number;
   /** The steps that never fold. */
   readonly namedSteps: ReadonlySet<number>;
+  /** Those among them that a view keeps longest: the start, the main fault and the decisions. */
+  readonly keySteps: ReadonlySet<number>;
   /** Tells any step of the trace, such as one that the reader has unfolded. */
   tellStep(step: number): StepRow;
   /** Tells consecutive steps in one row. */

@@ -106,6 +106,16 @@ function nameLinks({ payload }: TraceEvent): string {
   return `the ${noun} from ${joinNames(senders)} to ${joinNames(receivers)}`;
 }
 
+/** Returns the last fault of each sort: first those of nodes, then the loss that a stall names. */
+export function listMainFaults({ events, counterexample }: IndexedRun): TraceEvent[] {
+  const lostStep = counterexample.stall?.losses?.[0]?.lostStep;
+  const weigh = ({ node, step }: TraceEvent) => node !== null ? 2 : Number(step === lostStep);
+  const faults = events.slice(0, counterexample.culprit).filter(isFault).reverse()
+    .sort((one, other) => weigh(other) - weigh(one));
+  const sorts = Map.groupBy(faults, ({ kind, torn }) => torn ? "crash" : kind);
+  return [...sorts.values()].map(([fault]) => fault);
+}
+
 /** Returns the faults that a `settle` ends. Without any, it only lets time pass. */
 export function listEndedFaults(settle: TraceEvent, { events }: IndexedRun): TraceEvent[] {
   const earlier = events.slice(0, settle.step - 1);

@@ -128,16 +128,18 @@ Deno.test("a long run folds until it fits, and keeps the steps that its failure 
   const text = formatWithinLimit(verdictWith([{ ...failed, counterexample }]));
 
   assert.match(text, /^ +3 +3 ms {2}n1 [^]*^▸ +200 /m);
-  assert.doesNotMatch(text, /left out|more lines/);
+  assert.doesNotMatch(text, /more rows|more lines/);
 });
 
-Deno.test("if a failure names too many steps, the report says which it leaves out", () => {
+Deno.test("if a failure names too many steps, the report keeps the fault, and counts the rest", () => {
   const counterexample = createRun(70, { namedSteps: countTo(70) });
+  counterexample.trace.events[1] = createTestEvent(2, { kind: "crash" });
 
   const text = formatWithinLimit(verdictWith([{ ...failed, counterexample }]));
 
-  const [, last, next] = text.match(/ 1-(\d+) .*left out: see --unfold\)\n +(\d+) /)!;
-  assert.equal(Number(next), Number(last) + 1);
+  const [, missing] = text.match(/\((\d+) more rows with --unfold\)/)!;
+  assert.equal(Number(missing) + text.match(/ ms {2}n1 /g)!.length, 70);
+  assert.match(text, /^ +2 +2 ms {2}n1 crashes$/m);
   assert.match(text, /^▸ +70 .*m70.*fails here$/m);
 });
 

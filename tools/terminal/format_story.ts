@@ -58,7 +58,7 @@ class StoryPrinter {
       // The steps that the failure names never fold.
       if (rows.length > rowsMax) break;
     }
-    return this.#print(this.#chooseRows(rows, printed, linesMax), printed);
+    return this.#printMainRows(rows, printed, linesMax);
   }
 
   /** Returns as much output as fits, from the steps nearest to the one to look at first. */
@@ -72,32 +72,38 @@ class StoryPrinter {
     );
   }
 
-  #chooseRows(
+  /** The steps' numbers show the gaps. A line for each would take the room of the causes. */
+  #printMainRows(
     rows: readonly StoryRow[],
     printed: readonly OutputRow[],
     linesMax: number,
-  ): StoryRow[] {
+  ): string {
+    const { keySteps, namedSteps } = this.#story;
     const rank = (row: StoryRow) => {
-      if (row.failureLabel) return -2;
-      return row.kind === "step" && this.#story.namedSteps.has(row.step)
-        ? -1
-        : ["end", "step", "fold"].indexOf(row.kind);
+      if (row.failureLabel) return -3;
+      if (row.kind === "step" && namedSteps.has(row.step)) return keySteps.has(row.step) ? -2 : -1;
+      return ["end", "step", "fold"].indexOf(row.kind);
     };
-    const fits = (kept: readonly StoryRow[]) =>
-      this.#countLines(markGaps(rows, kept), printed) <= linesMax;
-    return markGaps(rows, chooseFitting(rows, rank, fits));
+    const format = (kept: readonly StoryRow[]) =>
+      this.#print(kept, printed.filter((line) => isBelow(line, kept)), rows.length - kept.length);
+    return format(
+      chooseFitting(rows, rank, (kept) => countLines(format(kept), this.format) <= linesMax),
+    );
   }
 
   #countLines(rows: readonly StoryRow[], printed: readonly OutputRow[]): number {
     return countLines(this.#print(rows, printed), this.format);
   }
 
-  #print(rows: readonly StoryRow[], printed: readonly OutputRow[]): string {
-    const missingCount = this.#printed.length - printed.length;
+  #print(rows: readonly StoryRow[], printed: readonly OutputRow[], missingRowCount = 0): string {
+    const missing = Object.entries({
+      "more row": missingRowCount,
+      "more printed line": this.#printed.length - printed.length,
+    }).filter(([, count]) => count > 0).map(([noun, count]) => formatCount(count, noun));
     return joinLines([
       this.#formatCast(),
       formatRows(rows, { printed }, this.format),
-      missingCount > 0 ? `  (${formatCount(missingCount, "more printed line")} with --unfold)` : "",
+      missing.length > 0 ? `  (${missing.join(" and ")} with --unfold)` : "",
     ]);
   }
 
@@ -122,21 +128,12 @@ function chooseFitting<Item>(
   return chosen;
 }
 
-/** Replaces the rows that are not kept with one row for each gap. */
-function markGaps(rows: readonly StoryRow[], kept: readonly StoryRow[]): StoryRow[] {
-  const sentence = ["(left out: see --unfold)"];
-  const marked: StoryRow[] = [];
-  for (const row of rows) {
-    const last = marked.at(-1);
-    const gap = row.kind === "step"
-      ? { ...row, kind: "fold" as const, firstStep: row.step, lastStep: row.step, sentence }
-      : { ...row, sentence };
-    if (kept.includes(row)) marked.push(row);
-    else if (last?.sentence !== sentence || last.kind !== gap.kind) marked.push(gap);
-    else {
-      const start = last.kind === "fold" && { firstStep: last.firstStep };
-      marked[marked.length - 1] = { ...last, ...gap, ...start };
-    }
-  }
-  return marked;
+/** Returns whether a printed line has a place among some rows. */
+function isBelow({ step }: OutputRow, rows: readonly StoryRow[]): boolean {
+  return !step ||
+    rows.some((row) =>
+      row.kind === "fold"
+        ? row.firstStep <= step && step <= row.lastStep
+        : "step" in row && row.step === step
+    );
 }
