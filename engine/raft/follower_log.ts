@@ -345,7 +345,8 @@ class FollowerLog implements Monitor {
       : `after entry ${append.previousIndex} of term ${append.previousTerm}`;
     const appendText = `${to}'s AppendEntries ${position}`;
     const mistake = expected ? this.reportRefusal(step, appendText, unansweredAppend) : {
-      message: `At step ${step}, ${this.node} accepted ${appendText}, ${because}.`,
+      message: `At step ${step}, ${this.node} accepted ${appendText}, ${because}. It could then ` +
+        "apply other commands than its leader.",
       steps: [step],
       nodes: [this.node, to],
       otherSteps: [unansweredAppend.becauseStep, ...this.crashes.listLastStep(this.node)],

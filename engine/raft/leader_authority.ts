@@ -88,7 +88,8 @@ class LeaderAuthority implements Monitor {
       message:
         `At step ${step}, ${node} sent AppendEntries for term ${term}, as only its leader does, ` +
         `${this.describeVotes(node, term, supporters)}. ` +
-        `A majority of ${this.nodeCount} nodes is ${majorityOf(this.nodeCount)}.` +
+        `A majority of ${this.nodeCount} nodes is ${majorityOf(this.nodeCount)}. ` +
+        "With fewer, another node could lead the same term." +
         this.explainAppend(node, step, term),
       steps: [step],
       nodes: this.listVoters(node),

@@ -59,7 +59,8 @@ class LogContinuity implements Monitor {
     const { previousIndex, previousTerm } = acceptedAppends[0];
     return {
       message: `At step ${step}, ${node} accepted AppendEntries after entry ${previousIndex} of ` +
-        `term ${previousTerm}, an entry that it never had.`,
+        `term ${previousTerm}, an entry that it never had. It could then apply other ` +
+        "commands than its leader.",
       steps: [step],
       nodes: [node],
     };

@@ -61,7 +61,8 @@ class OneVotePerTerm implements Monitor {
       const after = `for ${describeVote(candidate, node)} at step ${step}`;
       return {
         message: `${node} voted twice in term ${message.term}: ${before} and ${after}.` +
-          (crash === undefined ? "" : ` In between, it ${crash}.`) + olderRequests,
+          (crash === undefined ? "" : ` In between, it ${crash}.`) + olderRequests +
+          " That term could get two leaders.",
         steps: [firstVote.step, step],
         nodes: [node, ...candidates],
         otherSteps: [

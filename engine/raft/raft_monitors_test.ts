@@ -52,6 +52,8 @@ function watch(monitor: Monitor, seen: readonly Seen[]): Violation | undefined {
   }
 }
 
+const TWO_LEADERS = " That term could get two leaders.";
+
 Deno.test("electionSafety() names both leaders and their steps", () => {
   const violation = watch(electionSafety(ADAPTER), [
     sends("n1", "n2", append(4)),
@@ -72,7 +74,8 @@ Deno.test("oneVotePerTerm() allows repeating a vote, and a new vote in another t
   assert.equal(watch(oneVotePerTerm(ADAPTER), seen), undefined);
   assert.equal(
     watch(oneVotePerTerm(ADAPTER), [...seen, sends("n3", "n2", vote(1))])?.message,
-    "n3 voted twice in term 1: for n1 at step 1 and for n2 at step 4.",
+    "n3 voted twice in term 1: for n1 at step 1 and for n2 at step 4." +
+      TWO_LEADERS,
   );
 });
 
@@ -98,11 +101,11 @@ Deno.test("oneVotePerTerm() names the crash between two votes", () => {
 
   assert.equal(
     judge({ kind: "crash", losesUnsynced: false }),
-    `${twice} In between, it crashed at step 2.`,
+    `${twice} In between, it crashed at step 2.${TWO_LEADERS}`,
   );
   assert.equal(
     judge({ kind: "crash", losesUnsynced: true, isTorn: true }),
-    `${twice} In between, it crashed in the middle of step 2.`,
+    `${twice} In between, it crashed in the middle of step 2.${TWO_LEADERS}`,
   );
 });
 
@@ -115,7 +118,8 @@ Deno.test("oneVotePerTerm() mentions that a vote was requested in an older term"
       sends("n1", "n3", vote(2)),
     ])?.message,
     "n1 voted twice in term 2: for n2 at step 3 and for n3 at step 4. n2 had asked for its vote " +
-      "in term 1 (step 1).",
+      "in term 1 (step 1)." +
+      TWO_LEADERS,
   );
 });
 
@@ -128,7 +132,8 @@ Deno.test("oneVotePerTerm() counts a vote request as a vote for the candidate it
   );
   assert.equal(
     watch(oneVotePerTerm(ADAPTER), [sends("n1", "n2", asks), sends("n1", "n3", vote(1))])?.message,
-    "n1 voted twice in term 1: for itself at step 1 and for n3 at step 2.",
+    "n1 voted twice in term 1: for itself at step 1 and for n3 at step 2." +
+      TWO_LEADERS,
   );
 });
 
@@ -263,7 +268,7 @@ Deno.test("leaderAuthority() expects votes in the leader's term from a majority"
     watch(leaderAuthority(ADAPTER, 5), seen)?.message,
     "At step 2, n1 sent AppendEntries for term 1, as only its leader does, with only the votes " +
       "of n1 and n2. " +
-      "A majority of 5 nodes is 3.",
+      "A majority of 5 nodes is 3. With fewer, another node could lead the same term.",
   );
   assert.ok(
     watch(leaderAuthority(ADAPTER, 3), [
@@ -321,7 +326,7 @@ Deno.test("leaderAuthority() names votes of an earlier term only if they complet
     judge(5),
     / with only the votes of n1 and n2\..* It also had n3's vote for term 1, but a vote counts /,
   );
-  assert.match(judge(7), / A majority of 7 nodes is 4\.$/);
+  assert.match(judge(7), / A majority of 7 nodes is 4\. With fewer, [^.]*\.$/);
 });
 
 Deno.test("leaderAuthority() blames no old vote for what a timer sent", () => {
@@ -451,7 +456,8 @@ Deno.test("logContinuity() counts all entries delivered to a node, answered or n
   assert.equal(
     watch(logContinuity(ADAPTER), [receives("n2", "n1", next), sends("n2", "n1", accepted(2))])
       ?.message,
-    "At step 2, n2 accepted AppendEntries after entry 1 of term 1, an entry that it never had.",
+    "At step 2, n2 accepted AppendEntries after entry 1 of term 1, an entry that it never had. " +
+      "It could then apply other commands than its leader.",
   );
 });
 

@@ -91,7 +91,8 @@ class ElectionRestriction implements Monitor {
       message:
         `At step ${step}, ${node} voted for ${candidate} in term ${request.term}, although ` +
         `its own log is more up to date: ` +
-        describeComparison([node, ownEnd], [candidate, request.end]),
+        describeComparison([node, ownEnd], [candidate, request.end]) +
+        ` ${candidate} could become a leader that lacks committed entries.`,
       steps: [step],
       nodes: [node, candidate],
     };
