@@ -58,8 +58,7 @@ export interface ServeOptions {
 
 /**
  * Answers the page's requests in the worker. To check a program, it runs the public checks of the
- * exercise: first with a fixed seed, and then with as many other seeds as `RANDOM_RUNS_MS_MAX`
- * allows.
+ * exercise: first with a fixed seed, and then with others.
  */
 export function serveRuns(
   suite: Suite,
