@@ -5,6 +5,7 @@ import { SentenceText } from "@/components/story/SentenceText.tsx";
 import type { Output } from "@/engine/types.ts";
 import { planBoard } from "@/explanations/board/plan_board.ts";
 import { chooseHint } from "@/explanations/hints/choose_hint.ts";
+import { doesRuleAdd } from "@/explanations/rules/does_rule_add.ts";
 import { chooseTaskRule } from "@/explanations/rules/task_rules.ts";
 import type { Story, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
@@ -41,8 +42,9 @@ export function Branch(props: BranchProps) {
   const hint = help && depth === 0 ? chooseHint(help.checkHints, failure, help.language) : "";
   const text = [hint, rule].join(" ");
   const plan = useMemo(() => planBoard({ ...counterexample, start }, text), [trace, start, text]);
+  const isRuleNew = rule !== undefined && doesRuleAdd(rule, `${run.promise} ${run.message}`);
   const output = findOtherOutput(run, shown);
-  const panels = usePanels(rule && RULE_PANEL);
+  const panels = usePanels(isRuleNew ? RULE_PANEL : undefined);
   useEffect(() => {
     if (output !== undefined) panels.open(OUTPUT_PANEL, "none");
   }, [output !== undefined]);
