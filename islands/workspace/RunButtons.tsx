@@ -1,18 +1,20 @@
 import { Button } from "@/components/Button.tsx";
+import { chooseMainButton } from "./choose_main_button.ts";
 import type { Workspace } from "./use_workspace.ts";
 
-const BUTTON_CLASS = "!min-h-[2rem] !px-3.5 !text-sm";
+const BUTTON_CLASS = "head-button !min-h-[2rem] !px-3.5 !text-sm";
 
 /** Run, which becomes Stop while the program runs, and Submit. */
 export function RunButtons({ workspace }: { workspace: Workspace }) {
   const { program, status, isSubmitting, run, stop } = workspace;
   const isRunning = status.kind === "running";
+  const main = program.hasScript ? chooseMainButton(workspace) : "submit";
   return (
     <div data-awaits-language={!program.hasScript || undefined} class="flex shrink-0 gap-2">
       {program.hasScript && (
         <Button
           type="button"
-          kind="secondary"
+          kind={main === "run" ? "primary" : "secondary"}
           class={BUTTON_CLASS}
           title="Ctrl Enter"
           onClick={isRunning ? stop : run}
@@ -23,6 +25,7 @@ export function RunButtons({ workspace }: { workspace: Workspace }) {
       {/* A disabled button would lose the keyboard focus. */}
       <Button
         form={program.formId}
+        kind={main === "submit" ? "primary" : "secondary"}
         title="Ctrl Shift Enter"
         class={`${BUTTON_CLASS} ${isSubmitting ? "opacity-50" : ""}`}
         aria-disabled={isSubmitting}

@@ -19,6 +19,16 @@ async function run(scope: Locator, program: string, headline: string): Promise<v
   await scope.getByText(headline).waitFor();
 }
 
+/** Lists the visible buttons that are filled with the accent color. */
+function listMainButtons(scope: Locator): Promise<string[]> {
+  return scope.locator("a:visible, button:visible").evaluateAll((buttons) => {
+    const accent = getComputedStyle(document.body).getPropertyValue("--accent").trim();
+    const color = `rgb(${accent.replaceAll(" ", ", ")})`;
+    return buttons.filter((button) => getComputedStyle(button).backgroundColor === color)
+      .map((button) => button.textContent!);
+  });
+}
+
 function listShownStages(scope: Locator): Promise<string[]> {
   return scope.getByRole("heading", { name: /^Stage \d/ }).allInnerTexts();
 }
@@ -61,6 +71,23 @@ test(
     await page.getByText("3 of 5 stages passed. Next: Timers").waitFor({ state: "attached" });
   },
 );
+
+test("the one main button is the one that leads on", "/exercises/raft-election", async (page) => {
+  const workspace = page.locator(".workspace");
+  await run(workspace, writeUpToStage(1), "Terms: passed");
+  await page.getByRole("button", { name: "Go on to stage 2" }).waitFor();
+  await page.mouse.move(0, 0);
+  assert.deepEqual(await listMainButtons(workspace), ["Go on to stage 2: Votes"]);
+  await page.getByRole("tab", { name: "Task" }).click();
+  assert.deepEqual(await listMainButtons(workspace), ["Run"]);
+
+  await run(workspace, writeUpToStage(5), "All 5 stages passed");
+  await page.getByRole("button", { name: "Leader crashes", pressed: true }).waitFor();
+  assert.deepEqual(await listMainButtons(workspace), ["Submit"]);
+  await page.reload();
+  await page.getByRole("radio", { name: /^Stage 5.*: passed/ }).waitFor();
+  assert.deepEqual(await listMainButtons(workspace), ["Submit"]);
+});
 
 test(
   "a stage opens with the program's own run, and offers a stuck learner one rung after another",
