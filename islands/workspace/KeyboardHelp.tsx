@@ -5,6 +5,7 @@ const EDITOR_KEYS = [
   ["Ctrl Shift Enter", "submit"],
   ["Alt Enter", "go to the result, and back to the program"],
   ["Tab", "accept a completion, or indent"],
+  ["Esc, then Tab", "leave the editor"],
   ["F12", "go to the definition (or Ctrl-click)"],
   ["F2", "rename"],
   ["F8", "go to the next error"],

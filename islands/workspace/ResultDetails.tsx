@@ -41,7 +41,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
   const checks = useMemo(() => listOrderedChecks(status), [status])
     .filter(({ name }) => !deepCheck?.failures.some((failure) => failure.name === name));
   const ran = status.kind === "ran" ? status : undefined;
-  const stages = ran?.outcome.kind === "done" ? ran.outcome.stages : undefined;
+  const { stages, stats } = ran?.outcome.kind === "done" ? ran.outcome : {};
   return (
     <>
       {status.kind === "refused" && status.isMembersOnly && <WaysIn {...workspace.exercise} />}
@@ -78,6 +78,7 @@ export function ResultDetails({ workspace, hasPassed }: ResultDetailsProps) {
           submission={status.kind === "grading" ? status.id : graded?.submission.id}
           // An open check replays its run on the server, so wait until the learner asks for that.
           startsClosed={graded?.isQuiet ?? false}
+          stats={hasPassed ? stats : undefined}
           readProgram={read}
           help={help}
           mistakeHint={graded?.submission.verdict?.verdict === "failed" && (

@@ -81,13 +81,7 @@ function Summary({ status, failure, children }: {
         <div class="flex min-w-0 flex-wrap items-baseline gap-x-3">
           {title !== "" && <p key={title} class="font-semibold">{title}</p>}
           {detail !== "" && (
-            <p
-              key={detail}
-              aria-hidden={status.kind === "running"}
-              class="min-w-0 break-words text-sm text-muted"
-            >
-              {detail}
-            </p>
+            <p key={detail} class="min-w-0 break-words text-sm text-muted">{detail}</p>
           )}
           {failure && <p key={failure} class="sr-only">{failure}</p>}
           {reason !== "" && (

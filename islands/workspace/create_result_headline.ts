@@ -1,7 +1,6 @@
 import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
-import type { CheckResult, Stats } from "@/engine/types.ts";
-import { formatCount } from "@/lib/format_count.ts";
+import type { CheckResult } from "@/engine/types.ts";
 import { createGradingHeadline } from "../live/create_grading_headline.ts";
 import { isRecheck, isSavedTest } from "./list_checks.ts";
 import type { RunStatus } from "./use_run_result.ts";
@@ -23,13 +22,13 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
     case "none":
       return { title: "", detail: "" };
     case "running":
-      return status.stats === undefined
-        ? { title: "Running the public checks", detail: "", verdict: "running" }
-        : {
-          title: "All public checks passed. Trying more random runs",
-          detail: describeTriedSchedules(status.stats),
-          verdict: "running",
-        };
+      return {
+        title: status.stats === undefined
+          ? "Running the public checks"
+          : "All public checks passed. Trying more random runs",
+        detail: "",
+        verdict: "running",
+      };
     case "stopped":
       return {
         title: "Stopped",
@@ -85,7 +84,7 @@ function createRanHeadline(
       if (outcome.isLoadError) return { title: "Not run", detail: "", verdict: "not run" };
       return { title: "Grader error", detail: "", verdict: "our fault" };
     case "done": {
-      const { checks, verdict, stats } = outcome;
+      const { checks, verdict } = outcome;
       const rechecks = checks.filter(isRecheck);
       const openRecheck = rechecks.findLast((each) => each.verdict !== "passed");
       if (openRecheck !== undefined) return createRecheckHeadline(openRecheck);
@@ -105,7 +104,6 @@ function createRanHeadline(
       }
       const detail = [
         stageHeadline !== undefined && savedTests.length > 0 && `${summary}.`,
-        describeTriedSchedules(stats),
         !outcome.stages?.hasMore && "Submit the program to run the hidden checks.",
       ].filter(Boolean).join(" ");
       return { title: stageHeadline ?? summary, detail, verdict };
@@ -176,8 +174,4 @@ function describeSavedTests(
   if (savedTests.length > 1) return `, ${describeResults("saved tests", savedTests)}`;
   const [{ verdict }] = savedTests;
   return `, the saved test ${verdict === "passed" ? "passed" : UNPASSED_TEXTS[verdict]}`;
-}
-
-function describeTriedSchedules({ schedules, events }: Stats): string {
-  return `${formatCount(schedules, "run")} with ${formatCount(events, "event")} tried.`;
 }

@@ -76,32 +76,19 @@ function insertStatement(statement: string, name = "increment"): { program: stri
   return { program, line };
 }
 
-/** Records the numbers of schedules that the page shows from now on. */
-async function watchCounter(page: Page): Promise<() => Promise<number[]>> {
-  await page.evaluate(() => {
-    const shownCounts = (globalThis as { shown?: number[] }).shown = [] as number[];
-    new MutationObserver(() => {
-      const text = document.querySelector('[aria-label="Result"]')?.textContent ?? "";
-      const [, count] = text.match(/Trying more random runs.*?([\d,]+) runs with/) ?? [];
-      const number = Number(count?.replaceAll(",", ""));
-      if (count !== undefined && shownCounts.at(-1) !== number) shownCounts.push(number);
-    }).observe(document.body, { subtree: true, childList: true, characterData: true });
-  });
-  return () => page.evaluate(() => (globalThis as unknown as { shown: number[] }).shown);
-}
-
 test("Run tests the public checks, tries and counts other schedules, and can be stopped", async (page) => {
-  await pasteProgram(page, SOLUTION);
-  const counted = await watchCounter(page);
+  // A slow program leaves time to stop the other schedules.
+  await pasteProgram(
+    page,
+    insertStatement("for (let count = 0; count < 20_000; count++);").program,
+  );
   await run(page);
-  await page.getByText(/^All \d+ public checks passed/).waitFor();
-
-  const counts = await counted();
-  assert.ok(counts.length >= 2, String(counts));
-  assert.deepEqual(counts, counts.toSorted((one, other) => one - other));
-  const text = await result(page).innerText();
-  const [, total] = text.match(/([\d,]+) runs with [\d,]+ events tried/)!;
-  assert.ok(Number(total.replaceAll(",", "")) >= counts.at(-1)!, text);
+  await page.getByText("Submit the program to run the hidden checks.").waitFor();
+  const counts = page.getByText(/runs with [\d,]+ events tried/);
+  await counts.waitFor({ state: "attached" });
+  assert.ok(await counts.isHidden());
+  await page.getByText("All checks").click();
+  await counts.waitFor();
 
   await stopAt(page, "All public checks passed. Trying more random runs");
   await run(page);
