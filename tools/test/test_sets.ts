@@ -46,6 +46,7 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
     "tests/e2e/teach/cohorts_test.ts",
     "tests/e2e/translation_test.ts",
     "tests/e2e/workspace/draft_test.ts",
+    "tests/e2e/workspace/restyle_test.ts",
     "tests/e2e/workspace/run_test.ts",
     "tests/e2e/workspace/trace_viewer_test.ts",
     "tests/exercises",

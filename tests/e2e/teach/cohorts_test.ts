@@ -115,6 +115,19 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
   }
 });
 
+Deno.test("a class's form shows only the fields that its late rule uses", async () => {
+  const { page, close } = await visit(browser, IN_BERLIN);
+  try {
+    await page.goto(`${(await makeCohort(page)).home}/settings`);
+    for (const [rule, count] of [["percent", 2], ["refuse", 0]] as const) {
+      await page.locator("[name=lateRule]").selectOption(rule);
+      assert.equal(await page.locator("input[name^=late]:visible").count(), count);
+    }
+  } finally {
+    await close();
+  }
+});
+
 Deno.test("a roster is imported after a preview, and exercises get due times", async () => {
   const { page, errors, close } = await visit(browser, IN_BERLIN);
   try {

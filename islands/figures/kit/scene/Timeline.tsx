@@ -108,7 +108,7 @@ function IconButton({ label, path, isLine = false, isHighlighted = false, isHydr
       type="button"
       aria-label={label}
       title={label}
-      class={isHighlighted ? "calling" : ""}
+      class={`time-button ${isHighlighted ? "calling" : ""}`}
       disabled={!isHydrated}
       onClick={onClick}
     >
