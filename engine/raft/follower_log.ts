@@ -345,8 +345,7 @@ class FollowerLog implements Monitor {
       : `after entry ${append.previousIndex} of term ${append.previousTerm}`;
     const appendText = `${to}'s AppendEntries ${position}`;
     const mistake = expected ? this.reportRefusal(step, appendText, unansweredAppend) : {
-      message: `At step ${step}, ${this.node} accepted ${appendText}, ${because}. It could then ` +
-        "apply other commands than its leader.",
+      message: `At step ${step}, ${this.node} accepted ${appendText}, ${because}.`,
       steps: [step],
       nodes: [this.node, to],
       otherSteps: [unansweredAppend.becauseStep, ...this.crashes.listLastStep(this.node)],

@@ -345,7 +345,8 @@ Deno.test("leaderAuthority() blames no old vote for what a timer sent", () => {
   assert.equal(
     monitor.observe(moment, sends("n1", "n2", append(2))[1])?.message,
     "At step 5, n1 sent AppendEntries for term 2, as only its leader does, with no vote of another " +
-      'node for term 2. A majority of 3 nodes is 2. Its timer "heartbeat" had just fired. ' +
+      "node for term 2. A majority of 3 nodes is 2. With fewer, another node could lead the same " +
+      'term. Its timer "heartbeat" had just fired. ' +
       "It had been elected in term 1, not in term 2.",
   );
 });
