@@ -24,11 +24,14 @@ const RUN_KEYS = [
   ["Home End", "go to the first or last step"],
 ] as const;
 
-/** A button that shows what the keys do in the editor and in a run. */
+/** Says how to leave the editor, with a button that lists the keys of the editor and of a run. */
 export function KeyboardHelp({ canFormat }: { canFormat: boolean }) {
   const id = useElementId("key-list");
   return (
-    <>
+    <span class="program-note keys ml-auto">
+      <span class="max-sm:sr-only">
+        <kbd>Esc</kbd>, then <kbd>Tab</kbd> leaves the editor.
+      </span>{" "}
       <button type="button" popovertarget={id} class="underline underline-offset-4">
         Keys
       </button>
@@ -41,7 +44,7 @@ export function KeyboardHelp({ canFormat }: { canFormat: boolean }) {
         <h3 class="mb-1.5 pt-4 font-semibold">In a run, after you click it</h3>
         <Keys keys={RUN_KEYS} />
       </div>
-    </>
+    </span>
   );
 }
 
