@@ -8685,7 +8685,7 @@ function listExchanges(messages, options) {
 function findAnsweredLoop([first]) {
   return first?.count >= LOOP_ROUNDS_MIN && first.answers.length > 0 ? first : void 0;
 }
-function listLosses(messages) {
+function listLosses(messages, requestStep) {
   return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
     const lastByContent = new Map(series.map((each) => [each.digest, each]));
     const arrived = new Set(series.flatMap((each) => each.arrivalStep ? each.digest : []));
@@ -8694,6 +8694,8 @@ function listLosses(messages) {
     );
     if (lost === void 0) return [];
     const { from, to, payload, sentStep, dropStep } = lost;
+    const isAnsweredLater = series.some((each) => each.sentStep >= requestStep && each.answer);
+    if (dropStep < requestStep && isAnsweredLater) return [];
     return [{
       from,
       to,
@@ -8793,11 +8795,11 @@ function findStall(options) {
   const repeats = chooseRepeats([...repeatsOfWaiting, ...repeatsAtNodes], nodes);
   return { lastStep: world.step, endMs: world.nowMs, repeats, nodes, ...tally2 };
 }
-function tallyRun({ messages }, waiting, { world, culprit, events = [] }) {
+function tallyRun({ messages }, waiting, { world, culprit, events = [], requestStep = 0 }) {
   const isRequest = ({ kind }) => kind === "command" || kind === "settle";
-  const requestStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
-  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= requestStep && !isAnswer);
-  const fromStep = isActive && requestStep > 1 ? requestStep : 0;
+  const waitStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
+  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= waitStep && !isAnswer);
+  const fromStep = isActive && waitStep > 1 ? waitStep : 0;
   const silentNodes = world.nodes.filter((node, index) => {
     const { provided } = world.states[index];
     return provided?.staysDown || !runsProgram(provided) && !messages.some(({ from }) => from === node);
@@ -8813,7 +8815,7 @@ function tallyRun({ messages }, waiting, { world, culprit, events = [] }) {
   });
   const loop = findAnsweredLoop(exchanges);
   const mayMatter = ({ from, to, type }) => loop === void 0 ? !silentNodes.includes(from) && !silentNodes.includes(to) : from === loop.from && loop.to.includes(to) && type === (splitMessage(loop.payload).type ?? "");
-  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter)) };
+  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter), requestStep) };
 }
 function findIdleTimer({ firings }, node, fromStep) {
   const ownFirings = firings.filter((each) => each.node === node && each.step >= fromStep);
@@ -9097,19 +9099,13 @@ function buildFailureReport(options) {
   const details = readViolationDetails(violation, events.length, world.nodes);
   const namedNodes = listNamedNodes(details.sentence);
   const idleNodes = findIdleNodes({ ...run, events });
-  const stallDetails = readStallDetails(violation, events);
-  const { requestStep = 0 } = stallDetails;
-  const stall = idleNodes && {
-    ...findStall({
-      ...repeatable,
-      world,
-      // What the nodes did long before the request says little about it.
-      culprit: requestStep > culprit + STALL_EVENTS_MAX ? requestStep : culprit,
-      events,
-      suspects: [...idleNodes, ...namedNodes]
-    }),
-    ...stallDetails
-  };
+  const stall = idleNodes && describeStall(violation, {
+    ...repeatable,
+    world,
+    culprit,
+    events,
+    suspects: [...idleNodes, ...namedNodes]
+  });
   const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
   const firstNaN = findFirstNaN(events, start);
   const counterexample = extendToStall({
@@ -9172,6 +9168,12 @@ function readViolationDetails(violation, eventCount, cluster = []) {
     ...exception && { exception }
   };
 }
+function describeStall(violation, options) {
+  const details = readStallDetails(violation, options.events ?? []);
+  const { requestStep = 0 } = details;
+  const culprit = requestStep > options.culprit + STALL_EVENTS_MAX ? requestStep : options.culprit;
+  return { ...findStall({ ...options, culprit, requestStep }), ...details };
+}
 function readStallDetails({ awaited, harmStep, stuckSteps, underlyingCheck }, events) {
   if (harmStep !== void 0) return { harmStep };
   const first = awaited && events[awaited.sinceStep - 1];
@@ -9202,7 +9204,11 @@ function extendToStall(counterexample, run) {
     namedSteps: [.../* @__PURE__ */ new Set([...namedSteps, ...shownSteps])]
   });
   const lastNews = findLastNews(events.slice(Math.max(culprit, requestStep), lastStep));
-  const extensions = [extend(steps, lastNews), extend(steps), extend(steps.slice(0, 1))];
+  const chances = steps.filter((step) => nodes[0]?.handlers.some((each) => each.step === step));
+  const extensions = [
+    extend(steps, lastNews),
+    ...[steps, chances, steps.slice(0, 1)].map((shownSteps) => extend(shownSteps))
+  ];
   return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
 }
 function findLastNews(events) {
