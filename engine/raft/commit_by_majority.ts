@@ -114,7 +114,7 @@ class CommitByMajority implements Monitor {
     return {
       message: `${applied}, but in term ${term}, ${acceptedBy} had accepted it from ` +
         `${leadership.leader}. It takes ${majorityOf(this.nodeCount)} of the ${this.nodeCount} ` +
-        "nodes, counting the leader.",
+        "nodes, counting the leader, or a later leader could overwrite it.",
       steps: [step],
       nodes: [node, ...holders, leadership.leader],
     };

@@ -308,7 +308,8 @@ class NoReadsInLog implements Monitor {
         "or add was open." +
         (this.readStep === undefined
           ? ""
-          : ` A client had asked to read at step ${this.readStep}.`),
+          : ` A client had asked to read at step ${this.readStep}.`) +
+        " Reads alone could then fill every node's log.",
       steps: listSteps(this.readStep ?? step, step),
       nodes: [node],
     };

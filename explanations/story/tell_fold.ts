@@ -122,7 +122,7 @@ function tellTraffic(events: readonly TraceEvent[], run: IndexedRun): Sentence[]
   return groups.map((group) => {
     const more = verb === "send" && isSentBefore(group, events[0], run) ? " more" : "";
     const what = words`${group.length}${more} ${nameGroup(group)}`;
-    return words`${tellWho(group, verb)} ${what}${tellAnswers(group, run)}`;
+    return words`${tellWho(group, verb)} ${what}${abridge(tellAnswers(group, run))}`;
   });
 }
 
