@@ -49,10 +49,9 @@ function findBound(history: History, { facts, focus, ending }: Chain): Report | 
     findFunction(code) === test.frame.code
       ? code.id > test.code.id
       : way.slice(0, way.indexOf(test.frame.code)).includes(findFunction(code));
-  const { cursors = [], bounds = [] } = Object.groupBy(
-    listNumbers(history, test),
-    ({ code }) => listWritingCode(history, code).some(isSkipped) ? "cursors" : "bounds",
-  );
+  const numbers = listNumbers(history, test);
+  const cursors = numbers.filter(({ code }) => listWritingCode(history, code).some(isSkipped));
+  const bounds = numbers.filter((number) => !cursors.includes(number));
   return bounds.find(({ code, value }) =>
     cursors.some((cursor) => [0, 1].includes(+cursor.value.brief - +value.brief)) &&
     // A comparison with a part of a message says more than the question did.

@@ -38,7 +38,7 @@ export function findDecisions(run: IndexedRun): Decisions {
     decisionsByRun.set(counterexample, {
       calls: [...callsByNode.values()].map(([last]) => last),
       results: RESULT_KINDS.flatMap((kind) => own.find((event) => hasEffect(event, kind)) ?? []),
-      destructions: own.values().filter(isDestruction).take(DESTRUCTIONS_MAX).toArray(),
+      destructions: own.filter(isDestruction).slice(0, DESTRUCTIONS_MAX),
     });
   }
   return decisionsByRun.get(counterexample)!;
