@@ -15,11 +15,13 @@ const WRONG = SOLUTION.replace("this.voters.length * 2 <= nodeCount", "this.vote
 
 const { url, browser } = await openSharedSite();
 
-/** Leaves out what differs by chance: the editor's lines in view, times, and how many runs were tried. */
+/** Leaves out what differs by chance: the lines and rows that fit in view, times, and counts of runs. */
 function readTexts(page: Page): Promise<string> {
   return page.evaluate(() => {
     const main = document.querySelector("main")!.cloneNode(true) as Element;
-    for (const each of main.querySelectorAll(".cm-content, .cm-gutters, time")) each.remove();
+    for (const each of main.querySelectorAll(".cm-content, .cm-gutters, .story-gist, time")) {
+      each.remove();
+    }
     return main.textContent!.toUpperCase().replace(/[\d,]+ RUNS WITH [\d,]+ EVENTS/, "");
   });
 }

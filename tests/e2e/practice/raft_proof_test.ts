@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { removeTopComments } from "@/lib/hidden_program.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";
 import { chooseLastStage } from "../choose_last_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
@@ -61,10 +62,13 @@ async function watch(page: Page): Promise<void> {
   // The editor marks the lines that ran, including the one that forgets the vote. It draws only the
   // lines in view.
   const line = WRONG.slice(0, WRONG.indexOf("votedFor: null")).split("\n").length;
-  await page.locator(".cm-scroller").evaluate((scroller, line) => {
-    scroller.scrollTop = (line - 5) * scroller.querySelector(".cm-line")!.clientHeight;
-  }, line);
-  await page.locator(".cm-ran", { hasText: "votedFor: null" }).waitFor();
+  await waitUntil("the line is marked", async () => {
+    // The editor scrolls to the deciding lines when the step's values arrive.
+    await page.locator(".cm-scroller").evaluate((scroller, line) => {
+      scroller.scrollTop = (line - 5) * scroller.querySelector(".cm-line")!.clientHeight;
+    }, line);
+    return await page.locator(".cm-ran", { hasText: "votedFor: null" }).isVisible();
+  });
 }
 
 async function addQuestion(page: Page): Promise<void> {

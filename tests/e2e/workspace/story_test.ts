@@ -39,7 +39,7 @@ test("Data shows a step's message and all fields, or the final state of a stall"
   await page.getByRole("button", { name: "Data" }).click();
   await data.waitFor({ state: "hidden" });
 
-  await page.locator(".story-failed").click();
+  await locateStory(page).locator(".story-failed").click();
   await data.getByRole("group", { name: /at the end$/ }).getByText('"leader"').waitFor();
   await assertPartAccessible(page, "#result");
 });
