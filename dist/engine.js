@@ -8685,7 +8685,7 @@ function listExchanges(messages, options) {
 function findAnsweredLoop([first]) {
   return first?.count >= LOOP_ROUNDS_MIN && first.answers.length > 0 ? first : void 0;
 }
-function listLosses(messages, requestStep) {
+function listLosses(messages, requestStep = 0) {
   return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
     const lastByContent = new Map(series.map((each) => [each.digest, each]));
     const arrived = new Set(series.flatMap((each) => each.arrivalStep ? each.digest : []));

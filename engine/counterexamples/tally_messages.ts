@@ -73,7 +73,7 @@ export function findAnsweredLoop([first]: readonly Exchange[]): Exchange | undef
  * Returns the lost messages that were not sent again, first those without any successor. A loss
  * before the request does not explain its stall if a message of that type is answered after it.
  */
-export function listLosses(messages: Series, requestStep: number): LostMessage[] {
+export function listLosses(messages: Series, requestStep = 0): LostMessage[] {
   return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
     const lastByContent = new Map(series.map((each) => [each.digest, each]));
     const arrived = new Set(series.flatMap((each) => each.arrivalStep ? each.digest : []));

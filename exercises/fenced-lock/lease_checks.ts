@@ -89,7 +89,7 @@ class LargerTokens implements Monitor {
       return {
         message: `At step ${step}, ${LOCK_SERVICE_ID} gave ${grant.worker} a lease with token ` +
           `${grant.token}, but ${largestGrant.worker} had got token ${largestGrant.token} at step ` +
-          `${largestGrant.step}. The storage could no longer tell which of them is late.`,
+          `${largestGrant.step}. A late worker could then pass for the current holder.`,
         steps: [largestGrant.step, step],
         nodes: [LOCK_SERVICE_ID, grant.worker, largestGrant.worker],
       };

@@ -180,8 +180,8 @@ class EveryoneCanCommit implements Monitor {
     if (!earlier.isCommitted && (this.lastCrashSteps.get(node) ?? -1) >= earlier.step) return;
     return {
       message: `At step ${step}, ${node} asked again whether it can commit ${id}, although the ` +
-        `answer at step ${earlier.step} was yes. The answer could now be no, after the others ` +
-        "have committed.",
+        `answer at step ${earlier.step} was yes. This time it could be no, even if other nodes ` +
+        "have already committed.",
       steps: [...new Set([earlier.step, step])],
       nodes: [node],
     };
@@ -199,8 +199,8 @@ class EveryoneCanCommit implements Monitor {
         ? `${participant} had not called canCommit for it`
         : `${participant} had said at step ${answer.step} that it cannot`;
       return {
-        message: `At step ${step}, ${node} committed ${id}, although ${reason}. Only a part of ` +
-          "the transaction could then happen.",
+        message: `At step ${step}, ${node} committed ${id}, although ${reason}. One node could ` +
+          "then commit while another aborts.",
         steps: answer === undefined ? [step] : [answer.step, step],
         nodes: [node, participant],
       };

@@ -60,7 +60,7 @@ function tellPostponedTimer({ from, sentStep }: LostMessage, run: IndexedRun): S
   if (resets.length < 2 || hasEnded || run.vocabulary.isDrivenByTimers) return [];
   const span = words`From ${mentionStep(resets[0].step)} to ${mentionStep(resets.at(-1)!.step)}`;
   const deed = words`sets its timer ${{ code: name }} again ${resets.length} times`;
-  return [words`${span}, ${run.nameActor(from)} ${deed}, always before it fires`];
+  return [words`${span}, ${run.nameActor(from)} ${deed}, each time before it can fire`];
 }
 
 /** "n1 sends 40 vote requests to n2 and n3, with a new `term` each time, all refused" */

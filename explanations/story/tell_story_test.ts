@@ -3,6 +3,7 @@ import type { Counterexample, TraceEffect, TraceEvent } from "@/engine/types.ts"
 import { formatSentence } from "../sentence.ts";
 import { createTestCounterexample, createTestEvent } from "./create_test_events.ts";
 import type { StoryOptions } from "./story.ts";
+import { tellGist } from "./tell_gist.ts";
 import { tellStory } from "./tell_story.ts";
 
 type Step = Partial<TraceEvent>;
@@ -388,6 +389,16 @@ Deno.test("a stall says that the timer for a lost message is set again and again
       stall: { lastStep: 5, endMs: 5, repeats: [], nodes: [], losses: [loss] },
     })).join("\n");
 
-  assert.match(tellStall(reset, reset), /n1 sets its timer `retry` again 2 times, always before/);
+  assert.match(tellStall(reset, reset), /n1 sets its timer `retry` again 2 times, each time/);
   assert.doesNotMatch(tellStall(reset, { payload: "retry" }, reset), /again 2 times/);
+});
+
+Deno.test("an opening keeps a restart in its place among the other rows", () => {
+  const [crash, restart, other] = [{ kind: "crash" }, { kind: "restart" }, { node: "n2" }];
+  const tellCrash = (steps: Step[], culprit: number) =>
+    formatSentence(tellGist(createRun("", steps, { culprit }))[0].sentence);
+
+  assert.equal(tellCrash([crash, restart, other], 3), "n1 crashes. It restarts");
+  assert.equal(tellCrash([crash, other, restart, other], 4), "n1 crashes. Later, it restarts");
+  assert.equal(tellCrash([crash, other, restart], 2), "n1 crashes");
 });

@@ -23,9 +23,9 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
       return { title: "", detail: "" };
     case "running":
       return {
-        title: status.stats === undefined
-          ? "Running the public checks"
-          : "All public checks passed. Trying more random runs",
+        title: status.triesMore
+          ? "All public checks passed. Trying more random runs"
+          : "Running the public checks",
         detail: "",
         verdict: "running",
       };

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
-import type { CheckResult, Stats } from "@/engine/types.ts";
+import type { CheckResult } from "@/engine/types.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Ownership } from "@/lib/page_owner.ts";
 import { loadModule } from "../lazy/load_module.ts";
@@ -14,8 +14,8 @@ import { useSubmission } from "./use_submission.ts";
 /** State of the last Run or Submit: not started, in progress, or its result. */
 export type RunStatus =
   | { readonly kind: "none" }
-  /** `stats` is set once the public checks have passed and further schedules are being tried. */
-  | { readonly kind: "running"; readonly stats?: Stats }
+  /** `triesMore` is set once the public checks have passed and further schedules are being tried. */
+  | { readonly kind: "running"; readonly triesMore?: true }
   | { readonly kind: "stopped" }
   /** `stageHeadline` is set if the checks ran stage by stage. */
   | {
@@ -113,7 +113,7 @@ export function useRunResult(options: RunResultOptions) {
     show({ kind: "running" });
     const loaded = await runner.load();
     if (loaded === undefined || !isLatest()) return show({ kind: "stopped" });
-    const onProgress = (stats: Stats) => show({ kind: "running", stats });
+    const onProgress = () => show({ kind: "running", triesMore: true });
     const source = read();
     const outcome = await loaded.run(source, {
       isLatest,

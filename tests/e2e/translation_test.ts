@@ -15,11 +15,11 @@ const WRONG = SOLUTION.replace("this.voters.length * 2 <= nodeCount", "this.vote
 
 const { url, browser } = await openSharedSite();
 
-/** Leaves out what differs by chance: the lines and rows that fit in view, times, and counts of runs. */
+/** Leaves out what differs by chance: the editor's lines in view, times, and how many runs were tried. */
 function readTexts(page: Page): Promise<string> {
   return page.evaluate(() => {
     const main = document.querySelector("main")!.cloneNode(true) as Element;
-    for (const each of main.querySelectorAll(".cm-content, .cm-gutters, .story-gist, time")) {
+    for (const each of main.querySelectorAll(".cm-content, .cm-gutters, time")) {
       each.remove();
     }
     return main.textContent!.toUpperCase().replace(/[\d,]+ RUNS WITH [\d,]+ EVENTS/, "");
@@ -28,7 +28,9 @@ function readTexts(page: Page): Promise<string> {
 
 Deno.test("a translated page says the same as a plain one, and leaves code and values alone", async () => {
   const visits = [];
-  for (let count = 0; count < 3; count++) visits.push(await visit(browser, IN_STEPS));
+  // An opening must have room for its rows, also in the translation's wider letters.
+  const options = { ...IN_STEPS, viewport: { width: 1280, height: 1000 } };
+  for (let count = 0; count < 3; count++) visits.push(await visit(browser, options));
   const [plain, chrome, firefox] = visits.map(({ page }) => page);
   const doOnAll = async (action: (page: Page) => Promise<unknown>) => {
     for (const page of [plain, chrome, firefox]) await action(page);
@@ -58,6 +60,7 @@ Deno.test("a translated page says the same as a plain one, and leaves code and v
     await waitForText(".scene-task", /SOLD TWICE/);
 
     await open("/exercises/raft-election");
+    await waitForText(".story-gist", /HEARTBEAT/);
     await doOnAll(async (page) => {
       await pasteProgram(page, WRONG);
       await page.keyboard.press("Control+Enter");

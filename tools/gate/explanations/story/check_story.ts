@@ -75,7 +75,7 @@ export function checkGist(
     rows.flatMap(listSteps).some((step) => faults.includes(step));
   // A crash shares its row with the restart.
   const sentences = rows.flatMap((row) => {
-    const [text, restart] = row.text.split(/\. It (?=restarts|begins to restart)/);
+    const [text, restart] = row.text.split(/\. (?:It|Later, it) (?=restarts|begins to restart)/);
     if (row.kind !== "step" || restart === undefined) return row;
     const { node } = run.events[row.step - 1];
     const { step, timeMs } = run.events.slice(row.step).find((event) => event.node === node)!;
