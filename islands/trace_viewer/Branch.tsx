@@ -39,13 +39,10 @@ export function Branch(props: BranchProps) {
   const failure = { ...props, name: counterexample.check, openRecipes: help?.openRecipes };
   const { story, steps, shown } = useStory(props);
   const rule = help && depth === 0 ? chooseTaskRule(help.taskRules, failure) : undefined;
-  // Choosing a hint reads the whole run, and this renders at each step.
-  const hint = useMemo(
-    () => help && depth === 0 ? chooseHint(help.checkHints, failure, help.language) : "",
-    [trace, help?.openRecipes, help?.language],
-  );
-  const text = [hint, rule].join(" ");
-  const plan = useMemo(() => planBoard({ ...counterexample, start }, text), [trace, start, text]);
+  const plan = useMemo(() => {
+    const hint = help && depth === 0 ? chooseHint(help.checkHints, failure, help.language) : "";
+    return planBoard({ ...counterexample, start }, [hint, rule].join(" "));
+  }, [trace, start, rule, help?.openRecipes]);
   const isRuleNew = rule !== undefined && doesRuleAdd(rule, `${run.promise} ${run.message}`);
   const output = findOtherOutput(run, shown);
   const panels = usePanels(isRuleNew ? RULE_PANEL : undefined);
