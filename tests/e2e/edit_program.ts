@@ -1,8 +1,8 @@
 import type { Page } from "playwright-core";
 
-/** Replaces the program in the editor. */
-export async function pasteProgram(page: Page, program: string): Promise<void> {
-  const editor = page.locator(".cm-content").first();
+/** Replaces the program in the editor. A lesson can have several, so name the part with this one. */
+export async function pasteProgram(page: Page, program: string, part = "body"): Promise<void> {
+  const editor = page.locator(`${part} .cm-content`).first();
   await editor.click();
   await page.keyboard.press("Control+a");
   await editor.evaluate((node, text) => {

@@ -32,7 +32,8 @@ async function stepBack(page: Page): Promise<void> {
 // A lesson with a workspace is the largest page that shows a run.
 Deno.test("a step restyles fewer than 1,000 elements", () =>
   site.on("/chapter/raft-states#exercise-raft-election", async (page) => {
-    await pasteProgram(page, writeUpToStage(3).replace(/from;\s+this.save\(\);/, "from;"));
+    const program = writeUpToStage(3).replace(/from;\s+this.save\(\);/, "from;");
+    await pasteProgram(page, program, ".workspace");
     await page.getByRole("radio", { name: /^Stage 3/ }).check();
     await page.locator(".workspace").getByRole("button", { name: "Run", exact: true }).click();
     await page.locator(".step-label", { hasText: "Values on" }).waitFor();
