@@ -1,11 +1,15 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { LanguageName } from "@/languages/languages.ts";
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { describeMoment } from "@/lib/describe_moment.ts";
 import { loadModule } from "../lazy/load_module.ts";
+import { readAttempt } from "./api_client.ts";
 import { useElementId } from "./id_prefix.ts";
+import type { ProgramFiles } from "./use_work_in_language.ts";
+import type { Workspace } from "./use_workspace.ts";
 import { readNonce } from "@/components/read_nonce.ts";
 
 /** A program with which the learner's program can be compared. */
-export interface ComparableProgram {
+interface ComparableProgram {
   readonly key: string;
   readonly label: string;
   /** Returns the program's text. Throws an error with a message for the learner. */
@@ -111,4 +115,30 @@ function describeDifferences(changeCount: number, { label }: ComparableProgram):
   return `Your program differs from ${name} in ${
     changeCount === 1 ? "one place" : `${changeCount} places`
   }.`;
+}
+
+const BEGINNING_LABELS = {
+  starter: "the starter",
+  pass: "your pass of the previous part",
+  attempt: "your attempt at the previous part",
+  nothing: "an empty file",
+};
+
+/** Lists the programs that the learner's program can be compared with. */
+export function listComparablePrograms(
+  { language, attempts, draftSync: { theirs } }: Workspace,
+  { beginning }: ProgramFiles,
+): readonly ComparableProgram[] {
+  const others: ComparableProgram[] = attempts.map(({ id, createdAt, standing }, index) => ({
+    key: id,
+    label: `attempt ${attempts.length - index}, ${standing}, ${describeMoment(createdAt)}`,
+    load: () => readAttempt(id),
+  })).filter((_, index) => getLanguage(attempts[index].language).name === language);
+  const label = BEGINNING_LABELS[beginning.kind];
+  others.unshift({ key: "starter", label, load: () => Promise.resolve(beginning.source) });
+  if (theirs !== undefined) {
+    const load = () => Promise.resolve(theirs.source);
+    others.unshift({ key: "theirs", label: "the other draft", load });
+  }
+  return others;
 }

@@ -1,9 +1,5 @@
-import { getLanguage } from "@/languages/languages.ts";
-import { describeMoment } from "@/lib/describe_moment.ts";
 import { useModule } from "../lazy/use_module.ts";
-import { readAttempt } from "./api_client.ts";
 import { BeginningChoice } from "./BeginningChoice.tsx";
-import type { ComparableProgram } from "./ProgramDiff.tsx";
 import { DraftConflict } from "./DraftConflict.tsx";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 import type { Workspace } from "./use_workspace.ts";
@@ -49,7 +45,7 @@ export function ProgramFile(props: ProgramFileProps) {
       {isComparing && (
         <diff.ProgramDiff
           key={comparedKey}
-          others={listComparablePrograms(workspace, files)}
+          others={diff.listComparablePrograms(workspace, files)}
           language={language}
           initialKey={comparedKey}
           readProgram={program.read}
@@ -83,30 +79,4 @@ export function ProgramFile(props: ProgramFileProps) {
       </div>
     </div>
   );
-}
-
-const BEGINNING_LABELS = {
-  starter: "the starter",
-  pass: "your pass of the previous part",
-  attempt: "your attempt at the previous part",
-  nothing: "an empty file",
-};
-
-/** Lists the programs that the learner's program can be compared with. */
-function listComparablePrograms(
-  { language, attempts, draftSync: { theirs } }: Workspace,
-  { beginning }: ProgramFiles,
-): readonly ComparableProgram[] {
-  const others: ComparableProgram[] = attempts.map(({ id, createdAt, standing }, index) => ({
-    key: id,
-    label: `attempt ${attempts.length - index}, ${standing}, ${describeMoment(createdAt)}`,
-    load: () => readAttempt(id),
-  })).filter((_, index) => getLanguage(attempts[index].language).name === language);
-  const label = BEGINNING_LABELS[beginning.kind];
-  others.unshift({ key: "starter", label, load: () => Promise.resolve(beginning.source) });
-  if (theirs !== undefined) {
-    const load = () => Promise.resolve(theirs.source);
-    others.unshift({ key: "theirs", label: "the other draft", load });
-  }
-  return others;
 }
