@@ -14,6 +14,7 @@ import { PaneGroup } from "./workspace/PaneGroup.tsx";
 import { PaneTabs } from "./workspace/PaneTabs.tsx";
 import { Results } from "./workspace/Results.tsx";
 import { StageBar } from "./workspace/StageBar.tsx";
+import { SubmitReminder } from "./workspace/SubmitReminder.tsx";
 import { useFrame } from "./workspace/use_frame.ts";
 import {
   findTabGroup,
@@ -104,6 +105,7 @@ function FramedPanes({ exercise, taskHtml, section, isEmbedded = false }: Worksp
         <PaneEdge panes={panes} layout="three" edge="task" />
         <PaneEdge panes={panes} layout="three" edge="result" />
         <PaneGroup panes={panes} group="result" contents={resultTabs} />
+        <SubmitReminder workspace={workspace} />
       </div>
     </div>
   );

@@ -67,6 +67,8 @@ export interface LearnerStop extends Stop {
   readonly isExcused?: boolean;
   /** True if every class that still requires it has closed it, or not opened it yet. */
   readonly isClosed?: boolean;
+  /** True if a class grades it and accepts work now, and the learner has submitted nothing. */
+  readonly needsSubmission?: boolean;
   /** Number of puzzles that the learner has unlocked by passing this exercise. */
   readonly puzzleCount?: number;
   /** The same as `entranceOf`, if the learner came here for that track. */

@@ -6,7 +6,7 @@ import { describeProgress, describeTimeLeft, describeTrack } from "../path/descr
 import { planNextStop } from "../path/next_stop.ts";
 import { type TrackOutline, TrackPitch } from "../path/TrackPitch.tsx";
 import type { ContentsData, Entry } from "./contents_data.ts";
-import { EntryList } from "./EntryList.tsx";
+import { EntryList, isUnsubmitted } from "./EntryList.tsx";
 import { TrackParts } from "./TrackParts.tsx";
 
 /** Targets of released links to the chapter's former parts, by the track that took them over. */
@@ -130,10 +130,12 @@ function linkToOwnPage(exercise: Entry): Entry {
   return { ...exercise, href: exercise.id.replace("exercise/", "/exercises/") };
 }
 
-/** Shows the two most urgent exercises of the learner's classes, since they may be folded away. */
+/** Shows the two most urgent assignments and the unsubmitted ones, since they may be folded away. */
 function NextAssignments({ entries, assignedIds }: ContentsData) {
   const assigned = assignedIds.flatMap((id) => entries.filter((entry) => entry.id === id));
-  const urgent = assigned.slice(0, 2).map((each) => linkToOwnPage({ ...each, anchor: undefined }));
+  const urgent = assigned.filter((each, index) => index < 2 || isUnsubmitted(each)).map((each) =>
+    linkToOwnPage({ ...each, anchor: undefined })
+  );
   return (
     <Group id="class" title="Your class" entries={assigned}>
       <EntryList entries={urgent} isWide />

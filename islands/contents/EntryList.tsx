@@ -1,5 +1,6 @@
 import { DoneMark } from "@/components/DoneMark.tsx";
 import { describeMinutes } from "@/lib/describe_minutes.ts";
+import { describeUnsubmitted } from "@/lib/describe_unsubmitted.ts";
 import { isOptionalLesson } from "@/lib/path.ts";
 import { UnlockedPuzzles } from "../path/UnlockedPuzzles.tsx";
 import type { Entry } from "./contents_data.ts";
@@ -32,6 +33,11 @@ export function EntryList({ entries, isWide = false }: EntryListProps) {
   );
 }
 
+/** Returns whether the learner has worked on an exercise of their class, and submitted nothing. */
+export function isUnsubmitted({ needsSubmission, workedAt, hasPassedStages }: Entry): boolean {
+  return needsSubmission === true && (workedAt !== undefined || hasPassedStages === true);
+}
+
 function EntryLink({ entry, hasSummary }: { entry: Entry; hasSummary: boolean }) {
   const { href, label, title, about, minutes, isDone, result, classNotes = [] } = entry;
   return (
@@ -52,6 +58,11 @@ function EntryLink({ entry, hasSummary }: { entry: Entry; hasSummary: boolean })
             {text}
           </p>
         ))}
+        {isUnsubmitted(entry) && (
+          <p class={CLASS_BY_TONE[entry.hasPassedStages ? "warning" : "strong"]}>
+            {describeUnsubmitted(entry.hasPassedStages === true)}
+          </p>
+        )}
       </div>
     </a>
   );

@@ -6,8 +6,10 @@ import type { Entry } from "./contents_data.ts";
 export function addBrowserResults(entries: readonly Entry[]): Entry[] {
   const { answers } = loadProgress();
   return entries.map((entry) => {
-    const texts = [describeAnswers(entry, answers), describeStages(entry), entry.result];
-    return { ...entry, result: texts.filter((text) => text !== undefined).join(". ") };
+    const count = countPassedStages(entry);
+    const texts = [describeAnswers(entry, answers), describeStages(entry, count), entry.result];
+    const result = texts.filter((text) => text !== undefined).join(". ");
+    return { ...entry, result, hasPassedStages: count > 0 && count === entry.stageTitles?.length };
   });
 }
 
@@ -22,11 +24,15 @@ function describeAnswers(
 }
 
 /** Counts the stages in the language in which the learner is furthest. */
-function describeStages({ id, isDone, stageTitles = [] }: Entry): string | undefined {
-  if (isDone || stageTitles.length === 0) return undefined;
+function countPassedStages({ id, stageTitles = [] }: Entry): number {
+  if (stageTitles.length === 0) return 0;
   const counts = Object.values(readStageProgress(id.slice("exercise/".length)))
     .map(({ passedCount }) => passedCount);
-  const count = Math.min(Math.max(0, ...counts), stageTitles.length);
+  return Math.min(Math.max(0, ...counts), stageTitles.length);
+}
+
+function describeStages({ isDone, stageTitles = [] }: Entry, count: number): string | undefined {
+  if (isDone || stageTitles.length === 0) return undefined;
   if (count === 0) return `In ${stageTitles.length} stages`;
   return `${count} of ${stageTitles.length} stages passed. Next: ${stageTitles[count] ?? "Submit"}`;
 }

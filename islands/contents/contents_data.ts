@@ -21,6 +21,8 @@ export interface Entry extends LearnerStop {
   readonly classNotes?: readonly ClassNote[];
   readonly questionKeys?: readonly string[];
   readonly stageTitles?: readonly string[];
+  /** True if the browser knows that the learner's last Run passed every stage. */
+  readonly hasPassedStages?: boolean;
 }
 
 /** A due time, or news about an exercise. */

@@ -38,7 +38,7 @@ export function RunButtons({ workspace }: { workspace: Workspace }) {
 }
 
 /** Returns the button that leads on: Run until it has nothing left to find, and then Submit. */
-function chooseMainButton(workspace: Workspace): "run" | "submit" | undefined {
+export function chooseMainButton(workspace: Workspace): "run" | "submit" | undefined {
   const { status, exercise: { stages }, staging, hasPassed, failedSubmission } = workspace;
   if (status.kind === "sending" || status.kind === "grading") return undefined;
   if (status.kind === "ran") {

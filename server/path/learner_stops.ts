@@ -53,7 +53,11 @@ export async function loadLearnerPath(state: PathContext["state"]): Promise<Lear
       ...latestWork.get(stop.id.replace("exercise/", "")),
       passedIn: progress.get(stop.id.replace("exercise/", ""))?.passedIn,
       puzzleCount: puzzleCounts.get(stop.id.replace("exercise/", "")),
-      ...markAssigned(stop, assignments.filter(({ slug }) => stop.id === `exercise/${slug}`)),
+      ...markAssigned(
+        stop,
+        assignments.filter(({ slug }) => stop.id === `exercise/${slug}`),
+        progress.get(stop.id.replace("exercise/", "")),
+      ),
     })),
   };
 }
@@ -62,14 +66,17 @@ export async function loadLearnerPath(state: PathContext["state"]): Promise<Lear
 function markAssigned(
   { track, isOptional }: Stop,
   assignments: readonly Assignment[],
-): Pick<LearnerStop, "isExcused" | "isClosed" | "isOptional"> {
+  progress: ExerciseProgress | undefined,
+): Pick<LearnerStop, "isExcused" | "isClosed" | "needsSubmission" | "isOptional"> {
   if (assignments.length === 0) return {};
   const required = assignments.filter(({ urgency }) => urgency !== "excused");
   if (required.length === 0) return { isExcused: true };
   const isClosed = required.every(({ urgency }) => urgency === "closed" || urgency === "not open");
+  const isPending = required.some(({ urgency }) => ["due", "overdue", "open"].includes(urgency));
   // A class can require a track's practice. The core has the same steps for everybody.
   return {
     isClosed: isClosed || undefined,
+    needsSubmission: isPending && !progress?.attempts || undefined,
     isOptional: track === CORE_ID ? isOptional : undefined,
   };
 }

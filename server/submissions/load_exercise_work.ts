@@ -52,6 +52,7 @@ export async function loadExerciseWork(
   const languages = await listAllowedLanguages(db, { learnerId: learner?.id, slug, offered });
   const hasPassed = attempts.some((attempt) => chooseDisplayedVerdict(attempt) === "passed");
   const readme = await readTask(ROOT, slug, DEFAULT_LANGUAGE.name);
+  const stop = stops.find(({ id }) => id === `exercise/${slug}`);
   const work: ExerciseWork = {
     slug,
     title,
@@ -62,7 +63,8 @@ export async function loadExerciseWork(
     starter,
     apiSource: api,
     sourceByLanguage: await readNewestSources(grading, attempts),
-    workedIn: stops.find(({ id }) => id === `exercise/${slug}`)?.workedIn,
+    workedIn: stop?.workedIn,
+    needsSubmission: stop?.needsSubmission,
     earlierPart: await loadEarlierPart(db, learner?.id, listEarlierParts(exercises, exercise)),
     afterPass: planAfterPass(exercise, exercises, stops),
     hints: { ...await renderHints(slug, openedHints), hasInstructor: cohorts.length > 0 },

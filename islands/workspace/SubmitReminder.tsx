@@ -1,0 +1,16 @@
+import { describeUnsubmitted } from "@/lib/describe_unsubmitted.ts";
+import { chooseMainButton } from "./RunButtons.tsx";
+import type { Workspace } from "./use_workspace.ts";
+
+/** Tells a learner in a class that Run does not count, from their first draft until they submit. */
+export function SubmitReminder({ workspace }: { workspace: Workspace }) {
+  const { exercise, attempts, draftSync } = workspace;
+  const hasDraft = exercise.workedIn !== undefined || draftSync.place !== "not stored";
+  if (!exercise.needsSubmission || !hasDraft || attempts.length > 0) return null;
+  const hasPassedRun = chooseMainButton(workspace) === "submit";
+  return (
+    <p role="status" class="submit-reminder" data-urgent={hasPassedRun || undefined}>
+      {describeUnsubmitted(hasPassedRun)}
+    </p>
+  );
+}

@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import { startSite } from "@/tests/server/start_site.ts";
+import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
+import { pasteProgram } from "../edit_program.ts";
+import { openSharedBrowser } from "../shared_site.ts";
+import { assertAccessible, visit } from "../visit.ts";
+
+const browser = await openSharedBrowser();
+const site = await startSite();
+Deno.test.afterAll(async () => assert.equal(await site.stop(), 0));
+
+Deno.test("a student is told that Run does not count, from the first draft until Submit", async () => {
+  const { page, close } = await visit(browser, { viewport: { width: 1366, height: 650 } });
+  try {
+    const post = (path: string, form: Record<string, string>) =>
+      page.request.post(site.url + path, { form });
+    await post("/teach/open", { token: site.token });
+    const created = await post("/teach/cohorts/new", { name: "A", timeZone: "UTC", preset: "all" });
+    const code = (await created.text()).match(/sign-up\?code=([\w-]+)/)![1];
+    await page.context().clearCookies();
+    await post("/account/sign-up", { code, name: "Ada", email: "", password: "" });
+    const reminder = page.getByText(/Run doesn't count/);
+    const urgent = page.getByText("Your last Run passed, but Run doesn't count").first();
+
+    await page.goto(`${site.url}/exercises/raft-election`);
+    await page.locator(".cm-content").waitFor();
+    assert.equal(await reminder.count(), 0);
+    await pasteProgram(page, writeUpToStage(5));
+    await page.getByText("Not submitted yet.").waitFor();
+    await page.getByRole("button", { name: "Run", exact: true }).click();
+    const { y, height } = (await urgent.boundingBox())!;
+    assert.ok(y + height <= 650, `The reminder ends at ${y + height}`);
+    await assertAccessible(page);
+
+    for (const path of ["/chapter", "/exercises/raft-election"]) {
+      await page.goto(site.url + path);
+      await urgent.waitFor();
+    }
+    await page.getByRole("button", { name: "Submit", exact: true }).click();
+    await reminder.waitFor({ state: "detached" });
+    await page.goto(`${site.url}/exercises`);
+    assert.equal(await reminder.count(), 0);
+  } finally {
+    await close();
+  }
+});
