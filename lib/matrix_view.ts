@@ -2,14 +2,16 @@ import type { VerdictKind } from "./verdict_change.ts";
 
 /**
  * Values for filtering the matrix by progress. Pages call "stuck" "Needs help". "working" is "not
- * passed" without those who need help or are behind. Only the last four match people who have not
- * joined.
+ * passed" without those who need help or are behind. "not begun" means that nothing is submitted,
+ * and divides into "only draft" and "no draft". Only the last four match people who have not joined.
  */
 export const PROGRESS = [
   "passed",
   "not passed",
   "working",
   "not begun",
+  "only draft",
+  "no draft",
   "stuck",
   "behind",
   "needs checkoff",
@@ -36,7 +38,7 @@ export const SORTS = ["name", "points", "passed", "attempts", "activity"] as con
 /** One page of the matrix of learners and exercises, as JSON for the browser. */
 export interface MatrixView {
   readonly cohortId: string;
-  /** Changes with the cohort's results, people and times. */
+  /** Changes with the cohort's results, people and times, and with a new draft. */
   readonly revision: string;
   readonly exercises: readonly MatrixExercise[];
   readonly sections: readonly string[];
@@ -99,12 +101,16 @@ export interface MatrixRow {
   /** Why the learner needs help, in words, by slug. Such an exercise may have no cell. */
   readonly needsHelp: Readonly<Record<string, string>>;
   /** The same for exercises in which the learner is behind. */
+  readonly overdue: Readonly<Record<string, string>>;
+  /** @deprecated Like `overdue`, but says "not begun" even if there is a draft. */
   readonly behind: Readonly<Record<string, string>>;
+  /** Time of the draft's last change, in the cohort's time zone, for exercises without a cell. */
+  readonly draftTexts: Readonly<Record<string, string>>;
   /** In the order of urgency: the exercise that gives the learner their place. */
   readonly urgentSlug?: string;
   /** Slugs of the exercises that the person is excused from. They have no cells. */
   readonly excused: readonly string[];
-  /** Slugs of overdue exercises that the member has not begun, and can earn no more points in. */
+  /** Slugs of overdue exercises without a submission, in which the member can earn no more points. */
   readonly missed: readonly string[];
   /** Due times from extensions, in the cohort's time zone, by slug. */
   readonly ownDueTexts: Readonly<Record<string, string>>;

@@ -12,13 +12,15 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
 }) {
   const cell = row.cells.find((each) => each.slug === slug);
   const isExcused = row.excused.includes(slug);
-  const [help, behind, ownDue] = [row.needsHelp[slug], row.behind[slug], row.ownDueTexts[slug]];
+  const [help, behind, ownDue] = [row.needsHelp[slug], row.overdue[slug], row.ownDueTexts[slug]];
   const missed = row.missed.includes(slug) && "missed: can no longer earn points";
   const need = missed || (help ? `needs help: ${help}` : behind && `behind: ${behind}`);
   const due = ownDue ? `more time until ${ownDue}` : row.dueText && `due ${row.dueText}`;
   const checkoff = row.checkoffs[slug];
-  if (!cell && !checkoff && !isExcused && !need && !due && !isAlone) return <td />;
-  const state = isExcused ? "Excused" : row.hasJoined ? "Not begun" : "";
+  const draftText = row.draftTexts[slug];
+  if (!cell && !draftText && !checkoff && !isExcused && !need && !due && !isAlone) return <td />;
+  const progress = draftText ? `Working, ${draftText}` : "Not begun";
+  const state = isExcused ? "Excused" : row.hasJoined ? progress : "";
   const failure = cell?.stuckAt && `fails first at ${cell.stuckAt}`;
   const description = [cell ? describeResult(cell) : state, need, failure, checkoff?.text, due]
     .filter(Boolean)
@@ -38,10 +40,12 @@ export function ExerciseCell({ row, exercise: { slug, title }, learnerUrl, isAlo
         <span
           aria-hidden="true"
           class={`grid items-center text-xs ${
-            isAlone ? "lg:grid-cols-[9rem_14rem_1fr] lg:text-sm" : "whitespace-nowrap"
+            isAlone ? "lg:grid-cols-[11rem_14rem_1fr] lg:text-sm" : "whitespace-nowrap"
           }`}
         >
-          {cell ? <Result {...cell} /> : <span>{(isAlone || isExcused) && state}</span>}
+          {cell
+            ? <Result {...cell} />
+            : <span>{(isAlone || isExcused || draftText) && state}</span>}
           {(isAlone || ownDue) && (
             <span class={ownDue ? "text-accent" : "text-muted"}>{isAlone ? due : "more time"}</span>
           )}

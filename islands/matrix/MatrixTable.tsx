@@ -264,11 +264,11 @@ function Details({ details }: Pick<MatrixRow, "details">) {
 }
 
 function UrgentCell({ row, view }: { row: MatrixRow; view: MatrixView }) {
-  const { urgentSlug = "", needsHelp, behind } = row;
+  const { urgentSlug = "", needsHelp, overdue } = row;
   return (
     <td class="min-w-[11rem] px-3 py-1.5 sm:min-w-[13rem] lg:py-0.5">
       {view.exercises.find(({ slug }) => slug === urgentSlug)?.title}
-      <span class="block text-xs text-muted">{needsHelp[urgentSlug] ?? behind[urgentSlug]}</span>
+      <span class="block text-xs text-muted">{needsHelp[urgentSlug] ?? overdue[urgentSlug]}</span>
     </td>
   );
 }

@@ -334,7 +334,10 @@ function NameAndClassForms({ learner, cohorts, code, authError }: PageData) {
             </Fragment>
           ))}. See your{" "}
           <a href="/exercises" class="font-medium text-accent hover:underline">exercises</a>{" "}
-          and when they are due.
+          and when they are due, and{" "}
+          <a href="/exercises#your-data" class="font-medium text-accent hover:underline">
+            what staff can see
+          </a>.
         </p>
       )}
       <form method="post" class="mt-10 flex flex-wrap items-start gap-3">

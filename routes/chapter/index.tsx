@@ -52,15 +52,24 @@ export default define.page<typeof handler>(({ data, state }) => {
       {!contents.isNarrowed && <WelcomeBack />}
       <EarlyContents contents={contents} />
       {state.learner !== undefined && (
-        <OwnDataSection isStaff={state.isStaff} hasAccount={state.learner.hasAccount} />
+        <OwnDataSection
+          isStaff={state.isStaff}
+          hasAccount={state.learner.hasAccount}
+          isMember={cohortNames.length > 0}
+        />
       )}
     </Page>
   );
 });
 
-function OwnDataSection({ isStaff, hasAccount }: { isStaff: boolean; hasAccount: boolean }) {
+function OwnDataSection(
+  { isStaff, hasAccount, isMember }: { isStaff: boolean; hasAccount: boolean; isMember: boolean },
+) {
   return (
-    <section class="mt-10 flex flex-wrap items-center gap-x-8 gap-y-4 border-t border-line pt-6">
+    <section
+      id="your-data"
+      class="mt-10 flex flex-wrap items-center gap-x-8 gap-y-4 border-t border-line pt-6"
+    >
       <div>
         <h2 class="text-lg">Your data</h2>
         <p class="mt-1 max-w-[75ch] text-[0.9375rem] text-muted">
@@ -71,6 +80,15 @@ function OwnDataSection({ isStaff, hasAccount }: { isStaff: boolean; hasAccount:
             : "It does not include what only your browser stores, such as sections read."}{" "}
           Ask your instructor for a roster's private details, such as your student number.
         </p>
+        {isMember && (
+          <p class="mt-2 max-w-[75ch] text-[0.9375rem] text-muted">
+            Your class's staff see your submissions with their verdicts, the hints and solutions
+            that you open, and when you last changed a draft that you haven't submitted. Instructors
+            can also download your drafts, your shared links and your results in games. They don't
+            see your Runs, the stages that you pass with them, the recipes that you open, or your
+            lessons and answers.
+          </p>
+        )}
       </div>
       <div class="flex flex-wrap gap-3">
         <ButtonLink href="/progress/export" kind="secondary">Export</ButtonLink>

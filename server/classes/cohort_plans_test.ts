@@ -60,7 +60,7 @@ import { hasRegradeJobs } from "@/server/submissions/regrades/regrade_queue.ts";
 
 /** Tables that grow with every submission, dry run or cohort. */
 const LARGE_TABLES = ["submissions", "verdicts", "failures", "standings", "memberships", "learners"]
-  .concat("gradings", "regrade_jobs", "verdict_history", "mistakes", "deep_checks");
+  .concat("gradings", "regrade_jobs", "verdict_history", "mistakes", "deep_checks", "drafts");
 
 /** Runs some queries, and returns their SQL statements. */
 async function recordStatements(
@@ -137,6 +137,7 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "the matrix by an exercise": readMatrix(`sort=${slug}`),
   "who is stuck": readMatrix("progress=stuck&q=a"),
   "who has not begun": readMatrix("progress=not begun&section=A"),
+  "who has only a draft": readMatrix("progress=only draft"),
   "how many have passed": (db) => countMembersByProgress(db, cohort),
   "whether something has changed": (db) => readCohortRevision(db, cohort),
   "the class": (db) => findCohort(db, cohort),

@@ -4,6 +4,7 @@ import { parse } from "csv-parse/sync";
 import type { MatrixView } from "@/lib/matrix_view.ts";
 import type { Grade } from "@/server/classes/grades/grades.ts";
 import { toPageText } from "./calendar.ts";
+import { compareDrafts, compareReminder } from "./drafts.ts";
 import {
   type Account,
   activeCohortsOf,
@@ -59,7 +60,9 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
     return text;
   };
   const section = ["", "", ...SECTIONS][term.story.length % 4];
-  compareMatrix(cohort, section, JSON.parse(await read(`matrix?people=all&section=${section}`)));
+  const matrix = JSON.parse(await read(`matrix?people=all&section=${section}`));
+  compareMatrix(cohort, section, matrix);
+  compareDrafts(term, cohort, matrix);
   const readExport = (format: string) => read(`exports/grades?format=${format}&missing=0`);
   compareDetails(cohort, JSON.parse(await readExport("json")).grades, await readExport("csv"));
   for (const format of ["table", "canvas", "moodle"] as const) {
@@ -180,6 +183,7 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   const account = student.account!;
   const { text: html } = await send(student.browser, `/exercises/${slug}`);
   const text = toText(html);
+  compareReminder(term, account, slug, text);
   const expected = activeCohortsOf(term.cohorts, account)
     .flatMap((cohort) => listNotes(cohort, account, slug));
   const byHand = term.cohorts.filter(({ members }) => members.has(account)).flatMap((cohort) => {

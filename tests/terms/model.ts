@@ -33,6 +33,8 @@ export interface Account {
   /** How its owner gets in: by a cookie from before or after signing up, or from a platform. */
   kind: "anonymous" | "code" | "platform";
   readonly submissions: Submission[];
+  /** Every change of a draft. */
+  readonly drafts: { readonly slug: Slug; readonly atMs: number }[];
   /** The solutions that its owner opened without having passed. */
   readonly openings: { readonly slug: Slug; readonly atMs: number }[];
   /** Set if it has a password. */

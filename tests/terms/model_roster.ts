@@ -220,6 +220,7 @@ export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: A
   into.wasRematched = true;
   (into.addressed ??= []).push(...from.addressed ?? []);
   into.submissions.push(...from.submissions);
+  into.drafts.push(...from.drafts);
   into.openings.push(...from.openings);
   for (const cohort of cohorts) {
     const [dissolved, kept] = [from, into].map((each) => cohort.members.get(each));

@@ -84,7 +84,14 @@ export async function findAccount({ site }: Term, student: Student): Promise<Acc
   if (student.account !== undefined) return student.account;
   await send(student.browser, "/api/owner");
   const siteId = (await site.services.sessions.learner(site.lastRequest()))!.id;
-  return { siteId, name: student.nickname, kind: "anonymous", submissions: [], openings: [] };
+  return {
+    siteId,
+    name: student.nickname,
+    kind: "anonymous",
+    submissions: [],
+    drafts: [],
+    openings: [],
+  };
 }
 
 const loseCookie: Step = (term, choose) => {

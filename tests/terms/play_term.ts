@@ -10,6 +10,7 @@ import { copyByArchive } from "./archive_step.ts";
 import { compareGradebooks } from "./compare_gradebooks.ts";
 import { comparePages } from "./compare_pages.ts";
 import { closeGradebooks, review } from "./decision_steps.ts";
+import { keepDraft } from "./drafts.ts";
 import { GRADE_STEPS, STEP_MS } from "./grade_steps.ts";
 import { GRADEBOOK_STEPS } from "./gradebook_steps.ts";
 import { watchLosses } from "./losses.ts";
@@ -31,6 +32,7 @@ const STEPS = {
   ...SCHEDULE_STEPS,
   ...PLATFORM_STEPS,
   ...GRADEBOOK_STEPS,
+  keepDraft,
   review,
   copyByArchive,
 };
@@ -40,6 +42,7 @@ type StepName = keyof typeof STEPS;
 const WEIGHTS: Partial<Record<StepName, number>> = {
   launch: 6,
   submit: 6,
+  keepDraft: 6,
   joinWithCode: 4,
   extend: 3,
   wait: 5,

@@ -12,17 +12,22 @@ import { formatCount } from "@/lib/format_count.ts";
 import { formatInTimeZone, formatLocalTime } from "../due_times/zoned_time.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
 import { toSeenGrade } from "./save_grade_form.ts";
+import { WORKING_TITLE } from "./WorkingList.tsx";
 import type { FormValues } from "@/server/forms/posted_form.ts";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Links to the cohort's exercises, with the learner's progress in each. */
-export function ExerciseTabs({ exercises, standings, isExcused, chosenSlug, pageUrl }: {
-  exercises: readonly CohortExerciseEntry[];
-  standings: readonly StandingTable[];
-  isExcused: (slug: string) => boolean;
-  chosenSlug: string | undefined;
-  pageUrl: string;
-}) {
+export function ExerciseTabs(
+  { exercises, standings, workingSlugs, isExcused, chosenSlug, pageUrl }: {
+    exercises: readonly CohortExerciseEntry[];
+    standings: readonly StandingTable[];
+    /** The exercises for which the learner has only a draft. */
+    workingSlugs: readonly string[];
+    isExcused: (slug: string) => boolean;
+    chosenSlug: string | undefined;
+    pageUrl: string;
+  },
+) {
   const { section } = useContext(CohortVisit);
   const standingOf = (slug: string) => standings.find((each) => each.slug === slug);
   const folded = exercises.filter(({ slug, opens_at }) =>
@@ -41,6 +46,7 @@ export function ExerciseTabs({ exercises, standings, isExcused, chosenSlug, page
           <span class="min-w-0 flex-1">{title}</span>
           <span class="text-sm tabular-nums text-muted">
             {isExcused(slug) && "Excused"}
+            {workingSlugs.includes(slug) && "Working"}
             {standing && `${standing.score} ×${standing.attempts}`}
             {standing?.override_id && <span class="ml-1 text-accent">by hand</span>}
           </span>
@@ -118,6 +124,8 @@ interface ManualGradesProps {
   readonly overrides: readonly StoredManualGrade[];
   readonly standing: StandingTable | undefined;
   readonly hasAttempts: boolean;
+  /** Time at which the learner last changed their program, if they have only a draft. */
+  readonly draftChangedAt: string | undefined;
   readonly isExcused: boolean;
   readonly draft: GradeDraft | undefined;
   readonly slug: string;
@@ -159,7 +167,9 @@ export function ManualGrades(props: ManualGradesProps) {
   );
 }
 
-function Standing({ standing, hasAttempts, isExcused }: ManualGradesProps) {
+function Standing(
+  { standing, hasAttempts, draftChangedAt, isExcused, timeZone }: ManualGradesProps,
+) {
   if (isExcused) {
     return (
       <p>
@@ -172,7 +182,15 @@ function Standing({ standing, hasAttempts, isExcused }: ManualGradesProps) {
     );
   }
   if (standing === undefined) {
-    return <p class="font-medium">{hasAttempts ? "No submission counts" : "Not begun"}</p>;
+    const state = draftChangedAt === undefined ? "Not begun" : WORKING_TITLE;
+    return (
+      <p>
+        <span class="mr-3 font-medium">{hasAttempts ? "No submission counts" : state}</span>{" "}
+        <span class="text-muted">
+          {draftChangedAt && `Draft last changed ${formatInTimeZone(draftChangedAt, timeZone)}`}
+        </span>
+      </p>
+    );
   }
   const { state, score, attempts, is_late, failing_check, failing_run, override_id } = standing;
   return (

@@ -21,6 +21,7 @@ import { RosterLinks } from "../roster/RosterLinks.tsx";
 import { SectionField } from "../sections/SectionField.tsx";
 import { listProgramGroups, type ProgramGroup } from "./matching_people.ts";
 import { readMatrixView } from "./read_matrix_view.ts";
+import { WORKING_TITLE } from "./WorkingList.tsx";
 
 export interface MatrixPageData {
   readonly cohort: StoredCohort;
@@ -88,7 +89,9 @@ export function MatrixPage({ data, state, platform, children }: {
         <div class="mt-6 max-w-[75ch] space-y-2 text-sm text-muted">
           <p>
             A cell has the best score, after deductions for lateness, and the number of attempts.
-            Each exercise is worth 100 points. {`Times are in ${cohort.time_zone}.`}
+            Each exercise is worth 100 points. “Working” means that there is only a draft, which
+            earns no points, and gives the time of its last change.{" "}
+            {`Times are in ${cohort.time_zone}.`}
           </p>
           <p>{`Colored cells show who needs help. ${HELP_RULE_TEXT}`}</p>
         </div>
@@ -115,7 +118,9 @@ const PROGRESS_LABELS: Readonly<Record<Progress, string>> = {
   "passed": "Passed",
   "not passed": "Not passed yet",
   "working": "Not passed yet, on track",
-  "not begun": "Not begun",
+  "not begun": "Nothing submitted",
+  "only draft": WORKING_TITLE,
+  "no draft": "Not begun",
   "stuck": "Needs help",
   "behind": "Behind",
   "needs checkoff": "Needs a checkoff",

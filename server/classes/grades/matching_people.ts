@@ -27,6 +27,7 @@ import { rankHelpNeeds } from "../needs_help/list_learners_needing_help.ts";
 import { findHelpGroups, type HelpNeeds } from "../needs_help/find_help_needs.ts";
 import { filterPeople, listPeople, type Person } from "../roster/list_people.ts";
 import { type MatrixScope, readSums } from "./matrix.ts";
+import { listUnsubmittedDrafts } from "./unsubmitted_drafts.ts";
 
 export interface ListedPerson extends Person {
   /** Id of the member, or of the roster entry of somebody who has not joined. */
@@ -194,6 +195,10 @@ async function filterByProgress(
     case "behind":
       return people.filter(({ id }) => listReasons(progress, id).length > 0);
   }
+  const drafts = progress === "only draft" || progress === "no draft"
+    ? await listUnsubmittedDrafts(list.db, list.cohortId, list)
+    : [];
+  const draftsById = Map.groupBy(drafts, ({ learnerId }) => learnerId);
   const begunCounts = await readSums(list, "begun");
   const passedCounts = await readSums(list, "passed");
   return people.filter(({ id, member }) => {
@@ -201,7 +206,10 @@ async function filterByProgress(
     const [begun, passed] = [begunCounts.get(id) ?? 0, passedCounts.get(id) ?? 0];
     if (progress === "passed") return passed > 0;
     if (progress === "not passed") return begun > passed;
-    if (progress === "not begun") return begun + countExcuses(id) < slugs.length;
+    const unsubmittedCount = slugs.length - begun - countExcuses(id);
+    if (progress === "not begun") return unsubmittedCount > 0;
+    if (progress === "only draft") return draftsById.has(id);
+    if (progress === "no draft") return unsubmittedCount > (draftsById.get(id)?.length ?? 0);
     const reasons = [...listReasons("stuck", id), ...listReasons("behind", id)];
     return begun - passed > reasons.filter(({ kind }) => kind !== "not begun").length;
   });

@@ -121,7 +121,10 @@ export async function countStandings(
   }));
 }
 
-/** Returns a text that changes with a cohort's results, marks, people, sections, times and excuses. */
+/**
+ * Returns a text that changes with a cohort's results, marks, people, sections, times and excuses,
+ * and with each new draft. Later changes of a draft come every few seconds, and are left out.
+ */
 export async function readCohortRevision(db: Database, cohortId: string): Promise<string> {
   const newestChange = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
@@ -143,6 +146,8 @@ export async function readCohortRevision(db: Database, cohortId: string): Promis
       from roster ${ofCohort}) as entries,
     (select ${concatenate("slug", "due_at")} from cohort_exercises ${ofCohort}) as times,
     (select ${concatenate("slug", "due_at")} from section_due_times ${ofCohort}) as section_times,
+    (select count(*) from drafts
+      where learner_id in (select learner_id from memberships ${ofCohort})) as drafts,
     (select count(*) || ' ' || max(id) from checkoffs ${ofCohort}) as checkoffs,
     (select count(*) || ' ' || max(id) from extensions ${ofCohort}) as extensions`.execute(db);
   return createHash("sha256").update(JSON.stringify([newestChange, rows])).digest("base64url");

@@ -21,6 +21,7 @@ import {
   readPeopleList,
 } from "./matching_people.ts";
 import { countStandings, readCohortRevision, readStandings } from "./matrix.ts";
+import { listUnsubmittedDrafts } from "./unsubmitted_drafts.ts";
 
 const PAGE_SIZE = 50;
 const PAGE_NUMBER_MAX = 1_000_000;
@@ -96,15 +97,21 @@ async function readRows(
   const learnerIds = people.map(({ id }) => id);
   const standingsById = await readStandings(list, learnerIds);
   const checkoffs = await readCheckoffStates(db, cohortId, { schedule, learnerIds });
+  const drafts = await listUnsubmittedDrafts(db, cohortId, { schedule, slugs, learnerIds });
   const weights = new Map(exercises.map(({ slug, points }) => [slug, points]));
   const timeFormat = createTimeFormat(schedule.timeZone);
   const formatTime = (time: string | null) => time ? timeFormat.format(new Date(time)) : "";
   return people.map((person) => {
     const { id, entryId, name, section = null } = person;
     const standings = standingsById.get(id) ?? [];
-    const describeReasons = (group: HelpGroup) =>
+    const draftTexts = Object.fromEntries(
+      drafts.filter(({ learnerId }) => learnerId === id)
+        .map(({ slug, changedAt }) => [slug, formatTime(changedAt)]),
+    );
+    const describeReasons = (group: HelpGroup, draftSlugs: readonly string[] = []) =>
       Object.fromEntries(
-        [...help[group].get(id) ?? []].map(([slug, reason]) => [slug, describeHelpReason(reason)]),
+        [...help[group].get(id) ?? []]
+          .map(([slug, reason]) => [slug, describeHelpReason(reason, draftSlugs.includes(slug))]),
       );
     const needsHelp = describeReasons("stuck");
     const cells = standings.map((each) => toCell(each, each.slug in needsHelp));
@@ -124,7 +131,9 @@ async function readRows(
       attempts: cells.reduce((sum, { attempts }) => sum + attempts, 0),
       lastText: formatTime(standings.map(({ last_at }) => last_at).sort().at(-1) ?? null),
       needsHelp,
+      overdue: describeReasons("behind", Object.keys(draftTexts)),
       behind: describeReasons("behind"),
+      draftTexts,
       urgentSlug: person.urgentSlug,
       excused: slugs.filter((slug) => schedule.isExcused(id, slug)),
       missed: person.member === null ? [] : listMissed(list, id, cells),

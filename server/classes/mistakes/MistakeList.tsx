@@ -2,7 +2,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { actionUrl, learnerUrl } from "../actions/action_url.ts";
-import { type ClassMistake, UNNAMED_KEY } from "./class_mistakes.ts";
+import type { ClassMistake } from "./class_mistakes.ts";
 
 export interface MistakeListProps {
   readonly cohortId: string;
@@ -33,6 +33,7 @@ function Row({ cohortId, mistake, exercises, mayWrite }: RowProps) {
   const title = exercises?.find((exercise) => exercise.slug === slug)?.title;
   const exerciseUrl = createListUrl(`/teach/cohorts/${cohortId}/exercises/${slug}`, { section });
   const filter = { section, exercise: slug, mistake: key };
+  const group = { cohort: cohortId, mistake: key, section };
   const everybody = { all: "on", ...Object.fromEntries(toFilterParams(filter)) };
   const sentenceId = `mistake-${exampleId}`;
   const link = (text: string, href: string) => (
@@ -58,9 +59,7 @@ function Row({ cohortId, mistake, exercises, mayWrite }: RowProps) {
         </div>
       </div>
       <p class="flex gap-x-5 whitespace-nowrap text-[0.9375rem]">
-        {key === UNNAMED_KEY
-          ? link("Details", `${exerciseUrl}#symptoms`)
-          : link("Show one", `/teach/show/${exampleId}`)}
+        {link("Show one", createListUrl(`/teach/show/${exampleId}`, group))}
         {mayWrite && link("Write to them", actionUrl(cohortId, "write", everybody))}
       </p>
     </li>

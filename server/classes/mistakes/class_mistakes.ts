@@ -1,4 +1,4 @@
-import { sql } from "kysely";
+import { type RawBuilder, sql } from "kysely";
 import type { CheckResult } from "@/engine/types.ts";
 import { ROOT } from "@/lib/root.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -33,8 +33,8 @@ export interface MistakeQuery {
   readonly slugs: readonly string[];
   /** Default: the whole cohort. */
   readonly section?: string;
-  /** If true, an exercise's programs without a name are one row. Default: a row for each symptom. */
-  readonly joinsUnnamed?: boolean;
+  /** If true, a symptom is one row. Default: the programs that may still get a name have their own. */
+  readonly joinsWaiting?: boolean;
   /** Only the mistake with this key. */
   readonly key?: string;
   /** Maximum number of mistakes. Default: all. */
@@ -43,34 +43,39 @@ export interface MistakeQuery {
   readonly namesMax?: number;
 }
 
-/** Key of all programs that load, have no family and are not the starter. */
-export const UNNAMED_KEY = "unnamed";
-
 const NAME_KEY = sql`case when mistakes.is_starter = 1 then 'starter'
   else 'like.' || mistakes.family end`;
-/** Begins the key of programs that may still get a name. */
-const WAITING_PREFIX = "waiting.";
+const SYMPTOM_KEY = sql`coalesce('check.' || mistakes.check_name, mistakes.verdict)`;
+/** Condition on a row of `mistakes`: the program may still get a name. */
+const IS_WAITING = sql<boolean>`(mistakes.state <> 'done' and mistakes.verdict <> 'not gradable')`;
 /** SQL for the key of a row of `mistakes`. Rows with the same key and exercise are one mistake. */
 const MISTAKE_KEY = sql<string>`coalesce(${NAME_KEY},
-  case when mistakes.state = 'done' or mistakes.verdict = 'not gradable' then ''
-    else ${sql.lit(WAITING_PREFIX)} end
-  || coalesce('check.' || mistakes.check_name, mistakes.verdict))`;
-const JOINED_KEY = sql<string>`coalesce(${NAME_KEY},
-  case mistakes.verdict when 'not gradable' then mistakes.verdict end,
-  ${sql.lit(UNNAMED_KEY)})`;
+  case when ${IS_WAITING} then 'waiting.' else '' end || ${SYMPTOM_KEY})`;
+/** Begins the key of all programs with a symptom and no name, waiting or not. */
+const JOINED_PREFIX = "any.";
+const JOINED_KEY = sql<string>`coalesce(${NAME_KEY}, ${sql.lit(JOINED_PREFIX)} || ${SYMPTOM_KEY})`;
+/** @deprecated Only saved links use this key, for all programs that load and have no name. */
+const UNNAMED_KEY = "unnamed";
+
+/** Returns the SQL that gives rows keys of the same kind as this one. */
+function selectKeyLike(key: string): RawBuilder<string> {
+  if (key !== UNNAMED_KEY) return key.startsWith(JOINED_PREFIX) ? JOINED_KEY : MISTAKE_KEY;
+  return sql`coalesce(${NAME_KEY}, case mistakes.verdict when 'not gradable' then mistakes.verdict
+    else ${sql.lit(UNNAMED_KEY)} end)`;
+}
 
 /**
- * Lists the mistakes that members of a cohort have now: families, then starters, then the rest, each
- * with the most common first. A member counts once for each exercise that they have not passed, with
- * their latest graded program.
+ * Lists the mistakes that members of a cohort have now, the most common first. Of equally common
+ * ones, those with a name come first. A member counts once for each exercise that they have not
+ * passed, with their latest graded program.
  */
 export async function listClassMistakes(
   db: Database,
   cohortId: string,
-  { slugs, section, key, joinsUnnamed = key === UNNAMED_KEY, limit, namesMax }: MistakeQuery,
+  { slugs, section, key, joinsWaiting = false, limit, namesMax }: MistakeQuery,
 ): Promise<ClassMistake[]> {
   if (slugs.length === 0) return [];
-  const groupKey = joinsUnnamed ? JOINED_KEY : MISTAKE_KEY;
+  const groupKey = joinsWaiting ? JOINED_KEY : selectKeyLike(key ?? "");
   const groups = await selectMistakes(db, cohortId, section)
     .where("standings.slug", "in", slugs)
     .$if(key !== undefined, (query) => query.where(groupKey, "=", key!))
@@ -80,51 +85,57 @@ export async function listClassMistakes(
       groupKey.as("key"),
       each.fn.countAll().as("count"),
       each.fn.count(NAME_KEY).as("namedCount"),
-      each.fn.countAll().filterWhere("mistakes.state", "<>", "done")
-        .as("waitingCount"),
+      each.fn.countAll().filterWhere(IS_WAITING).as("waitingCount"),
       each.fn.max("mistakes.submission_id").$notNull().as("exampleId"),
     ])
-    .orderBy((each) => each.fn.count("mistakes.family"), "desc")
-    .orderBy("namedCount", "desc")
     .orderBy("count", "desc")
+    .orderBy((each) => each.fn.count("mistakes.family"), "desc")
     .orderBy("exampleId", "desc")
     .$if(limit !== undefined, (query) => query.limit(limit!))
     .execute();
   const mistakes = await Promise.all(groups.map(async ({ namedCount, waitingCount, ...group }) => {
     const count = Number(group.count);
-    const isWaiting = group.key.startsWith(WAITING_PREFIX);
-    const isSymptom = !joinsUnnamed && !isWaiting && Number(namedCount) === 0;
-    const mistake = { ...group, section, count, isSymptom };
+    const isNamed = Number(namedCount) > 0;
+    const waiting = isNamed ? 0 : Number(waitingCount);
+    const mistake = { ...group, section, count, isSymptom: !isNamed && waiting === 0 };
     const predicate = group.key === UNNAMED_KEY
-      ? describeUnnamed(count, Number(waitingCount))
+      ? `${count === 1 ? "fails" : "fail"} for reasons that Truthlab has not identified`
       : await describeMistakeOf(db, group.exampleId, count);
     const learners = (await listLearnersWithMistake(db, cohortId, mistake)).slice(0, namesMax);
     // The example's learner may have submitted again since the first query.
     if (predicate === undefined) return [];
-    const note = isWaiting ? " (waiting to be analyzed)" : "";
-    return { ...mistake, predicate: predicate + note, learners };
+    return { ...mistake, predicate: predicate + describeWaiting(waiting, count), learners };
   }));
   return mistakes.flat();
 }
 
-function describeUnnamed(count: number, waitingCount: number): string {
-  const fail = count === 1 ? "fails" : "fail";
-  const waiting = `${waitingCount === 1 ? "has" : "have"} not been analyzed yet`;
-  if (waitingCount === count) return `${fail}, and ${waiting}`;
-  const note = waitingCount > 0 ? ` (${waitingCount.toLocaleString("en")} ${waiting})` : "";
-  return `${fail} for reasons that Truthlab has not identified${note}`;
+function describeWaiting(waitingCount: number, count: number): string {
+  if (waitingCount === 0) return "";
+  const share = waitingCount === count ? "" : `${waitingCount.toLocaleString("en")} `;
+  return ` (${share}waiting to be analyzed)`;
+}
+
+/** Lists the submissions that have a mistake now, the newest first. */
+export async function listExampleIds(
+  db: Database,
+  cohortId: string,
+  mistake: MistakeId,
+): Promise<string[]> {
+  const rows = await selectGroup(db, cohortId, mistake)
+    .select((each) => each.ref("mistakes.submission_id").$notNull().as("id"))
+    .orderBy("id", "desc")
+    .execute();
+  return rows.map(({ id }) => id);
 }
 
 /** Lists the members who have a mistake now, sorted by name. */
 async function listLearnersWithMistake(
   db: Database,
   cohortId: string,
-  { slug, section, key }: MistakeId,
+  mistake: MistakeId,
 ): Promise<ClassMistake["learners"]> {
-  const rows = await selectMistakes(db, cohortId, section)
+  const rows = await selectGroup(db, cohortId, mistake)
     .innerJoin("learners", "learners.id", "standings.learner_id")
-    .where("standings.slug", "=", slug)
-    .where(key === UNNAMED_KEY ? JOINED_KEY : MISTAKE_KEY, "=", key)
     .select(["learners.id", rosterName(cohortId).as("name")])
     .orderBy("learners.id")
     .execute();
@@ -161,6 +172,11 @@ export async function readLearnerMistakes(
 
 function selectMistakes(db: Database, cohortId: string, section?: string) {
   return selectUnpassed(db, cohortId, section).where("mistakes.verdict", "is not", null);
+}
+
+function selectGroup(db: Database, cohortId: string, { slug, section, key }: MistakeId) {
+  return selectMistakes(db, cohortId, section).where("standings.slug", "=", slug)
+    .where(selectKeyLike(key), "=", key);
 }
 
 /** Returns `describeMistake` for a submission, or undefined if the submission has no mistake. */

@@ -75,23 +75,25 @@ Deno.test("a name comes before the broken promise", () =>
     ]);
   }));
 
-Deno.test("a name comes before the starter, and both before any number of unnamed programs", () =>
+Deno.test("the largest group comes first, named or not, and a name only breaks a tie", () =>
   inClass(async ({ db, submit, read }) => {
-    for (const id of ["ada", "bob", "cyd", "dan"]) await submit(id, { failed: [id] });
+    for (const id of ["ada", "bob", "cyd", "dan"]) await submit(id, { failed: ["order"] });
     const update = (id: string) => db.updateTable("mistakes").where("learner_id", "=", id);
-    await update("ada").set({ family: "forgets", does: "forgets" }).execute();
-    await update("bob").set({ is_starter: 1 }).execute();
+    await update("ada").set({ family: "forgets", does: "forgets", state: "done" }).execute();
+    await update("bob").set({ is_starter: 1, state: "done" }).execute();
+    await update("cyd").set({ state: "done" }).execute();
 
-    assert.deepEqual(await read({ joinsUnnamed: true }), [
+    const unnamed = "2 break the promise “It keeps order.” (1 waiting to be analyzed): cyd,dan";
+    assert.deepEqual(await read({ joinsWaiting: true }), [
+      unnamed,
       "1 fails like one that forgets: ada",
       "1 is the unchanged starter: bob",
-      "2 fail, and have not been analyzed yet: cyd,dan",
     ]);
-    await update("cyd").set({ state: "done" }).execute();
-    assert.match((await read({ key: "unnamed" }))[0], /identified \(1 has not been analyzed yet\)/);
+    assert.deepEqual(await read({ key: "any.check.order" }), [unnamed]);
+    assert.match((await read({ key: "unnamed" }))[0], /identified \(1 waiting to be analyzed\)/);
     await submit("dan", { verdict: "not gradable" });
     assert.match((await read({ key: "unnamed" }))[0], /has not identified: cyd$/);
-    assert.match((await read({ joinsUnnamed: true })).join(), /could not be loaded or run: dan/);
+    assert.match((await read({ joinsWaiting: true })).join(), /could not be loaded or run: dan/);
   }));
 
 Deno.test("everybody who has not passed yet is at one stage", () =>

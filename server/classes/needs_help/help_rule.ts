@@ -10,7 +10,7 @@ const DAY_MS = 24 * 60 * 60_000;
 export const HELP_RULE_TEXT =
   `Learners need help if their last ${STUCK_AFTER_SUBMISSIONS} attempts brought no better score and no newly passed check or combination of checks, ` +
   `or if they stopped ${STOPPED_AFTER_DAYS} or more days ago (unless their due time is still over ${STOPPED_AFTER_DAYS} days away). ` +
-  "They are behind instead if their due time has passed and they are not trying. " +
+  "After their due time they are behind instead, unless they are still submitting. " +
   "Both leave out exercises that are passed, excused or graded by hand, or can no longer earn points.";
 
 /** Pages call these "Needs help" and "Behind". */
@@ -59,13 +59,14 @@ export function findHelpReason(
 }
 
 /** Returns a reason in words, such as "stopped 12 days ago". */
-export function describeHelpReason(reason: HelpReason): string {
+export function describeHelpReason(reason: HelpReason, hasDraft = false): string {
   if (reason.kind === "no progress") {
     return `${formatCount(reason.attempts, "attempt")} without progress`;
   }
   const days = formatCount(reason.days, "day");
   if (reason.kind === "stopped") return `stopped ${days} ago`;
-  return `${reason.kind}, ${reason.days === 0 ? "just" : days} overdue`;
+  const state = reason.kind === "not begun" && hasDraft ? "nothing submitted" : reason.kind;
+  return `${state}, ${reason.days === 0 ? "just" : days} overdue`;
 }
 
 /**

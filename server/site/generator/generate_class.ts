@@ -5,8 +5,8 @@ import { changeCohortExercises, createCohort } from "@/server/classes/cohorts.ts
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import type { Database } from "@/server/db/schema.ts";
-import { listExercises } from "@/server/exercises/exercises.ts";
+import type { Database, Schema } from "@/server/db/schema.ts";
+import { listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import { MADE_UP_ID_PREFIX } from "@/server/people/made_up_learners.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import {
@@ -47,6 +47,7 @@ export interface ClassOptions {
  */
 const FULL_HISTORY_SUBMISSIONS = 4_000;
 const NOT_JOINED_SHARE = 0.03;
+const DRAFT_AGE_MS_MAX = 2 * 24 * 3_600_000;
 /** Databases limit the number of parameters per statement. Each row needs about ten. */
 const ROWS_PER_INSERT = 500;
 
@@ -89,6 +90,7 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
   for (const { slug } of openExercises) {
     await writeAndPause(db, (transaction) => refreshStandings(transaction, { cohortId, slug }));
   }
+  await insertUnsubmittedDrafts(db, members, { root, cohortId, slug: currentSlug, nowMs });
   await addCheckoffs(db, random, { cohortId, actorId, slug: currentSlug, nowMs });
   const learnerIds = members.map(({ id }) => id);
   await addExtensions(db, random, { cohortId, actorId, slug: currentSlug, learnerIds });
@@ -253,11 +255,35 @@ async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise
   await insertAll(db, "submissions", rows.map(({ submission }) => submission));
   await insertAll(db, "verdicts", rows.map(({ verdict }) => verdict));
   await insertAll(db, "failures", rows.flatMap(({ failures }) => failures));
+  // The editor keeps a learner's last program as their draft.
+  const drafts = rows.map(({ submission: { learner_id, slug, language, source, created_at } }) => {
+    const draft = { learner_id, slug, language, source, version: 1, updated_at: created_at };
+    return [`${learner_id} ${slug}`, draft] as const;
+  });
+  await insertAll(db, "drafts", [...new Map(drafts).values()]);
+}
+
+/** Gives a draft to half of those who still take part, and have submitted nothing for an exercise. */
+async function insertUnsubmittedDrafts(
+  db: Database,
+  members: readonly Member[],
+  { root, cohortId, slug, nowMs }: { root: string; cohortId: string; slug: string; nowMs: number },
+): Promise<void> {
+  const begun = await db.selectFrom("standings").where("cohort_id", "=", cohortId)
+    .where("slug", "=", slug).select("learner_id").execute();
+  const begunIds = new Set(begun.map(({ learner_id }) => learner_id));
+  const others = members.filter(({ id, lastWeek }) => lastWeek >= 0 && !begunIds.has(id));
+  const source = (await readExercise(root, slug))!.starter;
+  const drafts = others.slice(0, Math.ceil(others.length / 2)).map(({ id, email }) => {
+    const updated_at = formatTime(nowMs - hashText(email) % DRAFT_AGE_MS_MAX);
+    return { learner_id: id, slug, source, version: 1, updated_at };
+  });
+  await insertAll(db, "drafts", drafts);
 }
 
 async function insertAll(
   db: Database,
-  table: "learners" | "memberships" | "roster" | "submissions" | "verdicts" | "failures",
+  table: keyof Schema,
   rows: readonly object[],
 ): Promise<void> {
   for (let start = 0; start < rows.length; start += ROWS_PER_INSERT) {

@@ -71,7 +71,12 @@ Deno.test("generateClass() adds the learners of the same seed to a second cohort
 Deno.test("generateClass() creates a class in mid-term, without work in the future or before an exercise opens", () =>
   withDatabase(async (db) => {
     const size = { learners: 60, submissions: 2_000 };
-    await generateClass(db, { ...OPTIONS, ...size, seed: 1, currentSlug: "raft-election" });
+    const id = await generateClass(db, {
+      ...OPTIONS,
+      ...size,
+      seed: 1,
+      currentSlug: "raft-election",
+    });
 
     const standings = await db.selectFrom("standings")
       .innerJoin("cohort_exercises", "cohort_exercises.slug", "standings.slug")
@@ -86,6 +91,9 @@ Deno.test("generateClass() creates a class in mid-term, without work in the futu
       assert.equal(rows[0].due_at! > NOW, isCurrent, slug);
       assert.ok(isCurrent ? passes > 10 && passes < 35 : passes > 45, `${passes} passed ${slug}`);
     }
+    const params = new URLSearchParams({ progress: "only draft" });
+    const exercises = [{ slug: "raft-election", title: "", points: 100 }];
+    assert.ok((await readMatrixView(db, id, { exercises, params })).total > 0);
     const roster = await db.selectFrom("roster").select("learner_id").execute();
     assert.equal(roster.filter(({ learner_id }) => learner_id === null).length, 2);
     const checkoffs = await db.selectFrom("checkoffs").select("created_at").execute();

@@ -54,7 +54,7 @@ function describeDue({ exercise: { dueTimes }, cohort, overview }: ExerciseRowPr
 }
 
 function Progress({ exercise, cohort, overview: { filter: { section } } }: ExerciseRowProps) {
-  const { slug, passed, begun, members, excused } = exercise;
+  const { slug, passed, begun, drafts, members, excused } = exercise;
   const format = (count: number) => count.toLocaleString("en");
   const link = (progress: MatrixFilter["progress"], text: string) => (
     <a
@@ -66,7 +66,8 @@ function Progress({ exercise, cohort, overview: { filter: { section } } }: Exerc
   );
   const others = [
     [begun - passed, "not passed", "not passed yet"],
-    [members - begun, "not begun", "not begun"],
+    [drafts.length, "only draft", "working"],
+    [members - begun - drafts.length, "no draft", "not begun"],
     [excused, "excused", "excused"],
   ] as const;
   return (

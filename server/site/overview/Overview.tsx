@@ -1,5 +1,7 @@
 import type { ComponentChildren } from "preact";
+import { matrixUrl } from "@/lib/matrix_view.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
+import { WORKING_TITLE, WorkingList } from "@/server/classes/grades/WorkingList.tsx";
 import { MistakeList } from "@/server/classes/mistakes/MistakeList.tsx";
 import { NeedsHelpList } from "@/server/classes/needs_help/NeedsHelpList.tsx";
 import type { SectionFilter } from "@/server/classes/sections/SectionField.tsx";
@@ -9,6 +11,8 @@ import type { CohortOverview } from "./read_overview.ts";
 import type { WaitingWork } from "./waiting_work.ts";
 
 const LINK_CLASS = "font-medium text-accent hover:underline";
+const DRAFTED_EXERCISES_MAX = 3;
+const NAMES_PER_DRAFTED_EXERCISE_MAX = 3;
 const CURRENT_TITLES = {
   coming: "Due next",
   both: "Current exercises",
@@ -28,9 +32,11 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
   const exercisesUrl = createListUrl(`${path}/exercises`, { section: filter.section ?? "" });
   const exercisesLink = current.kind === "undated" && isInstructor
     ? "Set due times"
-    : current.leftOut > 0
-    ? `${current.leftOut} more at that time`
+    : current.kind !== "undated" && current.leftOut.length > 0
+    ? `${current.leftOut.length} more at that time`
     : "All exercises";
+  const isUrgent = waiting.some((work) => work.isUrgent);
+  const working = <Working cohort={cohort} overview={overview} mayWrite={mayWrite} />;
   return (
     <div class="mt-5 grid gap-x-12 gap-y-6 text-[0.9375rem] lg:grid-cols-[minmax(0,1fr)_24rem]">
       <SectionLinks path={path} filter={filter} />
@@ -75,11 +81,34 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
             mayWrite={mayWrite}
           />
         </Part>
+        {!isUrgent && working}
         <Part title="Waiting for staff">
           <WaitingList waiting={waiting} />
         </Part>
+        {isUrgent && working}
       </div>
     </div>
+  );
+}
+
+function Working({ cohort, overview: { drafted, names, filter: { section } }, mayWrite }: {
+  cohort: StoredCohort;
+  overview: CohortOverview;
+  mayWrite: boolean;
+}) {
+  if (drafted.length === 0) return null;
+  const listUrl = matrixUrl(cohort.id, { section, progress: "only draft" });
+  return (
+    <Part title={WORKING_TITLE} link={["Show all", listUrl]}>
+      {drafted.slice(0, DRAFTED_EXERCISES_MAX).map((exercise) => (
+        <WorkingList
+          key={exercise.slug}
+          {...{ cohort, section, exercise, names, mayWrite }}
+          drafts={exercise.drafts}
+          namesMax={NAMES_PER_DRAFTED_EXERCISE_MAX}
+        />
+      ))}
+    </Part>
   );
 }
 

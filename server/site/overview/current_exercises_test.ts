@@ -11,17 +11,24 @@ function choose(hours: (number | null)[], begun = hours.map(() => 0)) {
   const { kind, exercises, leftOut } = chooseCurrentExercises(
     hours.map((each, index) => ({
       ...{ slug: "abcdef"[index], title: "", opens_at: null, passed: 0, begun: begun[index] },
+      drafts: [],
       due_at: each === null ? null : inHours(each),
     })),
     NOW_MS,
   );
-  return [kind, exercises.map(({ slug }) => slug).join(""), leftOut];
+  return [kind, exercises.map(({ slug }) => slug).join(""), leftOut.length];
 }
 
 Deno.test("the next two due times come first, and then the last one", () => {
   assert.deepEqual(choose([-200, -2, 300, 100, 500, null]), ["both", "dcb", 0]);
   assert.deepEqual(choose([400, 300, 200, 100]), ["coming", "dcb", 0]);
   assert.deepEqual(choose([-200, -2, null]), ["past", "ba", 0]);
+});
+
+Deno.test("an exercise stays current for two weeks, unless nothing follows it", () => {
+  assert.deepEqual(choose([-13 * 24, 48]), ["both", "ba", 0]);
+  assert.deepEqual(choose([-15 * 24, 48]), ["coming", "b", 0]);
+  assert.deepEqual(choose([-15 * 24]), ["past", "a", 0]);
 });
 
 Deno.test("an exercise is still due during its due minute", () => {
@@ -33,7 +40,7 @@ Deno.test("exercises that are due together replace the past one, and the rest ar
 });
 
 Deno.test("without due times, the exercises with the most learners at work come first", () => {
-  assert.deepEqual(choose([null, null, null, null], [0, 2, 0, 7]), ["undated", "dba", 0]);
+  assert.deepEqual(choose([null, null, null, null], [0, 2, 0, 7]), ["undated", "dba", 1]);
 });
 
 Deno.test("a distance uses the largest unit that fits twice", () => {

@@ -1,6 +1,7 @@
 import type { Context } from "fresh";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { countStandings } from "@/server/classes/grades/matrix.ts";
+import { listUnsubmittedDrafts } from "@/server/classes/grades/unsubmitted_drafts.ts";
 import {
   type CohortExerciseEntry,
   listCohortExerciseEntries,
@@ -11,7 +12,7 @@ import {
   listLearnersNeedingHelp,
 } from "@/server/classes/needs_help/list_learners_needing_help.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
-import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import { readSchedule, type Schedule } from "@/server/classes/due_times/schedule.ts";
 import {
   listSharedDueTimes,
   type SharedDueTime,
@@ -20,6 +21,7 @@ import { type ClassStage, listClassStages } from "@/server/classes/mistakes/clas
 import { listMemberIds } from "@/server/classes/roster/list_member_ids.ts";
 import { readSectionFilter, type SectionFilter } from "@/server/classes/sections/SectionField.tsx";
 import type { Database } from "@/server/db/schema.ts";
+import { readRosterNames } from "@/server/people/roster_names.ts";
 import type { State } from "../state.ts";
 import {
   chooseCurrentExercises,
@@ -52,6 +54,10 @@ export interface CohortOverview {
   readonly staged?: { readonly slug: string; readonly stages: readonly ClassStage[] };
   readonly mistakes: readonly ClassMistake[];
   readonly help: LearnersNeedingHelp;
+  /** The exercises for which somebody has only a draft, the most urgent first. */
+  readonly drafted: readonly OverviewExercise[];
+  /** The members' names, by id. */
+  readonly names: ReadonlyMap<string, string>;
   readonly waiting: readonly WaitingWork[];
 }
 
@@ -66,12 +72,14 @@ export async function readOverview(
   const { section } = filter;
   const schedule = await readSchedule(db, cohort.id);
   const scope = { cohortId: cohort.id, section, exercises, schedule };
-  const [counted, mistakes, help, waiting] = await Promise.all([
-    countPeople(db, scope, nowMs),
+  const counted = await countPeople(db, scope, nowMs);
+  const current = chooseCurrentExercises(counted, nowMs);
+  const allCurrent = [...current.exercises, ...current.leftOut];
+  const [mistakes, help, waiting, names] = await Promise.all([
     listClassMistakes(db, cohort.id, {
-      slugs: exercises.map(({ slug }) => slug),
+      slugs: allCurrent.map(({ slug }) => slug),
       section,
-      joinsUnnamed: true,
+      joinsWaiting: true,
       limit: MISTAKES_MAX,
       namesMax: NAMES_PER_MISTAKE_MAX,
     }),
@@ -83,10 +91,28 @@ export async function readOverview(
       nowMs,
     }),
     listWaitingWork(db, scope, isInstructor),
+    readRosterNames(db, cohort.id),
   ]);
-  const current = chooseCurrentExercises(counted, nowMs);
+  const drafted = listDraftedExercises(counted, { allCurrent, schedule, nowMs });
   const staged = await findStagedExercise(db, scope, current.exercises);
-  return { nowMs, exercises, filter, current, staged, mistakes, help, waiting };
+  return { nowMs, exercises, filter, current, staged, mistakes, help, drafted, names, waiting };
+}
+
+/** Lists the open exercises with a draft that is not due yet, and then other current ones with drafts. */
+function listDraftedExercises(all: readonly OverviewExercise[], { allCurrent, schedule, nowMs }: {
+  readonly allCurrent: readonly OverviewExercise[];
+  readonly schedule: Schedule;
+  readonly nowMs: number;
+}): OverviewExercise[] {
+  const coming = all.filter(({ slug, drafts }) =>
+    drafts.some(({ learnerId }) => {
+      const dueAt = schedule.dueTimeOf(learnerId, slug);
+      return dueAt !== null && !isLate(nowMs, dueAt);
+    })
+  );
+  return [...new Set([...coming, ...allCurrent])].filter(({ drafts, opens_at }) =>
+    drafts.length > 0 && (opens_at === null || Date.parse(opens_at) <= nowMs)
+  );
 }
 
 async function countPeople(
@@ -99,6 +125,8 @@ async function countPeople(
     section === undefined || schedule.sectionOf(id) === section
   );
   const members = new Set(await listMemberIds(db, cohortId)).intersection(new Set(people));
+  const slugs = exercises.map(({ slug }) => slug);
+  const drafts = await listUnsubmittedDrafts(db, cohortId, { schedule, slugs, section });
   return exercises.map((exercise) => {
     const { begun = 0, passed = 0 } = standings.find(({ slug }) => slug === exercise.slug) ?? {};
     const excused = new Set(people.filter((id) => schedule.isExcused(id, exercise.slug)));
@@ -110,6 +138,7 @@ async function countPeople(
       dueTimes,
       begun,
       passed,
+      drafts: drafts.filter(({ slug }) => slug === exercise.slug),
       members: members.difference(excused).size,
       excused: excused.size,
     };

@@ -9,7 +9,7 @@ import { readFamilies } from "./families.ts";
 
 type MistakeName = Pick<
   Selectable<MistakeTable>,
-  "family" | "does" | "is_starter" | "state" | "shown_at"
+  "family" | "does" | "check_name" | "is_starter" | "state" | "shown_at"
 >;
 
 /** Returns what is known about the name of a submission's mistake. */
@@ -18,7 +18,7 @@ export async function findMistakeName(
   submissionId: string,
 ): Promise<MistakeName | undefined> {
   return await db.selectFrom("mistakes").where("submission_id", "=", submissionId)
-    .select(["family", "does", "is_starter", "state", "shown_at"]).executeTakeFirst();
+    .select(["family", "does", "check_name", "is_starter", "state", "shown_at"]).executeTakeFirst();
 }
 
 /** Returns a submission's hint. It has its text only after the learner has opened it. */

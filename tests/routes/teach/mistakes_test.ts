@@ -15,6 +15,7 @@ const DOES = "forgets its own count";
 const MESSAGE = { title: "Order", text: "Come at ten.", signature: "Grace Hopper" };
 
 interface Visitor {
+  readonly open: (path: string) => Promise<Response>;
   readonly read: (path: string) => Promise<string>;
   readonly send: (path: string, fields?: Record<string, string>) => Promise<Response>;
 }
@@ -33,6 +34,7 @@ function inClass(body: (site: Class) => Promise<void>): Promise<void> {
     const visitWith = (cookies: readonly string[]): Visitor => {
       const headers = { cookie: cookies.map((text) => text.split(";")[0]).join("; ") };
       return {
+        open: (path) => site.get(path, { headers }),
         read: async (path) => await (await site.get(path, { headers })).text(),
         send: (path, fields) => site.post(path, { headers, body: new URLSearchParams(fields) }),
       };
@@ -100,6 +102,44 @@ Deno.test("an exercise's page has mistakes in words, and an anonymous example of
     assert.match(example, /It keeps count.*may show another one/);
     assert.doesNotMatch(example, /Bob/);
     assert.match(await teacher.read(`/teach/show/${id}/count`), /<h1[^>]*>It keeps count/);
+  }));
+
+Deno.test("“Show one” leads to the shortest run of its group, in its section", () =>
+  inClass(async ({ db, grading, path, teacher, ada, fail }) => {
+    const ids = [];
+    for (const [learnerId, length] of [["Bob", 2], ["Cyd", 3], [ada.id, 9]] as const) {
+      ids.push(await fail(learnerId, "order"));
+      const trace = { nodes: [], events: Array(length).fill({}) };
+      Object.assign(grading.all.at(-1)!.verdict!.checks[0], { counterexample: { trace } });
+    }
+    await db.updateTable("memberships").set({ section: "Lab" }).where("learner_id", "<>", "Bob")
+      .execute();
+
+    for (const [query, id] of [["", ids[0]], ["?section=Lab", ids[1]]]) {
+      const response = await teacher.open(findLink(await teacher.read(path + query), "Show one"));
+      assert.equal(response.headers.get("location"), `/teach/show/${id}`);
+    }
+  }));
+
+Deno.test("the overview has only the mistakes of current exercises", () =>
+  inClass(async ({ db, grading, path, teacher, fail }) => {
+    await fail("Bob", "order", true);
+    const next = { ...FAKE_EXERCISE, slug: "gcounter" };
+    grading.exercises = () => Promise.resolve([FAKE_EXERCISE, next]);
+    const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString();
+    const cohort_id = path.split("/").at(-1)!;
+    await db.insertInto("cohort_exercises").values({
+      cohort_id,
+      slug: next.slug,
+      due_at: inDays(2),
+    })
+      .execute();
+
+    for (const [days, isListed] of [[-5, true], [-42, false]] as const) {
+      await db.updateTable("cohort_exercises").where("slug", "=", slug)
+        .set({ due_at: inDays(days) }).execute();
+      assert.equal((await teacher.read(path)).includes(DOES), isListed);
+    }
   }));
 
 Deno.test("a program that waits for a name is not among those without a known cause", () =>

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { saveDraft } from "@/server/submissions/drafts.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
@@ -54,10 +55,44 @@ Deno.test("a class opens on what is due, its mistakes and who needs help", () =>
       new RegExp(`${title} due in 3 days.* 2 of 6 passed , 3 not passed yet , 1 not begun`),
     );
     const mistakes = await readPart(home, "Most common mistakes");
-    assert.match(mistakes, /3 programs .*not been analyzed yet.*Cyd ; Dan ; Eli/);
+    assert.match(mistakes, /2 programs break .*keeps order.*Cyd ; Dan .*1 program .*votes.*Eli/);
     const help = await readPart(home, "Needs help");
     assert.match(help, /Needs help \(1\) Dan .*3 attempts without progress .*Write to them/);
     assert.match(await readPart(home, "Waiting for staff"), /Nothing is waiting/);
+  }));
+
+Deno.test("a member with only a draft is working on every page, and has no points", () =>
+  withFakeSite(async (site) => {
+    const home = await makeClass(site);
+    const { read, readPart } = await signIn(site, "owner");
+    const readMatrix = async (query = "") => JSON.parse(await read(`${home}/matrix?${query}`));
+    const readExport = () => read(`${home}/exports/grades?format=json`);
+    const [{ revision }, exported] = [await readMatrix(), await readExport()];
+    const draft = { slug, source: "//", updatedAt: "2027-01-02T10:00:00.000Z" };
+    for (const learnerId of ["Ada", "Cyd", "Fay"]) {
+      await saveDraft(site.db, { ...draft, learnerId });
+    }
+    const later = { language: "python", updatedAt: "2027-01-03T11:00:00.000Z" } as const;
+    await saveDraft(site.db, { ...draft, ...later, learnerId: "Fay" });
+
+    assert.notEqual((await readMatrix()).revision, revision);
+    assert.equal(await readExport(), exported);
+    assert.match(await readPart(home, "Due next"), /3 not passed yet , 1 working $/);
+    assert.match(await readPart(home, "Working"), /1 learner in .*Write to them Fay draft changed/);
+    const totals = ["only draft", "no draft", "not begun"].map(async (progress) =>
+      (await readMatrix(`progress=${progress}`)).total
+    );
+    assert.deepEqual(await Promise.all(totals), [1, 0, 1]);
+
+    const due_at = new Date(Date.now() - 2.5 * DAY_MS).toISOString();
+    await site.db.updateTable("cohort_exercises").set({ due_at }).execute();
+    for (const page of ["", `/exercises/${slug}`, "/people?progress=behind", "/learners/Fay"]) {
+      const text = (await read(home + page)).replace(/<(script|select).*?<\/\1>|<[^>]+>/gs, "");
+      assert.match(text, /3 Jan( 2027)?, \d\d:00/, page);
+      assert.doesNotMatch(text, /not begun(?!0)/i, page);
+    }
+    const [fay] = (await readMatrix("q=Fay")).rows;
+    assert.deepEqual(fay.behind, { [slug]: "not begun, 2 days overdue" });
   }));
 
 Deno.test("every count leads to a list of that many people, also within a section", () =>
@@ -77,9 +112,9 @@ Deno.test("every count leads to a list of that many people, also within a sectio
     await act(["Ada", "Cyd", "Dan"], { action: "section", "new-section": "A" });
     await act(["Cyd"], { action: "excuse", [`excuse-${slug}`]: "on", reason: "Ill" });
 
-    // Passed, not passed yet, not begun (if any), excused, a mistake, not on the roster, not joined.
+    // Passed, not passed yet, not begun (if any), excused, mistakes, not on the roster, not joined.
     for (
-      const [query, counts] of [["", [2, 2, 1, 1, 2, 6, 2]], ["?section=A", [1, 1, 1, 1, 6, 1]]]
+      const [query, counts] of [["", [2, 2, 1, 1, 1, 1, 6, 2]], ["?section=A", [1, 1, 1, 1, 6, 1]]]
     ) {
       const links = [
         ...(await read(home + query)).matchAll(/href="([^"]*people\?[^"]*)"[^>]*>(\d+) /g),
@@ -166,7 +201,7 @@ Deno.test("only instructors are offered what only they can do", () =>
       new Set(["Hal Hart"]),
     );
     const page = await (await signIn(site, "assistant")).read(home);
-    assert.match(page, /Details/);
+    assert.match(page, /Show one/);
     assert.doesNotMatch(page, /not joined|Write to them/);
   }));
 

@@ -36,6 +36,12 @@ export async function fillTables(db: Database): Promise<void> {
     sql`'c' || (i / ${sql.lit(COHORT_SIZE)}), 'l' || i, ''`,
   );
   await fillSubmissions(db);
+  await insert(
+    db,
+    "drafts (learner_id, slug, source, version, updated_at)",
+    LEARNERS,
+    sql`'l' || i, 'vector-clock', ${text(TEXT)}, 1, '2026-11-01'`,
+  );
   await fillRegrades(db, 500);
   await fillHistory(db);
   await analyze(db);

@@ -17,6 +17,8 @@ import {
   type ExerciseStanding,
   listExerciseStandings,
 } from "@/server/classes/grades/exercise_stats.ts";
+import { listUnsubmittedDrafts } from "@/server/classes/grades/unsubmitted_drafts.ts";
+import { WORKING_TITLE, WorkingList } from "@/server/classes/grades/WorkingList.tsx";
 import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { listClassMistakes } from "@/server/classes/mistakes/class_mistakes.ts";
 import { type ClassStage, listClassStages } from "@/server/classes/mistakes/class_stages.ts";
@@ -27,6 +29,7 @@ import { NeedsHelpList } from "@/server/classes/needs_help/NeedsHelpList.tsx";
 import { listMemberIds } from "@/server/classes/roster/list_member_ids.ts";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
 import { WorkLinks } from "@/server/classes/WorkLinks.tsx";
+import { readRosterNames } from "@/server/people/roster_names.ts";
 import { define } from "@/server/site/define.ts";
 import { listClassFindings } from "@/server/submissions/deep_checks/class_findings.ts";
 import { ClassFindingList } from "@/server/submissions/deep_checks/ClassFindingList.tsx";
@@ -68,6 +71,7 @@ export const handler = define.handlers({
     const people = new Set(schedule.personIds.filter(isInSection));
     const excused = new Set([...people].filter((id) => schedule.isExcused(id, slug)));
     const members = people.intersection(new Set(await listMemberIds(db, cohort.id)));
+    const drafts = await listUnsubmittedDrafts(db, cohort.id, { schedule, slugs: [slug], section });
     return page({
       cohort,
       exercise,
@@ -79,7 +83,9 @@ export const handler = define.handlers({
       failures,
       findings: findings.filter(({ id }) => people.has(id)),
       dueTimes: describeDueTimes(schedule, slug, section),
-      notBegun: members.difference(excused).size - standings.length,
+      drafts,
+      names: await readRosterNames(db, cohort.id),
+      notBegun: members.difference(excused).size - standings.length - drafts.length,
       excused: excused.size,
     });
   },
@@ -101,7 +107,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         otherInstructorNames={state.otherInstructorNames}
       />
       <div class="mt-6 flex flex-wrap items-end justify-between gap-x-12 gap-y-4">
-        <Figures {...data} listUrl={listUrl} />
+        <Figures {...data} working={data.drafts.length} listUrl={listUrl} />
         {(filter.sections.length > 0 || section !== undefined) && (
           <form class="flex min-w-0 items-end gap-3">
             <SectionField {...filter} />
@@ -123,10 +129,17 @@ export default define.page<typeof handler>(({ data, state }) => {
           <Stages stages={stages} listUrl={listUrl} />
           <Mistakes mistakes={mistakes} {...listProps} />
         </div>
-        <Section title="Needs help">
-          <NeedsHelpList help={help} slug={exercise.slug} section={section} {...listProps} />
-          <p class={NOTE_STYLE}>{HELP_RULE_TEXT}</p>
-        </Section>
+        <div class="space-y-12">
+          <Section title="Needs help">
+            <NeedsHelpList help={help} slug={exercise.slug} section={section} {...listProps} />
+            <p class={NOTE_STYLE}>{HELP_RULE_TEXT}</p>
+          </Section>
+          {data.drafts.length > 0 && (
+            <Section title={WORKING_TITLE}>
+              <WorkingList {...data} {...listProps} section={section} namesMax={HELP_SHOWN_MAX} />
+            </Section>
+          )}
+        </div>
       </div>
       {findings.length > 0 && (
         <div id="findings" class="mt-12">
@@ -233,8 +246,9 @@ function Charts({ standings, failures }: {
   );
 }
 
-function Figures({ standings, notBegun, excused, listUrl }: {
+function Figures({ standings, working, notBegun, excused, listUrl }: {
   standings: readonly ExerciseStanding[];
+  working: number;
   notBegun: number;
   excused: number;
   listUrl: ListUrl;
@@ -243,7 +257,8 @@ function Figures({ standings, notBegun, excused, listUrl }: {
   const figures = [
     ["Passed", "passed", passed],
     ["Not passed yet", "not passed", standings.length - passed],
-    ["Not begun", "not begun", notBegun],
+    ...working > 0 ? [["Working", "only draft", working] as const] : [],
+    ["Not begun", "no draft", notBegun],
     ["Excused", "excused", excused],
   ] as const;
   return (

@@ -46,6 +46,7 @@ import {
   readGradeForm,
 } from "@/server/classes/grades/LearnerPage.tsx";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
+import { listUnsubmittedDrafts } from "@/server/classes/grades/unsubmitted_drafts.ts";
 import { findHelpGroups } from "@/server/classes/needs_help/find_help_needs.ts";
 import { describeHelpReason, groupOf } from "@/server/classes/needs_help/help_rule.ts";
 import { findRosterName } from "@/server/people/roster_names.ts";
@@ -97,7 +98,11 @@ async function loadLearnerPage(
     listStandingsOfLearner(db, cohort.id, learner.id),
   ]);
   const { searchParams } = ctx.url;
-  const chosenExercise = chooseExercise(exercises, standings, requestedSlug);
+  const schedule = await readSchedule(db, cohort.id, [learner.id]);
+  const slugs = exercises.map(({ slug }) => slug);
+  const drafts = await listUnsubmittedDrafts(db, cohort.id, { schedule, slugs });
+  const drafted = drafts.map(({ slug, changedAt }) => ({ slug, last_at: changedAt }));
+  const chosenExercise = chooseExercise(exercises, [...standings, ...drafted], requestedSlug);
   const slug = chosenExercise?.slug ?? "";
   // Read one more attempt than the page shows. The oldest one shown is compared with it, and the
   // page links to older ones if it exists.
@@ -128,7 +133,9 @@ async function loadLearnerPage(
     mistake: (await readLearnerMistakes(db, cohort.id, learner.id)).get(slug),
     whyWithheld: await whyWithheld(ctx, { learnerId: learner.id, slug }),
     solutionOpenedAt: (await readSolutionOpenings(db, learner.id))({ cohortId: cohort.id, slug }),
-    schedule: await readSchedule(db, cohort.id, [learner.id]),
+    schedule,
+    workingSlugs: drafts.map(({ slug }) => slug),
+    draftChangedAt: drafts.find((each) => each.slug === slug)?.changedAt,
     exercises,
     standings,
     chosen: chosenExercise,
@@ -149,14 +156,14 @@ async function loadLearnerPage(
  */
 function chooseExercise(
   exercises: readonly CohortExerciseEntry[],
-  standings: readonly { slug: string; last_at: string }[],
+  work: readonly { slug: string; last_at: string }[],
   requestedSlug: string | null,
 ): CohortExerciseEntry | undefined {
   const findExercise = (slug: string | undefined | null) =>
     exercises.find((each) => each.slug === slug);
-  const latestStanding = standings.filter(({ slug }) => findExercise(slug))
+  const latest = work.filter(({ slug }) => findExercise(slug))
     .toSorted((one, other) => one.last_at < other.last_at ? 1 : -1)[0];
-  return findExercise(requestedSlug) ?? findExercise(latestStanding?.slug) ?? exercises[0];
+  return findExercise(requestedSlug) ?? findExercise(latest?.slug) ?? exercises[0];
 }
 
 type PartProps = Awaited<ReturnType<typeof loadLearnerPage>> & { readonly state: State };
@@ -184,6 +191,7 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         <ExerciseTabs
           exercises={exercises}
           standings={standings}
+          workingSlugs={data.workingSlugs}
           isExcused={(slug) => schedule.isExcused(learner.id, slug)}
           pageUrl={learnerUrl(cohort.id, learner.id)}
           chosenSlug={chosen?.slug}
@@ -269,13 +277,13 @@ function Contact({ cohort, person, chosen, state }: PartProps) {
   );
 }
 
-function HelpNotes({ helpReason, mistake }: Pick<PartProps, "helpReason" | "mistake">) {
+function HelpNotes({ helpReason, mistake, draftChangedAt }: PartProps) {
   return (
     <>
       {helpReason && (
         <p class="mb-3 font-medium text-warn">
           {groupOf(helpReason) === "stuck" ? "Needs help: " : "Behind: "}
-          {describeHelpReason(helpReason)}
+          {describeHelpReason(helpReason, draftChangedAt !== undefined)}
         </p>
       )}
       {mistake && (
