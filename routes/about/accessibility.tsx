@@ -36,6 +36,10 @@ function Usage() {
           pauses the figure and takes one step.
         </li>
         <li>
+          In the lab, and in a figure that has the focus, <kbd>Page Down</kbd> and{" "}
+          <kbd>Page Up</kbd> step through time. <kbd>Esc</kbd> leaves a figure.
+        </li>
+        <li>
           In the editor, <kbd>Tab</kbd> indents. To leave it, press <kbd>Esc</kbd>, then{" "}
           <kbd>Tab</kbd>. <kbd>Ctrl Enter</kbd> runs your program, <kbd>Ctrl Shift Enter</kbd>{" "}
           submits it, and <kbd>Alt Enter</kbd>{" "}

@@ -24,7 +24,7 @@ export function FigureFrame({ id, about, task, isDone, children }: FigureFramePr
     <figure {...focusProps} id={id} aria-label={about.title} data-live={isHydrated} class="scene">
       <TaskLine text={task} isDone={isDone} />
       <IsHydratedContext.Provider value={isHydrated}>{children}</IsHydratedContext.Provider>
-      <TextAlternative about={about} />
+      <TextAlternative id={id} about={about} />
     </figure>
   );
 }

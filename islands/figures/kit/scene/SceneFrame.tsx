@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import type { FigureDescription } from "@/lib/section.ts";
+import { handleClickerKey } from "../../../clicker.ts";
 import { TextAlternative } from "../TextAlternative.tsx";
 import { TaskLine } from "../TaskLine.tsx";
 import { useFocusRestoration } from "../use_focus_restoration.ts";
@@ -51,13 +52,16 @@ export function SceneFrame(props: SceneFrameProps) {
   // A program in a worker or on the server cannot be replayed with other actions.
   const findsMisses = setup.isAboutTiming && setup.knownUntilMs === undefined;
   const textAlternative = useMemo(
-    () => <SceneDescription about={about} simulation={simulation} />,
+    () => <SceneDescription id={id} about={about} simulation={simulation} />,
     [captions, events.at(-1), pastActions.length],
   );
   return (
     <figure
       {...focusProps}
       id={id}
+      // Browsers focus the target of a link, so a figure that is opened by its link gets the keys.
+      tabindex={-1}
+      onKeyDown={(event) => handleKey(event, scene)}
       aria-label={about.title}
       data-live={isHydrated}
       class={`scene ${sidebar === undefined ? "" : "scene-wide"}`}
@@ -85,6 +89,14 @@ export function SceneFrame(props: SceneFrameProps) {
       {textAlternative}
     </figure>
   );
+}
+
+/** Follows a clicker, until the reader presses Escape or scrolls away from the figure. */
+function handleKey(event: KeyboardEvent, { frame, stepBy }: Scene): void {
+  if (event.key === "Escape") (event.target as HTMLElement).blur();
+  const { top, bottom } = frame.current!.getBoundingClientRect();
+  const middle = (top + bottom) / 2;
+  if (0 < middle && middle < innerHeight) handleClickerKey(event, stepBy);
 }
 
 /** Says what is happening. Screen readers announce it only if the reader has caused it. */
@@ -135,10 +147,10 @@ function hasJustActed({ actionTimes, nowMs }: Simulation): boolean {
 }
 
 function SceneDescription(
-  { about, simulation }: { about: FigureDescription; simulation: Simulation },
+  { id, about, simulation }: { id: string; about: FigureDescription; simulation: Simulation },
 ) {
   return (
-    <TextAlternative about={about}>
+    <TextAlternative id={id} about={about}>
       <p class="mt-2 font-medium text-ink">What has just happened</p>
       <ol class="mt-1 list-decimal space-y-1 pl-5">
         {tellHistory(simulation).map((text, index) => <li key={index}>{text}</li>)}

@@ -245,6 +245,20 @@ export class Simulation {
     this.#advanceWhile(isUnchanged, maxMs);
   }
 
+  /** Goes back to the last moment at which `step` stops, when it is repeated from the start. */
+  stepBack(step: () => void): void {
+    const { nowMs, reachedMs } = this;
+    this.seek(this.startMs);
+    let previousMs = -Infinity;
+    // A step makes no progress beyond the known part of the run.
+    while (previousMs < this.nowMs && this.nowMs < nowMs) {
+      previousMs = this.nowMs;
+      step();
+    }
+    this.seek(previousMs);
+    this.reachedMs = reachedMs;
+  }
+
   /** Advances from event to event, and only as far as the run is known. */
   #advanceWhile(isUnchanged: () => boolean, maxMs: number): void {
     const untilMs = Math.floor(this.nowMs) + maxMs;

@@ -167,6 +167,19 @@ Deno.test("step() advances to the next caption, up to a limit", () => {
   assert.equal(simulation.nowMs, 170);
 });
 
+Deno.test("stepBack() returns to the last step, also from between two steps", () => {
+  const simulation = new Simulation(PINGS);
+  simulation.advanceTo(210);
+
+  const times = [1, 2, 3, 4, 5].map(() => {
+    simulation.stepBack(() => simulation.stepToMessage(600));
+    return simulation.nowMs;
+  });
+
+  assert.deepEqual(times, [200, 120, 100, 0, 0]);
+  assert.equal(simulation.reachedMs, 210);
+});
+
 Deno.test("a step ends where the run is not known yet", () => {
   const simulation = new Simulation({ ...PINGS, knownUntilMs: () => 30 });
 

@@ -1,5 +1,6 @@
 import { type RefObject } from "preact";
 import { useEffect, useMemo, useReducer, useRef, useState } from "preact/hooks";
+import type { Step } from "../../../clicker.ts";
 import { useHydration } from "../use_is_hydrated.ts";
 import {
   type SceneAction,
@@ -42,6 +43,8 @@ export interface Scene {
   readonly step: () => void;
   /** Advances to the next message, and pauses there. */
   readonly stepToMessage: () => void;
+  /** Pauses, and takes one step: from message to message if the scene is about timing. */
+  readonly stepBy: Step;
   readonly restart: () => void;
   /** Replaces the reader's actions, and goes to a time. */
   readonly load: (actions: readonly TimedAction[], timeMs: number) => void;
@@ -106,6 +109,14 @@ export function useScene(setup: SceneSetup, speed = 1): Scene {
     stepToMessage() {
       pause(true);
       changeAndRedraw(() => simulation.stepToMessage(MESSAGE_WAIT_MS_MAX));
+    },
+    stepBy(by) {
+      const step = () =>
+        setup.isAboutTiming
+          ? simulation.stepToMessage(MESSAGE_WAIT_MS_MAX)
+          : simulation.step(STEP_MS);
+      pause(true);
+      changeAndRedraw(() => by === 1 ? step() : simulation.stepBack(step));
     },
     restart: () => changeAndRedraw(() => simulation.restart()),
     load: (actions, timeMs) => changeAndRedraw(() => simulation.load(actions, timeMs)),
