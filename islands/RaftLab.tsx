@@ -71,6 +71,7 @@ export default function RaftLab({ initialLab, exercises, shared }: {
       {note}
       <LabScene
         {...shown}
+        takesPageKeys
         renderProgress={shared &&
           ((simulation, isBroken) =>
             isBroken && (

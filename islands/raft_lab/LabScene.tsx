@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { World } from "@/engine/world/world.ts";
+import { usePageClicker } from "../clicker.ts";
 import { Links } from "../figures/kit/scene/Links.tsx";
 import { Messages } from "../figures/kit/scene/Messages.tsx";
 import { styleRaftMessage } from "../figures/kit/scene/raft_cluster.ts";
@@ -26,6 +27,8 @@ interface LabSceneProps extends Pick<DisplayedLab, "lab"> {
   readonly recordedProgram?: Pick<NonNullable<DisplayedLab["recordedProgram"]>, "recording">;
   /** True to show votes instead of the logs and their properties, unless the run has writes. */
   readonly isAboutElections?: boolean;
+  /** True to follow a clicker even if the lab does not have the focus. */
+  readonly takesPageKeys?: boolean;
   /** Renders the number of steps or, once a property is broken, the result. */
   readonly renderProgress?: (simulation: Simulation, isBroken: boolean) => ComponentChildren;
   /** Renders help for the reader, which can play a run in the figure. */
@@ -45,6 +48,7 @@ export function LabScene(props: LabSceneProps) {
   const [speed, setSpeed] = useState(1);
   const { setup, scene, isBroken, notice, play } = useLabScene(lab, recording, speed);
   const { simulation, isHydrated } = scene;
+  usePageClicker(scene.stepBy, props.takesPageKeys);
   const onlyTool = findOnlyTool(lab);
   const hasAllControls = onlyTool === undefined;
   const firstTool = onlyTool ?? preset.tool ?? "crash";
