@@ -41,6 +41,11 @@ export interface TraceViewerProps extends SharedRun {
   readonly isExample?: boolean;
   /** True if the reader did not write the program. Default: true only for an example. */
   readonly isOthers?: boolean;
+  /**
+   * True if the run is shown in class. It then opens at its first step, follows a clicker, and leaves
+   * out printed lines, which may name the author.
+   */
+  readonly isProjected?: boolean;
   /** Tells several runs on one page apart, for screen readers. Default: "The run". */
   readonly accessibleName?: string;
 }
@@ -71,7 +76,7 @@ function Run(props: RunProps) {
   const { submission, readProgram, isExample, promise, message, counterexample, language } = props;
   const shared = { promise, message, counterexample, language };
   const replayer = useReplayer(counterexample.trace.slug, getLanguage(language).name, submission);
-  const branches = useRunBranches({ shared, replayer });
+  const branches = useRunBranches({ shared, replayer, tellsLogs: !props.isProjected });
   const listPrograms = () =>
     listReplayPrograms(counterexample, { language, submission, readProgram, isExample });
   const viewer = useRef<HTMLElement>(null);

@@ -10,6 +10,7 @@ import { chooseTaskRule } from "@/explanations/rules/task_rules.ts";
 import type { Story, StoryRow } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { Board } from "../board/Board.tsx";
+import { usePageClicker } from "../clicker.ts";
 import { AnswerShortcut } from "../debugger/AnswerPanel.tsx";
 import { useDebugger } from "../debugger/use_debugger.ts";
 import { canDebug } from "../debugger/use_recording.ts";
@@ -44,7 +45,7 @@ export function Branch(props: BranchProps) {
     return planBoard({ ...counterexample, start }, [hint, rule].join(" "));
   }, [trace, start, rule, help?.openRecipes]);
   const isRuleNew = rule !== undefined && doesRuleAdd(rule, `${run.promise} ${run.message}`);
-  const output = findOtherOutput(run, shown);
+  const output = props.isProjected ? undefined : findOtherOutput(run, shown);
   const panels = usePanels(isRuleNew ? RULE_PANEL : undefined);
   useEffect(() => {
     if (output !== undefined) panels.open(OUTPUT_PANEL, "none");
@@ -115,7 +116,8 @@ function StepAnnouncement({ story, step }: { story: Story; step: number }) {
 }
 
 /** Tells the run, and stores its selected step and the rows that are shown. */
-function useStory({ branches: { run, depth, hasReturned }, isOthers, isVisible }: BranchProps) {
+function useStory(props: BranchProps) {
+  const { branches: { run, depth, hasReturned }, isOthers, isProjected, isVisible } = props;
   const { counterexample, message } = run;
   const { trace: { events }, culprit } = counterexample;
   const story = useMemo(() => tellStory(counterexample, { message, isOthers, hasBoard: true }), [
@@ -123,11 +125,12 @@ function useStory({ branches: { run, depth, hasReturned }, isOthers, isVisible }
   ]);
   const steps = useSteps({
     eventCount: events.length,
-    startRow: run.startRow ?? story.startStep - 1,
+    startRow: run.startRow ?? (isProjected ? 0 : story.startStep - 1),
     startsPlaying: culprit === 0 && depth === 0 && !hasReturned,
     isShown: (row) => shown.causes !== undefined || shown.hasRow(row + 1),
     isVisible,
   });
+  usePageClicker(steps.step, isProjected);
   const shown: ShownRows = useShownRows(story, events, steps.row + 1);
   return { story, steps, shown };
 }

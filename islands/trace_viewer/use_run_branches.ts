@@ -67,15 +67,17 @@ export interface RunBranches {
 export interface BranchOptions {
   readonly shared: SharedRun;
   readonly replayer: Replayer;
+  /** False to leave out what the program prints. Default: true. */
+  readonly tellsLogs?: boolean;
 }
 
 /** Empty list that stays the same object in all renders, so that nothing is computed again. */
 const EMPTY_LIST: readonly never[] = [];
 
 /** Manages the original run and the branches that the reader created by other choices. */
-export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches {
+export function useRunBranches({ shared, replayer, tellsLogs = true }: BranchOptions): RunBranches {
   const { counterexample } = shared;
-  const replay = useReplay(counterexample, replayer);
+  const replay = useReplay(counterexample, replayer, tellsLogs);
   const replayedRun = replay?.run;
   const [branches, setBranches] = useState<readonly RunBranch[]>([]);
   /** Index of the event that the reader returned to from a branch. */
@@ -104,7 +106,7 @@ export function useRunBranches({ shared, replayer }: BranchOptions): RunBranches
     setBusy(true);
     setProblem("");
     const claim = toCounterexampleRef(run.counterexample);
-    const outcome = await replayer.play(source, { claim, branching, tellsLogs: true });
+    const outcome = await replayer.play(source, { claim, branching, tellsLogs });
     if (latestRequestId.current !== requestId) return;
     setBusy(false);
     if (outcome.kind !== "played") setProblem(outcome.kind === "stopped" ? "" : outcome.reason);
@@ -139,7 +141,11 @@ interface Replay {
 }
 
 /** Replays a run to get what its trace does not contain. Returns undefined until that is done. */
-function useReplay(counterexample: Counterexample, replayer: Replayer): Replay | undefined {
+function useReplay(
+  counterexample: Counterexample,
+  replayer: Replayer,
+  tellsLogs: boolean,
+): Replay | undefined {
   const { program } = counterexample;
   const [replay, setReplay] = useState<Replay | undefined>(
     replayer.canPlay(program) ? undefined : {},
@@ -147,7 +153,7 @@ function useReplay(counterexample: Counterexample, replayer: Replayer): Replay |
   useEffect(() => {
     if (!replayer.canPlay(program)) return;
     let isCancelled = false;
-    replayer.play(program, { claim: toCounterexampleRef(counterexample), tellsLogs: true })
+    replayer.play(program, { claim: toCounterexampleRef(counterexample), tellsLogs })
       .then((outcome) => isCancelled || setReplay(readReplay(outcome, counterexample)));
     return () => {
       isCancelled = true;

@@ -1,12 +1,15 @@
 import type { Page } from "playwright-core";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 
-/** Submits a program as the page's learner, and waits until it is graded. Default: the solution. */
+/**
+ * Submits a program as the page's learner, and waits until it is graded. Default: the solution.
+ * Returns the submission's id.
+ */
 export async function passExercise(
   page: Page,
   slug: string,
   program?: { readonly source: string; readonly language: string },
-): Promise<void> {
+): Promise<string> {
   const { origin } = new URL(page.url());
   const data = {
     slug,
@@ -18,4 +21,5 @@ export async function passExercise(
     const response = await page.request.get(`${origin}/api/submissions/${id}`);
     return (await response.json()).state === "done";
   });
+  return id;
 }

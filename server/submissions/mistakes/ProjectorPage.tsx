@@ -19,7 +19,7 @@ export function ProjectorPage(
   { submission, exerciseTitle, heading, isNamed, check }: ProjectorPageProps,
 ) {
   return (
-    <div class="trace-page">
+    <div class="trace-page projector">
       <PageHead title={`${heading} · ${exerciseTitle}`} />
       <div class="trace-page-head">
         <p>{exerciseTitle}{isMadeUp(submission.learnerId) && " · Sample class (made up)"}</p>
@@ -39,6 +39,7 @@ export function ProjectorPage(
             language={submission.language}
             submission={submission.id}
             isOthers
+            isProjected
           />
         )
         : (
