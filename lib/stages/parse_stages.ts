@@ -36,10 +36,12 @@ export function parseStages(readme: string): WrittenStage[] {
   });
 }
 
-/** Returns the text of the comment `<!-- known as: ... -->` that stands outside of all stages. */
+/** Returns the sentences of the comments `<!-- known as: ... -->` outside of all stages. */
 export function readKnownAs(markdown: string): string | undefined {
   const parts = markdown.split(/^(?=## )/m).filter((part) => !/^## Stage \d+:/.test(part));
-  return readComments(parts.join(""), "known\\s+as", ";").join("; ") || undefined;
+  const texts = readComments(parts.join(""), "known\\s+as").filter((text) => text !== "");
+  const endSentence = (text: string) => /[.!?:][*_`"”)]*$/.test(text) ? text : `${text}.`;
+  return [...texts.slice(0, -1).map(endSentence), ...texts.slice(-1)].join(" ") || undefined;
 }
 
 /** Returns the names in comments such as `<!-- checks: charged, confirmed -->`. */
@@ -47,9 +49,9 @@ export function listNamedChecks(markdown: string): string[] {
   return readComments(markdown, "checks", ",");
 }
 
-/** Returns the items of all comments of the form `<!-- key: item, item -->`. */
-export function readComments(markdown: string, key: string, separator: string): string[] {
+/** Returns the items of all comments of the form `<!-- key: item, item -->`, or their texts. */
+export function readComments(markdown: string, key: string, separator?: string): string[] {
   return [...markdown.matchAll(new RegExp(`<!--\\s*${key}:(.*?)-->`, "gs"))]
-    .flatMap(([, items]) => items.split(separator))
+    .flatMap(([, items]) => separator === undefined ? items : items.split(separator))
     .map((item) => item.replace(/\s+/g, " ").trim());
 }
