@@ -10,7 +10,12 @@ import {
   type ExerciseFolders,
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
-import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
+import {
+  gradePrograms,
+  listComplaints,
+  listTestPrograms,
+  type TestProgram,
+} from "./check/grade_programs.ts";
 import { checkPlans } from "./check/check_plans.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
@@ -109,8 +114,7 @@ async function checkVerdicts(programs: readonly TestProgram[]): Promise<string[]
     const showCount = () =>
       showProgressLine(`Graded ${gradedCount++} of ${programs.length} programs`);
     showCount();
-    const graded = await gradePrograms(grader, programs, showCount);
-    return graded.flatMap(({ complaints }) => complaints);
+    return listComplaints(await gradePrograms(grader, programs, showCount));
   } finally {
     await grader.close();
   }

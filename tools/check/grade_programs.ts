@@ -5,6 +5,7 @@ import { type Grader, GradingAbortedError } from "@/server/submissions/grader/gr
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { getLanguage, type LanguageName, locateFiles } from "@/languages/languages.ts";
 import { ProgramError } from "@/lib/apply_edits.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { buildMutants, locateMutant } from "../mutants/build_mutants.ts";
 import { buildVariants, listCorrectPrograms } from "../mutants/correct_programs.ts";
 import { readExpectedFailure } from "../mutants/program_text.ts";
@@ -118,6 +119,25 @@ async function gradeProgram(grader: Grader, program: TestProgram): Promise<Grade
   return { program, verdict, cpuMs, complaints: checkVerdict(program, verdict) };
 }
 
+/**
+ * Lists the complaints about some programs. Variants and mutants inherit the mistakes of a solution
+ * or its grader, so while a solution fails, their complaints are only counted.
+ */
+export function listComplaints(graded: readonly GradedProgram[]): string[] {
+  const faulty = graded.filter(({ complaints }) => complaints.length > 0);
+  const groups = Map.groupBy(faulty, ({ program }) => `${program.slug} ${program.language}`);
+  return [...groups.values()].flatMap((group) => {
+    const solution = group.find(({ program }) => program.kind === "solution");
+    const held = group.filter(({ program }) =>
+      solution && ["variant", "wrong"].includes(program.kind)
+    );
+    const shown = group.filter((each) => !held.includes(each)).flatMap((each) => each.complaints);
+    if (held.length === 0) return shown;
+    const others = formatCount(held.length, "other program");
+    return [...shown, `Fix ${solution!.program.path} first: it may cause the errors of ${others}`];
+  });
+}
+
 /** Returns the differences from the expected verdict, each with a fix. */
 export function checkVerdict(
   program: TestProgram,
@@ -137,7 +157,11 @@ export function checkVerdict(
     return [`${path} must fail, but ${actualResult}: fix the grader or the program`];
   }
   if (fails !== undefined && !failed.some((check) => check.name === fails)) {
-    return [`${path} must fail ${fails}, but ${actualResult}: strengthen the check's schedules`];
+    const exception = failed.find((check) => check.name === "no-exception");
+    const fix = exception
+      ? `${exception.message} Fix the program`
+      : "strengthen the check's schedules";
+    return [`${path} must fail ${fails}, but ${actualResult}: ${fix}`];
   }
   return failed.flatMap((check) => checkCounterexample(path, check));
 }

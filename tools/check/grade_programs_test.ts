@@ -6,6 +6,7 @@ import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
 import {
   checkVerdict,
   gradePrograms,
+  listComplaints,
   listTestPrograms,
   type TestProgram,
 } from "./grade_programs.ts";
@@ -105,6 +106,27 @@ Deno.test("checkVerdict() expects a wrong program to fail the check that its fir
   );
 
   match(complaint, /must fail other, but failed merge-commutative/);
+});
+
+Deno.test("checkVerdict() shows a wrong program's exception instead of blaming the schedules", () => {
+  const threw = verdictOf("failed", [{ ...createFailedCheck("n1 threw."), name: "no-exception" }]);
+
+  match(checkVerdict(program("wrong", "other"), threw)[0], /: n1 threw\. Fix the program$/);
+});
+
+Deno.test("listComplaints() only counts the variants and mutants of a solution that fails", () => {
+  const graded = (kind: TestProgram["kind"], more = {}) =>
+    ({ program: { ...program(kind), ...more }, complaints: [kind] }) as never;
+  const own = (["starter", "solution", "variant", "wrong"] as const).map((kind) => graded(kind));
+  const others = [graded("wrong", { slug: "y" }), graded("variant", { language: "python" })];
+
+  deepEqual(listComplaints([...own, ...others]), [
+    "starter",
+    "solution",
+    "Fix solution.ts first: it may cause the errors of 2 other programs",
+    "wrong",
+    "variant",
+  ]);
 });
 
 Deno.test("checkVerdict() expects a message with the property, a node and a step, and a short run", () => {
