@@ -1,4 +1,5 @@
 import type { ComponentChildren, InputHTMLAttributes, SelectHTMLAttributes } from "preact";
+import { FormError } from "./Alert.tsx";
 
 const INPUT_CLASS =
   "mt-1.5 block min-h-[2.5rem] w-full rounded-md border border-muted bg-panel px-3 text-[0.9375rem] [&[aria-invalid]]:border-2 [&[aria-invalid]]:border-bad";
@@ -28,9 +29,7 @@ export function TextField(
         />
       </label>
       {error !== undefined && (
-        <p id={errorId} role="alert" class="mt-1.5 text-[0.9375rem] font-medium text-bad">
-          {error}
-        </p>
+        <FormError id={errorId} class="mt-1.5 text-[0.9375rem]">{error}</FormError>
       )}
       {hint !== undefined && <p id={hintId} class="mt-1.5 text-sm text-muted">{hint}</p>}
     </div>

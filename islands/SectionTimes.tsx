@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { Alert } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { formatCount } from "@/lib/format_count.ts";
@@ -48,11 +49,12 @@ export default function SectionTimes({ formId, sections }: {
         <div>
           <Button kind="secondary">Fill in</Button>
         </div>
-        <p role="status" class="col-span-2 break-words text-sm text-muted">
-          {result ||
-            "Days count from the class's due times: -1 is the day before. " +
+        <div class="col-span-2 break-words text-sm text-muted">
+          {result
+            ? <Alert key={result} class="font-medium text-warn">{result}</Alert>
+            : "Days count from the class's due times: -1 is the day before. " +
               "To follow the class again, enter 0 and no time."}
-        </p>
+        </div>
       </form>
     </details>
   );

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { Alert } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { weeklyDueTimes } from "@/lib/weekly_due_times.ts";
@@ -38,10 +39,11 @@ export default function WeeklyTimes({ formId }: { formId: string }) {
         <div class="sm:mt-[1.625rem]">
           <Button kind="secondary">Fill in</Button>
         </div>
-        <p role="status" class="text-sm text-muted sm:col-span-3">
-          {result ||
-            "Fills in due times for the ticked exercises. Nothing changes until you save."}
-        </p>
+        <div class="text-sm text-muted sm:col-span-3">
+          {result
+            ? <Alert key={result} class="font-medium text-warn">{result}</Alert>
+            : "Fills in due times for the ticked exercises. Nothing changes until you save."}
+        </div>
       </form>
     </details>
   );

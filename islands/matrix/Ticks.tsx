@@ -1,5 +1,6 @@
 /** Ticking people in the matrix, and the buttons that act on them. */
 import { useEffect, useState } from "preact/hooks";
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { type MatrixRow, type MatrixView, toFilterParams } from "@/lib/matrix_view.ts";
 
@@ -88,12 +89,10 @@ export function ActionBar({ view, ticks, isInstructor }: {
       <span role="status" class="md:order-last">
         {count > 0 && `${count.toLocaleString("en")} ticked`}
         {movedIds.length > 0 && `, ${movedIds.length} no longer on this page`}
-        {count === 0 && wasRefused && (
-          <span class="font-medium text-bad">
-            Tick somebody first.
-          </span>
-        )}
       </span>
+      {count === 0 && wasRefused && (
+        <FormError class="md:order-last">Tick somebody first.</FormError>
+      )}
       <div class="flex w-full gap-2 md:w-auto">
         {Object.entries(actions).map(([action, label]) => (
           <Button

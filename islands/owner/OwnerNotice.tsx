@@ -104,7 +104,8 @@ function guardForms(owner: PageOwner, options: {
   addEventListener("submit", async (event) => {
     const form = event.target as HTMLFormElement;
     if (event.defaultPrevented || form.method !== "post") return;
-    const action = new URL(form.getAttribute("action") ?? location.href, location.href);
+    // "" is this page without its fragment, which would take the focus from an `Alert` in the answer.
+    const action = new URL(form.getAttribute("action") ?? "", location.href);
     if (action.origin !== location.origin || OPEN_TO_ANY_PAGE.includes(action.pathname)) return;
     action.searchParams.set(OWNER_PARAMETER, owner.learnerId);
     form.setAttribute("action", action.href);

@@ -1,4 +1,5 @@
 import { type Context, page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
@@ -119,9 +120,7 @@ export default define.page<typeof handler>(({ data, state: { learner, services }
 function AccountFields({ name, email = "", authError }: Draft) {
   return (
     <>
-      {authError && !authError.field && (
-        <p role="alert" class="font-medium text-bad">{authError.message}</p>
-      )}
+      {authError && !authError.field && <FormError>{authError.message}</FormError>}
       <TextField
         label="Your name, shown to learners"
         name="name"

@@ -1,5 +1,6 @@
 import { type Context, page } from "fresh";
 import type { AuthError } from "@/server/accounts/accounts.ts";
+import { FormError } from "@/components/Alert.tsx";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
@@ -77,7 +78,7 @@ export default define.page<typeof handler>(({ data }) => {
     >
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
-          <p role="alert" class="font-medium text-bad">{authError.message}</p>
+          <FormError>{authError.message}</FormError>
         )}
         <EmailField value={email} authError={authError} />
         {needsOldPassword && (

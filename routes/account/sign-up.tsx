@@ -1,6 +1,7 @@
 import { type Context, page } from "fresh";
 import type { AuthError } from "@/server/accounts/accounts.ts";
 import { LEARNER_NAME_LENGTH_MAX } from "@/server/learners/learner_name.ts";
+import { FormError } from "@/components/Alert.tsx";
 import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
@@ -98,7 +99,7 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
     >
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
-          <p role="alert" class="font-medium text-bad">{authError.message}</p>
+          <FormError>{authError.message}</FormError>
         )}
         <EmailField
           value={email}

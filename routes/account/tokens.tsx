@@ -1,5 +1,6 @@
 import { type Context, page } from "fresh";
 import { type AccessToken, TOKEN_NAME_LENGTH_MAX } from "@/server/accounts/access_tokens.ts";
+import { FormError } from "@/components/Alert.tsx";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -104,9 +105,7 @@ export default define.page<typeof handler>((
         <Button>Create token</Button>
       </div>
       {refusal !== undefined && (
-        <p id="name-error" role="alert" class="mt-3 text-[0.9375rem] font-medium text-bad">
-          {refusal}
-        </p>
+        <FormError id="name-error" class="mt-3 text-[0.9375rem]">{refusal}</FormError>
       )}
     </form>
     <section class="mt-12">

@@ -1,4 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
@@ -138,9 +139,9 @@ function ConfirmationForm(
           aria-describedby={isMistyped ? "words-error" : undefined}
         />
         {isMistyped && (
-          <p id="words-error" role="alert" class="text-[0.9375rem] font-medium text-bad">
+          <FormError id="words-error" class="text-[0.9375rem]">
             Nothing was deleted: the text you typed does not match.
-          </p>
+          </FormError>
         )}
         <div class="flex flex-wrap gap-3">
           <Button kind="danger">Delete everything</Button>

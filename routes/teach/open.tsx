@@ -1,4 +1,5 @@
 import { page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import InstructorToken from "@/islands/InstructorToken.tsx";
@@ -36,7 +37,7 @@ export default define.page<typeof handler>(({ data, state: { learner } }) => (
           Sign in with your account
         </ButtonLink>
       )}
-    <form method="post" class="mt-12 border-t border-line pt-8">
+    <form method="post" action="/teach/open" class="mt-12 border-t border-line pt-8">
       <h2 class="text-xl font-semibold tracking-tight">Set up a new site</h2>
       <p class="mt-2 text-[0.9375rem] text-muted">
         The server printed the instructor's token when it first started. To make a new one, run{" "}
@@ -49,9 +50,9 @@ export default define.page<typeof handler>(({ data, state: { learner } }) => (
         <Button kind="secondary">Open</Button>
       </div>
       {data?.isWrong && (
-        <p id="token-error" role="alert" class="mt-3 text-[0.9375rem] font-medium text-bad">
+        <FormError id="token-error" class="mt-3 text-[0.9375rem]">
           This is not the current token. It begins with "teach-".
-        </p>
+        </FormError>
       )}
     </form>
   </div>

@@ -1,4 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { StaffNav } from "@/components/StaffNav.tsx";
@@ -108,9 +109,7 @@ export default define.page<typeof handler>((
       name to create a reset link.
     </p>
     <PersonSearchForm value={searchText} />
-    {refusal !== undefined && (
-      <p role="alert" class="mt-6 max-w-[64ch] font-medium text-bad">{refusal}</p>
-    )}
+    {refusal !== undefined && <FormError class="mt-6 max-w-[64ch]">{refusal}</FormError>}
     {accounts.length === 0 && <p class="mt-8 text-muted">No account matches.</p>}
     <ul class="mt-6 border-t-2 border-ink">
       {accounts.map((account) => (

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { AccessToken } from "./access_tokens.ts";
 import { RESET_LINK_HOURS, type UnusedResetLink } from "./reset_links.ts";
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
@@ -249,7 +250,7 @@ function RevokeForm({ action, rows, draft }: {
           </li>
         ))}
       </ul>
-      {formError !== undefined && <p role="alert" class="mt-4 font-medium text-bad">{formError}</p>}
+      {formError !== undefined && <FormError class="mt-4">{formError}</FormError>}
       <div class="mt-5 flex flex-wrap items-start gap-3">
         <div class="min-w-[14rem] flex-1">
           <TextField

@@ -1,3 +1,4 @@
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import type { FieldReader } from "@/server/forms/posted_form.ts";
@@ -57,7 +58,7 @@ export function AnnouncementFields({ draft, sendsMail, isUnnamed }: {
         </textarea>
       </label>
       {isUnnamed && <StaffNameField value={draft.signature} />}
-      {draft.error && <p role="alert" class="font-medium text-bad">{draft.error}</p>}
+      {draft.error && <FormError>{draft.error}</FormError>}
       <div class="flex items-center gap-4 text-sm text-muted">
         <Button name="deed" value="save" class="shrink-0">Send</Button>
         {sendsMail

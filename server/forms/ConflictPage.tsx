@@ -1,3 +1,4 @@
+import { Alert } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
@@ -22,11 +23,11 @@ export function ConflictPage({ error: { conflicts, form }, userId, isMultipart }
   return (
     <Page title="Not saved yet" width="max-w-3xl" padding="medium">
       <h1 class="text-4xl font-semibold tracking-[-0.03em]">Not saved yet</h1>
-      <p role="alert" class="mt-4 font-serif text-lg leading-relaxed">
+      <Alert class="mt-4 font-serif text-lg leading-relaxed">
         {conflicts.length === 1
           ? "This changed while your page was open. Choose which version to keep."
           : "These changed while your page was open. Choose which version to keep."}
-      </p>
+      </Alert>
       <ul class="mt-6 border-t-2 border-ink">
         {conflicts.slice(0, CONFLICTS_SHOWN_MAX).map((conflict) => (
           <Versions key={conflict.name} conflict={conflict} userId={userId} />

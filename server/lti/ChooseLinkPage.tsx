@@ -1,5 +1,7 @@
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { PageHead } from "@/components/Page.tsx";
+import FocusAlert from "@/islands/FocusAlert.tsx";
 import type { CourseLink, LinkRequest } from "./deep_linking.ts";
 
 /** Returns the links that the instructor has chosen on the page. */
@@ -31,7 +33,8 @@ export function ChooseLinkPage({ request, error }: { request: LinkRequest; error
       <p class="mt-2 text-[0.9375rem] text-muted">
         These are the exercises of the course's class. Each link gets a column in the gradebook.
       </p>
-      {error !== undefined && <p role="alert" class="mt-4 font-medium text-bad">{error}</p>}
+      {error !== undefined && <FormError class="mt-4">{error}</FormError>}
+      {error !== undefined && <FocusAlert />}
       <div role="group" aria-labelledby="heading" class="mt-4 border-t border-line">
         {links.map((link) => (
           <label key={link.url} class="flex items-start gap-3 border-b border-line py-3">

@@ -1,5 +1,6 @@
 import { h } from "preact";
 import type { Middleware, PageProps } from "fresh";
+import { Alert } from "@/components/Alert.tsx";
 import { ButtonLink } from "@/components/Button.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import {
@@ -34,6 +35,7 @@ export const ErrorPage = define.page(({ error, req, state, url }) => {
   const returnPath = req.method === "GET" ? url.pathname + url.search : "/exercises";
   const title = TITLES_BY_STATUS[status] ??
     (status < 500 ? "Something went wrong" : "Server error");
+  const Message = req.method === "POST" || url.pathname.startsWith("/teach/") ? Alert : "p";
   return (
     <div class="mx-auto grid max-w-3xl gap-8 px-4 py-20 sm:px-8 sm:py-28">
       <PageHead title={title} />
@@ -41,9 +43,9 @@ export const ErrorPage = define.page(({ error, req, state, url }) => {
       <div>
         <p class="font-mono text-sm text-accent">Status {status}</p>
         <h1 class="mt-2 text-4xl font-semibold tracking-tight">{title}</h1>
-        <p class="mt-4 max-w-[55ch] font-serif text-xl leading-relaxed">
+        <Message class="mt-4 max-w-[55ch] font-serif text-xl leading-relaxed">
           {messageOfError(error, status)}
-        </p>
+        </Message>
         {status >= 500 && state.requestId !== undefined && (
           <p class="mt-3 text-sm text-muted">
             The administrator can find this error in the log as{" "}

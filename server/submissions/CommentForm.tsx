@@ -1,3 +1,4 @@
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { STAFF_NAME_FIELD, StaffNameField } from "@/server/learners/StaffNameField.tsx";
@@ -41,6 +42,8 @@ export function readCommentForm(
 interface CommentFormProps {
   readonly draft?: CommentDraft;
   readonly lineCount: number;
+  /** The page's URL without its fragment, which would take the focus from an error. */
+  readonly action: string;
   /** True to ask for the author's name. */
   readonly needsName: boolean;
 }
@@ -73,13 +76,14 @@ export function CommentForm(props: CommentFormProps) {
 }
 
 function CommentFields(
-  { draft, lineCount, needsName, line }: CommentFormProps & { line?: number },
+  { draft, lineCount, needsName, action, line }: CommentFormProps & { line?: number },
 ) {
   const errorId = draft === undefined ? undefined : "remark-error";
   return (
     <>
       <form
         method="post"
+        action={action}
         aria-describedby={errorId}
         class={`grid gap-4 ${line === undefined ? "sm:grid-cols-[7rem_1fr]" : ""}`}
       >
@@ -100,7 +104,7 @@ function CommentFields(
             name="text"
             rows={3}
             required
-            autofocus={line !== undefined}
+            autofocus={line !== undefined && draft === undefined}
             maxLength={TEXT_LENGTH_MAX}
             aria-describedby={errorId}
             class="mt-1.5 block w-full rounded-md border border-muted bg-panel px-3 py-2 text-[0.9375rem] font-normal"
@@ -117,7 +121,7 @@ function CommentFields(
           <Button name="deed" value="add">Comment</Button>
         </div>
       </form>
-      {draft && <p id={errorId} role="alert" class="mt-3 font-medium text-bad">{draft.error}</p>}
+      {draft && <FormError id={errorId} class="mt-3">{draft.error}</FormError>}
     </>
   );
 }

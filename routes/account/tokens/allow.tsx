@@ -1,5 +1,6 @@
 import { HttpError, page } from "fresh";
 import { createConfirmationCode, TOKEN_HASH_PATTERN } from "@/server/accounts/new_token.ts";
+import { FormError } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
@@ -71,9 +72,7 @@ export default define.page<typeof handler>((
           {state.learner?.hasAccount === true
             ? <AllowAsAccount learnerName={state.learner.name} />
             : <AllowAnonymously from={url.pathname + "?" + new URLSearchParams({ name, hash })} />}
-          {refusal !== undefined && (
-            <p role="alert" class="mt-3 text-[0.9375rem] font-medium text-bad">{refusal}</p>
-          )}
+          {refusal !== undefined && <FormError class="mt-3 text-[0.9375rem]">{refusal}</FormError>}
         </form>
       )}
   </div>

@@ -1,4 +1,5 @@
 import { HttpError, page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -139,9 +140,7 @@ function ArchiveForm({ error }: { error: string }) {
           />
         </label>
         {error !== "" && (
-          <p id="archive-error" role="alert" class="mt-2 text-[0.9375rem] font-medium text-bad">
-            {error}
-          </p>
+          <FormError id="archive-error" class="mt-2 text-[0.9375rem]">{error}</FormError>
         )}
         <div class="mt-5">
           <Button>Import</Button>

@@ -1,4 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
+import { Alert } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { type Verdict, VerdictLabel } from "@/components/VerdictLabel.tsx";
@@ -186,6 +187,7 @@ export default define.page<typeof handler>(({ data, state: site }) => {
   const { id, state, all, tried, decided } = regrade;
   const isInDryRun = state === "running" && tried < all;
   const isInProgress = isInDryRun || state === "applying";
+  const awaitsApproval = state === "running" && !isInDryRun && mayDecide;
   return (
     <Page title={`Regrade of ${title}`} reloadSeconds={isInProgress ? 3 : undefined}>
       <WorkHeader
@@ -198,6 +200,12 @@ export default define.page<typeof handler>(({ data, state: site }) => {
       <p class="mt-6 text-xl font-semibold tracking-tight">
         {isInProgress ? PROGRESS_LABELS[state] : describeRegradeProgress(regrade)}
       </p>
+      {awaitsApproval && (
+        <Alert class="mt-2 font-medium text-warn">
+          No grade has changed yet. Look through the results, then{" "}
+          <a href="#apply" class="underline">apply or discard them</a>.
+        </Alert>
+      )}
       {isInProgress && <LiveRegrade id={id} initialProgress={{ state, all, tried, decided }} />}
       {state === "applying" && (
         <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
@@ -236,7 +244,7 @@ export default define.page<typeof handler>(({ data, state: site }) => {
           )}
         </>
       )}
-      {state === "running" && !isInDryRun && mayDecide && (
+      {awaitsApproval && (
         <ApprovalForm counts={counts} preview={preview} archivedNames={data.archivedNames} />
       )}
     </Page>
@@ -413,7 +421,7 @@ function ApprovalForm({ counts, preview, archivedNames }: {
   const countOf = (change: VerdictChange) =>
     counts.find((each) => each.change === change)?.count ?? 0;
   return (
-    <section class="mt-14 max-w-3xl rounded-xl border border-line bg-panel p-5 sm:p-8">
+    <section id="apply" class="mt-14 max-w-3xl rounded-xl border border-line bg-panel p-5 sm:p-8">
       <h2 class="text-2xl font-semibold tracking-tight">Apply</h2>
       <p class="mt-2 text-[0.9375rem] text-muted">
         {preview !== undefined

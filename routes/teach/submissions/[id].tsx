@@ -93,7 +93,8 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const line = Number.isInteger(requestedLine) && requestedLine >= 1 && requestedLine <= lineCount
     ? requestedLine
     : undefined;
-  const form = { draft, lineCount, line, needsName: await hasRandomName(ctx) };
+  const action = ctx.url.pathname + ctx.url.search;
+  const form = { draft, lineCount, line, action, needsName: await hasRandomName(ctx) };
   const report = { submission, hints, mistakeHints, comments, past, title, help, form, uncounted };
   return { ...report, cohorts, cohort: await enterCohortOfSubmission(ctx, submission) };
 }

@@ -1,3 +1,4 @@
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { findReasonError, ReasonField } from "../due_times/ExtensionForm.tsx";
 import { giveExcuses } from "../due_times/extensions.ts";
@@ -40,7 +41,7 @@ export async function runExcuseAction(request: ActionRequest): Promise<ActionOut
           ))}
         </div>
         {!isNew && slugs.length === 0 && (
-          <p role="alert" class="mt-1.5 font-medium text-bad">Choose at least one exercise.</p>
+          <FormError class="mt-1.5">Choose at least one exercise.</FormError>
         )}
       </fieldset>
       <ReasonField value={reason} error={reasonError} />

@@ -26,9 +26,7 @@ export async function runExtendAction(request: ActionRequest): Promise<ActionOut
       <ExtensionFields draft={step === "show" ? firstDraft : draft} exercises={exercises} />
       <div class="flex flex-wrap gap-3">
         <Button name="deed" value="save">Give more time</Button>
-        <Button kind="secondary" name="deed" value="preview" formAction="#new-due-times">
-          Show new due times
-        </Button>
+        <Button kind="secondary" name="deed" value="preview">Show new due times</Button>
       </div>
       {extension && chosen.length > 0 && (
         <ExtensionPreview

@@ -1,3 +1,4 @@
+import { FormError } from "@/components/Alert.tsx";
 import type { ListedPerson } from "../grades/matching_people.ts";
 import { findIdentifier } from "../roster/list_people.ts";
 import { countPeople } from "./ActionResult.tsx";
@@ -35,7 +36,7 @@ export function PersonChoice({ chosen, others, error }: {
           </li>
         ))}
       </ul>
-      {error && <p id="learners-error" role="alert" class="mt-1.5 font-medium text-bad">{error}</p>}
+      {error && <FormError id="learners-error" class="mt-1.5">{error}</FormError>}
     </fieldset>
   );
 }

@@ -53,7 +53,10 @@ export function CopyTimesForm({ cohort, others }: {
       <summary class="font-medium text-accent">
         Copy times from another class, or move them
       </summary>
-      <form method="get" class="mt-4 grid items-start gap-4 pb-2 sm:grid-cols-[1fr_9rem_auto]">
+      <form
+        action={`/teach/cohorts/${cohort.id}/exercises`}
+        class="mt-4 grid items-start gap-4 pb-2 sm:grid-cols-[1fr_9rem_auto]"
+      >
         <SelectField label="Times of" name="from">
           {others.map(({ id, name }) => <option key={id} value={id}>{name}</option>)}
           <option value={cohort.id}>{`${cohort.name} (this class)`}</option>

@@ -1,3 +1,4 @@
+import { Alert } from "@/components/Alert.tsx";
 import { abridgeNames } from "@/server/people/abridge_names.ts";
 import type { ListedPerson } from "../grades/matching_people.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
@@ -21,8 +22,10 @@ export function ExtensionPreview({ added, people, schedule, exercises }: {
     );
   const groups = [...Map.groupBy(people, (person) => JSON.stringify(compare(person))).values()];
   return (
-    <section id="new-due-times" class="scroll-mt-20 rounded-xl border border-line bg-panel p-5">
-      <h2 class="font-semibold">{`New due times (${timeZone}), not saved yet`}</h2>
+    <section class="rounded-xl border border-line bg-panel p-5">
+      <Alert>
+        <h2 class="font-semibold">{`New due times (${timeZone}), not saved yet`}</h2>
+      </Alert>
       {groups.map((group) => (
         <div key={group[0].id} class="mt-3">
           <p class="break-words text-[0.9375rem]">{abridgeNames(group.map(({ name }) => name))}</p>

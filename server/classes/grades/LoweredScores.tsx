@@ -1,4 +1,4 @@
-import { Button, ButtonLink } from "@/components/Button.tsx";
+import { ConfirmChange } from "@/components/ConfirmChange.tsx";
 import { formatCount } from "@/lib/format_count.ts";
 import type { CohortChangeOptions } from "../run_cohort_change.ts";
 import {
@@ -55,17 +55,17 @@ export function ConfirmLoweredScores({ scores, titles, cancelUrl, action }: {
   const lowerText = lowered.length > 0 && `lower ${formatCount(lowered.length, "score")}`;
   const question = [dropText, lowerText].filter(Boolean).join(" and ");
   return (
-    <section role="alert" class="my-8 rounded-xl border border-warn px-5 py-4">
-      <h2 class="font-semibold">{`${question[0].toUpperCase()}${question.slice(1)}?`}</h2>
+    <ConfirmChange
+      question={`${question[0].toUpperCase()}${question.slice(1)}?`}
+      saveLabel={lowerText ? "Save and lower scores" : `Save and ${dropText}`}
+      cancelUrl={cancelUrl}
+      action={action}
+    >
       {dropped.length > 0 && <DroppedList exercises={dropped} titles={titles} />}
       {lowered.length > 0 && <LoweredList scores={lowered} titles={titles} />}
       <input type="hidden" name="lower" value="yes" />
       <input type="hidden" name="asked" value={[...new Set(scores.map(nameLoss))].join(" ")} />
-      <div class="mt-4 flex flex-wrap gap-3">
-        <Button {...action}>{lowerText ? "Save and lower scores" : `Save and ${dropText}`}</Button>
-        <ButtonLink href={cancelUrl} kind="secondary">Change nothing</ButtonLink>
-      </div>
-    </section>
+    </ConfirmChange>
   );
 }
 
@@ -82,8 +82,8 @@ function DroppedList({ exercises, titles }: {
   return (
     <>
       <p class="mt-2 text-[0.9375rem]">
-        Nothing was saved yet. These results would leave the list of people and the exports. They
-        come back if you tick the exercise again.
+        These results would leave the list of people and the exports. They come back if you tick the
+        exercise again.
       </p>
       <ul class="mt-2 space-y-1 text-[0.9375rem]">
         {exercises.map((each) => (
@@ -101,7 +101,7 @@ function LoweredList({ scores, titles }: {
   return (
     <>
       <p class="mt-2 text-[0.9375rem]">
-        Nothing was saved yet. With these changes, work that was already accepted would count less:
+        With these changes, work that was already accepted would count less:
       </p>
       <ul class="mt-2 space-y-1 text-[0.9375rem]">
         {scores.slice(0, SCORES_SHOWN_MAX).map(({ learner, slug, before, after }) => (

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import type { RosterEntry } from "./roster.ts";
@@ -77,7 +78,7 @@ export function MergePeopleForm(
         That cannot be undone.
       </p>
       {error !== undefined && (
-        <p role="alert" class="mt-3 max-w-[60ch] text-[0.9375rem] font-medium text-bad">{error}</p>
+        <FormError class="mt-3 max-w-[60ch] text-[0.9375rem]">{error}</FormError>
       )}
       <div class="mt-4 flex flex-wrap items-end gap-3">
         <div class="min-w-0 flex-1 basis-64">

@@ -1,6 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
-import { Button, ButtonLink } from "@/components/Button.tsx";
+import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
+import { ConfirmChange } from "@/components/ConfirmChange.tsx";
 import { Page } from "@/components/Page.tsx";
 import { ArchiveForm, findLaterChanges } from "@/server/classes/ArchiveForm.tsx";
 import {
@@ -248,6 +249,8 @@ async function changeInstructors(
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, staff, draft, isSaved, movedTimes = [] } = data;
   const { closingTitles, lowered, titles, course } = data;
+  const pageUrl = `/teach/cohorts/${cohort.id}/settings`;
+  const buttons = { cancelUrl: pageUrl, action: { name: "deed", value: "change" } };
   return (
     <Page title={`Settings: ${cohort.name}`}>
       <CohortHeader
@@ -259,23 +262,29 @@ export default define.page<typeof handler>(({ data, state }) => {
       {isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
       {movedTimes.length > 0 && <MovedTimes movedTimes={movedTimes} />}
       <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,42rem)_minmax(0,1fr)]">
-        <form method="post" action={`/teach/cohorts/${cohort.id}/settings`}>
+        <form method="post" action={pageUrl} class="[&>section]:mt-0">
           <SeenField values={data.seen} />
-          <CohortFields draft={draft} />
           {closingTitles !== undefined && (
-            <ConfirmRefusal cohortId={cohort.id} closingTitles={closingTitles} />
+            <ConfirmChange
+              question="Refuse late work from now on?"
+              saveLabel="Save and refuse late work"
+              {...buttons}
+            >
+              <p class="mt-2 text-[0.9375rem]">
+                These exercises are past their due time, so nobody could submit to them any more:
+                {" "}
+                {closingTitles.join(", ")}. Late work that was accepted keeps its score.
+              </p>
+              <input type="hidden" name="confirmed" value="refuse" />
+            </ConfirmChange>
           )}
           {lowered !== undefined && (
             <>
               <input type="hidden" name="confirmed" value={draft.values.lateRule} />
-              <ConfirmLoweredScores
-                scores={lowered}
-                titles={titles}
-                cancelUrl={`/teach/cohorts/${cohort.id}/settings`}
-                action={{ name: "deed", value: "change" }}
-              />
+              <ConfirmLoweredScores scores={lowered} titles={titles} {...buttons} />
             </>
           )}
+          <CohortFields draft={draft} />
           {closingTitles === undefined && lowered === undefined && (
             <div class="mt-8">
               <Button name="deed" value="change">Save</Button>
@@ -321,27 +330,4 @@ function describeShift(minutes: number): string {
     ...remainingMinutes === 0 ? [] : [`${remainingMinutes} minutes`],
   ];
   return `${parts.join(" ")} ${minutes > 0 ? "later" : "earlier"} than before`;
-}
-
-/** Asks for confirmation before the cohort stops accepting late work. */
-function ConfirmRefusal(
-  { cohortId, closingTitles }: { cohortId: string; closingTitles: readonly string[] },
-) {
-  return (
-    <section role="alert" class="mt-8 rounded-xl border border-warn px-5 py-4">
-      <h2 class="font-semibold">Refuse late work from now on?</h2>
-      <p class="mt-2 text-[0.9375rem]">
-        {`These exercises are past their due time, so nobody could submit to them any more: ${
-          closingTitles.join(", ")
-        }. Late work that was accepted keeps its score.`}
-      </p>
-      <input type="hidden" name="confirmed" value="refuse" />
-      <div class="mt-4 flex flex-wrap gap-3">
-        <Button name="deed" value="change">Save and refuse late work</Button>
-        <ButtonLink href={`/teach/cohorts/${cohortId}/settings`} kind="secondary">
-          Change nothing
-        </ButtonLink>
-      </div>
-    </section>
-  );
 }

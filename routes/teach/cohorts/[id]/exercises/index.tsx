@@ -1,4 +1,5 @@
 import { type Context, page } from "fresh";
+import { Alert, FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -110,14 +111,23 @@ export default define.page<typeof handler>(({ data, state }) => {
       </p>
       {isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
       {isRefused && (
-        <p role="alert" class="mt-6 font-medium text-bad">
+        <FormError class="mt-6">
           Nothing was saved yet: some times are wrong. Correct them below and save again.
-        </p>
+          {exercises.map(({ slug, title }) => {
+            const { error, sectionErrors } = unsavedTimes?.get(slug) ?? {};
+            const text = error ?? sectionErrors?.values().next().value;
+            return text && (
+              <p key={slug} class="mt-1 font-normal">
+                <a href={`#${slug}`} class="underline">{title}</a>: {text}
+              </p>
+            );
+          })}
+        </FormError>
       )}
       {unsavedTimes !== undefined && !isRefused && lowered === undefined && (
-        <p role="status" class="mt-6 font-medium text-warn">
+        <Alert class="mt-6 font-medium text-warn">
           These times are not saved yet. Look through them, then save all.
-        </p>
+        </Alert>
       )}
       <TimeZoneNote cohort={cohort} mayChange={mayChange} hasSections={hasSections} />
       {mayChange

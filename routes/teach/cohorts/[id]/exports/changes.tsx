@@ -1,4 +1,5 @@
 import { page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { TextField } from "@/components/Field.tsx";
@@ -63,9 +64,9 @@ export default define.page<typeof handler>(({ data, state, url }) => {
           <Button kind="secondary">Search</Button>
         </form>
         {url.searchParams.has("refused") && (
-          <p role="alert" class="mt-6 font-medium text-bad">
+          <FormError class="mt-6">
             Nothing was saved: select at least one value that can still be put back.
-          </p>
+          </FormError>
         )}
         {changes.length === 0 && <p class="mt-6">No changes found.</p>}
         <form method="post" action={`/teach/cohorts/${cohort.id}/exports`} class="mt-6">

@@ -1,4 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Downloads, readDownloads } from "@/server/classes/grades/Downloads.tsx";
@@ -64,7 +65,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      {data.error && <p role="alert" class="mt-8 font-medium text-bad">{data.error}</p>}
+      {data.error && <FormError class="mt-8">{data.error}</FormError>}
       {data.missingSlugs.length > 0 && (
         <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
           This class uses exercises that the site lacks:{" "}

@@ -179,7 +179,7 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         role={state.learner!.role}
         otherInstructorNames={state.otherInstructorNames}
       />
-      <ActionResult params={url.searchParams} />
+      {data.draft === undefined && <ActionResult params={url.searchParams} />}
       <Contact {...data} state={state} />
       <LearnerLinks
         cohort={cohort}

@@ -1,5 +1,6 @@
 import { HttpError, page } from "fresh";
 import { Buffer } from "node:buffer";
+import { Alert, FormError } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -140,11 +141,7 @@ function ChooseFile({ error }: { error: string | undefined }) {
         Choose the list of participants or the gradebook that your learning platform exports, or any
         table with names. You get a preview before anything is saved.
       </p>
-      {error !== undefined && (
-        <p id="file-error" role="alert" class="font-medium text-bad">
-          {error}
-        </p>
-      )}
+      {error !== undefined && <FormError id="file-error">{error}</FormError>}
       <label class="text-sm font-semibold">
         {`Excel, OpenDocument, CSV or text file, up to ${ROSTER_BYTES_MAX >> 20} MiB`}
         <input
@@ -178,25 +175,30 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
   const alreadyListedCount = planned.length - newCount;
   const movedCount = planned.filter(({ oldSection }) => oldSection !== undefined).length;
   const hasChanges = planned.some(({ change, joined }) => change !== "unchanged" || joined);
+  // The question about scores comes later in the form, and must get the focus.
+  const Summary = preview.lowered ? "div" : Alert;
   return (
     <form method="post" enctype="multipart/form-data">
       <input type="hidden" name="packed" value={packed} />
       <SeenField values={toStoredValues(listImportedValues(planned))} />
-      <h2 class="text-2xl font-semibold tracking-tight">
-        {planned.length === 0 && errors.length === 0
-          ? "No people found"
-          : newCount === 1
-          ? "1 new person"
-          : `${newCount} new people`}
-        {errors.length > 0 && `, ${errors.length} ${errors.length === 1 ? "mistake" : "mistakes"}`}
-      </h2>
-      <p class="mt-2 text-muted">
-        {alreadyListedCount > 0 &&
-          `${alreadyListedCount} ${
-            alreadyListedCount === 1 ? "is" : "are"
-          } on the roster already. `}
-        Nothing is stored yet.
-      </p>
+      <Summary>
+        <h2 class="text-2xl font-semibold tracking-tight">
+          {planned.length === 0 && errors.length === 0
+            ? "No people found"
+            : newCount === 1
+            ? "1 new person"
+            : `${newCount} new people`}
+          {errors.length > 0 &&
+            `, ${errors.length} ${errors.length === 1 ? "mistake" : "mistakes"}`}
+        </h2>
+        <p class="mt-2 text-muted">
+          {alreadyListedCount > 0 &&
+            `${alreadyListedCount} ${
+              alreadyListedCount === 1 ? "is" : "are"
+            } on the roster already. `}
+          Nothing is stored yet.
+        </p>
+      </Summary>
       {movedCount > 0 && (
         <p class="mt-2 font-medium text-warn">
           {`${formatCount(movedCount, "student")} will move to another section. ` +

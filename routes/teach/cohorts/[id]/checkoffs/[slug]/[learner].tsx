@@ -1,4 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
+import { FormError } from "@/components/Alert.tsx";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -159,6 +160,7 @@ export default define.page<typeof handler>(({ data, url }) => {
       )}
       {!program && !draft && <p class="mt-6">This learner has no passing program.</p>}
       <MarkForm
+        action={url.pathname + url.search}
         draft={draft}
         replacedId={draft?.replacedId ?? checkoffs.at(0)?.id ?? ""}
         needsName={needsName}
@@ -176,12 +178,15 @@ export default define.page<typeof handler>(({ data, url }) => {
   );
 });
 
-function MarkForm(
-  { draft, replacedId, needsName }: { draft?: MarkDraft; replacedId: string; needsName: boolean },
-) {
+function MarkForm({ action, draft, replacedId, needsName }: {
+  action: string;
+  draft?: MarkDraft;
+  replacedId: string;
+  needsName: boolean;
+}) {
   return (
-    <form id={FORM_ID} method="post" class="mt-8 grid max-w-2xl gap-5">
-      {draft && <p role="alert" class="font-medium text-bad">{draft.error}</p>}
+    <form id={FORM_ID} method="post" action={action} class="mt-8 grid max-w-2xl gap-5">
+      {draft && <FormError>{draft.error}</FormError>}
       <input type="hidden" name="replaces" value={replacedId} />
       <label class="text-sm font-semibold">
         {`Note, shown to the learner (optional, up to ${NOTE_LIMIT})`}
