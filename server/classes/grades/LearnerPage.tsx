@@ -1,4 +1,5 @@
 import { useContext } from "preact/hooks";
+import { FormError } from "@/components/Alert.tsx";
 import { CohortVisit } from "@/components/CohortHeader.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { Button } from "@/components/Button.tsx";
@@ -251,7 +252,7 @@ function GradeForm({ slug, draft, overrides }: ManualGradesProps) {
           <Button>Set grade</Button>
         </div>
       </form>
-      {draft && <p id={errorId} role="alert" class="mt-3 font-medium text-bad">{draft.error}</p>}
+      {draft && <FormError id={errorId} class="mt-3">{draft.error}</FormError>}
     </details>
   );
 }
