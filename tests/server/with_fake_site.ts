@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { openArchiveServices } from "@/server/archives/archive_imports.ts";
 import { createApp } from "@/server/site/app.ts";
@@ -133,6 +134,15 @@ export interface FakeSite {
   readonly log: Record<string, unknown>[];
 }
 
+/** Asserts that a page that refuses a form, or asks about it, opens with the focus on its alert. */
+async function assertRefusalHasFocus(path: string, response: Response): Promise<void> {
+  if (!response.headers.get("content-type")?.startsWith("text/html")) return;
+  const html = await response.clone().text();
+  if (response.ok && !/role="alert"|(saved|stored) yet/.test(html)) return;
+  const [focused = ""] = html.match(/<[^<>]* autofocus[ >][^<>]*/) ?? [];
+  assert.match(focused, /role="alert"/, `${path} answers ${response.status}, but focuses no alert`);
+}
+
 /**
  * Runs a test with the complete site, a real database and fake grading. Requests go directly to the
  * site, without a socket.
@@ -186,7 +196,11 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
     const handler = createApp(services).handler();
     const get = (path: string, init?: RequestInit) =>
       handler(new Request(HOST + path, init), CONNECTION);
-    const post = (path: string, init: RequestInit) => get(path, { method: "POST", ...init });
+    const post = async (path: string, init: RequestInit) => {
+      const response = await get(path, { method: "POST", ...init });
+      if (path.startsWith("/teach")) await assertRefusalHasFocus(path, response);
+      return response;
+    };
     await body({ get, post, grading, db, services, sessions, dataDir, log });
   } finally {
     await db.destroy();

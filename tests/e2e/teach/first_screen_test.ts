@@ -33,3 +33,55 @@ Deno.test("a laptop's first screen has eight people, and the buttons for grades"
     await teacher.close();
   }
 });
+
+/** A page of the class, the fields to change, the button to press, and the answer. */
+const UNSAVED_FORMS: readonly [string, Record<string, string>, string, RegExp][] = [
+  ["settings", { lateRule: "refuse" }, "Save", /^Refuse late work.*Nothing was saved yet/],
+  ["settings", { lateDaysMax: "soon" }, "Save", /^Enter a number of days/],
+  [
+    "announcements#main",
+    { title: "Exam", text: " ", signature: "Eve" },
+    "Send",
+    /^Enter a message/,
+  ],
+  ["people/import", { text: "name\nZoe Park" }, "Preview", /Nothing is stored yet/],
+  ["people/actions?action=excuse&all=on", { reason: "Ill" }, "Excuse", /^Choose at least one/],
+  ["people", {}, "Excuse", /^Tick somebody first/],
+];
+
+for (const viewport of [LAPTOP, { width: 390, height: 650 }]) {
+  Deno.test(`an unsaved form says so on screen, with the focus, at ${viewport.width}`, async () => {
+    const { page, close } = await visit(browser);
+    try {
+      await page.setViewportSize(viewport);
+      const post = (url: string, form: Record<string, string>) => page.request.post(url, { form });
+      await post(`${site.url}/teach/open`, { token: site.token });
+      const created = await post(`${site.url}/teach/cohorts/new`, { name: "Fall", preset: "all" });
+      const classUrl = created.url().replace(/\/people$/, "");
+      await post(`${classUrl}/exercises`, { slug: "gcounter", due: "2020-01-20T12:00" });
+      await post(`${classUrl}/people/import`, { text: "name\nAda Birch", deed: "import" });
+
+      for (const [path, fields, button, answer] of UNSAVED_FORMS) {
+        await page.goto(`${classUrl}/${path}`);
+        await page.evaluate((fields) => {
+          for (const field of document.querySelectorAll<HTMLInputElement>("main [name]")) {
+            field.value = fields[field.name] ??
+              field.value;
+          }
+        }, fields);
+        await page.getByRole("button", { name: button, exact: true }).click();
+
+        const alert = page.locator("[role=alert]:focus", { hasText: answer });
+        const isInSight = await alert.evaluate((element) => {
+          const { left, top, bottom } = element.getBoundingClientRect();
+          return [top + 1, bottom - 1].every((y) =>
+            element.contains(document.elementFromPoint(left + 1, y))
+          );
+        });
+        assert.ok(isInSight, `the answer of ${path} is off screen or covered`);
+      }
+    } finally {
+      await close();
+    }
+  });
+}
