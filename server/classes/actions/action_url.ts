@@ -1,3 +1,4 @@
+import { type MatrixFilter, toFilterParams } from "@/lib/matrix_view.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 
 /** Actions that staff can apply to the ticked people. */
@@ -15,6 +16,11 @@ export function actionUrl(
   params: Readonly<Record<string, string>>,
 ): string {
   return `/teach/cohorts/${cohortId}/people/actions?${new URLSearchParams({ action, ...params })}`;
+}
+
+/** Returns the URL of the form for writing to everybody who matches a filter. */
+export function writeToAllUrl(cohortId: string, filter: Partial<MatrixFilter>): string {
+  return actionUrl(cohortId, "write", { all: "on", ...Object.fromEntries(toFilterParams(filter)) });
 }
 
 /** Returns the URL of a member's page. */

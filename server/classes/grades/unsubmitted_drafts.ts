@@ -1,11 +1,13 @@
 import { sql } from "kysely";
 import { isAmong } from "@/server/db/is_among.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
 import type { Schedule } from "../due_times/schedule.ts";
 
 /** A member's work on an exercise in which they have neither a submission that counts nor a grade. */
 export interface UnsubmittedDraft {
   readonly learnerId: string;
+  readonly name: string;
   readonly slug: string;
   /** Time of the last change, in any language. */
   readonly changedAt: string;
@@ -43,6 +45,10 @@ export async function listUnsubmittedDrafts(
     )
     .groupBy(["learner_id", "slug"])
     .select(({ fn }) => ["learner_id as learnerId", "slug", fn.max("updated_at").as("changedAt")])
+    .select(({ selectFrom }) =>
+      selectFrom("learners").whereRef("learners.id", "=", "drafts.learner_id")
+        .select(rosterName(cohortId).as("name")).$asScalar().as("name")
+    )
     .orderBy("changedAt", "desc")
     .execute();
   return drafts.filter(({ learnerId, slug }) => !schedule.isExcused(learnerId, slug));

@@ -1,7 +1,7 @@
 import { formatCount } from "@/lib/format_count.ts";
-import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
+import { matrixUrl } from "@/lib/matrix_view.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
-import { actionUrl, learnerUrl } from "../actions/action_url.ts";
+import { learnerUrl, writeToAllUrl } from "../actions/action_url.ts";
 import type { ClassMistake } from "./class_mistakes.ts";
 
 export interface MistakeListProps {
@@ -34,7 +34,6 @@ function Row({ cohortId, mistake, exercises, mayWrite }: RowProps) {
   const exerciseUrl = createListUrl(`/teach/cohorts/${cohortId}/exercises/${slug}`, { section });
   const filter = { section, exercise: slug, mistake: key };
   const group = { cohort: cohortId, mistake: key, section };
-  const everybody = { all: "on", ...Object.fromEntries(toFilterParams(filter)) };
   const sentenceId = `mistake-${exampleId}`;
   const link = (text: string, href: string) => (
     <a href={href} aria-describedby={sentenceId} class={LINK_STYLE}>{text}</a>
@@ -60,7 +59,7 @@ function Row({ cohortId, mistake, exercises, mayWrite }: RowProps) {
       </div>
       <p class="flex gap-x-5 whitespace-nowrap text-[0.9375rem]">
         {link("Show one", createListUrl(`/teach/show/${exampleId}`, group))}
-        {mayWrite && link("Write to them", actionUrl(cohortId, "write", everybody))}
+        {mayWrite && link("Write to them", writeToAllUrl(cohortId, filter))}
       </p>
     </li>
   );

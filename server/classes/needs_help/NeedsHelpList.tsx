@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
-import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
+import { matrixUrl } from "@/lib/matrix_view.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
-import { actionUrl, learnerUrl } from "../actions/action_url.ts";
+import { learnerUrl, writeToAllUrl } from "../actions/action_url.ts";
 import type { LearnersNeedingHelp } from "./list_learners_needing_help.ts";
 
 interface NeedsHelpProps {
@@ -39,7 +39,6 @@ function Learners(
   { help: { learners, total }, cohortId, slug, section, mayWrite }: NeedsHelpProps,
 ): JSX.Element {
   const filter = { progress: "stuck", exercise: slug, section } as const;
-  const everyMatch = { all: "on", ...Object.fromEntries(toFilterParams(filter)) };
   return (
     <>
       <ol>
@@ -80,7 +79,7 @@ function Learners(
         </a>
         {mayWrite && (
           <a
-            href={actionUrl(cohortId, "write", everyMatch)}
+            href={writeToAllUrl(cohortId, filter)}
             class="touch hover:underline"
           >
             Write to them

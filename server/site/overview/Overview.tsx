@@ -91,7 +91,7 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
   );
 }
 
-function Working({ cohort, overview: { drafted, names, filter: { section } }, mayWrite }: {
+function Working({ cohort, overview: { drafted, filter: { section } }, mayWrite }: {
   cohort: StoredCohort;
   overview: CohortOverview;
   mayWrite: boolean;
@@ -103,7 +103,7 @@ function Working({ cohort, overview: { drafted, names, filter: { section } }, ma
       {drafted.slice(0, DRAFTED_EXERCISES_MAX).map((exercise) => (
         <WorkingList
           key={exercise.slug}
-          {...{ cohort, section, exercise, names, mayWrite }}
+          {...{ cohort, section, exercise, mayWrite }}
           drafts={exercise.drafts}
           namesMax={NAMES_PER_DRAFTED_EXERCISE_MAX}
         />

@@ -21,7 +21,6 @@ import { type ClassStage, listClassStages } from "@/server/classes/mistakes/clas
 import { listMemberIds } from "@/server/classes/roster/list_member_ids.ts";
 import { readSectionFilter, type SectionFilter } from "@/server/classes/sections/SectionField.tsx";
 import type { Database } from "@/server/db/schema.ts";
-import { readRosterNames } from "@/server/people/roster_names.ts";
 import type { State } from "../state.ts";
 import {
   chooseCurrentExercises,
@@ -56,8 +55,6 @@ export interface CohortOverview {
   readonly help: LearnersNeedingHelp;
   /** The exercises for which somebody has only a draft, the most urgent first. */
   readonly drafted: readonly OverviewExercise[];
-  /** The members' names, by id. */
-  readonly names: ReadonlyMap<string, string>;
   readonly waiting: readonly WaitingWork[];
 }
 
@@ -75,7 +72,7 @@ export async function readOverview(
   const counted = await countPeople(db, scope, nowMs);
   const current = chooseCurrentExercises(counted, nowMs);
   const allCurrent = [...current.exercises, ...current.leftOut];
-  const [mistakes, help, waiting, names] = await Promise.all([
+  const [mistakes, help, waiting] = await Promise.all([
     listClassMistakes(db, cohort.id, {
       slugs: allCurrent.map(({ slug }) => slug),
       section,
@@ -91,11 +88,10 @@ export async function readOverview(
       nowMs,
     }),
     listWaitingWork(db, scope, isInstructor),
-    readRosterNames(db, cohort.id),
   ]);
   const drafted = listDraftedExercises(counted, { allCurrent, schedule, nowMs });
   const staged = await findStagedExercise(db, scope, current.exercises);
-  return { nowMs, exercises, filter, current, staged, mistakes, help, drafted, names, waiting };
+  return { nowMs, exercises, filter, current, staged, mistakes, help, drafted, waiting };
 }
 
 /** Lists the open exercises with a draft that is not due yet, and then other current ones with drafts. */

@@ -29,7 +29,6 @@ import { NeedsHelpList } from "@/server/classes/needs_help/NeedsHelpList.tsx";
 import { listMemberIds } from "@/server/classes/roster/list_member_ids.ts";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
 import { WorkLinks } from "@/server/classes/WorkLinks.tsx";
-import { readRosterNames } from "@/server/people/roster_names.ts";
 import { define } from "@/server/site/define.ts";
 import { listClassFindings } from "@/server/submissions/deep_checks/class_findings.ts";
 import { ClassFindingList } from "@/server/submissions/deep_checks/ClassFindingList.tsx";
@@ -84,7 +83,6 @@ export const handler = define.handlers({
       findings: findings.filter(({ id }) => people.has(id)),
       dueTimes: describeDueTimes(schedule, slug, section),
       drafts,
-      names: await readRosterNames(db, cohort.id),
       notBegun: members.difference(excused).size - standings.length - drafts.length,
       excused: excused.size,
     });
