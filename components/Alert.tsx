@@ -8,7 +8,7 @@ interface AlertProps {
 
 /**
  * Says that a form was not saved. The first alert of a page takes the focus, so the browser scrolls
- * to it, also without JavaScript. No other `autofocus` may come before it. The scroll margin keeps
+ * to it, even without JavaScript. No other `autofocus` may come before it. The scroll margin keeps
  * it clear of sticky buttons, and shows what follows it.
  */
 export function Alert({ class: className = "", ...rest }: AlertProps) {
@@ -16,7 +16,7 @@ export function Alert({ class: className = "", ...rest }: AlertProps) {
   return <div {...rest} role="alert" tabindex={-1} autofocus ref={takeFocus} class={classes} />;
 }
 
-/** Browsers ignore `autofocus` in what an island adds after a click. */
+/** Browsers ignore `autofocus` on elements that an island adds after a click. */
 function takeFocus(element: HTMLElement | null): void {
   element?.focus();
 }

@@ -14,7 +14,7 @@ const DIRECTION_BY_KEY: Readonly<Record<string, 1 | -1>> = {
 /** Selects the elements that need these keys themselves. */
 const KEY_OWNERS = "input, textarea, select, [contenteditable], [role=slider], [role=menu], dialog";
 
-/** Takes a step if the key is a clicker's, and nothing else has a use for it. */
+/** Steps on a clicker key, unless something else needs that key. */
 export function handleClickerKey(event: KeyboardEvent, step: Step): void {
   const { key, altKey, ctrlKey, metaKey, shiftKey, defaultPrevented, target } = event;
   const direction = DIRECTION_BY_KEY[key];

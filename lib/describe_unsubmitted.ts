@@ -1,6 +1,6 @@
 /** Reminds a learner in a class that they have worked on an exercise, and submitted nothing. */
 export function describeUnsubmitted(hasPassedRun: boolean): string {
   return hasPassedRun
-    ? "Your last Run passed, but Run doesn't count. Submit your program to have it graded."
+    ? "You've passed the public checks, but Run doesn't count. Submit your program to have it graded."
     : "Not submitted yet. Run doesn't count for your grade: only Submit does.";
 }

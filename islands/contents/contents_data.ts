@@ -21,7 +21,7 @@ export interface Entry extends LearnerStop {
   readonly classNotes?: readonly ClassNote[];
   readonly questionKeys?: readonly string[];
   readonly stageTitles?: readonly string[];
-  /** True if the browser knows that the learner's last Run passed every stage. */
+  /** True if the learner has passed every stage with Run, in any language. */
   readonly hasPassedStages?: boolean;
 }
 

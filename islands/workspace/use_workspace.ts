@@ -45,7 +45,7 @@ export interface ExerciseWork {
   readonly sourceByLanguage: Partial<Record<LanguageName, string>>;
   /** Language of the latest draft or submission. */
   readonly workedIn?: string;
-  /** See `LearnerStop`. True as of the time when the page loaded. */
+  /** See `LearnerStop`. It is not updated after the page has loaded. */
   readonly needsSubmission?: boolean;
   /** Set if the exercise continues another one. */
   readonly earlierPart?: EarlierPart;

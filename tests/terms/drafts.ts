@@ -1,4 +1,4 @@
-/** Students who keep a draft: staff see that they are working, and they are told to submit. */
+/** A step that saves a draft, and checks of what staff and the student then see. */
 import assert from "node:assert/strict";
 import type { MatrixView } from "@/lib/matrix_view.ts";
 import { toPageText } from "./calendar.ts";
@@ -30,7 +30,7 @@ export const keepDraft: Step = async (term, choose) => {
   student.account!.drafts.push({ slug, atMs: Date.now() });
 };
 
-/** Compares who is working, and since when. After a merge, either account's draft may be kept. */
+/** Checks who is shown as working, and the time shown. A merge may keep either account's draft. */
 export function compareDrafts(term: Term, cohort: Cohort, { rows }: MatrixView): void {
   for (const account of cohort.members.keys()) {
     const row = rows.find(({ id }) => id === account.siteId);
@@ -53,7 +53,7 @@ export function compareDrafts(term: Term, cohort: Cohort, { rows }: MatrixView):
   }
 }
 
-/** Checks that an exercise's page says that Run does not count, exactly while that matters. */
+/** Checks that an exercise's page reminds the student to submit when it should, and only then. */
 export function compareReminder(term: Term, account: Account, slug: Slug, text: string): void {
   const isOwn = (each: { slug: Slug }) => each.slug === slug;
   const isExpected = account.drafts.some(isOwn) && !account.submissions.some(isOwn) &&

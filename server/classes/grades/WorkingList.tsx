@@ -28,7 +28,7 @@ export function WorkingList(props: WorkingListProps): JSX.Element {
     <div class="border-b border-line py-1.5">
       <p class="flex items-baseline justify-between gap-x-4">
         <a href={matrixUrl(cohort.id, filter)} class={`min-w-0 break-words ${LINK_CLASS}`}>
-          {`${formatCount(drafts.length, "learner")} in ${title}`}
+          {`${formatCount(drafts.length, "learner")} in “${title}”`}
         </a>
         {props.mayWrite && (
           <a href={writeToAllUrl(cohort.id, filter)} class={`touch shrink-0 ${LINK_CLASS}`}>

@@ -51,7 +51,7 @@ const IS_WAITING = sql<boolean>`(mistakes.state <> 'done' and mistakes.verdict <
 /** SQL for the key of a row of `mistakes`. Rows with the same key and exercise are one mistake. */
 const MISTAKE_KEY = sql<string>`coalesce(${NAME_KEY},
   case when ${IS_WAITING} then 'waiting.' else '' end || ${SYMPTOM_KEY})`;
-/** Begins the key of all programs with a symptom and no name, waiting or not. */
+/** Prefix of the key for all programs with a symptom and no name, waiting or not. */
 const JOINED_PREFIX = "any.";
 const JOINED_KEY = sql<string>`coalesce(${NAME_KEY}, ${sql.lit(JOINED_PREFIX)} || ${SYMPTOM_KEY})`;
 /** @deprecated Only saved links use this key, for all programs that load and have no name. */
@@ -65,8 +65,8 @@ function selectKeyLike(key: string): RawBuilder<string> {
 }
 
 /**
- * Lists the mistakes that members of a cohort have now, the most common first. Of equally common
- * ones, those with a name come first. A member counts once for each exercise that they have not
+ * Lists the mistakes that members of a cohort have now, the most common first. In a tie, named
+ * mistakes come first. A member counts once for each exercise that they have not
  * passed, with their latest graded program.
  */
 export async function listClassMistakes(

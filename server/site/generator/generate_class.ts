@@ -263,7 +263,7 @@ async function insertWork(db: Database, work: readonly MemberAttempt[]): Promise
   await insertAll(db, "drafts", [...new Map(drafts).values()]);
 }
 
-/** Gives a draft to half of those who still take part, and have submitted nothing for an exercise. */
+/** Gives a draft to half of the active members who have submitted nothing for an exercise. */
 async function insertUnsubmittedDrafts(
   db: Database,
   members: readonly Member[],

@@ -21,7 +21,7 @@ export async function findShownCheck(
   return fitting || (failed.find(({ name }) => name === check_name) ?? failed.at(0));
 }
 
-/** Returns the submission whose shown run has the fewest steps: of equal ones, the first. */
+/** Returns the submission whose shown run has the fewest steps. The first one wins a tie. */
 export async function findShortestExample(
   { db, grading }: { readonly db: Database; readonly grading: Pick<GradingService, "submission"> },
   ids: readonly string[],

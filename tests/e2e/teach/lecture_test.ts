@@ -69,7 +69,7 @@ Deno.test("a figure takes a clicker's keys only while it is linked or has the fo
     assert.equal(await pressAndReadTime(page, "ArrowRight", id), first);
   }, PROJECTOR));
 
-Deno.test("a clicker walks through a class's mistake, which fits and prints no name", () =>
+Deno.test("“Show one” follows a clicker, fits the screen and hides printed output", () =>
   chapter.on(`/teach/open#${token}`, async (page) => {
     await page.getByRole("link", { name: "People and roles" }).waitFor();
     const source = (await readMutants(ROOT, "raft-election", {})).get("saves_under_first_term")!

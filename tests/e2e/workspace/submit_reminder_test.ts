@@ -9,7 +9,7 @@ const browser = await openSharedBrowser();
 const site = await startSite();
 Deno.test.afterAll(async () => assert.equal(await site.stop(), 0));
 
-Deno.test("a student is told that Run does not count, from the first draft until Submit", async () => {
+Deno.test("the reminder to submit appears with the first draft and goes away after Submit", async () => {
   const { page, close } = await visit(browser, { viewport: { width: 1366, height: 650 } });
   try {
     const post = (path: string, form: Record<string, string>) =>
@@ -20,7 +20,7 @@ Deno.test("a student is told that Run does not count, from the first draft until
     await page.context().clearCookies();
     await post("/account/sign-up", { code, name: "Ada", email: "", password: "" });
     const reminder = page.getByText(/Run doesn't count/);
-    const urgent = page.getByText("Your last Run passed, but Run doesn't count").first();
+    const urgent = page.getByText("You've passed the public checks, but Run doesn't count").first();
 
     await page.goto(`${site.url}/exercises/raft-election`);
     await page.locator(".cm-content").waitFor();

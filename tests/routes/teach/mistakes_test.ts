@@ -121,7 +121,7 @@ Deno.test("“Show one” leads to the shortest run of its group, in its section
     }
   }));
 
-Deno.test("the overview has only the mistakes of current exercises", () =>
+Deno.test("the overview lists mistakes from current exercises only", () =>
   inClass(async ({ db, grading, path, teacher, fail }) => {
     await fail("Bob", "order", true);
     const next = { ...FAKE_EXERCISE, slug: "gcounter" };

@@ -61,7 +61,7 @@ Deno.test("a class opens on what is due, its mistakes and who needs help", () =>
     assert.match(await readPart(home, "Waiting for staff"), /Nothing is waiting/);
   }));
 
-Deno.test("a member with only a draft is working on every page, and has no points", () =>
+Deno.test("every staff page shows a member with only a draft as working", () =>
   withFakeSite(async (site) => {
     const home = await makeClass(site);
     const { read, readPart } = await signIn(site, "owner");

@@ -167,7 +167,7 @@ Deno.test("step() advances to the next caption, up to a limit", () => {
   assert.equal(simulation.nowMs, 170);
 });
 
-Deno.test("stepBack() returns to the last step, also from between two steps", () => {
+Deno.test("stepBack() returns to the previous step, even from between two steps", () => {
   const simulation = new Simulation(PINGS);
   simulation.advanceTo(210);
 
