@@ -8,7 +8,7 @@ import { nameCall } from "../calls/describe_calls.ts";
 import { toEngineName } from "../engine_names.ts";
 import { listShownFields, nameMessageType } from "../format_trace_data.ts";
 import { formatBriefly, formatInner, isRecord } from "../state/format_briefly.ts";
-import { isInstruction } from "../story/indexed_run.ts";
+import { isInstruction } from "../state/scripted_peers.ts";
 import { TraceValue } from "../trace_value.ts";
 
 export interface Input {

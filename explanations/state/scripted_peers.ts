@@ -1,10 +1,15 @@
-import { isInstruction } from "../story/indexed_run.ts";
 import type { InitialNodeState } from "@/engine/counterexamples/replay_request.ts";
 import type { NodeId, TraceEvent } from "@/engine/types.ts";
 
+/** Returns whether an event tells a scripted peer what to send. */
+export function isInstruction({ kind, payload }: TraceEvent): boolean {
+  const body = Object(Object(payload).body);
+  return kind === "command" && ["message", "vote", "lead"].some((key) => body[key] !== undefined);
+}
+
 /**
- * For traces that do not list their provided nodes. Finds the scripted peers: nodes that send what a script says instead of running the learner's
- * program. Their state says nothing about the program.
+ * Finds the scripted peers in a trace that does not list its provided nodes. They send what a script
+ * says instead of running the learner's program, so their state says nothing about the program.
  */
 export function findScriptedPeers(
   events: readonly TraceEvent[],

@@ -4,7 +4,8 @@ import type { NodeId, Trace, TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
 import { listRawCalls } from "../calls/list_raw_calls.ts";
 import { formatData } from "../format_trace_data.ts";
-import { isInstruction, readLink } from "./indexed_run.ts";
+import { isInstruction } from "../state/scripted_peers.ts";
+import { readLink } from "./indexed_run.ts";
 
 /** A short text, followed by data. Either may be empty. */
 export interface Phrase {

@@ -13,6 +13,7 @@ import { type Actor, formatSentence, type Sentence, words } from "../sentence.ts
 import type { NodeView } from "../state/cluster_state.ts";
 import { findLog, type LogField } from "../state/find_log.ts";
 import { listProgramHistories, type ProgramHistory } from "../state/program_history.ts";
+import { isInstruction } from "../state/scripted_peers.ts";
 import { TraceValue } from "../trace_value.ts";
 import { findVocabulary } from "../vocabularies/find_vocabulary.ts";
 import type { Vocabulary } from "../vocabularies/vocabulary.ts";
@@ -186,12 +187,6 @@ function fitVocabulary(vocabulary: Vocabulary, events: readonly TraceEvent[]): V
     )
   );
   return isRedefined ? { ...vocabulary, messages: {} } : vocabulary;
-}
-
-/** Returns whether an event tells a scripted peer what to send. */
-export function isInstruction({ kind, payload }: TraceEvent): boolean {
-  const body = Object(Object(payload).body);
-  return kind === "command" && ["message", "vote", "lead"].some((key) => body[key] !== undefined);
 }
 
 /** Returns the sender and the receiver in the name of a message, such as `n1>n2#3`. */

@@ -3,7 +3,7 @@ import { newId } from "@/lib/new_id.ts";
 import { withdrawReplacedManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
-import { syncSections } from "@/server/classes/sections/change_sections.ts";
+import { syncSections } from "@/server/classes/sections/store_sections.ts";
 import type { Database, DraftTable, Schema } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";

@@ -1,5 +1,10 @@
 import { ENTRY_POINTS } from "@/lib/entry_points.ts";
-import { type ImportTarget, parseImports, resolveImport } from "@/tools/sources/parse_imports.ts";
+import {
+  type FoundImport,
+  type ImportTarget,
+  parseImports,
+  resolveImport,
+} from "@/tools/sources/parse_imports.ts";
 
 /** The allowed imports of a folder, in addition to its own files. */
 interface Rule {
@@ -105,8 +110,8 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "roster/roster.ts",
     "roster/roster_entries.ts",
     "roster/staff_members.ts",
-    "sections/change_sections.ts",
     "sections/section_name.ts",
+    "sections/store_sections.ts",
   ],
   // Drafts, the queue, grading, regrades, shares and access to solutions.
   submissions: [
@@ -143,7 +148,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   lib: {
     may: ["engine/check_hints.ts", "engine/exercise_files.ts", "lib/search"],
     packages: [],
-    because: "every folder may use it",
+    because: "the server and the browser share it",
   },
   "lib/judging": {
     may: ["engine"],
@@ -271,7 +276,16 @@ export function findForbidden(
   source: string,
   packages: Readonly<Record<string, string>> = {},
 ): string[] {
-  return parseImports(path, source).flatMap(({ specifier, isTypeOnly, line }) => {
+  return findForbiddenAmong(path, parseImports(path, source), packages);
+}
+
+/** Like `findForbidden`, for imports that are already parsed. */
+export function findForbiddenAmong(
+  path: string,
+  imports: readonly FoundImport[],
+  packages: Readonly<Record<string, string>>,
+): string[] {
+  return imports.flatMap(({ specifier, isTypeOnly, line }) => {
     const target = resolveImport(path, specifier, packages);
     const complaint = reachesIntoAdapter(path, specifier)
       ? 'import only "fresh" and "fresh/runtime", since the real Fresh can take their place'

@@ -1,16 +1,35 @@
 import assert from "node:assert/strict";
-import { findForbidden } from "./import_table.ts";
+import { findForbidden, findForbiddenAmong } from "./import_table.ts";
+import { type FoundImport, parseImports, resolveImport } from "@/tools/sources/parse_imports.ts";
 import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 
-Deno.test("all imports follow the import table", async () => {
-  const { imports } = JSON.parse(await Deno.readTextFile("deno.json"));
-  const complaints: string[] = [];
+const IMPORTS = new Map<string, FoundImport[]>();
+for (const path of await listSources()) {
+  IMPORTS.set(path, parseImports(path, await readSource(path)));
+}
 
-  for (const path of await listSources()) {
-    complaints.push(...findForbidden(path, await readSource(path), imports));
-  }
+Deno.test("all imports follow the import table", async () => {
+  const { imports: packages } = JSON.parse(await Deno.readTextFile("deno.json"));
+
+  const complaints = [...IMPORTS].flatMap(([path, imports]) =>
+    findForbiddenAmong(path, imports, packages)
+  );
 
   assert.deepEqual(complaints, []);
+});
+
+Deno.test("no files import each other in a circle, except for types", () => {
+  const visited = new Set<string>();
+  const findCircles = (path: string, trail: readonly string[]): string[] => {
+    if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(" > ")];
+    if (visited.has(path)) return [];
+    visited.add(path);
+    return (IMPORTS.get(path) ?? []).filter(({ isTypeOnly }) => !isTypeOnly)
+      .map(({ specifier }) => resolveImport(path, specifier, {}))
+      .flatMap((target) => "path" in target ? findCircles(target.path, [...trail, path]) : []);
+  };
+
+  assert.deepEqual([...IMPORTS.keys()].flatMap((path) => findCircles(path, [])), []);
 });
 
 Deno.test("findForbidden() names the file, the import and the rule", () => {

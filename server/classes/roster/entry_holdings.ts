@@ -5,7 +5,7 @@ import {
   transferRosterExtensions,
 } from "../due_times/transfer_roster_extensions.ts";
 import { transferRosterGrades } from "../grades/roster_grades.ts";
-import { syncSections } from "../sections/change_sections.ts";
+import { syncSections } from "../sections/store_sections.ts";
 
 /**
  * Gives members the holdings of the entries that they have claimed, as part of a transaction. Call

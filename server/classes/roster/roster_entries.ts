@@ -11,7 +11,7 @@ import type { RosterEntry } from "./roster.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
 import { refreshStandings } from "../grades/standings.ts";
 import { type CohortChangeOptions, runCohortChange } from "../run_cohort_change.ts";
-import { storeSection } from "../sections/change_sections.ts";
+import { storeSection } from "../sections/store_sections.ts";
 
 /** Identifies a person of a cohort, who is on its roster, a member, or both. */
 export interface PersonKey {
