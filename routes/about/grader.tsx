@@ -16,7 +16,10 @@ import {
 } from "@/server/submissions/grader_score/score.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import { listVersions } from "@/server/submissions/regrades/stale_verdicts.ts";
-import { LATEST_UNSEEN_ROUND } from "@/server/submissions/grader_score/unseen_programs.ts";
+import {
+  UNSEEN_TOTAL,
+  UNSEEN_TRIALS_VERSION,
+} from "@/server/submissions/grader_score/unseen_programs.ts";
 import { UnseenRounds } from "@/server/submissions/grader_score/UnseenRounds.tsx";
 
 export const handler = define.handlers({
@@ -117,8 +120,8 @@ function ScoreSummary({ total }: { total: ScoreFigures }) {
   const figures: readonly [string, PartOfTotal, string][] = [
     [
       "Unseen mistakes caught",
-      LATEST_UNSEEN_ROUND.caught,
-      "in the latest round, at the first try",
+      UNSEEN_TOTAL.caught,
+      `by version ${UNSEEN_TRIALS_VERSION}, at the first try`,
     ],
     ["Known mistakes caught", total.wrongByName, "each by the expected check"],
     ["Correct programs accepted", total.right, "solutions and unusual correct programs"],

@@ -67,6 +67,8 @@ Deno.test("the home page links to the grader's score, which has a table for each
       const section = sections.find((html) => html.includes(`Known programs in ${title}`));
       assert.match(section ?? "", /<tr.*Vector clocks/s, title);
     }
+    const unseen = sections.find((html) => html.includes("had never seen"));
+    assert.match(unseen ?? "", /version 1\.6\.0 caught 72 of 79 .* accepted 30 of 31 /);
     const people = sections.find((html) => html.includes("Programs that people wrote"));
     assert.match(people ?? "", /Programs<\/th><td[^>]*>25<\/td><td[^>]*>12</);
   }));

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { readGraderScores } from "@/server/submissions/grader_score/score.ts";
-import { LATEST_UNSEEN_ROUND } from "@/server/submissions/grader_score/unseen_programs.ts";
+import {
+  UNSEEN_TOTAL,
+  UNSEEN_TRIALS_VERSION,
+} from "@/server/submissions/grader_score/unseen_programs.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { ROOT } from "@/lib/root.ts";
 import { hasOnlyRightVerdicts } from "./find_stale_scores.ts";
@@ -19,10 +22,11 @@ Deno.test("in the stored score, a wrong program in each language fails every che
   assert.deepEqual(incomplete.map(({ slug }) => slug), []);
 });
 
-Deno.test("the README has the latest rate on unseen programs", async () => {
+Deno.test("the README has the rate of all trials on unseen programs, with their version", async () => {
   const readme = (await Deno.readTextFile("README.md")).replaceAll("\n", " ");
-  const { caught, accepted } = LATEST_UNSEEN_ROUND;
-  const words = `caught ${caught.count} of ${caught.of} wrong programs, ` +
+  const { caught, accepted } = UNSEEN_TOTAL;
+  const words =
+    `version ${UNSEEN_TRIALS_VERSION} caught ${caught.count} of ${caught.of} wrong programs, ` +
     `and accepted ${accepted.count} of ${accepted.of} `;
 
   assert.ok(readme.includes(words), `Update the figures in README.md to "${words}"`);

@@ -1,8 +1,13 @@
-import { LATEST_UNSEEN_ROUND, PEOPLE_ROUNDS, type PeopleRound } from "./unseen_programs.ts";
+import {
+  PEOPLE_ROUNDS,
+  type PeopleRound,
+  UNSEEN_TOTAL,
+  UNSEEN_TRIALS,
+  UNSEEN_TRIALS_VERSION,
+} from "./unseen_programs.ts";
 
 /** The section of `/about/grader` on programs that the graders had never seen. */
 export function UnseenRounds() {
-  const { version, repositoryCount, exerciseCount, caught, accepted, note } = LATEST_UNSEEN_ROUND;
   return (
     <section class="mt-16 max-w-[64ch]">
       <h2 class="text-2xl font-semibold tracking-tight">Programs that the grader had never seen</h2>
@@ -14,10 +19,16 @@ export function UnseenRounds() {
         exercises can't express, such as data races.
       </p>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        {`The fixes came from ${repositoryCount} repositories, and fit ${exerciseCount} of our ` +
-          `exercises. The graders of version ${version} caught ${caught.count} of ${caught.of} ` +
-          `wrong programs, and accepted ${accepted.count} of ${accepted.of} correct ones. ${note}`}
+        {`In ${UNSEEN_TRIALS.length} such trials, the graders of version ${UNSEEN_TRIALS_VERSION} ` +
+          `${
+            describeRates(UNSEEN_TOTAL)
+          }. Mistakes that a later version catches still count as missed.`}
       </p>
+      {UNSEEN_TRIALS.map((trial, index) => (
+        <p key={index} class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
+          {`In trial ${index + 1}, they ${describeRates(trial)}. ${trial.note}`}
+        </p>
+      ))}
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         Each program was graded once, with this site's seed. The model chose the fixes, and the
         programs are model-labelled, so this is no rate for all learners. Several of the mistakes
@@ -26,6 +37,11 @@ export function UnseenRounds() {
       <PeopleRounds />
     </section>
   );
+}
+
+function describeRates({ caught, accepted }: typeof UNSEEN_TOTAL): string {
+  return `caught ${caught.count} of ${caught.of} wrong programs, ` +
+    `and accepted ${accepted.count} of ${accepted.of} correct ones`;
 }
 
 const PEOPLE_ROWS: readonly [string, (round: PeopleRound) => number][] = [
