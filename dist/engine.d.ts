@@ -1481,7 +1481,8 @@ export declare class World {
 	skew(node: number, byMs: number): void;
 	/**
 	 * Ends all faults: heals every link and restarts every node. Then handles everything that is due
-	 * in order of time, without losing or reordering messages, for `forMs` of virtual time.
+	 * in order of time, for `forMs` of virtual time. No message is lost, but each still has a delay of
+	 * its own, so messages can overtake each other.
 	 */
 	settle(forMs: number): void;
 	/**

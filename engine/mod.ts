@@ -1,7 +1,29 @@
 /**
- * The main entry point of the engine: `check` for a protocol of your own, and the parts from which
- * the suites of exercises are made. Start with `docs/engine.md`. `docs/suites.md` lists the other
- * entry points.
+ * A simulator and model checker for distributed protocols. Write each node as a class, and say what
+ * must always hold. `check` tries every order of events, and throws an error that shows a run in
+ * which it doesn't.
+ *
+ * @example A duplicated message charges a card twice
+ * ```ts
+ * import { check, type Context } from "truthlab/engine";
+ *
+ * class Shop {
+ *   constructor(readonly context: Context<number>) {}
+ *   onStart() { this.context.send("bank", 500); }
+ * }
+ * class Bank {
+ *   charged = 0;
+ *   onMessage(_from: string, cents: number) { this.charged += cents; }
+ * }
+ * check({
+ *   nodes: { shop: Shop, bank: Bank },
+ *   always: { "the card is charged at most once": ({ bank }) => bank.charged <= 500 },
+ *   faults: { duplicates: 1 },
+ * });
+ * ```
+ *
+ * Continue with `docs/engine.md`. The other exports are the parts from which the suites of exercises
+ * are made: see `docs/suites.md`, which also lists the other entry points.
  *
  * @module
  */
