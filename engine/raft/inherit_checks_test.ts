@@ -53,3 +53,11 @@ Deno.test("inheritChecks() lets checks that shared a script still share its run"
   assert.equal(one.plans.length, 1);
   assert.equal(one.plans[0], other.plans[0]);
 });
+
+Deno.test("inheritChecks() keeps the weight of an own check, and gives the others a weight of 1", () => {
+  const checks = ["old", "same"].map((name) => createCheck(name, [createPlan(name)]));
+
+  const all = inheritChecks([createCheck("same", [])], { slug: "earlier", checks }, { world });
+
+  assert.deepEqual(all.map(({ name, weight }) => [name, weight]), [["same", 5], ["old", 1]]);
+});
