@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import typescript from "typescript";
+import { readTypeScriptLibrary } from "@/tools/build/bundle_type_checker.ts";
+import { createTypeScriptAnswerer } from "./create_typescript_answerer.ts";
+
+Deno.test("createTypeScriptAnswerer() knows the sandbox's globals and the exercise's types", async () => {
+  const answer = createTypeScriptAnswerer({
+    typescript: () => Promise.resolve(typescript),
+    library: () => readTypeScriptLibrary("."),
+    types: { clock: { "/api.ts": "export type Time = number;" } },
+  });
+  const source = `import type { Time } from "./api.ts";
+export const globals = [console, structuredClone<Time>(performance.now())];`;
+
+  const problems = await answer({ id: 1, slug: "clock", question: { kind: "diagnose", source } });
+
+  assert.deepEqual(problems, []);
+});
