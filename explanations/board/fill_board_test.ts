@@ -56,6 +56,16 @@ Deno.test("records and small maps become columns, and a constant is left out", (
   });
 });
 
+Deno.test("a map gets a column for each of up to seven keys, and one column if it has more", () => {
+  const listHeaders = (keys: string) => {
+    const m = Object.fromEntries([...keys].map((key) => [key, 1]));
+    return Object.keys(readRow(layOut([{ m: {} }, { fields: { m } }]), 1)).join();
+  };
+
+  assert.equal(listHeaders("gfedcba"), "m a,m b,m c,m d,m e,m f,m g");
+  assert.equal(listHeaders("abcdefgh"), "m");
+});
+
 Deno.test("a queue shows the item that left, and a click finds the step that added one", () => {
   const layout = layOut([{ q: [] }, ...[["a"], ["a", "b"], ["b"]].map((q) => ({ fields: { q } }))]);
   const [gone, kept] = fillBoard(layout, 3).tables[0].rows[0].cells[0].values;

@@ -250,6 +250,20 @@ Deno.test("rowsMax folds more steps, but none that the failure names", () => {
   assert.deepEqual(listSpans(1), [[1, 4], 5, [6, 11], 12]);
 });
 
+Deno.test("rowsMax folds quiet steps first, then sends, then commands, and faults last", () => {
+  const steps: Step[] = [
+    { kind: "pause", node: "n2" },
+    { kind: "command", payload: { id: "c1", body: "x" } },
+    { effects: [send("n1>n2#1", "hello")] },
+    { changes: [{ path: "count", before: 0, after: 1 }] },
+  ];
+  const run = createRun("", [...steps.flatMap((step) => [step, step]), {}]);
+  const listSteps = (rowsMax: number) =>
+    tellStory(run, { rowsMax }).rows.flatMap((row) => Object(row).step ?? []).join(" ");
+
+  assert.deepEqual([8, 6, 4].map(listSteps), ["1 2 3 4 5 6 9", "1 2 3 4 9", "1 2 9"]);
+});
+
 Deno.test("a stall opens on the timer that it ignores, and fails where the run ends", () => {
   const nodes = [{ node: "n1", fields: {}, timers: [], handlers: [{ step: 1, lines: [1] }] }];
   const run = createRun("raft-election", [
