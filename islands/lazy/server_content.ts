@@ -2,7 +2,7 @@ import { type ComponentChild, createContext } from "preact";
 
 /** The island that a `LazyIsland` stands for, with its props and the URL of its script. */
 export interface LazyContent {
-  readonly element: ComponentChild;
+  readonly createElement: () => ComponentChild;
   readonly propsJson: string;
   readonly url: string;
 }

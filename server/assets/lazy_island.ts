@@ -18,7 +18,8 @@ export function lazyIsland<Props extends object>(
     const url = getActiveBuild().islands[path];
     if (url === undefined) throw new Error(`Cannot load ${path} lazily: it is not an island`);
     const propsJson = stringifyProps(props, path);
-    const value = { element: h(Island, props), propsJson, url };
+    // `LazyIsland` must create the element. If we did, Fresh would load its script with the page.
+    const value = { createElement: () => h(Island, props), propsJson, url };
     return h(ServerContent.Provider, { value }, h(LazyIsland, null));
   };
 }
