@@ -24,20 +24,20 @@ interface MarkedIsland {
 
 /**
  * Finds the comments `frsh:island:NAME:INDEX:KEY` and `/frsh:island`, which the server writes
- * before and after each island.
+ * before and after each island. Like Fresh, it skips islands between the comments of another.
  */
 function findMarkedIslands(): MarkedIsland[] {
   const markedIslands: MarkedIsland[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_COMMENT);
-  let openIsland: Omit<MarkedIsland, "end"> | undefined;
+  const openIslands: Omit<MarkedIsland, "end">[] = [];
   while (walker.nextNode()) {
     const comment = walker.currentNode as Comment;
     if (comment.data.startsWith("frsh:island:")) {
       const [, , name, index] = comment.data.split(":");
-      openIsland = { name, index: Number(index), start: comment };
-    } else if (comment.data === "/frsh:island" && openIsland !== undefined) {
-      markedIslands.push({ ...openIsland, end: comment });
-      openIsland = undefined;
+      openIslands.push({ name, index: Number(index), start: comment });
+    } else if (comment.data === "/frsh:island") {
+      if (openIslands.length === 1) markedIslands.push({ ...openIslands[0], end: comment });
+      openIslands.pop();
     }
   }
   return markedIslands;

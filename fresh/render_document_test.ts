@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
-import { type ComponentChildren, h, type VNode } from "preact";
+import { type ComponentChildren, createContext, h, type VNode } from "preact";
+import { useContext } from "preact/hooks";
+import { renderToString } from "preact-render-to-string";
 import { type BuildCache, EMPTY_BUILD, type Island } from "./build_cache.ts";
 import { renderDocument } from "./render_document.ts";
 import { asset, Head } from "./runtime.ts";
@@ -10,8 +12,9 @@ function Counter({ start }: { start: unknown }): VNode {
 function Panel({ children }: { children?: ComponentChildren }): VNode {
   return h("div", null, children) as VNode;
 }
+const OuterContent = createContext((): ComponentChildren => null);
 function Outer(): VNode {
-  return h("section", null, h(Counter, { start: 5 })) as VNode;
+  return h("section", null, useContext(OuterContent)()) as VNode;
 }
 
 const BUILD: BuildCache = {
@@ -53,11 +56,28 @@ Deno.test("renderDocument() marks islands, and starts them with their props", as
   assert.deepEqual(preloads, ["/_fresh/client.js", "/_fresh/Counter.js"]);
 });
 
-Deno.test("renderDocument() treats an island inside an island as a part of the outer one", async () => {
-  const { html } = await render(h(Outer, null));
+Deno.test("renderDocument() treats an island that another island created as a part of it", async () => {
+  const Indirect = () => h(Counter, { start: 5 });
+  for (const value of [Indirect, () => h(Panel, null, h(Indirect, null))]) {
+    const { html } = await render(h(OuterContent.Provider, { value }, h(Outer, null)));
 
-  assert.equal(html.match(/<!--frsh:island/g)?.length, 1);
-  assert(!html.includes("/_fresh/Counter.js"));
+    assert.equal(html.match(/<!--frsh:island/g)?.length, 1);
+    assert(html.includes("count 5"));
+    assert(!html.includes("/_fresh/Counter.js"));
+  }
+});
+
+Deno.test("renderDocument() loads an island that the page created, even inside another", async () => {
+  function Page() {
+    // An island that has finished rendering must not count as the creator.
+    renderToString(h(Outer, null));
+    const element = h(Counter, { start: 5 });
+    return h(OuterContent.Provider, { value: () => element }, h(Outer, null));
+  }
+  const { html, preloads } = await render(h(Page, null));
+
+  assert.match(html, /<section><!--frsh:island:Counter:/);
+  assert(preloads.includes("/_fresh/Counter.js"));
 });
 
 Deno.test("renderDocument() adds no script to a page without islands", async () => {

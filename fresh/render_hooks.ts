@@ -1,6 +1,5 @@
 import {
   type ComponentType,
-  createContext,
   Fragment,
   type FunctionComponent,
   h,
@@ -8,7 +7,6 @@ import {
   options,
   type VNode,
 } from "preact";
-import { useContext } from "preact/hooks";
 import type { BuildCache, Island } from "./build_cache.ts";
 import { runtimeValues } from "./shared.ts";
 
@@ -19,6 +17,8 @@ export interface RenderState {
   readonly nonce: string;
   readonly islands: Set<Island>;
   readonly islandProps: unknown[];
+  /** Elements whose components are being rendered, the innermost one last. */
+  readonly openComponents: VNode[];
   /** Elements inside `Head` by key: the last one wins. */
   readonly head: Map<string, VNode>;
   hasHtml: boolean;
@@ -40,6 +40,7 @@ export function beginRender(build: BuildCache, pathname: string): {
     nonce: crypto.randomUUID().replaceAll("-", ""),
     islands: new Set(),
     islandProps: [],
+    openComponents: [],
     head: new Map(),
     hasHtml: false,
     hasHead: false,
@@ -75,37 +76,58 @@ function headKey(vnode: VNode): string {
   return `${String(vnode.type)} ${JSON.stringify(Object.entries(identifyingProps).sort())}`;
 }
 
-const InsideIslandContext = createContext(false);
+/**
+ * Elements that an island created, itself or through its components. As in Fresh, only these are
+ * nested in it: an element's position in the page does not count.
+ */
+const nestedElements = new WeakSet<VNode>();
 /** Elements that the render hook `__b` has already processed. */
 const patchedElements = new WeakSet<VNode>();
 
-type Hook = (vnode: VNode) => void;
-// Preact calls `options.__b` before it renders an element. This minified name is the same in all
-// builds of Preact.
-const hooks = options as unknown as { __b?: Hook };
-const previousHook = hooks.__b;
-hooks.__b = (vnode) => {
-  if (currentRender !== undefined && !patchedElements.has(vnode)) {
-    if (typeof vnode.type === "function") wrapIsland(vnode, currentRender);
-    else if (typeof vnode.type === "string") patchElement(vnode, currentRender);
-  }
-  previousHook?.(vnode);
-};
+/**
+ * Adds one of Preact's hooks: `vnode` runs when an element is created, `__b` before it is rendered,
+ * and `diffed` afterward. The minified name is the same in all builds of Preact.
+ */
+function addHook(
+  name: "vnode" | "__b" | "diffed",
+  hook: (vnode: VNode, state: RenderState) => void,
+): void {
+  const hooks = options as Record<typeof name, ((vnode: VNode) => void) | undefined>;
+  const previousHook = hooks[name];
+  hooks[name] = (vnode) => {
+    if (currentRender !== undefined) hook(vnode, currentRender);
+    previousHook?.(vnode);
+  };
+}
+
+addHook("vnode", (vnode, { build, openComponents }) => {
+  const creator = openComponents.at(-1);
+  if (creator === undefined || typeof vnode.type !== "function") return;
+  if (build.islands.has(creator.type) || nestedElements.has(creator)) nestedElements.add(vnode);
+});
+addHook("__b", (vnode, state) => {
+  if (typeof vnode.type === "function" && vnode.type !== Fragment) state.openComponents.push(vnode);
+  if (patchedElements.has(vnode)) return;
+  if (typeof vnode.type === "function") wrapIsland(vnode, state);
+  else if (typeof vnode.type === "string") patchElement(vnode, state);
+});
+addHook("diffed", (vnode, { openComponents }) => {
+  if (openComponents.at(-1) === vnode) openComponents.pop();
+});
 
 function wrapIsland(vnode: VNode, state: RenderState): void {
   const component = vnode.type as ComponentType;
   const island = state.build.islands.get(component);
-  if (island === undefined) return;
+  // A nested island needs no markers or script, since it is hydrated with its creator.
+  if (island === undefined || nestedElements.has(vnode)) return;
   vnode.type = (props: Record<string, unknown>) => {
     const element = h(component, props);
     patchedElements.add(element);
-    // Do not mark an island inside another one, since both are hydrated together.
-    if (useContext(InsideIslandContext)) return element;
     return h(
       Fragment,
       null,
       htmlComment(`frsh:island:${island.name}:${registerIsland(state, island, props)}:`),
-      h(InsideIslandContext.Provider, { value: true }, element),
+      element,
       htmlComment("/frsh:island"),
     );
   };
