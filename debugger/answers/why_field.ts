@@ -73,8 +73,8 @@ function findSave(
 
 function describeChange({ kind, code, frame }: Report): Sentence {
   if (kind !== "value") return words`${kind === "write" ? "set" : "changed"} ${mentionCode(code)}`;
-  const isResult = code.parent?.kind === "exit" && frame.code !== undefined;
-  return isResult ? words`returned from ${mentionFunction(frame.code!)}` : ["made the change"];
+  const returning = code.parent?.kind === "exit" ? frame.code : undefined;
+  return returning ? words`returned from ${mentionFunction(returning)}` : ["made the change"];
 }
 
 /** Returns what was written. The earlier contents of a changed collection are another question. */

@@ -15,12 +15,12 @@ export interface Subject {
 }
 
 export function findSubject(run: Counterexample, help: string): Subject {
-  const { culprit, sentence = [], trace } = run;
+  const { culprit, sentence = [] } = run;
   const steps = culprit > 0 ? [findStartStep(run), culprit, ...listNamedSteps(sentence)] : [];
   const finding = joinSentence(sentence);
   const [, index] = /\b(?:entry|index|prevLogIndex) (\d+)/i.exec(finding) ?? [];
   return {
-    steps: steps.filter((step) => step > 0 && step <= trace.events.length),
+    steps: steps.filter((step) => step > 0),
     index: index === undefined ? undefined : Number(index),
     isElection: index === undefined && /\bvote/.test(finding),
     text: `${finding} ${help}`,
