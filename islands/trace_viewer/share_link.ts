@@ -122,7 +122,8 @@ function hasValidDetails(
 }
 
 function isInitialState(value: unknown): boolean {
-  return isObject(value) && hasValidTypes(value) && isList(value.disk ?? [], isEffect) &&
+  return isObject(value) && isText(value.node) && hasValidTypes(value) &&
+    isList(value.disk ?? [], isEffect) &&
     isList(value.timers, (timer) => isObject(timer) && isText(timer.name) && isNumber(timer.atMs));
 }
 
@@ -194,7 +195,8 @@ function isOperation(value: unknown): boolean {
 }
 
 function isTrace(value: unknown): boolean {
-  return isObject(value) && value.version === TRACE_VERSION && isList(value.nodes, isText) &&
+  return isObject(value) && value.version === TRACE_VERSION && isText(value.slug) &&
+    isNumber(value.seed) && isList(value.nodes, isText) &&
     Object.values(value.roles ?? {}).every(isText) &&
     Object.values(value.provided ?? {}).every(isProvidedCode) &&
     isList(value.events, isEvent) && isNumbered(value.events as Fields[]);

@@ -42,6 +42,35 @@ Deno.test("decodeSharedRun() accepts a stall only in the shape that pages can sh
   );
 });
 
+Deno.test("decodeSharedRun() rejects a run in which any text or number is a record instead", async () => {
+  const counterexample = {
+    ...createTestCounterexample([createTestEvent(1, { causes: [1] })], { slice: [1] }),
+    label: "late",
+    sentence: [{ step: 1, text: "step 1" }, { node: "n1" }],
+    namedSteps: [1],
+    position: { line: 2 },
+    exception: { node: "n1", text: "Error" },
+    firstNaN: { step: 1, node: "n1", place: "field", path: "term" },
+    operations: [{ node: "n1", label: "get", calledStep: 1, answeredStep: 1, retryStep: 1 }],
+    start: [{ node: "n1", timers: [{ name: "beat", atMs: 5 }] }],
+    stall: { lastStep: 9, requestStep: 1, repeats: [], nodes: [] },
+  };
+  const json = JSON.stringify({ ...SHARED, counterexample });
+  const decode = async (text) => await decodeSharedRun(await encodeSharedRun(JSON.parse(text)));
+  const accepted = [];
+
+  for (const { 0: value, index } of json.matchAll(/(?<=[:[,])(?:"[^"]*"|\d+)(?=[,\]}])/g)) {
+    const before = json.slice(0, index);
+    if (await decode(`${before}{}${json.slice(index + value.length)}`)) {
+      accepted.push(before.match(/(\w+)":$/)[1]);
+    }
+  }
+
+  assert.ok(await decode(json));
+  // A link never contains the program.
+  assert.deepEqual(accepted, ["program"]);
+});
+
 Deno.test("decodeSharedRun() rejects incomplete or invalid text", async () => {
   const fragment = await encodeSharedRun(SHARED);
   const whole = await decodeSharedRun(fragment);
