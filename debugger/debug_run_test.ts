@@ -227,3 +227,47 @@ Deno.test("the note that stores the arriving message is marked, also inside a he
   );
   assert.equal(spell(findStore(source, 4)), 'acks = Set {"n2"}');
 });
+
+Deno.test("a chain does not mistake another timer for the one that it waits for", () => {
+  const source = PROGRAM.replace('setTimer("ask", 10);', '$& this.context.setTimer("other", 5);');
+
+  const chain = open([COMMAND, { ...FIRE, timer: "other" } as Action], source).tell({
+    kind: "stall",
+  });
+
+  assert.match(chain.join("\n"), /^10 set the timer `"ask"`/m);
+  assert.doesNotMatch(chain.join("\n"), /The timer `"ask"` fired/);
+});
+
+Deno.test("a stall leads to the field that the check needed to be true", () => {
+  const source = PROGRAM.replace('"Ack" }', '"Ack", ok: from === "n9", late: from === "n8" }');
+  const awaited = {
+    ...AWAITED,
+    name: "send",
+    messageType: "Ack",
+    nodes: ["n2"],
+    flags: { ok: true },
+  };
+  const monitor = () => ({ observe() {}, finish: () => ({ steps: [1], awaited }) });
+
+  assert.match(open(ROUND_TRIP, source, monitor).tell({ kind: "stall" })[1], /^22 filled in `ok`/);
+});
+
+Deno.test("a call that `??=` skips counts as not run", () => {
+  const source = PROGRAM.replace(/if \(this\.acks\.size.*4\)/, "this.round ??=");
+
+  assert.equal(
+    open(ROUND_TRIP, source).tell({ kind: "stall" })[0],
+    "25 calls `reply()`, but that part did not run on n1 in this run.",
+  );
+});
+
+Deno.test("a value's chain skips a line that only unpacks a variable, but not one that reads a field", () => {
+  const listLines = (from: string) => {
+    const code = `const pair = this.pair = { a: 1 + 1 };\nconst { a } = ${from};\nif (a > 9);`;
+    return open([COMMAND], PROGRAM.replace("this.round++;", code)).whyValue(1, 10).map(parseFloat);
+  };
+
+  assert.ok(!listLines("pair").includes(9));
+  assert.ok(listLines("this.pair").includes(9));
+});

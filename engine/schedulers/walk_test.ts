@@ -139,3 +139,13 @@ Deno.test("walk() continues until every monitor has reported, and then calls fin
   deepEqual(world.violations.map((violation) => violation?.steps), [[3], [5]]);
   equal(finished, 0);
 });
+
+Deno.test("after the faults, walk() sends commands by time, and breaks ties by their order", () => {
+  const commands = [..."efghabcd"].map((id) =>
+    planned(id, id < "e" ? 20 : 50, { isAfterHealing: true })
+  );
+
+  const { events } = run({ forMs: 95, settleMs: 200, commands });
+
+  equal(events.map(({ payload }) => (payload as Command)?.id).join(""), "abcdefgh");
+});

@@ -416,3 +416,15 @@ Deno.test("an opening keeps a restart in its place among the other rows", () => 
   assert.equal(tellCrash([crash, other, restart, other], 4), "n1 crashes. Later, it restarts");
   assert.equal(tellCrash([crash, other, restart], 2), "n1 crashes");
 });
+
+Deno.test("a clock's story tells its commands apart", () => {
+  const steps = ["post", "forward"].map((op) => ({
+    kind: "command",
+    payload: { id: op, body: { op } },
+  }));
+
+  assert.deepEqual(tell(createRun("vector-clock", steps)), [
+    "n1 adds a post",
+    "n1 is asked to forward a message",
+  ]);
+});

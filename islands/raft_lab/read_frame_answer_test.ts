@@ -43,6 +43,12 @@ Deno.test("readFrameAnswer() refuses everything else", () => {
     withCall({ state: { ...STATE, role: "king" } }),
     withCall({ state: { ...STATE, log: [null] } }),
     { kind: "shortened", id: 1, atMs: 4, actions: [{ atMs: 3, action: { kind: "explode" } }] },
+    ...[undefined, [null], [{ atMs: 3 }]].map((actions) => ({
+      kind: "shortened",
+      id: 1,
+      atMs: 4,
+      actions,
+    })),
   ];
 
   for (const answer of answers) {
