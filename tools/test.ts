@@ -1,7 +1,9 @@
 /** Runs the tests. See `deno task test --help`. */
 import { listChanges, listChangesSince } from "./sources/list_changes.ts";
+import { listSources } from "./sources/list_sources.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
+import { readImportGraph } from "./test/import_graph.ts";
 import { listFilesOfTests } from "./test/list_files_of_tests.ts";
 import { runTests } from "./test/run_tests.ts";
 import {
@@ -19,8 +21,8 @@ const HELP = `Runs the quick tests: engine, figures, pages, and a submission in 
   --essential  run the slow tests that every change must pass: sandbox, hostile programs, storage,
                commands, earlier releases, and a few in a browser
   --slow       run all tests but the quick ones: the essential and the nightly ones
-  --changed    run the quick tests, changed test files, and the essential tests in the folders of
-               other changed files. Changes count from COMMIT, or else from the upstream branch
+  --changed    run the quick tests, and the changed files' own tests, even browser tests and
+               nightly ones. Changes count from COMMIT, or else from the upstream branch
   PATH         run a folder or a file of tests, slow or not, given from the root of the project
 
 It prints one line for each group of tests, and the details of failures. It installs no system
@@ -55,7 +57,7 @@ async function runChangedTests(allFiles: readonly string[], commit?: string): Pr
         : `Git knows no commit ${commit} here`,
     );
   }
-  const runs = listRunsForChanges(allFiles, changedFiles);
+  const runs = listRunsForChanges(allFiles, changedFiles, readImportGraph(await listSources()));
   const fileCount = new Set(runs.map(({ file }) => file)).size;
   console.log(
     `Changed files: ${changedFiles.length}. Running ${fileCount} of ${allFiles.length} test files`,

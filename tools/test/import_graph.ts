@@ -16,7 +16,9 @@ export function readImportGraph(paths: readonly string[]): ImportGraph {
     metafile: true,
   });
   return new Map(
-    Object.entries(metafile!.inputs).map(([path, { imports }]) => [
+    Object.entries(metafile!.inputs).filter(([path]) => path !== "<stdin>").map((
+      [path, { imports }],
+    ) => [
       path,
       imports.filter(({ external }) => !external).map((each) => each.path),
     ]),

@@ -1,6 +1,7 @@
-import { dirname } from "node:path/posix";
 import { UsageError } from "../terminal/usage_error.ts";
+import { findOwnTests } from "./find_own_tests.ts";
 import { findTestGroup, TEST_GROUPS } from "./groups.ts";
+import type { ImportGraph } from "./import_graph.ts";
 import { findTestSet, isBelow, type TestRun, type TestSet } from "./test_sets.ts";
 
 /** Lists each file with its own group, and with each group that repeats it. */
@@ -17,17 +18,16 @@ export function listRunsOfSets(files: readonly string[], sets: readonly TestSet[
   return listRuns(files).filter((run) => sets.includes(findTestSet(run)));
 }
 
-/** Lists the quick tests, the changed ones, and the essential ones beside other changed files. */
+/** Lists the quick tests, and the slow tests of the changed files. */
 export function listRunsForChanges(
   allFiles: readonly string[],
   changedFiles: readonly string[],
+  graph: ImportGraph,
 ): TestRun[] {
-  const folders = changedFiles.filter((path) => !allFiles.includes(path)).map(dirname);
-  return listRuns(allFiles).filter((run) => {
-    const set = findTestSet(run);
-    if (set === "quick" || changedFiles.includes(run.file)) return true;
-    return set === "essential" && folders.includes(dirname(run.file));
-  });
+  const runs = listRuns(allFiles);
+  const slowFiles = runs.filter((run) => findTestSet(run) !== "quick").map(({ file }) => file);
+  const ownTests = findOwnTests([...new Set(slowFiles)], changedFiles, graph);
+  return runs.filter((run) => findTestSet(run) === "quick" || ownTests.includes(run.file));
 }
 
 /**
