@@ -95,7 +95,13 @@ export const TEST_SETS: Readonly<Record<TestSet, readonly string[]>> = {
 };
 
 /** Storage tests that `.ci/run` repeats with PostgreSQL. The other repeats are nightly. */
-export const ESSENTIAL_REPEATS: readonly string[] = ["server/db", "server/submissions/queue"];
+export const ESSENTIAL_REPEATS: readonly string[] = [
+  "server/accounts/merge_learners_test.ts",
+  "server/classes/grades/standings_test.ts",
+  "server/db",
+  "server/submissions/drafts_test.ts",
+  "server/submissions/queue",
+];
 
 /** A test file, and a group in which it runs. */
 export interface TestRun {

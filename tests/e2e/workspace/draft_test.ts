@@ -133,3 +133,20 @@ Deno.test("a program is compared with the starter and with an earlier attempt", 
     await close();
   }
 });
+
+Deno.test("a reset can be undone", async () => {
+  const { page, close } = await visit(site.browser);
+  try {
+    await open(page);
+    const starter = await program(page);
+    await appendText(page, "\n// mine");
+
+    await page.getByRole("button", { name: "Reset", exact: true }).click();
+    assert.equal(await program(page), starter);
+    await page.getByRole("button", { name: "Undo the reset" }).click();
+
+    assert.equal(await program(page), `${starter}\n// mine`);
+  } finally {
+    await close();
+  }
+});
