@@ -147,6 +147,12 @@ const ORIGINS = [
       "this.v = [] ¦ this.v.push(3) ¦ this.v.push(1) ¦ this.v.sort() ¦ if (this.v.at(-1) > 9);",
     ),
   ],
+  [
+    [5, 4],
+    typescript(
+      "this.a = 1 + 1 ¦ Object.assign(this, { b: 2 }) ¦ if (this.a > 9);",
+    ),
+  ],
   [[6, 5, 4], python("self.v = {1} ¦ self.v |= {2} ¦ self.v.add(3) ¦ if len(self.v) > 9: pass")],
   [
     [5],
