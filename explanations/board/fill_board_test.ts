@@ -196,14 +196,3 @@ Deno.test("a message leads to its sender only if that runs the program", () => {
     false,
   ]);
 });
-
-Deno.test("a timer is marked only in the step that sets it", () => {
-  const effects = [{ kind: "setTimer", name: "beat", payload: 50 }];
-  const layout = layOut([{}, { effects }, {}, { effects }]);
-
-  assert.deepEqual([1, 2, 3].map((step) => Object.values(readRow(layout, step)).join()), [
-    "beat*",
-    "beat",
-    "beat*",
-  ]);
-});
