@@ -95,6 +95,20 @@ Deno.test("the loop of a stall has rows once, and its further rounds share one",
   assert.ok(rows.some(({ kind }) => kind === "crash"));
 });
 
+Deno.test("a stall names the steps of only its two most telling exchanges", () => {
+  const chatty = PROGRAM
+    .replace("onStart() {", '$& for (const type of "aabb") this.context.send("n2", { type });')
+    .replace("{ type, token }) {", '$& if (worker === "n1") return;');
+
+  const { stall, namedSteps } = findFailure(chatty).counterexample!;
+
+  assert.deepEqual(stall!.exchanges!.map(({ arrivalStep }) => namedSteps!.includes(arrivalStep!)), [
+    true,
+    true,
+    false,
+  ]);
+});
+
 Deno.test("a stall matches the schema, reaches the learner, and is the same when confirmed", () => {
   const claim = failure.counterexample!;
   const guest = createGuest(PROGRAM, suite.exports);
