@@ -3,15 +3,11 @@ import { listChanges, listChangesSince } from "./sources/list_changes.ts";
 import { listSources } from "./sources/list_sources.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
+import { listRunsForChanges } from "./test/find_own_tests.ts";
 import { readImportGraph } from "./test/import_graph.ts";
 import { listFilesOfTests } from "./test/list_files_of_tests.ts";
 import { runTests } from "./test/run_tests.ts";
-import {
-  listRuns,
-  listRunsForChanges,
-  listRunsOfSets,
-  selectTestsByPath,
-} from "./test/select_tests.ts";
+import { listRuns, listRunsOfSets, selectTestsByPath } from "./test/select_tests.ts";
 import { formatTestCounts, type TestCounts } from "./test/test_counts.ts";
 
 const HELP = `Runs the quick tests: engine, figures, pages, and a submission in each language.

@@ -1,8 +1,21 @@
 /** Finds the tests that were written for a file. Most other tests reach it too, through a site. */
 import { basename, dirname } from "node:path/posix";
 import { findReachable, type ImportGraph } from "./import_graph.ts";
-import { isBelow } from "./test_sets.ts";
+import { listRuns } from "./select_tests.ts";
+import { findTestSet, isBelow, type TestRun } from "./test_sets.ts";
 import { STYLESHEET, TEST_SUBJECTS } from "./test_subjects.ts";
+
+/** Lists the quick tests, and the slow tests of the changed files. */
+export function listRunsForChanges(
+  allFiles: readonly string[],
+  changedFiles: readonly string[],
+  graph: ImportGraph,
+): TestRun[] {
+  const runs = listRuns(allFiles);
+  const slowFiles = runs.filter((run) => findTestSet(run) !== "quick").map(({ file }) => file);
+  const ownTests = findOwnTests([...new Set(slowFiles)], changedFiles, graph);
+  return runs.filter((run) => findTestSet(run) === "quick" || ownTests.includes(run.file));
+}
 
 /** Returns those of some tests that belong to the changed files. The graph covers all source. */
 export function findOwnTests(

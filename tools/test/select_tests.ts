@@ -1,7 +1,6 @@
+/** Selects tests by set or by path. CI loads this before it has any npm package, so import none. */
 import { UsageError } from "../terminal/usage_error.ts";
-import { findOwnTests } from "./find_own_tests.ts";
 import { findTestGroup, TEST_GROUPS } from "./groups.ts";
-import type { ImportGraph } from "./import_graph.ts";
 import { findTestSet, isBelow, type TestRun, type TestSet } from "./test_sets.ts";
 
 /** Lists each file with its own group, and with each group that repeats it. */
@@ -16,18 +15,6 @@ export function listRuns(files: readonly string[]): TestRun[] {
 
 export function listRunsOfSets(files: readonly string[], sets: readonly TestSet[]): TestRun[] {
   return listRuns(files).filter((run) => sets.includes(findTestSet(run)));
-}
-
-/** Lists the quick tests, and the slow tests of the changed files. */
-export function listRunsForChanges(
-  allFiles: readonly string[],
-  changedFiles: readonly string[],
-  graph: ImportGraph,
-): TestRun[] {
-  const runs = listRuns(allFiles);
-  const slowFiles = runs.filter((run) => findTestSet(run) !== "quick").map(({ file }) => file);
-  const ownTests = findOwnTests([...new Set(slowFiles)], changedFiles, graph);
-  return runs.filter((run) => findTestSet(run) === "quick" || ownTests.includes(run.file));
 }
 
 /**

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { listProject, listSources } from "../sources/list_sources.ts";
 import { UsageError } from "../terminal/usage_error.ts";
-import { createSubjectMatcher, findOwnTests } from "./find_own_tests.ts";
+import { createSubjectMatcher, findOwnTests, listRunsForChanges } from "./find_own_tests.ts";
 import { readImportGraph } from "./import_graph.ts";
 import { listFilesOfTests } from "./list_files_of_tests.ts";
-import { listRuns, listRunsForChanges, listRunsOfSets, selectTestsByPath } from "./select_tests.ts";
+import { listRuns, listRunsOfSets, selectTestsByPath } from "./select_tests.ts";
 import { ESSENTIAL_REPEATS, findTestSet, isBelow, TEST_SETS } from "./test_sets.ts";
 import { TEST_SUBJECTS } from "./test_subjects.ts";
 
