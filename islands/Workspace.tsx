@@ -154,7 +154,10 @@ function Code({ workspace, panes, onClick }: {
 
 function Task({ workspace, html }: { workspace: WorkspaceState; html: string }) {
   const { slug, nextStop } = workspace.exercise;
-  const module = useModule(workspace.program.hasEditor, () => import("./workspace/TaskExtras.tsx"));
+  const module = useModule(
+    workspace.program.hasEditor,
+    () => import("./workspace/after_editor.ts"),
+  );
   return (
     <>
       <StageBar workspace={workspace} />

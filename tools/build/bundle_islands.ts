@@ -17,6 +17,7 @@ const ENTRY_POINTS_BY_PLACE = [
   nameIslands("Continue Question ReadMark StopList StopsDone WelcomeBack"),
   nameIslands("Workspace"),
   nameIslands("TraceViewer figures/TwoCopies"),
+  ["islands/workspace/program_runner.ts"],
 ];
 
 function nameIslands(names: string): string[] {
