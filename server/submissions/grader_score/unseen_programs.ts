@@ -27,7 +27,7 @@ export const UNSEEN_TRIALS: readonly UnseenTrial[] = [
   {
     caught: { count: 34, of: 39 },
     accepted: { count: 15, of: 16 },
-    note: "The mistakes fit 16 exercises, and ten of them were adapted to the task. The graders " +
+    note: "It covered 16 exercises. Ten of the mistakes were adapted to the task. The graders " +
       "missed three in Raft, one in a lock and one in a quorum register. They also rejected a " +
       "correct Raft whose followers apply entries a moment later.",
   },
