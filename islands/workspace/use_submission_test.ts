@@ -4,13 +4,23 @@ import { FakeStorage } from "@/tests/support/fake_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { useSubmission } from "./use_submission.ts";
 
-globalThis.document = { documentElement: { dataset: {} }, addEventListener() {} };
-Object.defineProperty(globalThis, "localStorage", { value: new FakeStorage() });
+/** Creates the page's owner. Other test files share the globals, so it removes its fakes again. */
+function openPage() {
+  const storage = Object.getOwnPropertyDescriptor(globalThis, "localStorage");
+  globalThis.document = { documentElement: { dataset: {} }, addEventListener() {} };
+  Object.defineProperty(globalThis, "localStorage", { value: new FakeStorage() });
+  try {
+    return getPageOwner();
+  } finally {
+    delete globalThis.document;
+    Object.defineProperty(globalThis, "localStorage", storage);
+  }
+}
 
 /** Clicks Submit while the program "old" waits for its verdict. Returns the programs that were sent. */
 async function submit(source, newestId = "s1") {
   const sent = [];
-  getPageOwner().fetch = (_url, { body }) => {
+  openPage().fetch = (_url, { body }) => {
     if (body) sent.push(JSON.parse(body).source);
     return Promise.resolve(Response.json(body ? { id: "s3" } : [{ id: newestId }]));
   };

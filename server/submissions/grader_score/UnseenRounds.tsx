@@ -20,9 +20,8 @@ export function UnseenRounds() {
       </p>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         {`In ${UNSEEN_TRIALS.length} such trials, the graders of version ${UNSEEN_TRIALS_VERSION} ` +
-          `${
-            describeRates(UNSEEN_TOTAL)
-          }. Mistakes that a later version catches still count as missed.`}
+          `${describeRates(UNSEEN_TOTAL)}. `}
+        Mistakes that a later version catches still count as missed.
       </p>
       {UNSEEN_TRIALS.map((trial, index) => (
         <p key={index} class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
