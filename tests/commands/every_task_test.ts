@@ -1,9 +1,7 @@
-/** Every task of deno.json has a help text and is documented. */
+/** Every task of deno.json has a help text, and rejects what it does not understand. */
 import assert from "node:assert/strict";
 import { createTaskCommand } from "@/tests/server/run_task.ts";
-import { MANUAL_PAGES } from "@/tests/support/manual_pages.ts";
 
-const MANUAL = MANUAL_PAGES.map((path) => Deno.readTextFileSync(path)).join("\n");
 const { tasks } = JSON.parse(await Deno.readTextFile("deno.json"));
 
 /** Runs a task's program with an argument, and with the task's own permissions. */
@@ -16,14 +14,13 @@ async function runTask(name: string, arg: string) {
 }
 
 for (const [name, { command, description }] of Object.entries(tasks)) {
-  Deno.test(`deno task ${name} prints its help, and the documentation mentions it`, async () => {
+  Deno.test(`deno task ${name} prints its help`, async () => {
     const { code, output, errorOutput } = await runTask(name, "--help");
 
     assert.deepEqual([code, errorOutput], [0, ""]);
     assert.match(output, new RegExp(`^  .*deno task ${name}\\b`, "m"));
     assert.ok(command.endsWith(` tools/task.ts ${name}`), command);
     assert.match(description, /^[A-Z].{10,80}$/);
-    assert.ok(MANUAL.includes(`deno task ${name}`), "no page of the manual mentions it");
   });
 
   Deno.test(`deno task ${name} rejects unknown options in one line`, async () => {

@@ -92,3 +92,10 @@ Deno.test("the manual's index links to every page of docs/", () => {
 
   assert.deepEqual(unlisted, ["docs/README.md"]);
 });
+
+Deno.test("the manual mentions every task of deno.json", () => {
+  const manual = MANUAL_PAGES.map((path) => Deno.readTextFileSync(path)).join("\n");
+  const { tasks } = JSON.parse(Deno.readTextFileSync("deno.json"));
+
+  assert.deepEqual(Object.keys(tasks).filter((name) => !manual.includes(`deno task ${name}`)), []);
+});
