@@ -1549,8 +1549,6 @@ export interface Suite {
 	readonly penalties?: Readonly<Record<string, number>>;
 	/** The exercise's limits and faults. "What if" offers only these faults. Default: all. */
 	readonly world?: DeclaredWorld;
-	/** @deprecated Use `world`, which lists the faults that may happen. */
-	readonly excludedFaults?: readonly ExcludableFault[];
 	/** Runs to watch after a program has passed. */
 	readonly demos?: readonly Demo[];
 	/** If set, these name a program's mistake instead of the scripts. They change no verdict. */
@@ -1584,7 +1582,6 @@ interface Scoring {
 	/** Names of the checks that are main safety rules. */
 	readonly safetyRules: readonly string[] | "all";
 }
-type ExcludableFault = Extract<Action["kind"], "crash" | "pause" | "drop" | "duplicate">;
 interface Demo {
 	/** Advice on what to look for, in a sentence or two. */
 	readonly about: string;
@@ -1634,7 +1631,7 @@ export interface Scenario {
 }
 /** Creates a monitor for one run. */
 export type MonitorFactory = Check["monitor"];
-type PlanKind = "script" | "story" | "walks" | "swarm" | "pct" | "search";
+type PlanKind = "script" | "walks" | "swarm" | "pct" | "search";
 /** A way of choosing schedules that may make a scenario fail. */
 export interface Plan {
 	/** Determines when the plan runs: see `sortPlansByCost`. */
@@ -1653,8 +1650,6 @@ export interface Plan {
 	readonly isInevitable?: (options: () => SearchStartOptions) => boolean;
 	/** Runs the scenario with all these monitors. */
 	run(runContext: RunContext, monitors: readonly MonitorFactory[]): PlanResult;
-	/** @deprecated Use `run`. If a plan has both, only this one is called. */
-	survey?(runContext: RunContext, monitors: readonly MonitorFactory[]): PlanResult;
 }
 /** A plan with one run. */
 export interface ScriptedPlan extends Plan {
@@ -2038,10 +2033,6 @@ interface SearchLimits {
 	readonly statesMax: number;
 	/** Maximum length of a path. */
 	readonly depthMax?: number;
-	/** @deprecated Has no effect: every search is breadth-first. */
-	readonly order?: "breadth first" | "iterative deepening";
-	/** @deprecated Has no effect. */
-	readonly sleepSets?: boolean;
 	/**
 	 * True: leaves out states that allow nothing new. If a node ignores a message, the state without
 	 * this message allows only what the state before it does, since any message may also be lost. And
@@ -2059,14 +2050,8 @@ export interface SearchPlan extends SearchLimits {
 	readonly commands?: readonly PlannedCommand[];
 	/** A script that runs before the search, so that it can reach deep states. */
 	readonly from?: ScenarioScript;
-	/** @deprecated Has no effect. Use `from` to reach deep states. */
-	readonly waypoints?: readonly unknown[];
-	/** @deprecated Has no effect. Use `from` to reach deep states. */
-	readonly stages?: readonly unknown[];
 	/** Symmetric nodes: no check and no program distinguishes them except by name. */
 	readonly symmetricNodes?: readonly NodeId[];
-	/** @deprecated Use `symmetricNodes`. */
-	readonly alike?: readonly NodeId[];
 	/** How to find states that differ only by the names of symmetric nodes: see `SpaceOptions`. */
 	readonly symmetry?: "exact" | "sorted";
 	/** Constant result of `random()` during the search. Default: 0.5. */
@@ -2181,8 +2166,6 @@ interface MessageFault {
 	readonly from?: number;
 	readonly to?: number;
 }
-/** Number of commands from which they follow each other closely, so that the run stays short. */
-export declare const MANY_COMMANDS_MIN = 16;
 interface SwarmRunSpec {
 	readonly seed: number;
 	readonly commandCount: number;
@@ -2276,6 +2259,8 @@ export declare const SHORT_OUTAGE_MS_MAX = 2500;
  * no logarithms, whose last digits differ between platforms.
  */
 export declare function drawByMagnitude(random: Random, min: number, max: number): number;
+/** Number of commands from which they follow each other closely, so that the run stays short. */
+export declare const MANY_COMMANDS_MIN = 16;
 /**
  * Node ids that break programs with fixed-size tables. Each index is one larger than a common table
  * size (10, 16, 32, 64, ...), and some ids share a prefix. None is so large that a growing array

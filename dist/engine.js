@@ -8925,7 +8925,6 @@ function stopAt(lastStep) {
 // engine/schedulers/sort_plans_by_cost.ts
 var COSTS = {
   script: 0,
-  story: 0,
   walks: 1,
   pct: 2,
   swarm: 3,
@@ -9282,7 +9281,7 @@ function runKeepingViolations(plan, { runContext, monitors, renewGuest }) {
 }
 function runUntilLimit(plan, runContext, monitors) {
   try {
-    return plan.survey?.(runContext, monitors) ?? plan.run(runContext, monitors);
+    return plan.run(runContext, monitors);
   } catch (limit) {
     if (!(limit instanceof LimitExceededError)) throw limit;
     return { found: [], coverage: `a part of "${plan.name}"`, limit };
@@ -9810,14 +9809,13 @@ function copyPlan(plan, hiddenNames) {
     name: hiddenNames.has(name) ? `${name} (public)` : name,
     scenario: markAsPublic(scenario),
     scenarioOf: scenarioOf && ((seed) => markAsPublic(scenarioOf(seed))),
-    survey: void 0,
     run(hiddenContext, monitors) {
       const seed = hiddenContext.effort === void 0 ? PUBLIC_CHECK_SEED : hiddenContext.seed;
       const runContext = { ...hiddenContext, seed };
       const marked = monitors.map(
         (monitor) => (context, ofRun) => monitor(context, markAsPublic(ofRun))
       );
-      return plan.survey?.(runContext, marked) ?? plan.run(runContext, marked);
+      return plan.run(runContext, marked);
     }
   };
 }
@@ -10809,11 +10807,6 @@ var PctRun = class {
   }
 };
 
-// engine/schedulers/with_survey.ts
-function withSurvey(plan) {
-  return Object.defineProperty(plan, "survey", { value: plan.run });
-}
-
 // engine/schedulers/plan_pct.ts
 function planPct(name, scenario, options) {
   const { crashes = 0, drops = 0, duplicates = 0 } = options.faults ?? {};
@@ -10825,12 +10818,12 @@ function planPct(name, scenario, options) {
   if (options.depth < 1) {
     throw new RangeError(`Cannot look for bugs of depth ${options.depth}: expected 1 or more`);
   }
-  return withSurvey({
+  return {
     kind: "pct",
     name,
     scenario,
     run: (runContext, monitors) => new PctPlanRuns(name, scenario, options, runContext, monitors).run()
-  });
+  };
 }
 var PctPlanRuns = class {
   #name;
@@ -11060,13 +11053,13 @@ var Suspicions = class {
 
 // engine/schedulers/plan_search.ts
 function planSearch(name, scenario, plan) {
-  return withSurvey({
+  return {
     kind: "search",
     name,
     scenario,
     isInevitable: isViolationInevitable,
     run: (runContext, monitors) => runContext.sample === void 0 ? new SearchPlanRun(scenario, plan, runContext, monitors).run() : { found: monitors.map(() => void 0), coverage: "no search in a sample" }
-  });
+  };
 }
 var SearchPlanRun = class {
   #scenario;
@@ -11159,7 +11152,7 @@ var SearchPlanRun = class {
     const runContext = this.#runContext;
     const scenario = this.#scenario;
     const createdMonitors = this.#monitors.map((monitor) => monitor(runContext, scenario));
-    const { dice, alike, symmetricNodes = alike, symmetry, bounds, commands } = this.#plan;
+    const { dice, symmetricNodes, symmetry, bounds, commands } = this.#plan;
     return {
       runContext,
       scenario,
@@ -12434,12 +12427,12 @@ function withSize(spec, size) {
 
 // engine/schedulers/plan_walks.ts
 function planWalks(name, scenario, runs) {
-  return withSurvey({
+  return {
     kind: "walks",
     name,
     scenario,
     run: (runContext, monitors) => runWalks({ name, scenario, runs, runContext, monitors })
-  });
+  };
 }
 var IDLE_STEP_WORK = 0.3;
 function runWalks(options) {
@@ -12497,14 +12490,14 @@ function createFailingRun(options, seed, monitor) {
 
 // engine/schedulers/scripted_plan.ts
 function scriptedPlan(name, scenario, script) {
-  return withSurvey({
+  return {
     kind: "script",
     name,
     scenario,
     script,
     run: (runContext, monitors) => runPlan({ name, scenario, script, runContext, monitors }),
     record: (runContext) => recordSchedule({ name, scenario, script, runContext, monitors: [] })
-  });
+  };
 }
 function runPlan(options) {
   const { name, runContext } = options;

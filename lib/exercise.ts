@@ -1,2 +1,0 @@
-/** @deprecated Use `engine/mod.ts`. */
-export { type Exercise, UNITS } from "@/engine/exercise_files.ts";
