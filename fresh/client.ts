@@ -69,6 +69,5 @@ function fragmentBetween(start: Comment, end: Comment): Element {
     insertBefore: (node: Node, before: Node | null) => parent.insertBefore(node, before ?? end),
     appendChild: (node: Node) => parent.insertBefore(node, end),
     removeChild: (node: Node) => parent.removeChild(node),
-    contains: (node: Node | null) => listNodes().some((child) => child.contains(node)),
   } as unknown as Element;
 }

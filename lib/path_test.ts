@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { findNextStop, isAvailable, isStep, isTrackFinished } from "./path.ts";
 
 const TRACKS = {
@@ -106,7 +106,7 @@ Deno.test("Continue leads back to the program that the learner worked on last", 
 const IDS = Object.values(TRACKS).flat();
 const STEPS = IDS.filter((id) => !id.startsWith("finish"));
 
-Deno.test("Continue reaches every open stop, whatever is done, closed, excused or skipped", () => {
+Deno.test("Continue reaches every open stop, whatever is done, closed, excused or skipped", async () => {
   const marks = fc.constantFrom({}, { isClosed: true }, { isExcused: true }, { workedAt: "2000" });
   const learners = fc.record({
     done: fc.shuffledSubarray(IDS),
@@ -135,5 +135,5 @@ Deno.test("Continue reaches every open stop, whatever is done, closed, excused o
     assert.deepEqual([...unseen].filter(({ id }) => id !== start), []);
     if (refused.length === 0) assert.equal(next, undefined);
   };
-  fc.assert(fc.property(learners, walk), { numRuns: 5_000 });
+  await fc.assert(fc.property(learners, walk), { numRuns: 5_000 });
 });

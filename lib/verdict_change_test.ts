@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { compareVerdicts, isChangeAllowed, REGRADE_POLICIES } from "./verdict_change.ts";
 
 const anOutcome = fc.record({
@@ -7,8 +7,8 @@ const anOutcome = fc.record({
   score: fc.integer({ min: 0, max: 100 }),
 });
 
-Deno.test("isApplied() removes a pass only if the policy allows it", () => {
-  fc.assert(fc.property(anOutcome, anOutcome, (before, after) => {
+Deno.test("isApplied() removes a pass only if the policy allows it", async () => {
+  await fc.assert(fc.property(anOutcome, anOutcome, (before, after) => {
     const takes = REGRADE_POLICIES.filter((policy) =>
       isChangeAllowed(compareVerdicts(before, after), policy)
     );
@@ -18,8 +18,8 @@ Deno.test("isApplied() removes a pass only if the policy allows it", () => {
   }));
 });
 
-Deno.test("isApplied() lowers no score if the policy forbids it", () => {
-  fc.assert(fc.property(anOutcome, anOutcome, (before, after) => {
+Deno.test("isApplied() lowers no score if the policy forbids it", async () => {
+  await fc.assert(fc.property(anOutcome, anOutcome, (before, after) => {
     const change = compareVerdicts(before, after);
     if (!isChangeAllowed(change, "never lower")) return;
 
@@ -37,16 +37,16 @@ Deno.test("isApplied() always applies improvements", () => {
   }
 });
 
-Deno.test("isApplied() never replaces a verdict by an error of the grader", () => {
-  fc.assert(fc.property(anOutcome, fc.constantFrom(...REGRADE_POLICIES), (before, policy) => {
+Deno.test("isApplied() never replaces a verdict by an error of the grader", async () => {
+  await fc.assert(fc.property(anOutcome, fc.constantFrom(...REGRADE_POLICIES), (before, policy) => {
     const change = compareVerdicts(before, { verdict: "our fault", score: 0 });
 
     assert.equal(isChangeAllowed(change, policy), false);
   }));
 });
 
-Deno.test("compareVerdicts() reports no change for the same verdict and score", () => {
-  fc.assert(fc.property(anOutcome, (outcome) => {
+Deno.test("compareVerdicts() reports no change for the same verdict and score", async () => {
+  await fc.assert(fc.property(anOutcome, (outcome) => {
     const change = compareVerdicts(outcome, { ...outcome });
 
     assert.equal(change, outcome.verdict === "our fault" ? "not judged" : "same");

@@ -1,6 +1,6 @@
 /** Compares the search with an enumeration that shares no code with the engine. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { check, type Context } from "../mod.ts";
 
 const IDS = ["a", "b"];
@@ -159,8 +159,8 @@ function enumerate(rules: Rules, faults: Faults, skipsIgnored = false) {
 const pairOf = ({ a, b }: Record<string, { value: number } | undefined>) =>
   [a?.value, b?.value].join();
 
-Deno.test("always sees exactly the reachable states, and fails after the fewest steps", () => {
-  fc.assert(
+Deno.test("always sees exactly the reachable states, and fails after the fewest steps", async () => {
+  await fc.assert(
     fc.property(anyRules, anyFaults, fc.nat(), (rules, faults, choice) => {
       const { steps } = enumerate(rules, faults);
       const nodes = createNodes(rules, faults);
@@ -183,8 +183,8 @@ Deno.test("always sees exactly the reachable states, and fails after the fewest 
   );
 });
 
-Deno.test("eventually and eventuallyAlways fail exactly if a run can end without the property", () => {
-  fc.assert(
+Deno.test("eventually and eventuallyAlways fail exactly if a run can end without the property", async () => {
+  await fc.assert(
     fc.property(anyRules, anyFaults, fc.nat(), fc.boolean(), (rules, someFaults, choice, lasts) => {
       const faults = { ...someFaults, timeouts: 0 };
       const { ends } = enumerate(rules, faults);

@@ -1,5 +1,5 @@
 import { deepEqual } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { causalSlice } from "./causal_slice.ts";
 import type { TraceEvent } from "../types.ts";
 
@@ -29,11 +29,11 @@ Deno.test("causalSlice() ignores steps that are not in the trace", () => {
   deepEqual(causalSlice([], [1]), []);
 });
 
-Deno.test("causalSlice() contains every cause of its events, and nothing else", () => {
+Deno.test("causalSlice() contains every cause of its events, and nothing else", async () => {
   const graph = fc.array(fc.array(fc.nat(), { maxLength: 3 }), { minLength: 1, maxLength: 25 })
     .map((lists) => lists.map((list, index) => index === 0 ? [] : list.map((n) => 1 + n % index)));
 
-  fc.assert(fc.property(graph, (causes) => {
+  await fc.assert(fc.property(graph, (causes) => {
     const events = eventsOf(causes);
 
     const slice = new Set(causalSlice(events, [events.length]));

@@ -1,5 +1,5 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { TraceEvent } from "../types.ts";
 import { foldEvents, type TraceRow } from "./fold_events.ts";
 
@@ -107,10 +107,10 @@ Deno.test("foldEvents() leaves a long run of different events long", () => {
   equal(fold(types.map((type) => ({ kind: "deliver", payload: { type } }))).length, 40);
 });
 
-Deno.test("foldEvents() keeps every event, and folds no named step and no crash", () => {
+Deno.test("foldEvents() keeps every event, and folds no named step and no crash", async () => {
   const round = fc.array(fc.constantFrom(ORDER, RETRY, LOSS, POLL, CRASH, { ...POLL, torn: true }));
   const loops = fc.array(fc.tuple(fc.nat(30), round), { minLength: 1 });
-  fc.assert(fc.property(loops, fc.nat(100), (loops, namedStep) => {
+  await fc.assert(fc.property(loops, fc.nat(100), (loops, namedStep) => {
     const drafts = loops.flatMap(([count, round]) => repeat(count, ...round));
 
     const rows = fold(drafts, `n2 answered at step ${namedStep}.`);

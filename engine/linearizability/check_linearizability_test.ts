@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { checkLinearizability, type Operation } from "./check_linearizability.ts";
 import {
   type CellInput,
@@ -188,8 +188,8 @@ const registerHistories = histories(
 );
 const counterHistories = histories(counterInput, () => fc.integer({ min: -1, max: 4 }));
 
-Deno.test("checkLinearizability() agrees with brute force on tiny histories", () => {
-  fc.assert(
+Deno.test("checkLinearizability() agrees with brute force on tiny histories", async () => {
+  await fc.assert(
     fc.property(cellHistories, (history) => {
       const { verdict } = checkLinearizability(registerModel(), history);
 
@@ -198,7 +198,7 @@ Deno.test("checkLinearizability() agrees with brute force on tiny histories", ()
     { numRuns: 3_000 },
   );
   // Histories with only reads and writes take the shortcut `isIllegalWithRepeatableWrites`.
-  fc.assert(
+  await fc.assert(
     fc.property(registerHistories, (history) => {
       const { verdict } = checkLinearizability(registerModel(), history);
 
@@ -206,7 +206,7 @@ Deno.test("checkLinearizability() agrees with brute force on tiny histories", ()
     }),
     { numRuns: 3_000 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(counterHistories, (history) => {
       const { verdict } = checkLinearizability(counterModel(), history);
 
@@ -216,8 +216,8 @@ Deno.test("checkLinearizability() agrees with brute force on tiny histories", ()
   );
 });
 
-Deno.test("checkLinearizability() reports a minimal contradiction", () => {
-  fc.assert(
+Deno.test("checkLinearizability() reports a minimal contradiction", async () => {
+  await fc.assert(
     fc.property(fc.oneof(cellHistories, registerHistories), (history) => {
       const result = checkLinearizability(registerModel(), history);
       if (result.verdict !== "illegal") return;

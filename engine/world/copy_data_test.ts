@@ -1,5 +1,5 @@
 import { deepEqual, equal, notEqual, throws } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { copyData, DATA_DEPTH_MAX, DATA_PARTS_MAX } from "./copy_data.ts";
 import { digest, encode } from "./encode.ts";
 
@@ -34,8 +34,8 @@ const data = fc.letrec((tie) => ({
   set: fc.array(tie("primitive"), { maxLength: 4 }).map((items) => new Set(items)),
 })).any;
 
-Deno.test("copyData() returns an equal value that shares no objects", () => {
-  fc.assert(fc.property(data, (value) => {
+Deno.test("copyData() returns an equal value that shares no objects", async () => {
+  await fc.assert(fc.property(data, (value) => {
     const copy = copyData(value);
 
     deepEqual(copy, value);
@@ -146,7 +146,7 @@ Deno.test("copyData() rejects cycles, and values with too many parts", () => {
   throws(() => copyData({ length: [new Array(2 ** 31)] }), RangeError);
 });
 
-Deno.test("encode() returns equal texts only for values that no program can distinguish", () => {
+Deno.test("encode() returns equal texts only for values that no program can distinguish", async () => {
   const told = [
     0,
     -0,
@@ -182,7 +182,7 @@ Deno.test("encode() returns equal texts only for values that no program can dist
   const texts = told.map(encode);
 
   equal(new Set(texts).size, told.length);
-  fc.assert(fc.property(data, data, (one, other) => {
+  await fc.assert(fc.property(data, data, (one, other) => {
     const isSame = isDeepEqual(one, other);
     if (isSame) {
       equal(encode(one), encode(other));

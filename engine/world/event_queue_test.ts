@@ -1,5 +1,5 @@
 import { deepEqual, equal } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { EventQueue, type ScheduledItem } from "./event_queue.ts";
 
 const times = fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 60 });
@@ -21,8 +21,8 @@ const asTaken = (atMs: number, order: number): ScheduledItem => ({ atMs, order, 
 const sorted = (items: readonly ScheduledItem[]) =>
   items.toSorted((one, other) => one.atMs - other.atMs || one.order - other.order);
 
-Deno.test("EventQueue returns the earliest event first, and the older one of two at the same time", () => {
-  fc.assert(fc.property(times, (atMs) => {
+Deno.test("EventQueue returns the earliest event first, and the older one of two at the same time", async () => {
+  await fc.assert(fc.property(times, (atMs) => {
     const queue = fill(atMs);
 
     equal(queue.size, atMs.length);
@@ -32,8 +32,8 @@ Deno.test("EventQueue returns the earliest event first, and the older one of two
   }));
 });
 
-Deno.test("EventQueue.remove() removes an event and keeps the order of the others", () => {
-  fc.assert(fc.property(times, fc.nat(), (atMs, which) => {
+Deno.test("EventQueue.remove() removes an event and keeps the order of the others", async () => {
+  await fc.assert(fc.property(times, fc.nat(), (atMs, which) => {
     fc.pre(atMs.length > 0);
     const queue = fill(atMs);
     const item = queue.items[which % atMs.length];
@@ -47,8 +47,8 @@ Deno.test("EventQueue.remove() removes an event and keeps the order of the other
   }));
 });
 
-Deno.test("EventQueue.rebuild() sorts the events again after their times have changed", () => {
-  fc.assert(fc.property(times, (atMs) => {
+Deno.test("EventQueue.rebuild() sorts the events again after their times have changed", async () => {
+  await fc.assert(fc.property(times, (atMs) => {
     const queue = fill(atMs);
 
     queue.rebuild((item) => item.atMs = 20 - item.atMs);

@@ -1,11 +1,11 @@
 import { deepEqual, equal, notDeepEqual, ok, throws } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { deriveSeed, hashText, Random } from "./random.ts";
 
 const draw = (random: Random, count = 20) => Array.from({ length: count }, () => random.uint32());
 
-Deno.test("Random returns the same numbers only for the same seed and stream", () => {
-  fc.assert(
+Deno.test("Random returns the same numbers only for the same seed and stream", async () => {
+  await fc.assert(
     fc.property(fc.integer(), fc.string(), (seed, stream) => {
       const numbers = draw(new Random(seed, stream));
 

@@ -1,5 +1,5 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { changesBetween, type Json, toJson } from "./to_json.ts";
 
 Deno.test("toJson() represents values that JSON does not have", () => {
@@ -56,8 +56,8 @@ Deno.test("toJson() leaves out hidden parts, and handles cycles and lone surroga
   equal(toJson("\ud800"), "\ufffd");
 });
 
-Deno.test("toJson() returns valid JSON data, and copies a __proto__ key as data", () => {
-  fc.assert(
+Deno.test("toJson() returns valid JSON data, and copies a __proto__ key as data", async () => {
+  await fc.assert(
     fc.property(fc.anything({ withMap: true, withSet: true, withBigInt: true }), (value) => {
       const shown = toJson(value);
 
@@ -80,8 +80,8 @@ Deno.test("changesBetween() returns the path of each field that differs", () => 
   deepEqual(changesBetween(before, before), []);
 });
 
-Deno.test("changesBetween() returns changes only if two states differ", () => {
-  fc.assert(fc.property(fc.jsonValue(), fc.jsonValue(), (one, other) => {
+Deno.test("changesBetween() returns changes only if two states differ", async () => {
+  await fc.assert(fc.property(fc.jsonValue(), fc.jsonValue(), (one, other) => {
     const changes = changesBetween(one as Json, other as Json);
 
     if (JSON.stringify(one) === JSON.stringify(other)) equal(changes.length, 0);

@@ -126,7 +126,7 @@ function describeGap({ histories, groups }: BoardPlan, hasStart: boolean): strin
     : "";
 }
 
-function useWidth(frame: RefObject<HTMLElement>): number {
+function useWidth(frame: RefObject<HTMLElement | null>): number {
   const [widthPx, setWidthPx] = useState(USUAL_WIDTH_PX);
   useLayoutEffect(() => {
     const element = frame.current!;

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import FlpGame from "./FlpGame.tsx";
 import { findProgram } from "./kit/moves.ts";
@@ -22,9 +22,9 @@ function startVote(seed: number): Simulation {
 const listVoters = ({ world }: Simulation) =>
   NODES.map((id) => findProgram<VotingNode>(world, id)!);
 
-Deno.test("nodes never decide differently, whichever links are slow", () => {
+Deno.test("nodes never decide differently, whichever links are slow", async () => {
   const link = fc.constantFrom([0, 1], [0, 2], [1, 2]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), fc.array(link, { maxLength: 3 }), (seed, links) => {
       const simulation = startVote(seed);
       for (const [from, to] of links) simulation.act({ kind: "slow", from, to, isSlow: true });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   CHECKLIST_GROUPS,
   CHECKLIST_ITEM_KEYS,
@@ -20,8 +20,8 @@ Deno.test("the groups are the section's lists", async () => {
   assert.deepEqual(lists, CHECKLIST_GROUPS.map(({ name, keys }) => ({ name, count: keys.length })));
 });
 
-Deno.test("decodeCheckedItems() reads what encodeCheckedItems() wrote, and rejects unknown items", () => {
-  fc.assert(fc.property(fc.subarray([...CHECKLIST_ITEM_KEYS]), (keys) => {
+Deno.test("decodeCheckedItems() reads what encodeCheckedItems() wrote, and rejects unknown items", async () => {
+  await fc.assert(fc.property(fc.subarray([...CHECKLIST_ITEM_KEYS]), (keys) => {
     assert.deepEqual(decodeCheckedItems(encodeCheckedItems(new Set(keys))), new Set(keys));
   }));
   assert.equal(decodeCheckedItems("in.xx"), undefined);

@@ -76,7 +76,6 @@ function createContainer({ elements, end }: Place): ContainerNode {
     parentNode: parent,
     firstChild: elements[0],
     childNodes: elements,
-    contains: (node) => parent.contains(node as Node),
     insertBefore: (node, before) => parent.insertBefore(node as Node, before as Node ?? end),
     appendChild: (node) => parent.insertBefore(node as Node, end),
     removeChild: (node) => parent.removeChild(node as Node),

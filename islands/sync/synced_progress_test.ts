@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { findAdditions, listValues, mergeProgress, reconcile } from "./synced_progress.ts";
 
 /** Updates the copy of a browser that is offline. */
@@ -12,8 +12,8 @@ const values = fc.dictionary(keys, json, { noNullPrototype: true });
 /** The states that a browser's values go through. */
 const edits = fc.array(values, { maxLength: 4 });
 
-Deno.test("browsers that worked offline agree, in whatever order and however often they merge", () => {
-  fc.assert(fc.property(edits, fc.tuple(edits, edits, edits), (shared, offline) => {
+Deno.test("browsers that worked offline agree, in whatever order and however often they merge", async () => {
+  await fc.assert(fc.property(edits, fc.tuple(edits, edits, edits), (shared, offline) => {
     const start = shared.reduce(recordValues, {});
     const [a, b, c] = offline.map((own) => own.reduce(recordValues, start));
     const merged = [a, b, c].reduce(mergeProgress);
@@ -23,8 +23,8 @@ Deno.test("browsers that worked offline agree, in whatever order and however oft
   }));
 });
 
-Deno.test("a change survives the merge unless another browser has changed the same key", () => {
-  fc.assert(fc.property(edits, values, values, (shared, mine, theirs) => {
+Deno.test("a change survives the merge unless another browser has changed the same key", async () => {
+  await fc.assert(fc.property(edits, values, values, (shared, mine, theirs) => {
     const start = shared.reduce(recordValues, {});
     const before = listValues(start);
     const after = listValues(mergeProgress(recordValues(start, mine), recordValues(start, theirs)));
@@ -48,8 +48,8 @@ Deno.test("if two browsers get further, the further one wins", () => {
   });
 });
 
-Deno.test("values from outside an account fill its gaps, and replace nothing", () => {
-  fc.assert(fc.property(edits, values, values, (history, found, foundElsewhere) => {
+Deno.test("values from outside an account fill its gaps, and replace nothing", async () => {
+  await fc.assert(fc.property(edits, values, values, (history, found, foundElsewhere) => {
     const account = history.reduce(recordValues, {});
     const [first, late] = [found, foundElsewhere].map((each) => findAdditions(account, each));
 

@@ -10,7 +10,7 @@ import { watchStorage } from "../owner/watch_storage.ts";
  */
 export function useSyncCount(read: () => unknown, state: unknown): number {
   const [count, setCount] = useState(0);
-  const knownJson = useRef<string>();
+  const knownJson = useRef<string>(undefined);
   const noteValue = () => void (knownJson.current = JSON.stringify(read()));
   useLayoutEffect(noteValue, [state]);
   useLayoutEffect(() => {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { TRACE_VERSION } from "@/engine/types.ts";
 import { check, CheckError } from "@/engine/mod.ts";
 import { Starter } from "@/tests/support/check_in_both_modes.ts";
@@ -75,7 +75,7 @@ Deno.test("decodeSharedRun() rejects incomplete or invalid text", async () => {
   const fragment = await encodeSharedRun(SHARED);
   const whole = await decodeSharedRun(fragment);
   await fc.assert(
-    fc.asyncProperty(fc.nat({ max: fragment.length - 1 }), async (length) => {
+    fc.property(fc.nat({ max: fragment.length - 1 }), async (length) => {
       const cut = await decodeSharedRun(fragment.slice(0, length));
       // The last characters may contain only the end marker.
       if (cut !== undefined) assert.deepEqual(cut, whole);
@@ -83,7 +83,7 @@ Deno.test("decodeSharedRun() rejects incomplete or invalid text", async () => {
     { numRuns: 40 },
   );
   await fc.assert(
-    fc.asyncProperty(fc.string(), async (text) => {
+    fc.property(fc.string(), async (text) => {
       assert.equal(await decodeSharedRun(text), undefined);
     }),
     { numRuns: 40 },

@@ -11,7 +11,9 @@ const ROW_MARGIN = 36;
  *
  * @param selection changes whenever the selected row should come into view.
  */
-export function useSelectionInView(selection: readonly unknown[]): RefObject<HTMLDivElement> {
+export function useSelectionInView(
+  selection: readonly unknown[],
+): RefObject<HTMLDivElement | null> {
   const scroller = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = scroller.current!;

@@ -9,7 +9,7 @@
  */
 import { type ContainerNode, type Options, options, type VNode } from "preact";
 
-/** The fields of a rendered element. Their minified names are the same in all of Preact 10. */
+/** The fields of a rendered element. Their minified names are the same in all of Preact 11. */
 interface Rendered extends Pick<VNode, "type"> {
   readonly props: unknown;
   /** Parent. */
@@ -66,6 +66,8 @@ function noticeTranslation(): boolean {
     Node.prototype.insertBefore = function <Child extends Node>(child: Child, next: Node | null) {
       return insertBefore.call(this, child, next?.parentNode === this ? next : null) as Child;
     };
+    // `moveBefore` would also refuse to bring back a node that has left.
+    Object.assign(Element.prototype, { moveBefore: Node.prototype.insertBefore });
   }
   return isTranslated;
 }

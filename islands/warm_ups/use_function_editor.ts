@@ -14,7 +14,7 @@ import { createFunctionCode } from "./warm_up.ts";
 
 export interface FunctionEditorState {
   /** The element into which the editor is put. */
-  readonly parent: RefObject<HTMLDivElement>;
+  readonly parent: RefObject<HTMLDivElement | null>;
   /** False until the editor has loaded. Until then, a text area takes its place. */
   readonly isLoaded: boolean;
   readonly label: string;
@@ -37,7 +37,7 @@ export function useFunctionEditor(state: WarmUpState): FunctionEditorState {
   const [source, setSource] = useState(starter.source);
   const [isSaved, setSaved] = useState(true);
   const latestSource = useRef(source);
-  const storedSource = useRef<FollowedValue<string>>();
+  const storedSource = useRef<FollowedValue<string>>(undefined);
   const onChange = (source: string) => {
     if (source === latestSource.current) return;
     setSource(latestSource.current = source);

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { describeMoment } from "@/lib/describe_moment.ts";
 import { loadModule } from "../lazy/load_module.ts";
@@ -36,7 +36,7 @@ export function ProgramDiff(props: ProgramDiffProps) {
   const other = others.find((each) => each.key === key) ?? others[0];
   const { host, statusText } = useComparison(other, props);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     const opener = document.activeElement as HTMLElement;
     heading.current?.focus();
     // On closing, return the focus to the button that opened the comparison.

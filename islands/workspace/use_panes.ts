@@ -35,7 +35,7 @@ export type PaneEdgeName = keyof typeof PANE_EDGES;
 export type PaneWidths = Readonly<Record<PaneEdgeName, number>>;
 
 export interface Panes {
-  readonly root: RefObject<HTMLDivElement>;
+  readonly root: RefObject<HTMLDivElement | null>;
   readonly widths: PaneWidths;
   /** The maximized group. */
   readonly maximized: PaneGroupName | undefined;

@@ -27,8 +27,8 @@ export interface ProgramOptions extends DraftListeners {
 
 /** The learner's program: in a text area, and in the editor once that has loaded. */
 export interface ProgramEditor extends BrowserDraft {
-  readonly textarea: RefObject<HTMLTextAreaElement>;
-  readonly host: RefObject<HTMLDivElement>;
+  readonly textarea: RefObject<HTMLTextAreaElement | null>;
+  readonly host: RefObject<HTMLDivElement | null>;
   /** Id of the form that submits the program. */
   readonly formId: string;
   /** Id of the element with the editor's description for screen readers. */

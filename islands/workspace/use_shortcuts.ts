@@ -18,7 +18,10 @@ export interface ShortcutActions {
  *
  * @param scope The element in which the keys work. Default: the whole page.
  */
-export function useShortcuts(actions: ShortcutActions, scope?: RefObject<HTMLElement>): void {
+export function useShortcuts(
+  actions: ShortcutActions,
+  scope?: RefObject<HTMLElement | null>,
+): void {
   const resultId = useElementId("result");
   const latestActions = useRef(actions);
   latestActions.current = actions;

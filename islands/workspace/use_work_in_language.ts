@@ -23,7 +23,7 @@ export interface WorkInLanguage {
   /** Undefined until they have loaded. Afterward, the same object until the language changes. */
   readonly files: ProgramFiles | undefined;
   /** The element with the task's HTML. Its open recipes add to the help. */
-  readonly task: RefObject<HTMLDivElement>;
+  readonly task: RefObject<HTMLDivElement | null>;
   readonly help: ExerciseHelp;
   readonly openFolds: OpenFolds;
   /** Opens the next part of a recipe, whose task must be in view. */

@@ -71,7 +71,7 @@ export interface WorkspaceLayout {
   /** False while the learner is only reading. The type checker and the workers wait until then. */
   readonly isInUse: boolean;
   /** The element in which shortcuts work. Default: the whole page. */
-  readonly keyScope?: RefObject<HTMLElement>;
+  readonly keyScope?: RefObject<HTMLElement | null>;
 }
 
 /** The file that the code pane shows. */

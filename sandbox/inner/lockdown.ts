@@ -13,6 +13,10 @@ declare function repairIntrinsics(options: Readonly<Record<string, unknown>>): v
 declare function hardenIntrinsics(): void;
 declare function harden<Value>(value: Value): Value;
 
+// SES would tame these two, and fails on those of Deno. Programs get neither, so hide them from it.
+const { URL, URLSearchParams } = globalThis;
+Reflect.deleteProperty(globalThis, "URL");
+Reflect.deleteProperty(globalThis, "URLSearchParams");
 repairIntrinsics({
   errorTaming: "safe",
   errorTrapping: "none",
@@ -29,6 +33,7 @@ repairIntrinsics({
 Object.defineProperty(Array.prototype, Symbol.iterator, { configurable: false });
 Object.freeze(Object.getPrototypeOf(Object.getPrototypeOf([].values())));
 hardenIntrinsics();
+Object.assign(globalThis, { URL, URLSearchParams });
 hideStacks();
 
 /** SES's deep freeze, for objects that are passed into a compartment. */

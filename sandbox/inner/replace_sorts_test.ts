@@ -1,7 +1,7 @@
 import "./lockdown.ts";
 import assert from "node:assert/strict";
 import { runInNewContext } from "node:vm";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { callGuest } from "@/engine/world/guest.ts";
 import { createGuest } from "./create_guest.ts";
 
@@ -41,7 +41,7 @@ const COMPARISONS = [
 ];
 
 for (const sort of SORTS) {
-  Deno.test(`${sort} compares and sorts as V8 does, also with a wrong comparison`, () => {
+  Deno.test(`${sort} compares and sorts as V8 does, also with a wrong comparison`, async () => {
     const [ours, v8s] = compileTwice(`({ numbers: input, kind }) => {
       const calls = [];
       const comparisons = [${COMPARISONS.map((each) => `(a, b) => ${each}`)}];
@@ -55,7 +55,7 @@ for (const sort of SORTS) {
       kind: fc.nat(COMPARISONS.length - 1),
     });
 
-    fc.assert(fc.property(inputs, (input) => ours(input) === v8s(input)), {
+    await fc.assert(fc.property(inputs, (input) => ours(input) === v8s(input)), {
       numRuns: 1000,
       endOnFailure: true,
     });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseLocalPath } from "./parse_local_path.ts";
 
 Deno.test("parseLocalPath() accepts paths within the site", () => {
@@ -17,7 +17,7 @@ Deno.test("parseLocalPath() rejects URLs of other sites, in any notation", () =>
   }
 });
 
-Deno.test("parseLocalPath() returns a path that always stays on this site", () => {
+Deno.test("parseLocalPath() returns a path that always stays on this site", async () => {
   const pieces = fc.constantFrom(
     "/",
     "\\",
@@ -34,7 +34,7 @@ Deno.test("parseLocalPath() returns a path that always stays on this site", () =
     "#",
     "€",
   );
-  fc.assert(fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
+  await fc.assert(fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
     const path = parseLocalPath(`/${parts.join("")}`);
     if (path === undefined) return;
     assert.equal(new URL(path, "https://own.example/x/y").origin, "https://own.example");

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { sql } from "kysely";
 import { openDatabase } from "@/server/db/open_database.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -60,7 +60,7 @@ const requestLists = fc.array(
 
 Deno.test("RateLimiter.take() never exceeds its rate, even with concurrent requests", () =>
   withProcesses(async ({ processes, clock }) => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       rates,
       requestLists,
       fc.nat(4_000),
@@ -97,7 +97,7 @@ Deno.test("RateLimiter.take() never exceeds its rate, even with concurrent reque
 
 Deno.test("RateLimiter.take() works like a token bucket, and returns when the next token is available", () =>
   withProcesses(async ({ processes, clock }) => {
-    const property = fc.asyncProperty(rates, requestLists, async (rate, requests) => {
+    const property = fc.property(rates, requestLists, async (rate, requests) => {
       const msPerAttempt = 60_000 / rate.perMinute;
       // The bucket's content, as the time that it takes to refill.
       let budgetMs = rate.burst * msPerAttempt;

@@ -1,6 +1,6 @@
 /** The state that a viewer rebuilds from a trace must be the state that the node had. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { replay } from "@/engine/counterexamples/replay.ts";
 import { createWorld } from "@/engine/schedulers/run_scenario.ts";
 import { describeStart, Recorder } from "@/engine/world/recorder.ts";
@@ -69,7 +69,7 @@ function cut(value) {
   return Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept);
 }
 
-Deno.test("after every step, a trace gives the fields and the disk that the node has", () => {
+Deno.test("after every step, a trace gives the fields and the disk that the node has", async () => {
   const guest = createGuest(PROGRAM, { Node: "class" });
   const scenario = { nodes: ["n1"], spawn: (context, { Node }) => new Node(context) };
   const check = (actions) => {
@@ -95,5 +95,8 @@ Deno.test("after every step, a trace gives the fields and the disk that the node
       );
     }
   };
-  fc.assert(fc.property(fc.array(action, { minLength: 12 }), check), { seed: 1, numRuns: 200 });
+  await fc.assert(fc.property(fc.array(action, { minLength: 12 }), check), {
+    seed: 1,
+    numRuns: 200,
+  });
 });

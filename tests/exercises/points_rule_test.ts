@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import { listBasicRuns } from "@/engine/scoring/does_basic_work.ts";
 import { scoreResults } from "@/engine/scoring/score_results.ts";
@@ -43,8 +43,8 @@ function drawChecks(suite: Suite): fc.Arbitrary<CheckResult[]> {
 }
 
 for (const suite of suites) {
-  Deno.test(`all results of ${suite.slug} get points within the promised bounds`, () => {
-    fc.assert(fc.property(drawChecks(suite), fc.boolean(), (checks, doesBasicWork) => {
+  Deno.test(`all results of ${suite.slug} get points within the promised bounds`, async () => {
+    await fc.assert(fc.property(drawChecks(suite), fc.boolean(), (checks, doesBasicWork) => {
       const scored = scoreResults(suite, { checks, doesBasicWork });
 
       const program = { path: suite.slug, kind: "wrong" } as const;

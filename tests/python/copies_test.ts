@@ -1,6 +1,6 @@
 /** A copy is faithful, or refused with its name and reason. `copied_parts.py` builds the values. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { cloneGraph, encodeGraph, NotCopyableError } from "@/engine/schedulers/search/graph.ts";
 import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
@@ -58,9 +58,9 @@ const recipes = fc.tuple(core, fc.array(fc.constantFrom(...names), { minLength: 
   .map(([first, parts]): Recipe => [first, ...parts]);
 
 /** Checks each part alone, and then random combinations. */
-function checkRecipes(check: (recipe: Recipe) => void): void {
+async function checkRecipes(check: (recipe: Recipe) => void): Promise<void> {
   const examples = names.map((name): [Recipe] => [[0, name]]);
-  fc.assert(fc.property(recipes, check), { examples, numRuns: examples.length + 150 });
+  await fc.assert(fc.property(recipes, check), { examples, numRuns: examples.length + 150 });
 }
 
 /** The ways in which data leaves a node, by the name that a refusal gives the value. */
@@ -81,8 +81,8 @@ const REASONS = new RegExp(
   ].map(({ source }) => source).join("|"),
 );
 
-Deno.test("a value that is sent, saved or returned equals its deep copy, or is refused by name", () => {
-  checkRecipes((recipe) => {
+Deno.test("a value that is sent, saved or returned equals its deep copy, or is refused by name", async () => {
+  await checkRecipes((recipe) => {
     const isData = !hasKind(recipe, "code", "uncopyable");
     const expected = run(
       isData && !hasKind(recipe, "beyond deepcopy") ? "showDeepcopy" : "showOriginal",
@@ -103,8 +103,8 @@ Deno.test("a value that is sent, saved or returned equals its deep copy, or is r
   });
 });
 
-Deno.test("a search's copy of a node behaves like the node, or is refused by name", () => {
-  checkRecipes((recipe) => {
+Deno.test("a search's copy of a node behaves like the node, or is refused by name", async () => {
+  await checkRecipes((recipe) => {
     const node = createNode(recipe);
     if (hasKind(recipe, "uncopyable")) {
       return assert.throws(
@@ -121,8 +121,8 @@ Deno.test("a search's copy of a node behaves like the node, or is refused by nam
   });
 });
 
-Deno.test("a search tells nodes apart that differ only in their innermost value", () => {
-  checkRecipes((recipe) => {
+Deno.test("a search tells nodes apart that differ only in their innermost value", async () => {
+  await checkRecipes((recipe) => {
     const [first, ...parts] = recipe;
     if (hasKind(recipe, "uncopyable")) return;
     const text = encodeNode(createNode(recipe));

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { encode } from "@/engine/world/encode.ts";
@@ -86,8 +86,8 @@ const { data } = fc.letrec<{ data: unknown }>((tie) => ({
   ),
 }));
 
-Deno.test("the engine's data comes back from Python unchanged", () => {
-  fc.assert(
+Deno.test("the engine's data comes back from Python unchanged", async () => {
+  await fc.assert(
     fc.property(data, (value) => {
       const list = copyData([value] as Data);
       fc.pre(!/"kind":"/.test(encode(list)));
@@ -140,8 +140,8 @@ const { expression } = fc.letrec<{ expression: string }>((tie) => ({
   ),
 }));
 
-Deno.test("Python's data keeps its types and its order on the way through the engine", () => {
-  fc.assert(
+Deno.test("Python's data keeps its types and its order on the way through the engine", async () => {
+  await fc.assert(
     fc.property(expression, (source) => {
       assert.equal(run("show", run("call", `=[${source}]`)), run("call", `=ascii([${source}])`));
     }),

@@ -1,5 +1,5 @@
 import { deepEqual, equal } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { planSearch } from "@/engine/schedulers/plan_search.ts";
 import type { Scenario } from "@/engine/suite.ts";
 import { evaluateRaft } from "./evaluate_raft.ts";
@@ -42,8 +42,8 @@ function verdictOf(
   return { broken: run.found.map(Boolean), coverage: run.coverage };
 }
 
-Deno.test("a permuted node order gives the same verdict, and the same number of states", () => {
-  fc.assert(
+Deno.test("a permuted node order gives the same verdict, and the same number of states", async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...PROGRAMS),
       fc.shuffledSubarray(["n1", "n2", "n3"], { minLength: 3 }),

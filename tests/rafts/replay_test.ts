@@ -1,5 +1,5 @@
 import { deepEqual, equal, notEqual, ok } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { RaftNode } from "@/islands/figures/kit/raft_node.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { PROFILES } from "@/engine/world/fault_profile.ts";
@@ -41,8 +41,8 @@ function createContext(): RunContext {
   return { guest: trustedGuest(() => ({ RaftNode })), seed: 1, slug: "raft", stats };
 }
 
-Deno.test("replaying a random walk's schedule repeats the walk, byte for byte", () => {
-  fc.assert(
+Deno.test("replaying a random walk's schedule repeats the walk, byte for byte", async () => {
+  await fc.assert(
     fc.property(profile, fc.nat(), (name, seed) => {
       const scenario = createRaft(name);
       const { schedule, trace } = recordWalk({
@@ -60,8 +60,8 @@ Deno.test("replaying a random walk's schedule repeats the walk, byte for byte", 
   );
 });
 
-Deno.test("a random walk depends only on its seed, recorded or not", () => {
-  fc.assert(
+Deno.test("a random walk depends only on its seed, recorded or not", async () => {
+  await fc.assert(
     fc.property(profile, fc.nat(), (name, seed) => {
       const options = {
         runContext: createContext(),
@@ -85,27 +85,32 @@ Deno.test("a random walk depends only on its seed, recorded or not", () => {
   );
 });
 
-Deno.test("replaying an incomplete schedule never throws, and adds no actions", () => {
-  fc.assert(
-    fc.property(profile, fc.nat(), fc.infiniteStream(fc.boolean()), (name, seed, keeps) => {
-      const scenario = createRaft(name, 3, 120);
-      const { schedule } = recordWalk({
-        runContext: createContext(),
-        scenario,
-        seed,
-        monitors: [],
-      });
-      const keptActions = schedule.filter(() => keeps.next().value);
+Deno.test("replaying an incomplete schedule never throws, and adds no actions", async () => {
+  await fc.assert(
+    fc.property(
+      profile,
+      fc.nat(),
+      fc.iterator(fc.boolean(), { minLength: Infinity }),
+      (name, seed, keeps) => {
+        const scenario = createRaft(name, 3, 120);
+        const { schedule } = recordWalk({
+          runContext: createContext(),
+          scenario,
+          seed,
+          monitors: [],
+        });
+        const keptActions = schedule.filter(() => keeps.next().value);
 
-      const replayed = replayScenario({
-        runContext: createContext(),
-        scenario,
-        seed,
-        schedule: keptActions,
-      });
+        const replayed = replayScenario({
+          runContext: createContext(),
+          scenario,
+          seed,
+          schedule: keptActions,
+        });
 
-      ok(replayed.schedule.length <= keptActions.length);
-    }),
+        ok(replayed.schedule.length <= keptActions.length);
+      },
+    ),
     { numRuns: 40 },
   );
 });

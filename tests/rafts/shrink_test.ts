@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { PROFILES } from "@/engine/world/fault_profile.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
 import { replayScenario, walkScenario } from "@/engine/schedulers/run_scenario.ts";
@@ -13,9 +13,9 @@ const FOUND_BY_WALKS = WRONG_RAFTS.filter(({ script, fails }) =>
   script === undefined && fails !== "no-exception"
 );
 
-Deno.test("shrink() never adds actions, keeps the check, and returns a minimal schedule", () => {
+Deno.test("shrink() never adds actions, keeps the check, and returns a minimal schedule", async () => {
   let failures = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...FOUND_BY_WALKS),
       fc.constantFrom(...Object.keys(PROFILES) as (keyof typeof PROFILES)[]),

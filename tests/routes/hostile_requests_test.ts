@@ -3,7 +3,7 @@
  * route.
  */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
@@ -221,7 +221,7 @@ Deno.test("no request body causes an internal error on any route", () =>
     );
     for (const { pattern, method } of writing) {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           body,
           fc.constantFrom(...VISITORS),
           fc.option(fc.constantFrom(...PARAMETER_VALUES), { nil: undefined }),

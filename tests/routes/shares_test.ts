@@ -1,6 +1,6 @@
 /** Short links to counterexamples: creating, opening and revoking them. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encodeBase64Url } from "hono/utils/encode";
 import { findShare, SHARE_LENGTH_MAX } from "@/server/submissions/shares/shares.ts";
 import {
@@ -172,7 +172,7 @@ Deno.test("no data in a shared counterexample causes an internal error", () =>
       .concat([["counterexample", "trace", "events", "0"], ["counterexample", "trace", "slug"]])
       .concat([["counterexample", "trace", "events", "1", "payload"], ["counterexample", "check"]]);
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...paths), fc.jsonValue(), async (place, value) => {
+      fc.property(fc.constantFrom(...paths), fc.jsonValue(), async (place, value) => {
         const data = structuredClone(validRun) as unknown as Record<string, unknown>;
         const parent = place.slice(0, -1).reduce(
           (part, name) => part[name] as Record<string, unknown>,

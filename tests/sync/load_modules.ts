@@ -16,9 +16,9 @@ export const VERSION_1_6: Scripts = (path) =>
   /^(?:tests|node_modules)\//.test(path) ? TODAY(path) : RELEASED_SOURCES[path];
 
 const PACKAGES = {
-  "preact": "node_modules/preact/dist/preact.js",
-  "preact/hooks": "node_modules/preact/hooks/dist/hooks.js",
-  "preact/jsx-runtime": "node_modules/preact/jsx-runtime/dist/jsxRuntime.js",
+  "preact": "node_modules/preact/dist/preact.mjs",
+  "preact/hooks": "node_modules/preact/hooks/dist/hooks.mjs",
+  "preact/jsx-runtime": "node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs",
   "fresh/runtime": "fresh/runtime.ts",
 };
 
@@ -62,7 +62,6 @@ export function createImporter(scripts: Scripts, globals: Record<string, unknown
 
 function compile(path: string, source: string): string {
   if (path.endsWith(".css")) return "";
-  if (path.endsWith(".js")) return source;
   return transform(source.replaceAll("import.meta.url", '"http://localhost/"'), {
     transforms: ["typescript", "imports", ...path.endsWith(".tsx") ? ["jsx"] : []],
     jsxRuntime: "automatic",

@@ -1,5 +1,5 @@
 /** Plays random days on a campus. `laws.ts` says what must hold. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Campus, withCampus } from "./campus.ts";
 import { NETWORK_FAULTS } from "./fake_browser.ts";
 import { FIELDS } from "./laws.ts";
@@ -58,9 +58,9 @@ async function play(campus: Campus, { name, at, dice }): Promise<void> {
   await campus.wait();
 }
 
-Deno.test("the laws of synchronization hold on random days", () =>
-  fc.assert(
-    fc.asyncProperty(days, (events) =>
+Deno.test("the laws of synchronization hold on random days", async () =>
+  await fc.assert(
+    fc.property(days, (events) =>
       withCampus(async (campus) => {
         for (const event of events) await play(campus, event);
         await campus.finish();

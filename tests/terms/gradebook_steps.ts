@@ -75,7 +75,7 @@ const enterGrade: Step = async (term, choose) => {
   const cell = await chooseCell(term, choose);
   const { key, linked, column, student, slug } = cell;
   if (choose([false, false, false, true])) {
-    planFailures(term, choose, "/scores");
+    await planFailures(term, choose, "/scores");
     await giveScore(term, linked, student, slug);
   }
   const { grade, wanted } = listCells(linked).find((each) => each.key === key)!;
@@ -96,7 +96,7 @@ const enterGrade: Step = async (term, choose) => {
     await restoreEntries(term, linked);
   }
   if (choose([false, true])) {
-    planFailures(term, choose, choose(["/", "/results", "/results", "/scores"]));
+    await planFailures(term, choose, choose(["/", "/results", "/results", "/scores"]));
   }
   if (deed === "replace") return { points: true };
   if (wanted?.score === undefined && choose([true, true, false])) {
@@ -114,7 +114,7 @@ const gradeMissingWork: Step = async (term, choose) => {
   if (cells.length === 0) return { points: true };
   const cell = choose(cells);
   enter(term, cell, choose(["excuse", { points: cell.column.maximum * 0.8 }] as const));
-  planFailures(term, choose, "/results");
+  await planFailures(term, choose, "/results");
   await askForZeros(term, cell);
   return { points: true, time: true };
 };

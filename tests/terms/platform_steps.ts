@@ -1,6 +1,6 @@
 /** Steps on the learning platform. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Link, Outage } from "@/tests/platform/create_platform.ts";
 import { HOUR_MS } from "./calendar.ts";
 import { listCells, touch } from "./cells.ts";
@@ -178,17 +178,16 @@ export function setOutage(term: Term, kind: Outage | undefined): void {
   term.platform!.setOutage(kind);
 }
 
-const failRequests: Step = (term, choose) => {
+const failRequests: Step = async (term, choose) => {
   choose(term.courses);
-  planFailures(term, choose);
-  return Promise.resolve();
+  await planFailures(term, choose);
 };
 
 /** Lets about half of the sender's next requests fail, or of its reads, or of its scores. */
-export function planFailures(term: Term, choose: Choose, path = "/"): void {
+export async function planFailures(term: Term, choose: Choose, path = "/"): Promise<void> {
   const [seed, numRuns] = [choose([...Array(60).keys()]), choose([1, 3, 6, 20])];
   const fate = fc.constantFrom(...OUTAGES, "lost answers", "lost answers", ...Array(6));
-  const fates = fc.sample(fate, { seed, numRuns, unbiased: true });
+  const fates = await fc.sample(fate, { seed, numRuns, plugins: [fc.unbiased()] });
   term.failures = { path, fates };
   term.story.push(`The next requests to ${path}: ${fates.map((each) => each ?? "ok").join(", ")}.`);
 }

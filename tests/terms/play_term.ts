@@ -1,6 +1,6 @@
 /** Plays a term against the site and the model, and compares them after every step. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { listRoster } from "@/server/classes/roster/roster.ts";
 import { createScoreSender } from "@/server/lti/send_scores.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";

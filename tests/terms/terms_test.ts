@@ -2,7 +2,7 @@
  * Tests a class as the engine tests Raft: random terms, checked against a model. A failure is shrunk
  * to a few steps, and printed as a story. `TERM_SEEDS=1-10000` plays other or more terms.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { stopClock } from "@/tests/support/stop_clock.ts";
 import { playTerm, termPlans } from "./play_term.ts";
 import { openTermSite } from "./term_site.ts";
@@ -20,10 +20,10 @@ for (let first = FIRST_SEED; first <= LAST_SEED; first += SEEDS_PER_TEST) {
     await using site = await openTermSite();
     for (let seed = first; seed <= last; seed++) {
       const readsPages = LAST_SEED - FIRST_SEED < THOROUGH_TERMS || seed % THOROUGH_TERMS === 0;
-      const agrees = fc.asyncProperty(termPlans, async (plan) => {
+      const agrees = fc.property(termPlans, async (plan) => {
         await playTerm(site, clock, plan, readsPages);
       });
-      await fc.assert(agrees, { seed, numRuns: 1, unbiased: true });
+      await fc.assert(agrees, { seed, numRuns: 1, plugins: [fc.unbiased()] });
     }
     if (last - first >= THOROUGH_TERMS) console.log(Object.fromEntries([...site.counts].sort()));
   });

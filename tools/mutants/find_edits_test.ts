@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { applyEdits } from "@/lib/apply_edits.ts";
 import { findEdits } from "./find_edits.ts";
 
@@ -32,12 +32,12 @@ Deno.test("findEdits() returns an edit without a search text for an empty base",
   assert.deepEqual(findEdits("", "a"), [["", "a"]]);
 });
 
-Deno.test("applyEdits() with the result of findEdits() returns the other program", () => {
+Deno.test("applyEdits() with the result of findEdits() returns the other program", async () => {
   // Only a few different lines, so that most of them occur several times.
   const program = fc.array(fc.constantFrom("", "a", "  a", "ab", "}"), { maxLength: 12 })
     .map((lines) => lines.join("\n"));
 
-  fc.assert(fc.property(program.filter((text) => text !== ""), program, (base, other) => {
+  await fc.assert(fc.property(program.filter((text) => text !== ""), program, (base, other) => {
     assert.equal(applyEdits(base, findEdits(base, other)), other);
   }));
 });

@@ -1,5 +1,5 @@
 import { deepEqual, equal, throws } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { PROFILES } from "@/engine/world/fault_profile.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { planWalks } from "@/engine/schedulers/plan_walks.ts";
@@ -70,8 +70,8 @@ Deno.test("readFailures() reads a counterexample, or all counterexamples of a ve
   deepEqual(verdict.hashes, hashes);
 });
 
-Deno.test("every trace matches the schema, whatever faults it contains", () => {
-  fc.assert(
+Deno.test("every trace matches the schema, whatever faults it contains", async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...Object.keys(PROFILES) as (keyof typeof PROFILES)[]),
       fc.nat(),

@@ -1,4 +1,4 @@
 /** Runs before each test module, so that property tests try the same inputs every time. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 fc.configureGlobal({ seed: 1 });

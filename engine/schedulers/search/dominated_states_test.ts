@@ -1,5 +1,5 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { trustedGuest } from "../../world/trusted_guest.ts";
 import { Process } from "../../world/process.ts";
 import { Random } from "../../world/random.ts";
@@ -159,10 +159,10 @@ function lengthsOf({ found }: SearchResult): (number | undefined)[] {
   return found.map((path) => path?.actions.length);
 }
 
-Deno.test("search() without dominated states finds violations after as few steps as with them", () => {
+Deno.test("search() without dominated states finds violations after as few steps as with them", async () => {
   let plainStates = 0;
   let fewerStates = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(protocol, (made) => {
       const [space, monitors] = createSpace(made);
       const plain = explore(space, monitors, {});

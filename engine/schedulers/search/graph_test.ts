@@ -1,5 +1,5 @@
 import { deepEqual, equal, notEqual, throws } from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { cloneGraph, Cloner, encodeGraph, NotCopyableError } from "./graph.ts";
 import { isSameGraph } from "./is_same_graph.ts";
 
@@ -45,8 +45,8 @@ const state = fc.letrec((tie) => ({
   ),
 })).any;
 
-Deno.test("encodeGraph() returns the same text only for equal states", () => {
-  fc.assert(
+Deno.test("encodeGraph() returns the same text only for equal states", async () => {
+  await fc.assert(
     fc.property(state, state, (one, other) => {
       equal(ordered(one) === ordered(other), isSame(one, other));
       equal(ordered(cloneGraph(one, KEEP_NONE)), ordered(one));
@@ -55,8 +55,8 @@ Deno.test("encodeGraph() returns the same text only for equal states", () => {
   );
 });
 
-Deno.test("isSameGraph() is true for a copy, and only for equal states", () => {
-  fc.assert(
+Deno.test("isSameGraph() is true for a copy, and only for equal states", async () => {
+  await fc.assert(
     fc.property(state, state, (one, other) => {
       equal(isSameGraph(one, other), isSame(one, other));
       equal(isSameGraph(one, cloneGraph(one, KEEP_NONE)), true);

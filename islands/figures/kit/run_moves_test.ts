@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { electionSafety } from "@/engine/raft/election_safety.ts";
 import { RAFT_ADAPTER } from "@/engine/raft/raft_adapter.ts";
 import { decodeMoves, encodeMoves, listMessagesInFlight, type Move, MOVES_MAX } from "./moves.ts";
@@ -38,8 +38,8 @@ const rolesAfter = (written: string) => {
   return RAFT.nodes.map((id) => readRaftState(world, id)?.role ?? "down");
 };
 
-Deno.test("decodeMoves() reads only what encodeMoves() has written", () => {
-  fc.assert(fc.property(moves, (made) => {
+Deno.test("decodeMoves() reads only what encodeMoves() has written", async () => {
+  await fc.assert(fc.property(moves, (made) => {
     assert.deepEqual(decodeMoves(encodeMoves(made)), made);
   }));
   for (const text of ["x", "x0", "c1", "x12", "d12", "c12-3", "0", "1..2", "q1", " 1", "999.999"]) {
@@ -48,8 +48,8 @@ Deno.test("decodeMoves() reads only what encodeMoves() has written", () => {
   assert.equal(decodeMoves(String(MOVES_MAX))!.length, MOVES_MAX);
 });
 
-Deno.test("runMoves() returns the same run for the same moves, and skips impossible ones", () => {
-  fc.assert(fc.property(moves, (made) => {
+Deno.test("runMoves() returns the same run for the same moves, and skips impossible ones", async () => {
+  await fc.assert(fc.property(moves, (made) => {
     const firstRun = runMoves(RAFT, made);
     const secondRun = runMoves(RAFT, firstRun.moves);
 

@@ -18,7 +18,7 @@ interface FocusedControl {
  * delivered message has no buttons any more. Moves the focus to the nearest remaining control
  * instead of the beginning of the page. Put all three properties on the figure's outermost element.
  */
-export function useFocusRestoration(ref: RefObject<HTMLElement> = useRef(null)) {
+export function useFocusRestoration(ref: RefObject<HTMLElement | null> = useRef(null)) {
   const lastFocus = useRef<FocusedControl | undefined>(undefined);
   useEffect(() => {
     if (lastFocus.current === undefined) return;

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   answerCard,
   CARDS_BEFORE_REPETITION,
@@ -47,9 +47,9 @@ Deno.test("a card's interval grows with each correct answer, and starts again af
   assert.deepEqual(progress.recalls.a.box, 0);
 });
 
-Deno.test("a session ends once every card was answered correctly", () => {
+Deno.test("a session ends once every card was answered correctly", async () => {
   const misses = fc.array(fc.nat({ max: 3 }), { minLength: KEYS.length, maxLength: KEYS.length });
-  fc.assert(fc.property(misses, (times) => {
+  await fc.assert(fc.property(misses, (times) => {
     const { order, progress } = answerDueCards((key, time) => time >= times[KEYS.indexOf(key)]);
     assert.equal(order.length, KEYS.length + times.reduce((sum, time) => sum + time, 0));
     assert.deepEqual(listDueCards(progress, KEYS, 0), []);

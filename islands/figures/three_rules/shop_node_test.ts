@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import ThreeRules from "../ThreeRules.tsx";
 import { Simulation } from "../kit/scene/simulation.ts";
@@ -32,8 +32,8 @@ function playSales(anaMs: number, benMs: number, isCut: boolean) {
 
 const time = fc.integer({ min: 1, max: 300 });
 
-Deno.test("after a cut, each rule has its own price", () => {
-  fc.assert(fc.property(time, time, (anaMs, benMs) => {
+Deno.test("after a cut, each rule has its own price", async () => {
+  await fc.assert(fc.property(time, time, (anaMs, benMs) => {
     fc.pre(anaMs !== benMs);
     const earlierBuyer = anaMs < benMs ? "Ana" : "Ben";
     assert.deepEqual(playSales(anaMs, benMs, true).map(({ drawback }) => drawback), [
@@ -44,8 +44,8 @@ Deno.test("after a cut, each rule has its own price", () => {
   }));
 });
 
-Deno.test("shops that can ask each other sell the lamp once", () => {
-  fc.assert(fc.property(time, time, (anaMs, benMs) => {
+Deno.test("shops that can ask each other sell the lamp once", async () => {
+  await fc.assert(fc.property(time, time, (anaMs, benMs) => {
     const [{ shops, drawback }] = playSales(anaMs, benMs, false);
     assert.equal(drawback, undefined);
     assert.deepEqual(shops.map(({ answer }) => answer).sort(), ["sold", "sold out"]);

@@ -3,8 +3,8 @@ import type { Edits } from "./edits.ts";
 
 /**
  * Changes a program so that SES, the library that isolates it, does not reject harmless text. SES
- * rejects `import(`, `eval(` and HTML comments anywhere, even in strings and comments. Real uses
- * were rejected earlier with the syntax tree, so the remaining ones are escaped or removed.
+ * rejects `import(`, `import.`, `eval(` and HTML comments anywhere, even in strings and comments.
+ * Real uses were rejected earlier with the syntax tree, so the others are escaped or removed.
  */
 export function escapeSesFalsePositives(
   code: string,
@@ -43,6 +43,6 @@ function escapeText(text: string): string {
   return text
     .replaceAll("<!--", "<!-\\x2d")
     .replaceAll("-->", "--\\x3e")
-    .replace(/\bimport(?=\s*[(/])/g, "impor\\x74")
+    .replace(/\bimport(?=\s*[(./])/g, "impor\\x74")
     .replace(/\beval(?=\s*\()/g, "eva\\x6c");
 }

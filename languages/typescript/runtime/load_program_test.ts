@@ -65,6 +65,7 @@ const MEANINGS: readonly [name: string, body: string, result: unknown][] = [
   ["n-->0", "let n = 3, c = 0; while (n-->0) c++; return c;", 3],
   ["text like an HTML comment", "return '<!-- x -->' + `-->`;", "<!-- x -->-->"],
   ["text like an import", "return 'import (x)' + `import(x)`;", "import (x)import(x)"],
+  ["a sentence that ends in import", "return 'No import. ' + `import.x`;", "No import. import.x"],
   ["text like an eval", "/* eval (x) */ return 'eval (x)';", "eval (x)"],
   ["escapes before such text", "return ['\\<!--', '\\-->', '\\import('];", [
     "<!--",

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { comparePrograms, findSharedLines } from "./compare_programs.ts";
 import { findSimilarPairs, fingerprintProgram } from "./find_similar_pairs.ts";
 import { matchPassages } from "./match_passages.ts";
@@ -43,8 +43,8 @@ Deno.test("tokenizeTypeScript() returns the line of each token", () => {
   assert.deepEqual(lines, [4, 4, 5, 5, 5]);
 });
 
-Deno.test("winnow() always detects a shared run of the guaranteed length", () => {
-  fc.assert(
+Deno.test("winnow() always detects a shared run of the guaranteed length", async () => {
+  await fc.assert(
     fc.property(
       aRun({ minLength: GUARANTEE_THRESHOLD, maxLength: 40 }),
       fc.tuple(aRun({ maxLength: 60 }), aRun({ maxLength: 60 })),
@@ -90,10 +90,10 @@ Deno.test("matchPassages() ignores the given fingerprints", () => {
   assert.deepEqual(matchPassages(kinds, kinds, new Set(hashTokenRuns(kinds))), []);
 });
 
-Deno.test("matchPassages() returns only equal tokens, and each token once", () => {
+Deno.test("matchPassages() returns only equal tokens, and each token once", async () => {
   // Generates tokens of only two kinds, so that many parts match by chance.
   const aRepetitiveRun = fc.array(fc.constantFrom("a", "b"), { minLength: 40, maxLength: 80 });
-  fc.assert(fc.property(aRepetitiveRun, aRepetitiveRun, (one, other) => {
+  await fc.assert(fc.property(aRepetitiveRun, aRepetitiveRun, (one, other) => {
     const passages = matchPassages(one, other, NOTHING);
 
     const seenPositions = new Set<number>();
@@ -108,8 +108,8 @@ Deno.test("matchPassages() returns only equal tokens, and each token once", () =
   }));
 });
 
-Deno.test("matchPassages() matches a copy from the first token to the last", () => {
-  fc.assert(fc.property(aRun({ minLength: NOISE_THRESHOLD, maxLength: 200 }), (kinds) => {
+Deno.test("matchPassages() matches a copy from the first token to the last", async () => {
+  await fc.assert(fc.property(aRun({ minLength: NOISE_THRESHOLD, maxLength: 200 }), (kinds) => {
     const [passage, ...rest] = matchPassages(kinds, kinds, NOTHING);
 
     assert.deepEqual(passage, { one: 0, other: 0, length: kinds.length });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { tokenizePython } from "./tokenize_python.ts";
 
 const kindsOf = (source: string) => tokenizePython(source).map(({ kind }) => kind).join(" ");
@@ -46,9 +46,9 @@ Deno.test("tokenizePython() returns the line of each token", () => {
   assert.deepEqual(tokens.map(({ line }) => line), [4, 4, 4, 5, 5, 6, 6, 8]);
 });
 
-Deno.test("tokenizePython() accepts any text", () => {
+Deno.test("tokenizePython() accepts any text", async () => {
   const unit = fc.constantFrom(...`'"\\\n\r ;:#()[]=,.a1😀`, '"""', "def ", "->", "import ");
-  fc.assert(fc.property(fc.string({ unit, maxLength: 40 }), (source) => {
+  await fc.assert(fc.property(fc.string({ unit, maxLength: 40 }), (source) => {
     const lines = tokenizePython(source).map(({ line }) => line);
 
     assert.deepEqual(lines, lines.toSorted((one, other) => one - other));

@@ -1,18 +1,20 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createMarkdownConverter } from "./markdown.ts";
 import { compileQuestion, shuffle } from "./compile_question.ts";
 
 const markdown = createMarkdownConverter({ sources: [], prefix: "", plugins: [] });
 
-Deno.test("shuffle() returns the same new order for the same key", () => {
-  fc.assert(fc.property(fc.uniqueArray(fc.integer(), { minLength: 2 }), fc.string(), (all, key) => {
-    const shuffled = shuffle(all, key);
+Deno.test("shuffle() returns the same new order for the same key", async () => {
+  await fc.assert(
+    fc.property(fc.uniqueArray(fc.integer(), { minLength: 2 }), fc.string(), (all, key) => {
+      const shuffled = shuffle(all, key);
 
-    assert.deepEqual(shuffled.toSorted(), all.toSorted());
-    assert.deepEqual(shuffle(all, key), shuffled);
-    assert.notDeepEqual(shuffled, all);
-  }));
+      assert.deepEqual(shuffled.toSorted(), all.toSorted());
+      assert.deepEqual(shuffle(all, key), shuffled);
+      assert.notDeepEqual(shuffled, all);
+    }),
+  );
 });
 
 Deno.test("compileQuestion() keeps the order of events, and stores the place of each item", async () => {

@@ -1,5 +1,5 @@
 import { type RefObject } from "preact";
-import { useEffect, useMemo, useReducer, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from "preact/hooks";
 import type { Step } from "../../../clicker.ts";
 import { useHydration } from "../use_is_hydrated.ts";
 import {
@@ -31,7 +31,7 @@ export interface Scene {
    */
   readonly linkButtons: Map<string, Place>;
   /** The element that must be in view for the scene to play. */
-  readonly frame: RefObject<HTMLElement>;
+  readonly frame: RefObject<HTMLElement | null>;
   /** False until the script runs in the browser. Until then, controls must be disabled. */
   readonly isHydrated: boolean;
   readonly isPaused: boolean;
@@ -77,7 +77,8 @@ export function useScene(setup: SceneSetup, speed = 1): Scene {
   const isRunning = isInView && !isPaused && !prefersReducedMotion;
   const pace = useRef(0);
   pace.current = (setup.pace ?? DEFAULT_PACE) * speed;
-  useEffect(() => {
+  // The cleanup of `useEffect` would come a frame after the figure has left the page.
+  useLayoutEffect(() => {
     if (!isRunning) return;
     let lastMs = performance.now();
     let frameRequest = requestAnimationFrame(function draw(timeMs) {
@@ -151,7 +152,7 @@ function usePrefersReducedMotion(): boolean {
  * True from when an element has passed the lowest quarter of the window, until it has almost left at
  * the top. A figure thus starts once it can be seen, and goes on above the editor that drives it.
  */
-function useIsInView(element: RefObject<HTMLElement>): boolean {
+function useIsInView(element: RefObject<HTMLElement | null>): boolean {
   const [isInView, setIsInView] = useState(false);
   useEffect(() => {
     const observer = new IntersectionObserver(

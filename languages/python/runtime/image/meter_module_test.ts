@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { meterModule } from "./meter_module.ts";
 
 /** Instructions that leave the stack as it was, and the fuel that they must take. */
@@ -87,8 +87,8 @@ function runMetered(code: readonly number[], fuel: number): { result: number; fu
   return { result: metered.run(), fuelLeft: metered.fuel.value };
 }
 
-Deno.test("a metered module computes the same, for exactly the fuel that its loops take", () => {
-  fc.assert(
+Deno.test("a metered module computes the same, for exactly the fuel that its loops take", async () => {
+  await fc.assert(
     fc.property(generateCode(0), ({ bytes, fuel }) => {
       const result = instantiate(createModule(bytes)).run();
 
