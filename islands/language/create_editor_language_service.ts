@@ -28,6 +28,8 @@ export interface EditorLanguageService {
   answer<Asked extends LanguageQuestion>(question: Asked): LanguageAnswers[Asked["kind"]];
 }
 
+const TYPING_MARK = "$typing$";
+
 /** Starts TypeScript's language service for a program, with the types of its exercise. */
 export function createEditorLanguageService(
   typescript: TypeScript,
@@ -42,7 +44,13 @@ export function createEditorLanguageService(
     [Kind in LanguageQuestion["kind"]]: (question: never) => LanguageAnswers[Kind];
   } = {
     diagnose: () => diagnose(context),
-    complete: ({ offset }: { offset: number }) => listCompletions(service, offset),
+    complete({ source, offset }: { source: string; offset: number }) {
+      const items = listCompletions(service, offset);
+      if (!items.some(({ kind }) => kind === "string")) return items;
+      // In a generic argument, TypeScript also offers the unfinished text itself. Mark it to drop it.
+      host.write(source.slice(0, offset) + TYPING_MARK + source.slice(offset));
+      return listCompletions(service, offset).filter(({ name }) => !name.includes(TYPING_MARK));
+    },
     describe: ({ offset, name }: { offset: number; name: string }) =>
       describeCompletion(context, offset, name),
     hover: ({ offset }: { offset: number }) => describeNameAt(context, offset),

@@ -239,6 +239,7 @@ Deno.test("createEditorLanguageService() completes a message with its types, and
 
   const types = ["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"];
   assert.deepEqual(complete(`{ type: "App¦" }`), types);
+  assert.deepEqual(complete(`{ type: "RequestVote¦" }`), types);
   assert.deepEqual(complete(`{ type: "RequestVoteReply", ¦ }`), ["term", "voteGranted"]);
 });
 
