@@ -1,4 +1,5 @@
 import type { App } from "fresh";
+import { ROOT } from "@/files/root.ts";
 import type { State } from "@/server/site/state.ts";
 import { createApp } from "@/server/site/app.ts";
 import { listSections } from "@/server/chapter/sections.ts";
@@ -6,16 +7,15 @@ import {
   describeMissingExercises,
   listMissingExercises,
 } from "@/server/classes/missing_exercises.ts";
-import { ROOT } from "@/lib/root.ts";
 import { holdBuild } from "@/server/site/hold_build.ts";
 import { WARM_UP_REQUEST } from "@/server/site/log_requests.ts";
 import { describeLowFileLimit } from "@/server/site/open_files.ts";
 import { openServices } from "@/server/site/open_services.ts";
-import { exitOnError } from "@/lib/start_error.ts";
 import { startScoreSender } from "@/server/lti/send_scores.ts";
 import { startMailSender } from "@/server/notifications/send_notifications.ts";
 import { readSettings } from "@/server/site/settings.ts";
 import { refuseArguments, serve } from "@/server/site/serve.ts";
+import { exitOnError } from "@/server/start_error.ts";
 
 const settings = await exitOnError(() => {
   refuseArguments(Deno.args);

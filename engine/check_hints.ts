@@ -1,4 +1,4 @@
-/** The format of an exercise's `checkHints`. `docs/hints.md` defines each fact. */
+/** An exercise's `checkHints`: their format, and how to read them. `docs/hints.md` defines each fact. */
 
 /** Facts about a failing run that a hint can depend on. */
 export const PLAIN_FACTS = [
@@ -66,3 +66,31 @@ export interface Hint {
  * exception's text contains A or B.
  */
 export type CheckHints = Readonly<Record<string, string | readonly (Hint | string)[]>>;
+
+/** Name of the check that the engine adds to every exercise. */
+export const EXCEPTION_CHECK = "no-exception";
+
+/** For a stall with an idle timer. The run cannot tell a wrong name from a wrong condition. */
+export const MISSPELLED_TIMER: Hint = {
+  when: ["idle timer", "no timer"],
+  text:
+    "A timer fired, and `onTimer` did nothing. Step through it with the name that you gave `setTimer`: why does it find nothing to do?",
+};
+
+/** Returns an exercise's hints for a check, in order. A check need not have any. */
+export function listCheckHints(hints: CheckHints | undefined, name: string): Hint[] {
+  if (hints === undefined || !Object.hasOwn(hints, name)) return [];
+  return [hints[name]].flat().map((hint) => typeof hint === "string" ? { text: hint } : hint);
+}
+
+/** Returns the text of a check's most general hint: the last one that needs no recipe. */
+export function findCheckHint(hints: CheckHints | undefined, name: string): string | undefined {
+  return listCheckHints(hints, name).findLast(({ needsRecipe }) => !needsRecipe)?.text;
+}
+
+/** Returns the hints for these checks, and those for exceptions. */
+export function selectCheckHints(hints: CheckHints, names: readonly string[]): CheckHints {
+  return Object.fromEntries(
+    Object.entries(hints).filter(([key]) => names.includes(key) || key.startsWith(EXCEPTION_CHECK)),
+  );
+}

@@ -55,3 +55,47 @@ export interface Variant {
 
 /** Default export of `solutions/<slug>/variants.ts`: variants by name. */
 export type Variants = Readonly<Record<string, Variant>>;
+
+/**
+ * Default export of `exercises/<slug>/<language>/wording.ts`: the places where an exercise's texts
+ * differ in that language by more than the spelling of names, which is translated anyway.
+ */
+export interface Wording {
+  /** Replacements in README.md. Each search text must occur exactly once. */
+  readonly task?: readonly Edit[];
+  /** Replacements in the prose of hints.md. They ignore its code blocks. */
+  readonly hints?: readonly Edit[];
+  /** Replaces these `checkHints` of `exercise.ts`, by name of the check. */
+  readonly checkHints?: CheckHints;
+}
+
+/** Mutants that make the same mistake. A learner's program that fails like one gets its name. */
+export interface Family {
+  /**
+   * Completes "Your program fails like one that …", without a final period. It must be true of all
+   * these mutants, and hold in every language.
+   */
+  readonly does: string;
+  /** Names in the exercise's `mutants.ts`. */
+  readonly mutants: readonly string[];
+}
+
+/** Default export of `solutions/<slug>/families.ts`: families by id. The site stores the ids. */
+export type Families = Readonly<Record<string, Family>>;
+
+/**
+ * The optional export `inherits` of the same file: names of mutants, by the slug of an earlier
+ * exercise. Their edits are applied to this exercise's solution, and they keep their families.
+ */
+export type InheritedMutants = Readonly<Record<string, readonly string[]>>;
+
+/** Automatic mutants that pass the hidden suite, and are correct programs for the same reason. */
+export interface SurvivorGroup {
+  /** Why these mutants still keep every rule of the README. */
+  readonly why: string;
+  /** Names of the mutants, as `deno task hunt` prints them. */
+  readonly mutants: readonly string[];
+}
+
+/** Default export of `solutions/<slug>/survivors.ts`. */
+export type Survivors = readonly SurvivorGroup[];

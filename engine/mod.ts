@@ -51,14 +51,18 @@ export type {
 export { selectKinds } from "./world/observed_kinds.ts";
 
 // Files of an exercise
+export { type CheckHints, type Hint, listCheckHints, MISSPELLED_TIMER } from "./check_hints.ts";
 export {
   type Edit,
   type Exercise,
+  type Families,
   type Mutant,
   type Mutants,
+  type Survivors,
   UNITS,
   type Variant,
   type Variants,
+  type Wording,
 } from "./exercise_files.ts";
 
 // Suites

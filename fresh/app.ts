@@ -1,5 +1,5 @@
 import { Hono } from "hono";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { type BuildCache, EMPTY_BUILD, loadBuild } from "./build_cache.ts";
 import { Context, type ResolvedFreshConfig } from "./context.ts";
 import { loadRoutes } from "./fs_routes.ts";

@@ -1,5 +1,5 @@
 import type { ComponentType } from "preact";
-import { importFile } from "@/lib/import_file.ts";
+import { importFile } from "@/files/import_file.ts";
 import { runtimeValues } from "./shared.ts";
 
 /** The part of `_fresh/manifest.json` that describes the islands. */

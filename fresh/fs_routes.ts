@@ -1,5 +1,5 @@
-import { listFolder } from "@/lib/hash_files.ts";
-import { importFile } from "@/lib/import_file.ts";
+import { listFolder } from "@/files/hash_files.ts";
+import { importFile } from "@/files/import_file.ts";
 import { createRouteSegment, type Route, type RouteSegment } from "./segments.ts";
 import type { Middleware, RouteComponent, RouteConfig, RouteHandler } from "./types.ts";
 

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
-import { BREAK_TASKS, type BreakTask, type BreakTaskName } from "./raft_lab/break_tasks.ts";
-import { createTaskLabState } from "./raft_lab/lab.ts";
+import { BREAK_TASKS, type BreakTask, type BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
+import { createTaskLabState } from "@/lib/raft_lab/lab.ts";
 import { TaskLab } from "./raft_lab/TaskLab.tsx";
 
 /**

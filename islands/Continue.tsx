@@ -1,7 +1,7 @@
+import { type NextStop, planNextStop } from "@/lib/next_stop.ts";
 import { isInTextOf, isStep, type LearnerStop, type StopId } from "@/lib/path.ts";
 import { saveStopSkipped } from "./chapter/progress.ts";
 import { ContinueLink } from "./path/ContinueLink.tsx";
-import { type NextStop, planNextStop } from "./path/next_stop.ts";
 import { Provisional } from "./path/Provisional.tsx";
 import { usePath } from "./path/use_path.ts";
 

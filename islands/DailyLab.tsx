@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
-import { createDailyLabState, createLabSetup } from "./raft_lab/lab.ts";
+import { createDailyLabState, createLabSetup } from "@/lib/raft_lab/lab.ts";
+import { encodeActions } from "@/lib/raft_lab/timed_actions.ts";
 import { Recording } from "./raft_lab/recording.ts";
 import { TaskLab } from "./raft_lab/TaskLab.tsx";
-import { encodeActions } from "./raft_lab/timed_actions.ts";
 import type { RunClient } from "./run/run_client.ts";
 import { recordTaskRun } from "./workspace/api_client.ts";
 

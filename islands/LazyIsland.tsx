@@ -1,7 +1,7 @@
 import { Fragment, h } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
+import { ServerContent } from "@/lib/server_content.ts";
 import { END_MARKER, START_MARKER, watchLazyIslands } from "./lazy/watch_lazy_islands.ts";
-import { ServerContent } from "./lazy/server_content.ts";
 
 /**
  * Stands for an island that loads only when it is nearly in view: see `server/assets/lazy_island.ts`.

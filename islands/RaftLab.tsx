@@ -1,8 +1,8 @@
 import { useEffect, useRef } from "preact/hooks";
-import { describeProgram, hasTour, type LabState } from "./raft_lab/lab.ts";
+import { describeProgram, hasTour, type LabState } from "@/lib/raft_lab/lab.ts";
+import { LAB_PRESETS, type Preset, type PresetName } from "@/lib/raft_lab/presets.ts";
 import { LabScene } from "./raft_lab/LabScene.tsx";
 import type { RaftExercise } from "./raft_lab/own_programs.ts";
-import { LAB_PRESETS, type Preset, type PresetName } from "./raft_lab/presets.ts";
 import { ProgramChoice } from "./raft_lab/ProgramChoice.tsx";
 import { ServerCount, ShareProgram } from "./raft_lab/LabControls.tsx";
 import { ShortestRun } from "./raft_lab/ShortestRun.tsx";

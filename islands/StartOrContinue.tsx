@@ -1,7 +1,7 @@
 import { ButtonLink } from "@/components/Button.tsx";
+import { planNextStop } from "@/lib/next_stop.ts";
 import type { LearnerStop } from "@/lib/path.ts";
 import { ContinueLink } from "./path/ContinueLink.tsx";
-import { planNextStop } from "./path/next_stop.ts";
 import { Provisional } from "./path/Provisional.tsx";
 import { usePath } from "./path/use_path.ts";
 

@@ -7,6 +7,7 @@ import { type ExerciseHelp, FailureHelp } from "@/components/failure/FailureHelp
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import type { Counterexample } from "@/engine/types.ts";
 import { getLanguage } from "@/languages/languages.ts";
+import type { SharedRun } from "@/lib/share_link.ts";
 import { AnswerPanel } from "./debugger/AnswerPanel.tsx";
 import type { CodeDisplay } from "./debugger/shown_step.ts";
 import { useDebugger } from "./debugger/use_debugger.ts";
@@ -14,7 +15,6 @@ import { WithProgram } from "./debugger/WithProgram.tsx";
 import { getLearnerStorage } from "./owner/get_learner_storage.ts";
 import { Branch } from "./trace_viewer/Branch.tsx";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
-import type { SharedRun } from "./trace_viewer/share_link.ts";
 import { usePanels } from "./trace_viewer/use_panels.ts";
 import { useReplayer } from "./trace_viewer/use_replayer.ts";
 import { useRunBranches } from "./trace_viewer/use_run_branches.ts";

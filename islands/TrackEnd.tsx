@@ -1,14 +1,15 @@
 import { useEffect } from "preact/hooks";
 import type { Achievement } from "@/lib/achievement.ts";
+import { planNextStop } from "@/lib/next_stop.ts";
 import { CORE_ID, FINALE_ID, isTrackFinished, type LearnerStop, listSteps } from "@/lib/path.ts";
+import type { TrackOutline } from "@/lib/track_outline.ts";
 import { saveStopDone } from "./chapter/progress.ts";
 import Continue from "./Continue.tsx";
 import { countDone, describeTrack, formatTimeLeft } from "./path/describe_progress.ts";
 import { RAFT_EXERCISE, RAFT_PARTS_IN_LAB } from "./own_raft/own_raft_setup.ts";
 import { CourseRaft, OwnRaft } from "./own_raft/OwnRaft.tsx";
-import { planNextStop } from "./path/next_stop.ts";
 import { ProjectOffer } from "./path/ProjectOffer.tsx";
-import { TrackChoice, type TrackOutline } from "./path/TrackPitch.tsx";
+import { TrackChoice } from "./path/TrackPitch.tsx";
 import { TrackStory } from "./path/TrackStory.tsx";
 import { usePath } from "./path/use_path.ts";
 

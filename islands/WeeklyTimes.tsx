@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Alert } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
-import { weeklyDueTimes } from "@/lib/weekly_due_times.ts";
+import { weeklyDueTimes } from "./weekly_due_times.ts";
 
 /**
  * Fills in weekly due times for the ticked exercises of another form, which has the fields

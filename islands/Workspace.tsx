@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { AttemptList, type AttemptSummary } from "@/components/AttemptList.tsx";
 import { Html } from "@/components/Html.tsx";
 import { getLanguage } from "@/languages/languages.ts";
+import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import Continue from "./Continue.tsx";
 import { useModule } from "./lazy/use_module.ts";
 import { CodePane } from "./workspace/CodePane.tsx";
@@ -23,11 +24,7 @@ import {
   usePanes,
   WORKSPACE_TABS,
 } from "./workspace/use_panes.ts";
-import {
-  type ExerciseWork,
-  useWorkspace,
-  type Workspace as WorkspaceState,
-} from "./workspace/use_workspace.ts";
+import { useWorkspace, type Workspace as WorkspaceState } from "./workspace/use_workspace.ts";
 import { type SectionLink, WorkspaceHead } from "./workspace/WorkspaceHead.tsx";
 
 export interface WorkspaceProps {

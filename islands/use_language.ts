@@ -47,14 +47,6 @@ export function hasChosenLanguage(): boolean {
   return "language" in document.documentElement.dataset;
 }
 
-/** Returns the language that is used where only some are allowed: the chosen one, or else the first. */
-export function findUsedLanguage(
-  choice: LanguageName,
-  allowed: readonly LanguageName[],
-): LanguageName {
-  return allowed.includes(choice) ? choice : allowed[0];
-}
-
 function chooseLanguage(name: LanguageName): void {
   document.documentElement.dataset.language = name;
   try {

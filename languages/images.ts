@@ -1,5 +1,5 @@
 /** Finds the images of runtimes, which `tools/build/build_images.ts` writes. */
-import { hashFiles, sha256 } from "@/lib/hash_files.ts";
+import { hashFiles, sha256 } from "@/files/hash_files.ts";
 import type { Language } from "./language.ts";
 
 /**

@@ -47,3 +47,11 @@ export function locateFiles(
     solutions,
   };
 }
+
+/** Returns the language that is used where only some are allowed: the chosen one, or else the first. */
+export function findUsedLanguage(
+  choice: LanguageName,
+  allowed: readonly LanguageName[],
+): LanguageName {
+  return allowed.includes(choice) ? choice : allowed[0];
+}

@@ -3,6 +3,7 @@ import { page } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
 import { type ExampleFailure, FailureExample } from "@/components/failure/FailureExample.tsx";
 import { PageHead } from "@/components/Page.tsx";
+import { RAFT_TRACK } from "@/content/course_plan.ts";
 import ChooseLanguage from "@/islands/ChooseLanguage.tsx";
 import CrashTheLeader from "@/islands/figures/CrashTheLeader.tsx";
 import { lazyIsland } from "@/server/assets/lazy_island.ts";
@@ -17,7 +18,6 @@ import {
   type Stop,
   sumMinutes,
 } from "@/lib/path.ts";
-import { RAFT_TRACK } from "@/server/path/course_plan.ts";
 import { readExampleFailure } from "@/server/exercises/read_example_failure.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { locateEntrance, outlineTracks } from "@/server/path/track_outlines.ts";

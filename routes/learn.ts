@@ -1,5 +1,5 @@
 import { packTar } from "modern-tar";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { define } from "@/server/site/define.ts";
 import { VERSION } from "@/server/site/version.ts";

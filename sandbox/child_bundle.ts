@@ -1,7 +1,7 @@
 import { basename, dirname } from "node:path";
 import type { OutputFile } from "esbuild";
-import { hashTexts, listFiles } from "@/lib/hash_files.ts";
-import { createBundleOptions } from "@/lib/source_aliases.ts";
+import { createBundleOptions } from "@/files/bundle_options.ts";
+import { hashTexts, listFiles } from "@/files/hash_files.ts";
 import { CHILD_MODULES, type ChildHashes, hashChild } from "./hash_loaded_files.ts";
 import { DEFAULT_LIMITS } from "./limits.ts";
 import {

@@ -1,10 +1,10 @@
 /** Hashes of the files that grading loads. The bundler says which files those are. */
 import { resolve } from "node:path";
+import { createBundleOptions } from "@/files/bundle_options.ts";
+import { ENTRY_POINTS } from "@/files/entry_points.ts";
+import { hashTexts } from "@/files/hash_files.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
-import { ENTRY_POINTS } from "@/lib/entry_points.ts";
-import { hashTexts } from "@/lib/hash_files.ts";
-import { createBundleOptions } from "@/lib/source_aliases.ts";
 
 /** The modules that every child process loads, in this order. */
 export const CHILD_MODULES: readonly string[] = [

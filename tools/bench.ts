@@ -2,8 +2,8 @@
  * Runs the benchmarks of `tools/bench/benchmarks` and of every exercise, each in its own process,
  * so that they do not influence each other. See `deno task bench --help`.
  */
+import { hashFiles, listFolder } from "@/files/hash_files.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
-import { hashFiles, listFolder } from "@/lib/hash_files.ts";
 import type { Extent } from "./bench/benchmark_exercise.ts";
 import { type BenchmarkResult, hasPassed, mayBeNoise } from "./bench/benchmark_result.ts";
 import { COMPARISONS } from "./bench/compare_checkouts.ts";

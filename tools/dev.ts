@@ -1,10 +1,10 @@
 import process from "node:process";
-import { exitOnError } from "@/lib/start_error.ts";
+import { ROOT } from "@/files/root.ts";
 import { readSettings } from "@/server/site/settings.ts";
+import { exitOnError } from "@/server/start_error.ts";
 import { build, type SourceHashes } from "./build/build.ts";
 import { servePages } from "./dev/serve_pages.ts";
 import { readPermissions, startSite } from "./dev/start_site.ts";
-import { ROOT } from "@/lib/root.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
 

@@ -3,10 +3,10 @@
  * learner saves the program. See `deno task exercise --help`.
  */
 import { basename } from "node:path";
+import { ROOT } from "@/files/root.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { buildImages } from "./build/build_images.ts";
 import { chooseFirstProgram } from "./exercise/choose_first_program.ts";
 import { readExerciseFiles } from "./exercise/exercise_files.ts";

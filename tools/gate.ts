@@ -1,7 +1,7 @@
 /** Checks the graders after a change, at a fraction of a score's cost. See `deno task gate --help`. */
+import { ROOT } from "@/files/root.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { ProgramError } from "@/lib/apply_edits.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
 import { assertKnownSlugs, readExerciseFolders } from "./check/exercise_folders.ts";

@@ -1,6 +1,7 @@
 /**
  * Fills the database with a large class, for trying out the site. See `deno task generate --help`.
  */
+import { ROOT } from "@/files/root.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
@@ -10,7 +11,6 @@ import { gradePrograms } from "./check/grade_programs.ts";
 import { chooseExamples } from "./generate/choose_examples.ts";
 import { generateClass, type GradedMutant } from "@/server/site/generator/generate_class.ts";
 import { planTerm } from "@/server/site/generator/plan_term.ts";
-import { ROOT } from "@/lib/root.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 

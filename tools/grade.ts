@@ -3,6 +3,7 @@
  * database. See `deno task grade --help`.
  */
 import { basename } from "node:path";
+import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LANGUAGE, findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { GradingAbortedError, openGrader } from "@/server/submissions/grader/grader.ts";
@@ -17,7 +18,6 @@ import { type FormatOptions, formatVerdict } from "./grade/format_verdict.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
 import { readProgram } from "./grade/read_program.ts";
 import { toGradescope } from "./grade/to_gradescope.ts";
-import { ROOT } from "@/lib/root.ts";
 import { REPORT_LINES_MAX } from "./terminal/fit_report.ts";
 import { inspectFailure, type Inspection } from "./terminal/inspect_failure.ts";
 import { runCommand } from "./terminal/run_command.ts";

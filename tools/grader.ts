@@ -2,12 +2,12 @@
  * Grades submissions from the queue, in addition to a site that uses the same database. See `deno
  * task grader --help`.
  */
+import { ROOT } from "@/files/root.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import { waitForDatabase } from "@/server/db/wait_for_database.ts";
+import { exitOnError } from "@/server/start_error.ts";
 import { startGradingService } from "@/server/submissions/grading_service.ts";
 import { createGradingOptions, readSettings } from "@/server/site/settings.ts";
-import { exitOnError } from "@/lib/start_error.ts";
-import { ROOT } from "@/lib/root.ts";
 import { holdBuild } from "@/server/site/hold_build.ts";
 import { listenForStop } from "@/server/site/listen_for_stop.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";

@@ -1,8 +1,8 @@
 /** Hunts for gaps and false alarms in graders. See `deno task hunt --help`. */
 import "@/sandbox/inner/lockdown.ts";
+import type { Survivors } from "@/engine/exercise_files.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
-import type { Survivors } from "@/lib/survivors.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { type ExerciseFolders, readExerciseFolders } from "./check/exercise_folders.ts";
 import { huntExercise } from "./hunt/hunt_exercise.ts";

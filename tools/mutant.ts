@@ -3,15 +3,15 @@
  * See `deno task mutant --help`.
  */
 import { resolve } from "node:path";
+import { ROOT } from "@/files/root.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import {
   assertKnownSlugs,
   type ExerciseFolders,
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
-import { ROOT } from "@/lib/root.ts";
 import { compileRaft } from "./build/mistakes/read_raft_mistakes.ts";
-import { ProgramError } from "@/lib/apply_edits.ts";
 import { createMutantDraft, readProgramName, saveMutants } from "./mutants/drafts.ts";
 import { findBreakingLabRun } from "./mutants/find_breaking_lab_run.ts";
 import { createVariantDraft, saveVariant } from "./mutants/variant_drafts.ts";

@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { LICENSES_PATH } from "./build/collect_licenses.ts";

@@ -6,7 +6,7 @@
  */
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { readDatabaseServer } from "@/server/db/database_url.ts";
 import { readSettings, type Settings } from "@/server/site/settings.ts";
 import { findCommand, locateSource } from "./commands.mjs";

@@ -1,6 +1,6 @@
 /** Runs a learner's store as three real processes. See `deno task real --help`. */
+import { ROOT } from "@/files/root.ts";
 import { getLanguage, locateFiles } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { loadCheckoutRuntime } from "./exercise/load_checkout_runtime.ts";
 import { checkoutNodeCommand } from "./real/checkout_node_command.ts";
 import type { Places } from "./real/find_programs.ts";

@@ -9,12 +9,13 @@ import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import { sha256 } from "@/files/hash_files.ts";
+import { importFile } from "@/files/import_file.ts";
+import { ROOT } from "@/files/root.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import { hashGraders } from "@/server/submissions/grader/hash_graders.ts";
-import { sha256 } from "@/lib/hash_files.ts";
-import { importFile } from "@/lib/import_file.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
 import { loadGuest } from "./replay/load_guest.ts";
 import {
@@ -24,7 +25,6 @@ import {
   ReplayFileError,
   type VerdictHashes,
 } from "./replay/read_failures.ts";
-import { ROOT } from "@/lib/root.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
 import { fitReport } from "./terminal/fit_report.ts";
 import { listCheckParts } from "./terminal/format_checks.ts";

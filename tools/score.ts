@@ -3,6 +3,7 @@
  * verdict with the expected one. See `deno task score --help`.
  */
 import process from "node:process";
+import { ROOT } from "@/files/root.ts";
 import type { Language } from "@/languages/language.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -10,6 +11,7 @@ import {
   type LanguageName,
   LANGUAGES,
 } from "@/languages/languages.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import {
   type GraderScore,
@@ -26,8 +28,6 @@ import {
   listTestPrograms,
   type TestProgram,
 } from "./check/grade_programs.ts";
-import { ProgramError } from "@/lib/apply_edits.ts";
-import { ROOT } from "@/lib/root.ts";
 import { checkPoints } from "./score/check_points.ts";
 import { findStaleScores, hasOnlyRightVerdicts } from "./score/find_stale_scores.ts";
 import { formatScores } from "./score/format_score.ts";

@@ -3,6 +3,7 @@
  * submit --help`.
  */
 import process from "node:process";
+import { ROOT } from "@/files/root.ts";
 import { findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { RequestError } from "@/server/http/request_error.ts";
@@ -12,7 +13,6 @@ import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import type { FormatOptions } from "./grade/format_verdict.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
 import { readProgram } from "./grade/read_program.ts";
-import { ROOT } from "@/lib/root.ts";
 import { addOwnerToRefusal, describeSubmission } from "./submit/describe_owner.ts";
 import { awaitAndPrintVerdict } from "./submit/print_verdict.ts";
 import { readToken } from "./submit/read_token.ts";

@@ -5,7 +5,7 @@ import {
 } from "@/server/accounts/instructor_token.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { readSettings } from "@/server/site/settings.ts";
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "@/server/start_error.ts";
 import { runCommand } from "./terminal/run_command.ts";
 
 const HELP = `Creates and prints a new instructor's token. The previous one stops working.

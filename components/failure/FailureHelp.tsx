@@ -1,7 +1,7 @@
+import type { CheckHints } from "@/engine/check_hints.ts";
 import { chooseHint, type Failure } from "@/explanations/hints/choose_hint.ts";
 import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { Markup } from "../Markup.tsx";
 
 /** An exercise's help with its failed checks, in the language of the program. */

@@ -51,3 +51,19 @@ export { majorityOf, type RaftMessage, readRaft } from "./raft_message.ts";
 export { raftMessageShape } from "./raft_message_shape.ts";
 export type { RaftProgressOptions } from "./raft_progress.ts";
 export { RAFT_PROPERTIES, raftCheck, type RaftProperty } from "./raft_properties.ts";
+
+// Hints
+export { PYTHON_REPLICATION_HINTS } from "./python_raft_hints.ts";
+export {
+  CATCH_UP_HINTS,
+  EARLY_ELECTION,
+  ELECTION_HINTS,
+  ENDLESS_REFUSALS,
+  NO_TIMER,
+  NODE_BEHIND,
+  PERSISTENCE_HINTS,
+  REPLICATION_HINTS,
+  RETRY_HINTS,
+  UNSYNCED_WRITE,
+  WRONG_APPLY,
+} from "./raft_hints.ts";

@@ -49,3 +49,6 @@ export { type Spec, specMonitor } from "./spec_monitor.ts";
 export { strongConvergence } from "./strong_convergence.ts";
 export { sumSpec } from "./sum_spec.ts";
 export { violationAbout } from "./violation_at.ts";
+
+// Hints
+export { CRDT_HINTS } from "./crdt_hints.ts";

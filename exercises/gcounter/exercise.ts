@@ -1,5 +1,5 @@
-import { CRDT_HINTS } from "@/lib/check_hints/crdt_hints.ts";
 import type { Exercise } from "@/engine/mod.ts";
+import { CRDT_HINTS } from "@/engine/replicated/mod.ts";
 
 export default {
   title: "A counter that only grows",

@@ -1,6 +1,5 @@
-import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
-import { ELECTION_HINTS, NO_TIMER } from "@/lib/check_hints/raft_hints.ts";
-import type { Exercise } from "@/engine/mod.ts";
+import { type Exercise, listCheckHints } from "@/engine/mod.ts";
+import { ELECTION_HINTS, NO_TIMER } from "@/engine/raft/mod.ts";
 
 const NO_TIMER_BY_STAGE = [
   { ...NO_TIMER, fromStage: 5 },

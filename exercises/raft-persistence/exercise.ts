@@ -1,5 +1,5 @@
-import { PERSISTENCE_HINTS } from "@/lib/check_hints/raft_hints.ts";
 import type { Exercise } from "@/engine/mod.ts";
+import { PERSISTENCE_HINTS } from "@/engine/raft/mod.ts";
 
 export default {
   title: "Raft: crash and restart",

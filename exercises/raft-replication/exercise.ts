@@ -1,11 +1,11 @@
+import type { Exercise } from "@/engine/mod.ts";
 import {
   CATCH_UP_HINTS,
   ENDLESS_REFUSALS,
   NODE_BEHIND,
   REPLICATION_HINTS,
   RETRY_HINTS,
-} from "@/lib/check_hints/raft_hints.ts";
-import type { Exercise } from "@/engine/mod.ts";
+} from "@/engine/raft/mod.ts";
 
 export default {
   title: "Raft: the log",

@@ -1,11 +1,11 @@
+import type { Exercise } from "@/engine/mod.ts";
 import {
   EARLY_ELECTION,
   NO_TIMER,
   PERSISTENCE_HINTS,
   UNSYNCED_WRITE,
   WRONG_APPLY,
-} from "@/lib/check_hints/raft_hints.ts";
-import type { Exercise } from "@/engine/mod.ts";
+} from "@/engine/raft/mod.ts";
 
 export default {
   title: "Raft: snapshots",

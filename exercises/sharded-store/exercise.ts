@@ -1,5 +1,4 @@
-import type { Exercise } from "@/engine/mod.ts";
-import { MISSPELLED_TIMER } from "@/lib/check_hints/check_hints.ts";
+import { type Exercise, MISSPELLED_TIMER } from "@/engine/mod.ts";
 
 export default {
   title: "A sharded store",

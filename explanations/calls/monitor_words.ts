@@ -1,5 +1,5 @@
+import { REPORT_LABEL } from "@/engine/judging/watch_run.ts";
 import type { TraceCall, TraceEffect, TraceEvent } from "@/engine/types.ts";
-import { REPORT_LABEL } from "@/lib/judging/watch_run.ts";
 import { formatData, unwrapFields } from "../format_trace_data.ts";
 import { abridge, type Code, joinClauses, type Sentence, words } from "../sentence.ts";
 import { describeCall, isSuspicious, quoteValue } from "./describe_calls.ts";

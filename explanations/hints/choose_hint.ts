@@ -1,11 +1,16 @@
 /** Chooses the one hint that fits a failure. */
-import type { CheckHints, Hint, RunFact } from "@/engine/check_hints.ts";
+import {
+  type CheckHints,
+  EXCEPTION_CHECK,
+  type Hint,
+  listCheckHints,
+  type RunFact,
+} from "@/engine/check_hints.ts";
 import { RETRY_LABEL } from "@/engine/monitors/mention_retry.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { LANGUAGE_HINTS } from "@/languages/hints.ts";
 import type { LanguageHints } from "@/languages/language.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import { EXCEPTION_CHECK, listCheckHints } from "@/lib/check_hints/check_hints.ts";
 import { listRunFacts } from "./list_run_facts.ts";
 
 export interface Failure extends Pick<CheckResult, "name" | "message" | "counterexample"> {

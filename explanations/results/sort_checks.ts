@@ -1,7 +1,7 @@
+import { EXCEPTION_CHECK } from "@/engine/check_hints.ts";
 import { RETRY_LABEL } from "@/engine/monitors/mention_retry.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
-import { EXCEPTION_CHECK } from "@/lib/check_hints/check_hints.ts";
 import { isFault } from "../story/is_fault.ts";
 import { describeFailure } from "./describe_failure.ts";
 

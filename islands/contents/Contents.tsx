@@ -1,11 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { Chevron } from "@/components/Chevron.tsx";
+import type { ContentsData, Entry } from "@/lib/contents_data.ts";
+import { planNextStop } from "@/lib/next_stop.ts";
 import { ADDED_TRACK, CORE_ID, isTrackFinished, listSteps } from "@/lib/path.ts";
+import type { TrackOutline } from "@/lib/track_outline.ts";
 import { ContinueLink } from "../path/ContinueLink.tsx";
 import { describeProgress, describeTimeLeft, describeTrack } from "../path/describe_progress.ts";
-import { planNextStop } from "../path/next_stop.ts";
-import { type TrackOutline, TrackPitch } from "../path/TrackPitch.tsx";
-import type { ContentsData, Entry } from "./contents_data.ts";
+import { TrackPitch } from "../path/TrackPitch.tsx";
 import { EntryList, isUnsubmitted } from "./EntryList.tsx";
 import { TrackParts } from "./TrackParts.tsx";
 

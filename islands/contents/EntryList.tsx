@@ -1,9 +1,9 @@
 import { DoneMark } from "@/components/DoneMark.tsx";
+import type { Entry } from "@/lib/contents_data.ts";
 import { describeMinutes } from "@/lib/describe_minutes.ts";
-import { describeUnsubmitted } from "@/lib/describe_unsubmitted.ts";
 import { isOptionalLesson } from "@/lib/path.ts";
+import { describeUnsubmitted } from "../describe_unsubmitted.ts";
 import { UnlockedPuzzles } from "../path/UnlockedPuzzles.tsx";
-import type { Entry } from "./contents_data.ts";
 
 interface EntryListProps {
   readonly entries: readonly Entry[];

@@ -1,7 +1,7 @@
 import { Chevron } from "@/components/Chevron.tsx";
+import type { Entry } from "@/lib/contents_data.ts";
 import { isStep, locateLesson } from "@/lib/path.ts";
 import { describeProgress } from "../path/describe_progress.ts";
-import type { Entry } from "./contents_data.ts";
 import { EntryList } from "./EntryList.tsx";
 
 /** The parts of a track, in the order that Continue follows. */

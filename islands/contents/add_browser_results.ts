@@ -1,6 +1,6 @@
+import type { Entry } from "@/lib/contents_data.ts";
 import { type ChapterReadingProgress, loadProgress } from "../chapter/progress.ts";
 import { readStageProgress } from "../workspace/stored_stages.ts";
-import type { Entry } from "./contents_data.ts";
 
 /** Adds the results that only the browser has: answered questions and passed stages. */
 export function addBrowserResults(entries: readonly Entry[]): Entry[] {

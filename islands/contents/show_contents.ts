@@ -1,4 +1,5 @@
 import { h, render } from "preact";
+import type { ContentsData } from "@/lib/contents_data.ts";
 import { findNextStop, trackAt } from "@/lib/path.ts";
 import { PROGRESS_EVENT } from "../chapter/progress.ts";
 import { watchStorage } from "../owner/watch_storage.ts";
@@ -6,7 +7,6 @@ import { addBrowserMarks, recallServerMarks, saveServerMarks } from "../path/bro
 import { supportTranslation } from "../translation/support_translation.ts";
 import { addBrowserResults } from "./add_browser_results.ts";
 import { Contents } from "./Contents.tsx";
-import type { ContentsData } from "./contents_data.ts";
 import { DeleteProgress } from "./DeleteProgress.tsx";
 
 /** Replaces the server's table of contents with one that also has the browser's progress. */

@@ -1,8 +1,9 @@
 import type { World } from "@/engine/world/world.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { readRaftState } from "./kit/raft_state.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 import {
   createGrowingClusterSetup,
   describeCluster,

@@ -1,6 +1,7 @@
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 import {
   createGrowingClusterSetup,
   describeCluster,

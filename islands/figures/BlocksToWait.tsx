@@ -1,11 +1,12 @@
 import type { Command, Context, Node } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
 import { formatCount } from "@/lib/format_count.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { findProgram } from "./kit/moves.ts";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "How many blocks should you wait for?",

@@ -1,14 +1,16 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { askBranch, type Audit, readAudit, sendMarkers } from "./branch_audit/audit.ts";
 import { BANK, type BankMessage, BRANCHES, readBranch, TOTAL } from "./branch_audit/bank.ts";
 import { Ledger } from "./branch_audit/Ledger.tsx";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Counting money in flight",

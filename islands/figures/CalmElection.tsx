@@ -1,20 +1,21 @@
 import type { Node } from "@/engine/types.ts";
-import type { FigureDescription } from "@/lib/section.ts";
-import { TurnTakingNode } from "./calm_election.ts";
-import { readRaftState } from "./kit/raft_state.ts";
-import { Links } from "./kit/scene/Links.tsx";
-import { Messages } from "./kit/scene/Messages.tsx";
-import { placeInCircle } from "./kit/scene/places.ts";
 import {
   createRaftClusterSetup,
   describeMissingMajority,
   findLeader,
   styleRaftMessage,
-} from "./kit/scene/raft_cluster.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { placeInCircle } from "@/lib/scene/places.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
+import type { FigureDescription } from "@/lib/section.ts";
+import { TurnTakingNode } from "./calm_election.ts";
+import { Links } from "./kit/scene/Links.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Three servers elect a leader",

@@ -1,11 +1,12 @@
 import type { World } from "@/engine/world/world.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { CHAIN_TONE_BY_VERSION, CHAIN_Y_BY_VERSION, Chains } from "./chain_split/Chains.tsx";
 import { BitcoinNode, findBitcoinNode, MINERS, SHOPS } from "./chain_split/bitcoin_node.ts";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Two chains",

@@ -1,4 +1,5 @@
 import type { World } from "@/engine/world/world.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import {
   BankNode,
@@ -12,7 +13,7 @@ import {
 import { PaymentTimeline } from "./commit_wait/PaymentTimeline.tsx";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Wait until it is past",

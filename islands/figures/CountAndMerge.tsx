@@ -1,9 +1,10 @@
 import type { World } from "@/engine/world/world.ts";
+import { roundCoordinate } from "@/lib/scene/places.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { CARD_TOP_Y, ClockCard } from "./count_and_merge/ClockCard.tsx";
-import { roundCoordinate } from "./kit/scene/places.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 import { FriendButtons, friendX } from "./who_knew/FriendButtons.tsx";
 import {
   createFriendsSetup,

@@ -1,17 +1,18 @@
 import { Button } from "@/components/Button.tsx";
-import type { FigureDescription } from "@/lib/section.ts";
-import { Links } from "./kit/scene/Links.tsx";
-import { Messages } from "./kit/scene/Messages.tsx";
 import {
   createFiveServersSetup,
   findLeader,
   hasMajority,
   listCrashedNodes,
   styleRaftMessage,
-} from "./kit/scene/raft_cluster.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { FigureDescription } from "@/lib/section.ts";
+import { Links } from "./kit/scene/Links.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Five servers and their leader",

@@ -1,4 +1,5 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import {
   type AuctionMessage,
@@ -14,7 +15,7 @@ import {
 } from "./deposed_primary/auction.ts";
 import { AUCTION_SCENE } from "./deposed_primary/auction_scene.ts";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";

@@ -1,5 +1,7 @@
 import { useMemo } from "preact/hooks";
 import type { World } from "@/engine/world/world.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Goal } from "@/lib/scene/simulation.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { formatShortData, type Notation, translateText } from "../run/format_call.ts";
 import type { Program } from "../warm_ups/program.ts";
@@ -9,8 +11,6 @@ import { WarmUpFrame } from "../warm_ups/WarmUpFrame.tsx";
 import { judgeEvents, type Verdict } from "./happened_before/judge_events.ts";
 import { HAPPENED_BEFORE_WARM_UP } from "./happened_before/warm_up.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Goal } from "./kit/scene/simulation.ts";
-import type { SceneSetup } from "./kit/scene/use_scene.ts";
 import { FriendButtons } from "./who_knew/FriendButtons.tsx";
 import {
   createFriendsSetup,

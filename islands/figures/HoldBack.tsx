@@ -1,14 +1,16 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { MessageLook, Tone } from "@/lib/scene/looks.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { AUTHORS, CONVERSATION, Network, Phone, type Post } from "./hold_back/chat.ts";
-import { findProgram } from "./kit/moves.ts";
 import { createSvgButtonProps } from "./kit/scene/button_props.ts";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages, type Tone } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "The hold-back queue",

@@ -1,6 +1,7 @@
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 import { Accounts, ACCOUNTS_HEIGHT, ACCOUNTS_PLACES } from "./two_phase_commit/Accounts.tsx";
 import { describeTransfer } from "./two_phase_commit/describe_transfer.ts";
 import { createTransferSetup, isTotalWrong } from "./two_phase_commit/transfers.ts";

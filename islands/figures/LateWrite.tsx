@@ -1,3 +1,6 @@
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { type LockMessage, spawn, WORK_MS, type WorkerNode, WORKERS } from "./fencing/lock.ts";
 import {
@@ -7,12 +10,10 @@ import {
   LOCK_SCENE_SETUP,
   LockAndStorage,
 } from "./fencing/LockAndStorage.tsx";
-import { findProgram } from "./kit/moves.ts";
 import { NODE_RADIUS, NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
 import { TimerArc } from "./kit/scene/TimerArc.tsx";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "The worker that wakes up",

@@ -1,19 +1,21 @@
 import { useState } from "preact/hooks";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
-import type { FigureDescription } from "@/lib/section.ts";
-import { readRaftState } from "./kit/raft_state.ts";
-import { Links } from "./kit/scene/Links.tsx";
-import { Log, LOG_CELL_WIDTH } from "./kit/scene/Log.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
 import {
   createRaftClusterSetup,
   readLogEntries,
   styleRaftMessage,
-} from "./kit/scene/raft_cluster.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { FigureDescription } from "@/lib/section.ts";
+import { Links } from "./kit/scene/Links.tsx";
+import { Log, LOG_CELL_WIDTH } from "./kit/scene/Log.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { createSavedLog, createSpawnWithDisks } from "./kit/scene/create_spawn_with_disks.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 import {
   CheckedFollowerNode,
   type ConsistencyCheck,

@@ -1,20 +1,21 @@
-import type { FigureDescription } from "@/lib/section.ts";
-import { RaftNode } from "./kit/raft_node.ts";
-import { type RaftState, readRaftState } from "./kit/raft_state.ts";
-import { Links } from "./kit/scene/Links.tsx";
-import { Log } from "./kit/scene/Log.tsx";
-import { Messages } from "./kit/scene/Messages.tsx";
 import {
   createRaftClusterSetup,
   findLeader,
   readLogEntries,
   styleRaftMessage,
-} from "./kit/scene/raft_cluster.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import { type RaftState, readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
+import type { FigureDescription } from "@/lib/section.ts";
+import { Links } from "./kit/scene/Links.tsx";
+import { Log } from "./kit/scene/Log.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
 import { createSavedLog, createSpawnWithDisks } from "./kit/scene/create_spawn_with_disks.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "The longest log loses",

@@ -1,9 +1,10 @@
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { Database, DATABASE_HEIGHT, PLACES_WITH_ONE_STANDBY } from "./failover/Database.tsx";
 import { describeDatabase } from "./failover/describe_database.ts";
 import { createDatabaseSetup, listLostOrders } from "./failover/shop_database.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "A primary that confirms right away",

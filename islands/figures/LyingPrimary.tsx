@@ -1,10 +1,11 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { interpolatePlaces } from "@/lib/scene/places.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { Pill } from "./kit/scene/Pill.tsx";
-import { interpolatePlaces } from "./kit/scene/places.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 import {

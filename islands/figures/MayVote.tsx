@@ -1,4 +1,5 @@
 import { useLayoutEffect } from "preact/hooks";
+import { styleRaftMessage } from "@/lib/raft_lab/raft_cluster.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import type { Program } from "../warm_ups/program.ts";
 import { useProgramScene } from "../warm_ups/use_program_scene.ts";
@@ -6,7 +7,6 @@ import { useWarmUp } from "../warm_ups/use_warm_up.ts";
 import { WarmUpFrame } from "../warm_ups/WarmUpFrame.tsx";
 import { Links } from "./kit/scene/Links.tsx";
 import { Messages } from "./kit/scene/Messages.tsx";
-import { styleRaftMessage } from "./kit/scene/raft_cluster.ts";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { createRaceSetup, findRivals } from "./may_vote/election.ts";

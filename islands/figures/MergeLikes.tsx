@@ -1,10 +1,11 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { useProgramScene } from "../warm_ups/use_program_scene.ts";
 import { useWarmUp } from "../warm_ups/use_warm_up.ts";
 import { WarmUpFrame } from "../warm_ups/WarmUpFrame.tsx";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { abbreviateNumber, PHONES } from "./like_counter/counts.ts";
 import { createMergeSetup } from "./like_counter/merge_setup.ts";

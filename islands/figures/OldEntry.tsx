@@ -1,10 +1,11 @@
 import type { World } from "@/engine/world/world.ts";
+import { findLeader } from "@/lib/raft_lab/raft_cluster.ts";
+import { UnsafeCommitNode } from "@/lib/raft_lab/unsafe_commit_node.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { findLeader } from "./kit/scene/raft_cluster.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 import { ServersWithLogs } from "./old_entry/ServersWithLogs.tsx";
-import { UnsafeCommitNode } from "./old_entry/unsafe_commit_node.ts";
 import {
   areEntriesCommitted,
   createSetupAfterCrashes,

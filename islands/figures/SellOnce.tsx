@@ -1,10 +1,11 @@
 import type { World } from "@/engine/world/world.ts";
+import { findLeaders, isCutOff, listReachableServers } from "@/lib/raft_lab/raft_cluster.ts";
+import { listMessagesInFlight } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { listMessagesInFlight } from "./kit/moves.ts";
 import { CUSTOMERS, listReceiptHolders, readSaleAnswer } from "./kit/lamp_sale/customer_node.ts";
-import { findLeaders, isCutOff, listReachableServers } from "./kit/scene/raft_cluster.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 import { Shops } from "./split_brain/Shops.tsx";
 import { createSpawnWithShops } from "./split_brain/shop.ts";
 

@@ -1,13 +1,15 @@
 import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { ListCard } from "./kit/scene/ListCard.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Is there milk?",

@@ -1,5 +1,7 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import {
   LEASE_MS,
@@ -17,11 +19,10 @@ import {
   LOCK_SCENE_SETUP,
   LockAndStorage,
 } from "./fencing/LockAndStorage.tsx";
-import { findProgram } from "./kit/moves.ts";
 import { NODE_RADIUS, NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { ProgressArc } from "./kit/scene/TimerArc.tsx";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "A lease and a slow clock",

@@ -1,21 +1,22 @@
 import type { Command, Context } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import type { FigureDescription } from "@/lib/section.ts";
-import { RaftNode } from "./kit/raft_node.ts";
-import { type RaftState, readRaftState } from "./kit/raft_state.ts";
-import { createSvgButtonProps } from "./kit/scene/button_props.ts";
-import { Links } from "./kit/scene/Links.tsx";
-import { Messages } from "./kit/scene/Messages.tsx";
-import { placeInCircle } from "./kit/scene/places.ts";
 import {
   createRaftClusterSetup,
   describeMissingMajority,
   findLeader,
   styleRaftMessage,
-} from "./kit/scene/raft_cluster.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import { type RaftState, readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { type Place, placeInCircle } from "@/lib/scene/places.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { FigureDescription } from "@/lib/section.ts";
+import { createSvgButtonProps } from "./kit/scene/button_props.ts";
+import { Links } from "./kit/scene/Links.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type Place, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Three equal timers",

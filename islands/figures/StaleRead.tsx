@@ -1,25 +1,27 @@
 import { useRef } from "preact/hooks";
 import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
-import type { FigureDescription } from "@/lib/section.ts";
-import { findProgram } from "./kit/moves.ts";
-import { RaftNode } from "./kit/raft_node.ts";
-import type { RaftState } from "./kit/raft_state.ts";
-import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
-import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
-import { Pill } from "./kit/scene/Pill.tsx";
 import {
   findLeader,
   findLeaders,
   isAnyLinkCut,
   listReachableServers,
   styleRaftMessage,
-} from "./kit/scene/raft_cluster.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import type { RaftState } from "@/lib/raft_lab/raft_state.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
+import type { FigureDescription } from "@/lib/section.ts";
+import { Links } from "./kit/scene/Links.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
+import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
+import { Pill } from "./kit/scene/Pill.tsx";
 import { RaftServer } from "./kit/scene/RaftServer.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "A leader that answers with an old value",

@@ -1,4 +1,8 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import {
   CHAT_ANSWER,
@@ -11,12 +15,10 @@ import {
   PEOPLE,
 } from "./chat_copies/copy.ts";
 import { Phone } from "./chat_copies/Phone.tsx";
-import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Yes to what?",

@@ -1,10 +1,12 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 import { RuleRow } from "./three_rules/RuleRow.tsx";
 import {
   CONFLICT_RULES,

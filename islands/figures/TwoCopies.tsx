@@ -1,5 +1,8 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { Customer } from "./kit/lamp_sale/Customer.tsx";
 import {
@@ -10,12 +13,11 @@ import {
   type SaleMessage,
 } from "./kit/lamp_sale/customer_node.ts";
 import { Lamp } from "./kit/lamp_sale/Lamp.tsx";
-import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "One lamp, two lists",

@@ -1,11 +1,12 @@
 import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { CUSTOMERS } from "./kit/lamp_sale/customer_node.ts";
-import { findProgram } from "./kit/moves.ts";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type Scene, type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { type Scene, useScene } from "./kit/scene/use_scene.ts";
 import { Dots } from "./majority/Dots.tsx";
 import {
   CUSTOMER_TONES,

@@ -1,15 +1,17 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { findProgram } from "./kit/moves.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { Log } from "./kit/scene/Log.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { Pill } from "./kit/scene/Pill.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import type { Simulation } from "./kit/scene/simulation.ts";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "Did you pay?",

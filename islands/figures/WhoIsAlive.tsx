@@ -1,8 +1,9 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { Links } from "./kit/scene/Links.tsx";
 import { Log } from "./kit/scene/Log.tsx";
-import { type MessageLook, Messages } from "./kit/scene/Messages.tsx";
+import { Messages } from "./kit/scene/Messages.tsx";
 import { NodeDisk } from "./kit/scene/NodeDisk.tsx";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
 import { type Scene, useScene } from "./kit/scene/use_scene.ts";

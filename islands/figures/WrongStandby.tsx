@@ -1,3 +1,4 @@
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { Database } from "./failover/Database.tsx";
 import { describeDatabase } from "./failover/describe_database.ts";
@@ -7,7 +8,7 @@ import {
   listMissingOrders,
 } from "./failover/shop_database.ts";
 import { SceneFrame } from "./kit/scene/SceneFrame.tsx";
-import { type SceneSetup, useScene } from "./kit/scene/use_scene.ts";
+import { useScene } from "./kit/scene/use_scene.ts";
 
 export const about: FigureDescription = {
   title: "A primary with two standbys",

@@ -1,5 +1,5 @@
 import type { Context } from "@/engine/types.ts";
-import { RaftNode } from "./kit/raft_node.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
 
 /** Maximum of the random part of an election timeout. */
 const RANDOM_PART_MS_MAX = 15;

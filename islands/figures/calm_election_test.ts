@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import type { Node } from "@/engine/types.ts";
+import { createRaftClusterSetup, findLeader } from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import CalmElection from "./CalmElection.tsx";
-import { readRaftState } from "./kit/raft_state.ts";
-import { createRaftClusterSetup, findLeader } from "./kit/scene/raft_cluster.ts";
-import { Simulation } from "./kit/scene/simulation.ts";
 import { TurnTakingNode } from "./calm_election.ts";
 
 /** Time by which the first leader is elected. */

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
+import { findProgram } from "@/lib/scene/moves.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import FlpGame from "./FlpGame.tsx";
-import { findProgram } from "./kit/moves.ts";
-import { Simulation } from "./kit/scene/simulation.ts";
 import { INITIAL_OPINIONS, VotingNode } from "./flp_game.ts";
 
 const NODES = Object.keys(INITIAL_OPINIONS);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import OrderFirst from "./OrderFirst.tsx";
-import { Simulation } from "./kit/scene/simulation.ts";
 import { DIRECT_LINKS, isSplit, LAMP_AND_BULB, listResults, LOG_LINKS } from "./order_first.ts";
 
 Deno.test("slow links split a sale between two customers, unless a log orders it first", () => {

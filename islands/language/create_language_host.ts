@@ -1,5 +1,5 @@
 import type ts from "typescript";
-import { LANGUAGE_LIBRARIES } from "@/lib/language_libraries.ts";
+import { LANGUAGE_LIBRARIES } from "@/languages/typescript/language_libraries.ts";
 import type { TypeDeclarations, TypeScript } from "./create_editor_language_service.ts";
 
 /** Path of the learner's program. The exercise's `api.ts` is in the same folder. */

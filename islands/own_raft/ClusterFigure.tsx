@@ -1,13 +1,13 @@
 import { Button } from "@/components/Button.tsx";
-import type { FigureDescription } from "@/lib/section.ts";
-import { Links } from "../figures/kit/scene/Links.tsx";
-import { Messages } from "../figures/kit/scene/Messages.tsx";
 import {
   findLeader,
   hasMajority,
   listCrashedNodes,
   styleRaftMessage,
-} from "../figures/kit/scene/raft_cluster.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import type { FigureDescription } from "@/lib/section.ts";
+import { Links } from "../figures/kit/scene/Links.tsx";
+import { Messages } from "../figures/kit/scene/Messages.tsx";
 import { RaftServer } from "../figures/kit/scene/RaftServer.tsx";
 import { SceneFrame } from "../figures/kit/scene/SceneFrame.tsx";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";

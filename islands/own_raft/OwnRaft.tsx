@@ -1,10 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { getLanguage } from "@/languages/languages.ts";
-import type { Simulation } from "../figures/kit/scene/simulation.ts";
+import { locateOwnProgram } from "@/lib/raft_lab/runs_in_lab.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import { useScene } from "../figures/kit/scene/use_scene.ts";
 import type { Recording } from "../raft_lab/recording.ts";
-import { locateOwnProgram } from "../raft_lab/runs_in_lab.ts";
 import { useRecordedScene } from "../raft_lab/use_recorded_scene.ts";
 import { ImageDownload } from "../run/ImageDownload.tsx";
 import { ClusterFigure } from "./ClusterFigure.tsx";

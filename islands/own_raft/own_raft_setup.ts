@@ -1,12 +1,12 @@
 import type { Node } from "@/engine/types.ts";
-import { readRaftState } from "../figures/kit/raft_state.ts";
 import {
   createFiveServersSetup,
   findLeader,
   listCrashedNodes,
-} from "../figures/kit/scene/raft_cluster.ts";
-import type { Goal, Simulation } from "../figures/kit/scene/simulation.ts";
-import type { SceneSetup } from "../figures/kit/scene/use_scene.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Goal, Simulation } from "@/lib/scene/simulation.ts";
 import type { Recording } from "../raft_lab/recording.ts";
 
 /** The first exercise whose programs the figure runs. */

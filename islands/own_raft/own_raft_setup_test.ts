@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { TYPESCRIPT } from "@/languages/typescript/language.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
+import { findLeader } from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { type SceneAction, Simulation } from "@/lib/scene/simulation.ts";
 import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { readSolutions } from "@/server/submissions/solutions/read_solutions.ts";
-import { readRaftState } from "../figures/kit/raft_state.ts";
-import { findLeader } from "../figures/kit/scene/raft_cluster.ts";
-import { type SceneAction, Simulation } from "../figures/kit/scene/simulation.ts";
 import { Recording } from "../raft_lab/recording.ts";
 import type { RunClient } from "../run/run_client.ts";
 import { openRuntime } from "../run/runtime.ts";

@@ -1,4 +1,4 @@
-import type { NextStop } from "./next_stop.ts";
+import type { NextStop } from "@/lib/next_stop.ts";
 
 /** The button that leads to the next stop. Without one, it leads to the table of contents. */
 export function ContinueLink({ next, prefix = "Continue", onClick }: {

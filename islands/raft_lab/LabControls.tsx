@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
+import { createLabUrl, type LabState, SERVER_COUNTS } from "@/lib/raft_lab/lab.ts";
+import { LAB_PRESETS, type Preset, type Tool } from "@/lib/raft_lab/presets.ts";
+import { isProgramName } from "@/lib/raft_lab/programs.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import { copyText } from "../copy_text.ts";
-import type { Simulation } from "../figures/kit/scene/simulation.ts";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 import { shareProgram } from "../workspace/api_client.ts";
-import { createLabUrl, type LabState, SERVER_COUNTS } from "./lab.ts";
 import type { OwnProgram } from "./own_programs.ts";
-import { LAB_PRESETS, type Preset, type Tool } from "./presets.ts";
-import { isProgramName } from "./programs.ts";
 
 const TOOLS: Readonly<Record<Tool, { readonly title: string; readonly about: string }>> = {
   crash: { title: "Crash", about: "Click a server to crash it, and again to restart it." },

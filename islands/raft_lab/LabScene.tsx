@@ -1,21 +1,27 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { World } from "@/engine/world/world.ts";
+import {
+  adaptPreset,
+  canChangeClocks,
+  findOnlyTool,
+  LAB_HEIGHT,
+  type LabState,
+} from "@/lib/raft_lab/lab.ts";
+import type { Tool } from "@/lib/raft_lab/presets.ts";
+import { LAB_PROPERTIES } from "@/lib/raft_lab/properties.ts";
+import { styleRaftMessage } from "@/lib/raft_lab/raft_cluster.ts";
+import type { Simulation, TimedAction } from "@/lib/scene/simulation.ts";
 import { usePageClicker } from "../clicker.ts";
 import { Links } from "../figures/kit/scene/Links.tsx";
 import { Messages } from "../figures/kit/scene/Messages.tsx";
-import { styleRaftMessage } from "../figures/kit/scene/raft_cluster.ts";
 import { SceneFrame } from "../figures/kit/scene/SceneFrame.tsx";
-import type { Simulation, TimedAction } from "../figures/kit/scene/simulation.ts";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 import { Pill } from "../figures/kit/scene/Pill.tsx";
 import type { Inspected } from "./inspect.ts";
 import { InspectedRing, Inspector, MessageButtons } from "./Inspector.tsx";
-import { adaptPreset, canChangeClocks, findOnlyTool, LAB_HEIGHT, type LabState } from "./lab.ts";
 import { LabServer } from "./LabServer.tsx";
-import { LAB_PROPERTIES } from "./properties.ts";
 import { ServerLogs } from "./ServerLogs.tsx";
-import type { Tool } from "./presets.ts";
 import { CopyMoment, LossChoice, OnlyTool, SpeedChoice, ToolChoice } from "./LabControls.tsx";
 import type { DisplayedLab } from "./use_lab.ts";
 import { useLabScene } from "./use_lab_scene.ts";

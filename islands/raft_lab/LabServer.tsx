@@ -1,7 +1,7 @@
+import type { Tool } from "@/lib/raft_lab/presets.ts";
 import { RaftServer } from "../figures/kit/scene/RaftServer.tsx";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 import { isIsolated, listIsolationActions } from "./isolate_server.ts";
-import type { Tool } from "./presets.ts";
 
 /** Possible speeds of a clock. Each click selects the next one. */
 const CLOCK_RATES = [1, 2, 0.5];

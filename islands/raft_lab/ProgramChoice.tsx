@@ -1,7 +1,7 @@
+import { getLabProgram, type LabState } from "@/lib/raft_lab/lab.ts";
+import { LAB_PROGRAMS, type LabProgram } from "@/lib/raft_lab/programs.ts";
 import { useHydration } from "../figures/kit/use_is_hydrated.ts";
-import { getLabProgram, type LabState } from "./lab.ts";
 import type { OwnProgram } from "./own_programs.ts";
-import { LAB_PROGRAMS, type LabProgram } from "./programs.ts";
 
 const [REFERENCE, ...BUGS] = Object.entries<LabProgram>(LAB_PROGRAMS)
   .map(([key, { title }]) => ({ key, label: title }));

@@ -1,7 +1,7 @@
-import { readRaftState } from "../figures/kit/raft_state.ts";
+import { readLogEntries } from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
 import { Log } from "../figures/kit/scene/Log.tsx";
 import { Pill } from "../figures/kit/scene/Pill.tsx";
-import { readLogEntries } from "../figures/kit/scene/raft_cluster.ts";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 
 const ROW_HEIGHT = 31;

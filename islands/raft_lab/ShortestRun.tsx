@@ -1,9 +1,9 @@
 import { useEffect, useState } from "preact/hooks";
+import { createLabSetup, createLabUrl, type LabState } from "@/lib/raft_lab/lab.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import { copyText } from "../copy_text.ts";
-import type { Simulation } from "../figures/kit/scene/simulation.ts";
 import { RunClient } from "../run/run_client.ts";
 import type { ViolatingRun } from "../run/shorten_run.ts";
-import { createLabSetup, createLabUrl, type LabState } from "./lab.ts";
 import { LabResult } from "./LabResult.tsx";
 import type { OwnProgram } from "./own_programs.ts";
 

@@ -1,8 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { formatStepCount } from "@/lib/raft_lab/describe_steps.ts";
+import { encodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import type { Simulation, TimedAction } from "@/lib/scene/simulation.ts";
 import { fitsTaskRunLimits, TASK_RUN_TOO_LONG_MESSAGE } from "@/lib/task_run_limits.ts";
 import { saveStopDone } from "../chapter/progress.ts";
-import type { Simulation, TimedAction } from "../figures/kit/scene/simulation.ts";
 import { refreshPath } from "../path/use_path.ts";
 import {
   ApiError,
@@ -10,9 +12,7 @@ import {
   submitTaskRun,
   type TaskStanding,
 } from "../workspace/api_client.ts";
-import { formatStepCount } from "./describe_steps.ts";
 import { LabResult } from "./LabResult.tsx";
-import { encodeActions } from "./timed_actions.ts";
 
 /**
  * Saves the run with which the learner has just broken a task's program, and names the mistake. A

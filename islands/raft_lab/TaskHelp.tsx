@@ -1,9 +1,9 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { TimedAction } from "../figures/kit/scene/simulation.ts";
+import { describeLabAction, formatStepCount } from "@/lib/raft_lab/describe_steps.ts";
+import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import type { TimedAction } from "@/lib/scene/simulation.ts";
 import { readTaskSolution, type TaskSolution } from "../workspace/api_client.ts";
-import { describeLabAction, formatStepCount } from "./describe_steps.ts";
-import { decodeActions } from "./timed_actions.ts";
 
 /**
  * Helps learners who are stuck, a little more with each press: gives hints, names the program's

@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
+import { planNextStop } from "@/lib/next_stop.ts";
 import type { StopId } from "@/lib/path.ts";
+import type { Simulation, TimedAction } from "@/lib/scene/simulation.ts";
 import { fitsTaskRunLimits, TASK_RUN_TOO_LONG_MESSAGE } from "@/lib/task_run_limits.ts";
 import Continue from "../Continue.tsx";
-import type { Simulation, TimedAction } from "../figures/kit/scene/simulation.ts";
-import { planNextStop } from "../path/next_stop.ts";
 import { usePath } from "../path/use_path.ts";
 import { LabScene } from "./LabScene.tsx";
 import type { Recording } from "./recording.ts";

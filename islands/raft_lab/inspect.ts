@@ -3,9 +3,9 @@ import { type Json, toJson } from "@/engine/world/to_json.ts";
 import type { PendingEvent } from "@/engine/world/world.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { toSnakeCase } from "@/languages/python/spell_data.ts";
-import { findProgram } from "../figures/kit/moves.ts";
-import type { RaftState } from "../figures/kit/raft_state.ts";
-import type { Simulation } from "../figures/kit/scene/simulation.ts";
+import type { RaftState } from "@/lib/raft_lab/raft_state.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import { RAFT_NOTATION, translateKey } from "./raft_notation.ts";
 
 /** The server (by its index) or the message that the reader inspects. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { Simulation } from "../figures/kit/scene/simulation.ts";
+import { createLabSetup, createTaskLabState } from "@/lib/raft_lab/lab.ts";
+import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { inspect, type Inspected } from "./inspect.ts";
-import { createLabSetup, createTaskLabState } from "./lab.ts";
-import { decodeActions } from "./timed_actions.ts";
 
 /** Plays three servers that forget their votes when they restart. */
 function play(actions: string, untilMs: number): Simulation {

@@ -1,5 +1,5 @@
 import type { World } from "@/engine/world/world.ts";
-import type { SceneAction } from "../figures/kit/scene/simulation.ts";
+import type { SceneAction } from "@/lib/scene/simulation.ts";
 
 const listOthers = ({ nodes }: World, node: number) =>
   nodes.map((_, other) => other).filter((other) => other !== node);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { Simulation } from "../figures/kit/scene/simulation.ts";
+import { createLabSetup, createTaskLabState } from "@/lib/raft_lab/lab.ts";
+import { decodeActions, encodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { listIsolationActions } from "./isolate_server.ts";
-import { createLabSetup, createTaskLabState } from "./lab.ts";
-import { decodeActions, encodeActions } from "./timed_actions.ts";
 
 /** Returns the actions of a click on n2, in a cluster of four. */
 function clickAfter(actions: string): string {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { readRaftState } from "../figures/kit/raft_state.ts";
-import { readLogEntries } from "../figures/kit/scene/raft_cluster.ts";
-import { Simulation } from "../figures/kit/scene/simulation.ts";
-import { createLabSetup, parseLabQuery } from "./lab.ts";
+import { createLabSetup, parseLabQuery } from "@/lib/raft_lab/lab.ts";
+import { readLogEntries } from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 
 /** What the lessons say about each moment that they link to, by the end of the link. */
 const MOMENTS: Readonly<Record<string, string>> = {

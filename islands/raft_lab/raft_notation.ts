@@ -1,7 +1,7 @@
 import { PythonNotation } from "@/languages/python/notation.ts";
 import { translateText } from "@/languages/python/translate.ts";
-import type { SceneSetup } from "../figures/kit/scene/use_scene.ts";
 import { toSnakeCase } from "@/languages/python/spell_data.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 
 /** The keys of Raft's messages that Python spells differently. Other keys are the program's own. */
 const API_KEYS = new Set([

@@ -1,7 +1,7 @@
 import { isListOf, isNumber, isObject, isText } from "@/lib/data_shapes.ts";
-import type { TimedAction } from "../figures/kit/scene/simulation.ts";
+import { decodeActions, encodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import type { TimedAction } from "@/lib/scene/simulation.ts";
 import type { RunAnswer } from "../run/protocol.ts";
-import { decodeActions, encodeActions } from "./timed_actions.ts";
 
 /** Maximum number of handler calls. A run of the lab's maximum length has fewer. */
 const CALLS_MAX = 60_000;

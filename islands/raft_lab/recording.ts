@@ -2,8 +2,8 @@ import type { Context, Node } from "@/engine/types.ts";
 import type { Exports, Guest } from "@/engine/world/guest.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import type { SimulationSetup, TimedAction } from "../figures/kit/scene/simulation.ts";
-import type { HandlerCall } from "../run/record_cluster.ts";
+import type { HandlerCall } from "@/lib/raft_lab/record_cluster.ts";
+import type { SimulationSetup, TimedAction } from "@/lib/scene/simulation.ts";
 import type { RunClient } from "../run/run_client.ts";
 
 /** Duration of the run that is recorded in advance, in virtual time. */

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { suite } from "@/exercises/raft-persistence/examples.ts";
 import { TYPESCRIPT } from "@/languages/typescript/language.ts";
+import { createLabSetup, parseLabQuery } from "@/lib/raft_lab/lab.ts";
+import { findLeader, readLogEntries } from "@/lib/raft_lab/raft_cluster.ts";
+import { type SceneAction, Simulation } from "@/lib/scene/simulation.ts";
 import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
-import { findLeader, readLogEntries } from "../figures/kit/scene/raft_cluster.ts";
-import { type SceneAction, Simulation } from "../figures/kit/scene/simulation.ts";
 import type { ClusterRequest, RunAnswer } from "../run/protocol.ts";
 import { RunClient, type RunWorker } from "../run/run_client.ts";
 import { openRuntime } from "../run/runtime.ts";
 import { type RunWorkerScope, serveRuns } from "../run/serve.ts";
-import { createLabSetup, parseLabQuery } from "./lab.ts";
 import { Recording } from "./recording.ts";
 
 const SOLUTION = await Deno.readTextFile("solutions/raft-persistence/solution.ts");

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { readLogEntries } from "../figures/kit/scene/raft_cluster.ts";
-import { Simulation } from "../figures/kit/scene/simulation.ts";
-import { isBreakTaskName } from "./break_tasks.ts";
-import { createLabSetup, createTaskLabState, parseLabQuery } from "./lab.ts";
-import { LAB_PROPERTIES } from "./properties.ts";
+import { isBreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
+import { createLabSetup, createTaskLabState, parseLabQuery } from "@/lib/raft_lab/lab.ts";
+import { LAB_PROPERTIES } from "@/lib/raft_lab/properties.ts";
+import { readLogEntries } from "@/lib/raft_lab/raft_cluster.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 
 /**
  * Links that readers may have kept, and what they showed when they were made. Stored runs of "Break

@@ -1,10 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { LanguageName } from "@/languages/languages.ts";
-import { getLearnerStorage } from "../owner/get_learner_storage.ts";
-import { RunClient } from "../run/run_client.ts";
-import { startWithRuntime } from "../run/start_worker.ts";
-import { readLanguage } from "../use_language.ts";
-import { FrameWorker } from "./frame_worker.ts";
 import {
   correctLab,
   createLabSetup,
@@ -12,7 +7,12 @@ import {
   getLabProgram,
   type LabState,
   OWN_PROGRAM_QUERY_VALUE,
-} from "./lab.ts";
+} from "@/lib/raft_lab/lab.ts";
+import { getLearnerStorage } from "../owner/get_learner_storage.ts";
+import { RunClient } from "../run/run_client.ts";
+import { startWithRuntime } from "../run/start_worker.ts";
+import { readLanguage } from "../use_language.ts";
+import { FrameWorker } from "./frame_worker.ts";
 import {
   chooseOwnProgram,
   listOwnPrograms,

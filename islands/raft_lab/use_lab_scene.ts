@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { World } from "@/engine/world/world.ts";
-import { readRaftState } from "../figures/kit/raft_state.ts";
-import type { SceneAction, Simulation, TimedAction } from "../figures/kit/scene/simulation.ts";
+import { isAnyPropertyBroken } from "@/lib/raft_lab/bug_goals.ts";
+import { createLabSetup, isTaskLab, type LabState } from "@/lib/raft_lab/lab.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import type { SceneAction, Simulation, TimedAction } from "@/lib/scene/simulation.ts";
 import { type Scene, useScene } from "../figures/kit/scene/use_scene.ts";
-import { isAnyPropertyBroken } from "./bug_goals.ts";
-import { createLabSetup, isTaskLab, type LabState } from "./lab.ts";
 import { describeInPython } from "./raft_notation.ts";
 import type { Recording } from "./recording.ts";
 import { useRecordedScene } from "./use_recorded_scene.ts";

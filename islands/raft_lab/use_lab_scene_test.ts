@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { type SceneAction, Simulation } from "../figures/kit/scene/simulation.ts";
+import { createLabSetup, parseLabQuery } from "@/lib/raft_lab/lab.ts";
+import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import { type SceneAction, Simulation } from "@/lib/scene/simulation.ts";
 import { explainNoEffect } from "./use_lab_scene.ts";
-import { createLabSetup, parseLabQuery } from "./lab.ts";
-import { decodeActions } from "./timed_actions.ts";
 
 /** n1 leads after 120 ms. */
 const CLUSTER = createLabSetup(parseLabQuery(new URLSearchParams("preset=crash")));

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { TimedAction } from "../figures/kit/scene/simulation.ts";
+import type { TimedAction } from "@/lib/scene/simulation.ts";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 import type { Recording } from "./recording.ts";
 

@@ -13,8 +13,8 @@ import type {
 } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { Opening } from "@/explanations/results/choose_opening.ts";
+import type { ClusterRunOptions, HandlerCall } from "@/lib/raft_lab/record_cluster.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
-import type { ClusterRunOptions, HandlerCall } from "./record_cluster.ts";
 import type { ViolatingRun } from "./shorten_run.ts";
 
 /** Requests the exercise's public checks of a program. */

@@ -1,6 +1,7 @@
 import type { DebugRequest } from "@/debugger/protocol.ts";
 import type { CheckResult, Stats } from "@/engine/types.ts";
 import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
+import type { ClusterRunOptions } from "@/lib/raft_lab/record_cluster.ts";
 import type {
   ClusterRequest,
   ClusterRunOutcome,
@@ -17,7 +18,6 @@ import type {
   ShortenRequest,
   WorkerOutcome,
 } from "./protocol.ts";
-import type { ClusterRunOptions } from "./record_cluster.ts";
 
 /** The part of `Worker` that the client uses, so that tests can replace it. */
 export interface RunWorker {

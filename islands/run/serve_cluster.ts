@@ -1,7 +1,8 @@
 import "@/sandbox/inner/lockdown.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import type { World } from "@/engine/world/world.ts";
-import { LAB_PROPERTIES } from "../raft_lab/properties.ts";
+import { LAB_PROPERTIES } from "@/lib/raft_lab/properties.ts";
+import { recordCluster, simulateCluster } from "@/lib/raft_lab/record_cluster.ts";
 import { toErrorOutcome } from "./to_error_outcome.ts";
 import type {
   ClusterRequest,
@@ -10,7 +11,6 @@ import type {
   ShortenOutcome,
   ShortenRequest,
 } from "./protocol.ts";
-import { recordCluster, simulateCluster } from "./record_cluster.ts";
 import type { Runtime } from "./runtime.ts";
 import { type FindViolationTime, shortenRun } from "./shorten_run.ts";
 

@@ -1,4 +1,4 @@
-import type { TimedAction } from "../figures/kit/scene/simulation.ts";
+import type { TimedAction } from "@/lib/scene/simulation.ts";
 
 /** Actions in the lab, and the time at which they have broken a property. */
 export interface ViolatingRun {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { Simulation, type TimedAction } from "../figures/kit/scene/simulation.ts";
-import { createLabSetup, type LabState, parseLabQuery } from "../raft_lab/lab.ts";
-import { decodeActions, encodeActions } from "../raft_lab/timed_actions.ts";
+import { createLabSetup, type LabState, parseLabQuery } from "@/lib/raft_lab/lab.ts";
+import { decodeActions, encodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import { Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 import { type FindViolationTime, shortenRun } from "./shorten_run.ts";
 
 /** Plays actions in a cluster of the lab, until any property breaks. */

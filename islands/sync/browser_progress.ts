@@ -1,15 +1,15 @@
 /** What happens to an account's progress in one browser: online, offline, and at the sign-out. */
-import type { LearnerStorage } from "../owner/get_learner_storage.ts";
-import { CONFIRMED_KEY } from "../owner/prepare_storage.ts";
-import { readText, readValues, writeValues } from "./progress_values.ts";
-import { readConfirmed, readCopy, writeConfirmed, writeCopy } from "./stored_copies.ts";
 import {
   findNews,
   listValues,
   reconcile,
   selectKeys,
   type SyncedProgress,
-} from "./synced_progress.ts";
+} from "@/lib/synced_progress.ts";
+import type { LearnerStorage } from "../owner/get_learner_storage.ts";
+import { CONFIRMED_KEY } from "../owner/prepare_storage.ts";
+import { readText, readValues, writeValues } from "./progress_values.ts";
+import { readConfirmed, readCopy, writeConfirmed, writeCopy } from "./stored_copies.ts";
 
 /** Merges the account's answer into the browser, and returns the result. */
 export function mergeIntoBrowser(storage: LearnerStorage, account: SyncedProgress): SyncedProgress {

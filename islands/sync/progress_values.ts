@@ -1,6 +1,6 @@
 /** Reads and writes all that an account keeps of the browser's storage, as one flat list of values. */
 import { LANGUAGES } from "@/languages/languages.ts";
-import { KEY_SEPARATOR, type ProgressValues } from "./synced_progress.ts";
+import { KEY_SEPARATOR, type ProgressValues } from "@/lib/synced_progress.ts";
 import { WARM_UP_TITLES } from "@/lib/warm_ups.ts";
 import { type Bets, loadBets, saveBets } from "../bets/bets.ts";
 import { changeProgress, loadProgress, NO_PROGRESS } from "../chapter/progress.ts";

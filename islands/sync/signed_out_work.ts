@@ -4,9 +4,6 @@
  */
 import { hashText } from "@/engine/world/random.ts";
 import { NOBODY } from "@/lib/page_owner.ts";
-import { getStorageOf } from "../owner/get_learner_storage.ts";
-import { DECLINED_KEY } from "../owner/prepare_storage.ts";
-import { readText, readValues, writeValues } from "./progress_values.ts";
 import {
   findAdditions,
   listValues,
@@ -16,7 +13,10 @@ import {
   type ProgressValues,
   selectKeys,
   type SyncedProgress,
-} from "./synced_progress.ts";
+} from "@/lib/synced_progress.ts";
+import { getStorageOf } from "../owner/get_learner_storage.ts";
+import { DECLINED_KEY } from "../owner/prepare_storage.ts";
+import { readText, readValues, writeValues } from "./progress_values.ts";
 
 /** Maximum number of declined texts that the browser remembers. */
 const DECLINED_COUNT_MAX = 500;

@@ -1,11 +1,11 @@
 /** The two copies of an account's progress that a browser stores beside the pages' values. */
 import type { LanguageName } from "@/languages/languages.ts";
 import { isAccount } from "@/lib/page_owner.ts";
+import { createSolvedEntry, isSyncedProgress, type SyncedProgress } from "@/lib/synced_progress.ts";
 import { getStorageOf, type LearnerStorage } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { CONFIRMED_KEY } from "../owner/prepare_storage.ts";
 import { createDrafts, nameStoredProgram } from "../workspace/drafts.ts";
-import { createSolvedEntry, isSyncedProgress, type SyncedProgress } from "./synced_progress.ts";
 
 const COPY_KEY = "truthlab:synced";
 

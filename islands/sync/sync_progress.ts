@@ -1,5 +1,6 @@
 /** Keeps the browser's progress and the account's the same. Pages only ever read the browser's. */
 import { isAccount } from "@/lib/page_owner.ts";
+import { findNews, isSyncedProgress, type SyncedProgress } from "@/lib/synced_progress.ts";
 import { getStorageOf, type LearnerStorage, STORED_EVENT } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { listAccountsToClear } from "../owner/prepare_storage.ts";
@@ -15,7 +16,6 @@ import {
 } from "./browser_progress.ts";
 import { offerSignedOutWork, removeAdoptedWork } from "./signed_out_work.ts";
 import { readCopy } from "./stored_copies.ts";
-import { findNews, isSyncedProgress, type SyncedProgress } from "./synced_progress.ts";
 
 /** Minimum time between two synchronizations. */
 const PAUSE_MS = 1_000;

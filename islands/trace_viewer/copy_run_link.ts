@@ -1,6 +1,6 @@
+import { encodeSharedRun, type SharedRun } from "@/lib/share_link.ts";
 import { copyText } from "../copy_text.ts";
 import { storeSharedRun } from "../workspace/api_client.ts";
-import { encodeSharedRun, type SharedRun } from "./share_link.ts";
 
 /** Maximum length of a link that contains the data. Chats and mail programs cut longer ones. */
 const LINK_LENGTH_MAX = 1_000;

@@ -1,9 +1,9 @@
 import { useEffect, useState } from "preact/hooks";
+import type { SharedRun } from "@/lib/share_link.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { createSavedTests, SAVED_TESTS_EVENT, toSavedTest } from "../workspace/saved_tests.ts";
 import { copyRunLink, type RunOrigin } from "./copy_run_link.ts";
 import type { MenuItem } from "./MoreMenu.tsx";
-import type { SharedRun } from "./share_link.ts";
 
 export type ActionResult = "copied" | "copied short link" | "saved" | "not saved" | Error;
 

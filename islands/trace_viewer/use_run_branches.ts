@@ -9,11 +9,11 @@ import type {
 } from "@/engine/counterexamples/replay_request.ts";
 import type { Counterexample } from "@/engine/types.ts";
 import { collectMessages } from "@/components/story/collect_messages.ts";
+import type { SharedRun } from "@/lib/share_link.ts";
 import type { ClientReplayOutcome } from "../run/run_client.ts";
 import { describeBranch } from "./describe_choice.ts";
 import { NOTHING_HAPPENS } from "./list_choices.ts";
 import { listShownNodes } from "./list_shown_nodes.ts";
-import type { SharedRun } from "./share_link.ts";
 import type { Replayer } from "./use_replayer.ts";
 
 /**

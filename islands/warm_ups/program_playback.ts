@@ -1,4 +1,4 @@
-import type { Simulation } from "../figures/kit/scene/simulation.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import type { Program } from "./program.ts";
 
 /**

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo } from "preact/hooks";
-import { type Scene, type SceneSetup, useScene } from "../figures/kit/scene/use_scene.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import { type Scene, useScene } from "../figures/kit/scene/use_scene.ts";
 import type { Program } from "./program.ts";
 import { ProgramPlayback } from "./program_playback.ts";
 

@@ -6,7 +6,7 @@ import {
   explainWaiting,
   START_LABELS,
   WAITING_LABEL,
-} from "./earlier_part.ts";
+} from "@/lib/workspace/earlier_part.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 import type { Workspace } from "./use_workspace.ts";
 

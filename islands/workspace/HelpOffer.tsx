@@ -1,5 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
-import { OFFER_LEAD, type Rung, RUNGS, TRIES_BEFORE_OFFER } from "@/lib/stages/failed_runs.ts";
+import {
+  OFFER_LEAD,
+  type Rung,
+  RUNGS,
+  TRIES_BEFORE_OFFER,
+} from "@/explanations/stages/failed_runs.ts";
 import { STEPS_HEADING } from "@/lib/stages/recipes.ts";
 import { useElementId } from "./id_prefix.ts";
 import type { Workspace } from "./use_workspace.ts";

@@ -1,19 +1,10 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Button } from "@/components/Button.tsx";
 import { Html } from "@/components/Html.tsx";
-import { ApiError, requestHint, type ShownHints } from "./api_client.ts";
+import type { ShownHints } from "@/lib/workspace/exercise_work.ts";
+import { ApiError, requestHint } from "./api_client.ts";
 import { useElementId } from "./id_prefix.ts";
 import type { Workspace } from "./use_workspace.ts";
-
-export interface HintsProps extends ShownHints {
-  readonly slug: string;
-  /** Number of hints. */
-  readonly count: number;
-  /** The numbers of each stage's hints. Hints without stages are a single group. */
-  readonly groups: readonly (readonly number[])[];
-  /** Whether the learner is in a cohort, whose instructors see which hints were opened. */
-  readonly hasInstructor?: boolean;
-}
 
 const LOADING_FAILED_TEXT = "The hint could not be loaded. Check your connection and try again.";
 

@@ -1,6 +1,11 @@
-import { getLanguage, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import {
+  findUsedLanguage,
+  getLanguage,
+  type LanguageName,
+  LANGUAGES,
+} from "@/languages/languages.ts";
 import { useHydration } from "../figures/kit/use_is_hydrated.ts";
-import { findUsedLanguage, useLanguage } from "../use_language.ts";
+import { useLanguage } from "../use_language.ts";
 
 export interface LanguageSwitchProps {
   /** The languages to offer. With only one, there is no switch. Default: all. */

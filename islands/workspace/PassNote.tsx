@@ -4,16 +4,16 @@ import { ButtonLink } from "@/components/Button.tsx";
 import { Markup } from "@/components/Markup.tsx";
 import { type DeepCheckState, describeDeepCheck } from "@/lib/deep_check_state.ts";
 import { PROJECT_SLUGS } from "@/lib/learn_command.ts";
+import { planNextStop } from "@/lib/next_stop.ts";
 import { isInCore, type Stop } from "@/lib/path.ts";
+import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import Continue from "../Continue.tsx";
 import { useModule } from "../lazy/use_module.ts";
 import { ContinueLink } from "../path/ContinueLink.tsx";
-import { planNextStop } from "../path/next_stop.ts";
 import { ProjectOffer } from "../path/ProjectOffer.tsx";
 import { UnlockedPuzzles } from "../path/UnlockedPuzzles.tsx";
 import { usePath } from "../path/use_path.ts";
 import { AccountAdvice } from "./AccountAdvice.tsx";
-import type { ExerciseWork } from "./use_workspace.ts";
 
 /** Says that the learner has passed the exercise, and leads on. */
 export function PassNote({ exercise, isNew, deepCheck }: {

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
-import { findStageState } from "@/lib/stages/stage_progress.ts";
+import { findStageState } from "@/explanations/stages/stage_progress.ts";
 import { useElementId } from "./id_prefix.ts";
 import type { Workspace } from "./use_workspace.ts";
 

@@ -1,4 +1,4 @@
-import { describeUnsubmitted } from "@/lib/describe_unsubmitted.ts";
+import { describeUnsubmitted } from "../describe_unsubmitted.ts";
 import { chooseMainButton } from "./RunButtons.tsx";
 import type { Workspace } from "./use_workspace.ts";
 

@@ -5,9 +5,10 @@ import type { DeepCheckState } from "@/lib/deep_check_state.ts";
 import type { MistakeHintState } from "@/lib/mistake_hint.ts";
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
+import type { HandlerCall } from "@/lib/raft_lab/record_cluster.ts";
+import type { ShownHints } from "@/lib/workspace/exercise_work.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import type { ReplayOutcome } from "../run/protocol.ts";
-import type { HandlerCall } from "../run/record_cluster.ts";
 
 /** The fields of a verdict that the page uses. */
 export interface SubmissionVerdict {
@@ -151,16 +152,6 @@ export async function recordTaskRun(
     calls: readonly HandlerCall[];
   };
   return calls;
-}
-
-/** The hints that a learner has opened, as HTML from the build. */
-export interface ShownHints {
-  /** The number of each hint in `shown`. */
-  readonly shownNumbers: readonly number[];
-  /** In the default language. */
-  readonly shown: readonly string[];
-  /** The same hints in the other languages that have them, by the language's name. */
-  readonly shownByLanguage?: Partial<Record<string, readonly string[]>>;
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Stats } from "@/engine/types.ts";
+import { FailedRuns } from "@/explanations/stages/failed_runs.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import { FailedRuns } from "@/lib/stages/failed_runs.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import type { Staging } from "../run/protocol.ts";
 import { getReplayQueue } from "../run/replay_queue.ts";

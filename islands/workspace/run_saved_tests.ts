@@ -1,6 +1,6 @@
+import { EXCEPTION_CHECK } from "@/engine/check_hints.ts";
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import type { CheckOutcome, ReplayedRun } from "@/engine/counterexamples/replay_request.ts";
-import { EXCEPTION_CHECK } from "@/lib/check_hints/check_hints.ts";
 import {
   type ReplayOutcome,
   type RunCheckResult,

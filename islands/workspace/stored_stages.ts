@@ -1,5 +1,5 @@
+import { NO_PROGRESS, type StageProgress } from "@/explanations/stages/stage_progress.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import { NO_PROGRESS, type StageProgress } from "@/lib/stages/stage_progress.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import type { BrowserStorage } from "./drafts.ts";
 

@@ -1,15 +1,15 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import {
   addRun,
   describeStageRun,
   NO_PROGRESS,
   type StageProgress,
-} from "@/lib/stages/stage_progress.ts";
+} from "@/explanations/stages/stage_progress.ts";
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import type { Staging } from "../run/protocol.ts";
 import { useSyncCount } from "../sync/use_sync_count.ts";
 import { type ProgressByLanguage, readStageProgress, writeStageProgress } from "./stored_stages.ts";
-import type { ExerciseWork } from "./use_workspace.ts";
 
 export type LearnerStages = ReturnType<typeof useStages>;
 

@@ -1,13 +1,18 @@
 import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ExerciseHelp } from "@/components/failure/FailureHelp.tsx";
-import { DEFAULT_LANGUAGE, isLanguageName, type LanguageName } from "@/languages/languages.ts";
+import {
+  DEFAULT_LANGUAGE,
+  findUsedLanguage,
+  isLanguageName,
+  type LanguageName,
+} from "@/languages/languages.ts";
+import { type Beginning, chooseBeginning } from "@/lib/workspace/earlier_part.ts";
+import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import { useModule } from "../lazy/use_module.ts";
 import { type ExerciseFiles, loadExerciseFiles } from "../run/load_exercise_files.ts";
-import { findUsedLanguage, hasChosenLanguage, useLanguage } from "../use_language.ts";
-import { type Beginning, chooseBeginning } from "./earlier_part.ts";
+import { hasChosenLanguage, useLanguage } from "../use_language.ts";
 import type { OpenFolds } from "./recipe_folds.ts";
-import type { ExerciseWork } from "./use_workspace.ts";
 
 /** The exercise's files in one language, and the program with which the learner starts. */
 export interface ProgramFiles extends ExerciseFiles {

@@ -4,8 +4,8 @@
  * @module
  */
 
-export { compareWith, type CorrectMonitor } from "./compare_reports.ts";
-export { planLongRun } from "./plan_long_run.ts";
-export { createUnluckyClients, type Turn } from "./unlucky_clients.ts";
-export { EXPORTS, spawnWatched } from "./watch_run.ts";
-export { WATCHED_FAULTS, WATCHED_PROFILE } from "./watched_faults.ts";
+export { compareWith, type CorrectMonitor } from "@/engine/judging/compare_reports.ts";
+export { planLongRun } from "@/engine/judging/plan_long_run.ts";
+export { createUnluckyClients, type Turn } from "@/engine/judging/unlucky_clients.ts";
+export { EXPORTS, spawnWatched } from "@/engine/judging/watch_run.ts";
+export { WATCHED_FAULTS, WATCHED_PROFILE } from "@/engine/judging/watched_faults.ts";

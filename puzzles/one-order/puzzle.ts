@@ -1,4 +1,4 @@
-import type { Puzzle } from "@/lib/mistake_task.ts";
+import type { Puzzle } from "../puzzle_files.ts";
 
 export default {
   title: "One order for everybody",

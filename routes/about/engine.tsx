@@ -1,8 +1,8 @@
 import type { ComponentChildren, FunctionComponent } from "preact";
 import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
-import { importFile } from "@/lib/import_file.ts";
-import { ROOT } from "@/lib/root.ts";
+import { importFile } from "@/files/import_file.ts";
+import { ROOT } from "@/files/root.ts";
 import { define } from "@/server/site/define.ts";
 
 /** The engine's guide from `docs/`, as compiled by the build. */

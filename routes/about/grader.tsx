@@ -2,9 +2,9 @@ import type { ComponentChildren } from "preact";
 import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
+import { ROOT } from "@/files/root.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { define } from "@/server/site/define.ts";
 import { readApis } from "@/server/submissions/grader/hash_graders.ts";
 import {

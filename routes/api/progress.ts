@@ -1,12 +1,12 @@
 import { HttpError } from "fresh";
-import { isSyncedProgress, PROGRESS_BYTES_MAX } from "@/islands/sync/synced_progress.ts";
+import { isSyncedProgress, PROGRESS_BYTES_MAX } from "@/lib/synced_progress.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 import { define } from "@/server/site/define.ts";
 
 const HEADERS = { "Cache-Control": "no-store" };
 
 export const handler = define.handlers({
-  /** Returns the account's progress, in the format of `islands/sync/synced_progress.ts`. */
+  /** Returns the account's progress, in the format of `lib/synced_progress.ts`. */
   async GET(ctx) {
     const { learner, services } = ctx.state;
     return ctx.json(await services.progress.read(learner!.id), { headers: HEADERS });

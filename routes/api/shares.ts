@@ -1,19 +1,15 @@
 import { HttpError } from "fresh";
 import type { Counterexample } from "@/engine/types.ts";
+import { sha256 } from "@/files/hash_files.ts";
+import { ROOT } from "@/files/root.ts";
+import { packSharedRun, type SharedRun, unpackSharedRun } from "@/lib/share_link.ts";
 import { toPublicCounterexample } from "@/server/submissions/public_submission.ts";
 import { decodeSource } from "@/server/submissions/decode_source.ts";
 import { type NewShare, SHARE_LENGTH_MAX } from "@/server/submissions/shares/shares.ts";
 import { findSharedSubmission } from "@/server/submissions/shares/stored_run.ts";
 import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
 import { whyNotShareable } from "@/server/submissions/shares/why_not_shareable.ts";
-import {
-  packSharedRun,
-  type SharedRun,
-  unpackSharedRun,
-} from "@/islands/trace_viewer/share_link.ts";
-import { sha256 } from "@/lib/hash_files.ts";
 import { SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
-import { ROOT } from "@/lib/root.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import { assertLanguageOffered, readLanguage } from "@/server/submissions/read_language.ts";

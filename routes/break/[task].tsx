@@ -2,7 +2,7 @@ import { HttpError, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import BreakLab from "@/islands/BreakLab.tsx";
-import { BREAK_TASKS, isBreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
+import { BREAK_TASKS, isBreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { listStops } from "@/server/path/stops.ts";
 import { define } from "@/server/site/define.ts";

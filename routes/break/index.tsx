@@ -1,6 +1,6 @@
 import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
-import { BREAK_TASKS, type BreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
+import { BREAK_TASKS, type BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
 import { define } from "@/server/site/define.ts";
 import { hasDailyTasks } from "@/server/practice/daily_task.ts";
 import { DailyTaskLink } from "@/server/practice/DailyTaskLink.tsx";

@@ -3,6 +3,7 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
 import { InlineHtml } from "@/components/Html.tsx";
 import { SectionLinks } from "@/components/SectionLinks.tsx";
+import { TRACKS } from "@/content/course_plan.ts";
 import { FORMER_SECTIONS } from "@/lib/former_sections.ts";
 import { isOptionalLesson } from "@/lib/path.ts";
 import type { Term } from "@/lib/section.ts";
@@ -15,7 +16,6 @@ import WelcomeBack from "@/islands/WelcomeBack.tsx";
 import { CitedSources } from "@/components/CitedSources.tsx";
 import { LearnCommand } from "@/components/LearnCommand.tsx";
 import { PageHead } from "@/components/Page.tsx";
-import { TRACKS } from "@/server/path/course_plan.ts";
 import {
   listSections,
   listTerms,

@@ -2,13 +2,13 @@ import { HttpError, page } from "fresh";
 import { Chevron } from "@/components/Chevron.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import { SourceCode } from "@/components/SourceCode.tsx";
+import { parseLabQuery } from "@/lib/raft_lab/lab.ts";
+import { ignoresWrites } from "@/lib/raft_lab/runs_in_lab.ts";
 import { mayReadSharedProgram } from "@/server/submissions/shares/why_not_shareable.ts";
 import RaftLab from "@/islands/RaftLab.tsx";
-import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
 import { SHARED_PROGRAM_KEY } from "@/islands/raft_lab/use_lab.ts";
 import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { define } from "@/server/site/define.ts";
-import { ignoresWrites } from "@/islands/raft_lab/runs_in_lab.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
 import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
 

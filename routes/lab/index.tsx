@@ -1,10 +1,10 @@
 import { page } from "fresh";
 import { PageHead } from "@/components/Page.tsx";
 import RaftLab from "@/islands/RaftLab.tsx";
-import { parseLabQuery } from "@/islands/raft_lab/lab.ts";
+import { parseLabQuery } from "@/lib/raft_lab/lab.ts";
+import { canRunInLab, ignoresWrites } from "@/lib/raft_lab/runs_in_lab.ts";
 import type { Attempt } from "@/server/submissions/grading_service.ts";
 import { define } from "@/server/site/define.ts";
-import { canRunInLab, ignoresWrites } from "@/islands/raft_lab/runs_in_lab.ts";
 import { chooseDisplayedVerdict } from "@/server/submissions/Attempts.tsx";
 
 /** Maximum number of attempts to choose from, for each exercise. */

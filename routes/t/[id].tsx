@@ -1,10 +1,10 @@
 import { HttpError, page } from "fresh";
 import { PageHead } from "@/components/Page.tsx";
 import SharedTraceViewer from "@/islands/SharedTraceViewer.tsx";
+import { packSharedRun } from "@/lib/share_link.ts";
 import { define } from "@/server/site/define.ts";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
 import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
-import { packSharedRun } from "@/islands/trace_viewer/share_link.ts";
 import { readStoredRun } from "@/server/submissions/shares/stored_run.ts";
 
 export const handler = define.handlers({

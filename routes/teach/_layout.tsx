@@ -1,4 +1,4 @@
-import { CohortVisit } from "@/components/CohortHeader.tsx";
+import { CohortVisit } from "@/server/classes/CohortHeader.tsx";
 import { countWaitingScores } from "@/server/lti/gradebook_report.ts";
 import { isCohortRoute } from "@/server/site/access.ts";
 import { define } from "@/server/site/define.ts";

@@ -1,16 +1,16 @@
 import { HttpError, page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
-import { StaffNav } from "@/components/StaffNav.tsx";
+import { StaffNav } from "@/server/classes/StaffNav.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listVisibleCohorts, mayHaveSample } from "@/server/classes/cohort_staff.ts";
+import { isAtLeast } from "@/server/roles.ts";
 import {
   listUnseenChanges,
   markChangesSeen,
 } from "@/server/submissions/regrades/upgrade_changes.ts";
 import { UpgradeNotice } from "@/server/submissions/regrades/UpgradeNotice.tsx";
 import { define } from "@/server/site/define.ts";
-import { isAtLeast } from "@/lib/roles.ts";
 import {
   hasRandomName,
   StaffNameField,

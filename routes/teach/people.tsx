@@ -2,7 +2,6 @@ import { type Context, HttpError, page } from "fresh";
 import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
-import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
   type Account,
@@ -11,7 +10,8 @@ import {
   listAccounts,
   type RoleRefusal,
 } from "@/server/accounts/account_queries.ts";
-import { type Role, ROLES } from "@/lib/roles.ts";
+import { StaffNav } from "@/server/classes/StaffNav.tsx";
+import { type Role, ROLES } from "@/server/roles.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";

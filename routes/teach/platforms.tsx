@@ -1,6 +1,6 @@
 import { type Context, HttpError, page } from "fresh";
 import { Page } from "@/components/Page.tsx";
-import { StaffNav } from "@/components/StaffNav.tsx";
+import { StaffNav } from "@/server/classes/StaffNav.tsx";
 import {
   addPlatform,
   findPlatform,

@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
-import { ProgramError } from "@/lib/apply_edits.ts";
 import { findSampleId, mayHaveSample } from "@/server/classes/cohort_staff.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
 import { define } from "@/server/site/define.ts";
 import { openSampleClass, removeSampleClass } from "@/server/site/sample/sample_classes.ts";
 

@@ -1,17 +1,17 @@
 import { HttpError } from "fresh";
+import { sha256 } from "@/files/hash_files.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
 import { findLearner, insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database, LearnerTable, TokenTable } from "@/server/db/schema.ts";
 import { recordAudit, type StaffRevocation } from "@/server/audit/audit.ts";
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
-import { sha256 } from "@/lib/hash_files.ts";
-import type { TokenOwner } from "@/lib/token_owner.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { createAccessToken, TOKEN_PREFIX } from "./new_token.ts";
 import type { AccountContext } from "./account_context.ts";
+import type { TokenOwner } from "./token_owner.ts";
 
 /** Maximum number of tokens per learner. */
 export const TOKENS_PER_LEARNER_MAX = 10;

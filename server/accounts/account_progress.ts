@@ -7,7 +7,7 @@ import {
   reconcile,
   selectKeys,
   type SyncedProgress,
-} from "@/islands/sync/synced_progress.ts";
+} from "@/lib/synced_progress.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";

@@ -1,9 +1,9 @@
-import { isAtLeast, type Role, ROLES } from "@/lib/roles.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { StoredLearner } from "@/server/learners/learners.ts";
+import { isAtLeast, type Role, ROLES } from "../roles.ts";
 import { deleteSessionsOfLearner } from "./session_queries.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { findPeople } from "@/server/people/find_people.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import type { Role } from "@/lib/roles.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import type { Database } from "@/server/db/schema.ts";
+import type { Role } from "../roles.ts";
 import { deleteReplacedDraft, listReplacedDrafts } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { changeRole, listAccounts } from "./account_queries.ts";

@@ -1,9 +1,9 @@
 /** The data that classes keep of a learner who deletes their own. */
-import { newId } from "@/lib/new_id.ts";
 import { leaveGradesToEntry } from "@/server/classes/grades/roster_grades.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { RosterEntry } from "@/server/classes/roster/roster.ts";
+import { newId } from "../new_id.ts";
 
 /** The data that one class keeps. */
 export interface ClassRemains {

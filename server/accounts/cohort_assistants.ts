@@ -1,6 +1,5 @@
 /** Adds and removes a cohort's assistants, with the role that their accounts need. */
 import { HttpError } from "fresh";
-import type { Role } from "@/lib/roles.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import type { StaffChange } from "@/server/classes/cohort_instructors.ts";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
@@ -13,6 +12,7 @@ import {
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
+import type { Role } from "../roles.ts";
 import { lowerCohortRole, raiseCohortRole } from "./account_queries.ts";
 import { findPasswordOfLearner } from "./credentials.ts";
 

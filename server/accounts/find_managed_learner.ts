@@ -1,7 +1,7 @@
+import { siteRoleOf } from "../roles.ts";
 import { canManageAccount } from "./reset_links.ts";
 import { findLearner, type StoredLearner } from "@/server/learners/learners.ts";
 import { isInCohortOfInstructor } from "@/server/classes/cohort_instructors.ts";
-import { siteRoleOf } from "@/lib/roles.ts";
 import type { AccountContext } from "./account_context.ts";
 
 /**

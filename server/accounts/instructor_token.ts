@@ -1,5 +1,5 @@
 import { encodeBase64Url } from "hono/utils/encode";
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import { createSecretFile } from "@/server/http/secret_file.ts";
 
 /** Name of the file in the data folder that contains the hash of the instructor token. */

@@ -1,5 +1,4 @@
 import type { Selectable } from "kysely";
-import { newId } from "@/lib/new_id.ts";
 import { withdrawReplacedManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
@@ -10,6 +9,7 @@ import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
 import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
+import { newId } from "../new_id.ts";
 import { copyProgress } from "./account_progress.ts";
 
 /**

@@ -1,12 +1,12 @@
 import { encodeBase64Url } from "hono/utils/encode";
+import { sha256 } from "@/files/hash_files.ts";
+import { isAtLeast, type Role } from "../roles.ts";
 import { setPassword } from "./credentials.ts";
 import { findLearner, type StoredLearner } from "@/server/learners/learners.ts";
 import { deleteSessionsOfLearner } from "./session_queries.ts";
 import type { Database, ResetLinkTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { sha256 } from "@/lib/hash_files.ts";
-import { isAtLeast, type Role } from "@/lib/roles.ts";
 import {
   type AuthError,
   checkNewPassword,

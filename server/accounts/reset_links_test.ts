@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
+import { type Role, ROLES } from "../roles.ts";
 import { findAccountByEmail } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { insertSession } from "./session_queries.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { type Role, ROLES } from "@/lib/roles.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import {
   canManageAccount,

@@ -1,4 +1,6 @@
 import { encodeBase64Url } from "hono/utils/encode";
+import { sha256 } from "@/files/hash_files.ts";
+import { isAtLeast, type Role } from "../roles.ts";
 import { findOwnerWithoutCredentials } from "./account_queries.ts";
 import {
   findLearner,
@@ -20,8 +22,6 @@ import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { waitBriefly } from "@/server/db/wait_briefly.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";
-import { sha256 } from "@/lib/hash_files.ts";
-import { isAtLeast, type Role } from "@/lib/roles.ts";
 import { createClientInfo } from "@/server/http/client_info.ts";
 import { type CookieJar, createCookieJar } from "@/server/http/cookies.ts";
 import { isInstructorToken, readInstructorTokenHash } from "./instructor_token.ts";

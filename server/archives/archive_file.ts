@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { concatBytes } from "@/lib/concat_bytes.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { concatBytes } from "../concat_bytes.ts";
 import { ARCHIVE_HEAD_BYTES, assertArchiveHead } from "./read_cohort_archive.ts";
 
 /** Maximum size of an uploaded archive. */

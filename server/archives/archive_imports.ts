@@ -1,4 +1,4 @@
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import { isPostgres } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";

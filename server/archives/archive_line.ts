@@ -1,6 +1,5 @@
 import { Ajv, type ErrorObject, type ValidateFunction } from "ajv";
 import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
-import { parseScore } from "@/lib/parse_score.ts";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import { findSectionNameError, toSectionName } from "@/server/classes/sections/section_name.ts";
@@ -14,6 +13,7 @@ import type {
   SolutionAccessRule,
 } from "@/server/db/schema.ts";
 import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
+import { parseScore } from "../classes/grades/parse_score.ts";
 
 /**
  * A line of a cohort's archive. The archive is gzipped JSON, with one object per line: the cohort,

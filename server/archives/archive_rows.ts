@@ -1,9 +1,9 @@
 import type { Insertable } from "kysely";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
-import { formatId, newId } from "@/lib/new_id.ts";
 import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, Schema } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { formatId, newId } from "../new_id.ts";
 import type {
   ArchiveLine,
   ExtensionLine,

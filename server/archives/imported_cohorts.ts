@@ -2,12 +2,12 @@
  * The row of a cohort that comes from an archive. An import takes many transactions, so the row
  * says how far it is: see `import_key` and `import_percent` in `server/db/schema.ts`.
  */
-import { newId } from "@/lib/new_id.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { isCohortInstructor, storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { createJoinCode } from "@/server/classes/roster/join_code.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { CohortTable, Database } from "@/server/db/schema.ts";
+import { newId } from "../new_id.ts";
 import type { CohortLine } from "./archive_line.ts";
 
 /** An instructor's import of a file. */

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { constants, gunzipSync } from "node:zlib";
-import { concatBytes } from "@/lib/concat_bytes.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { concatBytes } from "../concat_bytes.ts";
 import {
   type ArchiveLine,
   COHORT_ARCHIVE_FORMAT,

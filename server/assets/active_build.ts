@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { asset } from "fresh/runtime";
-import { listFolder } from "@/lib/hash_files.ts";
-import { ROOT } from "@/lib/root.ts";
+import { listFolder } from "@/files/hash_files.ts";
+import { ROOT } from "@/files/root.ts";
 import { type BuildManifest, type BuiltFile, isIslandScript } from "./build_manifest.ts";
 
 /** The files of the running site. Its pages contain this build's id, and load these islands. */

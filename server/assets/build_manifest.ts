@@ -1,4 +1,4 @@
-import type { OfflineFiles } from "@/islands/offline/serve.ts";
+import type { OfflineFiles } from "@/lib/offline_files.ts";
 
 /** The content of `_fresh/manifest.json`, which `deno task build` writes. */
 export interface BuildManifest {

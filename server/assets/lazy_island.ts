@@ -1,6 +1,6 @@
 import { type ComponentType, type FunctionComponent, h, isValidElement } from "preact";
-import { ServerContent } from "@/islands/lazy/server_content.ts";
 import LazyIsland from "@/islands/LazyIsland.tsx";
+import { ServerContent } from "@/lib/server_content.ts";
 import { getActiveBuild } from "./active_build.ts";
 
 /**

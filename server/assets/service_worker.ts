@@ -1,4 +1,4 @@
-import type { OfflineFiles } from "@/islands/offline/serve.ts";
+import type { OfflineFiles } from "@/lib/offline_files.ts";
 import { type ActiveBuild, BUILD_ID_PARAMETER } from "./active_build.ts";
 import { isIslandScript } from "./build_manifest.ts";
 

@@ -1,5 +1,5 @@
-import { newId } from "@/lib/new_id.ts";
 import type { AuditTable, Database } from "@/server/db/schema.ts";
+import { newId } from "../new_id.ts";
 import type { AuditAction } from "./audit_actions.ts";
 import { hideNamesOfDeleted } from "./stored_names.ts";
 import { isAmong } from "@/server/db/is_among.ts";

@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 
 const FONTS_FOLDER = `${ROOT}/_fresh/styles/fonts`;
 

@@ -1,5 +1,5 @@
 import MiniSearch from "minisearch";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { INDEX_OPTIONS, type SearchIndex } from "@/lib/search.ts";
 
 const INDEX_FILE = `${ROOT}/_fresh/content/search.json`;

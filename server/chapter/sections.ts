@@ -1,12 +1,12 @@
 import type { FunctionComponent } from "preact";
+import { rankInCourse } from "@/content/places.ts";
+import { listFolder } from "@/files/hash_files.ts";
+import { importFile } from "@/files/import_file.ts";
+import { ROOT } from "@/files/root.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
-import { listFolder } from "@/lib/hash_files.ts";
-import { importFile } from "@/lib/import_file.ts";
 import type { StopId } from "@/lib/path.ts";
-import { ROOT } from "@/lib/root.ts";
 import type { FrontMatter, Heading, Question, Source, Term } from "@/lib/section.ts";
-import { rankInCourse } from "@/server/path/places.ts";
 
 export interface Section extends Omit<FrontMatter, "sources" | "questions"> {
   readonly slug: string;

@@ -1,9 +1,9 @@
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import CopyAddress from "@/islands/CopyAddress.tsx";
-import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
+import { isAtLeast, siteRoleOf } from "../roles.ts";
 import {
   listCohortInstructors,
   listPossibleInstructors,

@@ -1,7 +1,7 @@
 import { useContext } from "preact/hooks";
-import { CohortVisit } from "@/components/CohortHeader.tsx";
-import { hasQuestions } from "@/lib/program_question.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
+import { hasQuestions } from "../exercises/program_question.ts";
+import { CohortVisit } from "./CohortHeader.tsx";
 
 /** Links to the pages about the work of a cohort, or of one of its exercises or sections. */
 export function WorkLinks({ cohortId: cohort, isInstructor, exercise }: {

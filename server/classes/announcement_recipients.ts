@@ -1,5 +1,5 @@
 /** The values of the field and parameter `to` on the page "Announcements". */
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { AnnouncementAudience } from "./announcements.ts";
 import { describeMistakeOf, listClassMistakes } from "./mistakes/class_mistakes.ts";

@@ -1,10 +1,10 @@
 import type { Selectable } from "kysely";
-import { newId } from "@/lib/new_id.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { AnnouncementTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
+import { newId } from "../new_id.ts";
 import { listMemberIds } from "./roster/list_member_ids.ts";
 
 /** Describes the members of a cohort who get an announcement. */

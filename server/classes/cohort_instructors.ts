@@ -1,7 +1,7 @@
-import type { Role } from "@/lib/roles.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Role } from "../roles.ts";
 import type { StoredCohort } from "./cohorts.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { revokeInvitation } from "./staff_invitations.ts";

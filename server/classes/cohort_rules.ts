@@ -1,3 +1,4 @@
+import { isOwnExercise } from "@/content/places.ts";
 import { DEFAULT_LANGUAGE, getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { listExtensions } from "./due_times/learner_due_time.ts";
 import type {
@@ -10,7 +11,6 @@ import type { ClosingTerms } from "./due_times/late_score.ts";
 import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { isOwnExercise } from "@/server/path/places.ts";
 import { readSchedule } from "./due_times/schedule.ts";
 import { toShownReason } from "./roster/private_details.ts";
 

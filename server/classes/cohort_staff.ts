@@ -1,7 +1,7 @@
 import type { Database } from "@/server/db/schema.ts";
+import { isAtLeast, siteRoleOf } from "../roles.ts";
 import { findCohort, listCohorts, type StoredCohort } from "./cohorts.ts";
 import { findStudyingStaffId, selectStudiedCohorts } from "./studying_staff.ts";
-import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import type { Learner, RequestContext } from "@/server/learners/request_context.ts";
 import type { RosterScope } from "@/server/people/roster_names.ts";
 import { isMadeUp } from "@/server/people/made_up_learners.ts";

@@ -1,5 +1,5 @@
 import type { Selectable } from "kysely";
-import { newId } from "@/lib/new_id.ts";
+import { newId } from "../new_id.ts";
 import { findClosedSince } from "./due_times/closed_since.ts";
 import { keepClockTime } from "./due_times/zoned_time.ts";
 import type {

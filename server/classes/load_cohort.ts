@@ -1,11 +1,11 @@
 import { HttpError } from "fresh";
-import { SCORE_MAX } from "@/lib/score_max.ts";
 import { findCohort, listCohortExercises, type StoredCohort } from "./cohorts.ts";
 import type { CohortExerciseTable, Database } from "@/server/db/schema.ts";
 import { readForm } from "@/server/http/read_body.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import { type FieldReader, toFieldReader } from "@/server/forms/posted_form.ts";
+import { SCORE_MAX } from "./grades/score_max.ts";
 
 export type CohortContext = RequestContext<{ readonly grading: ExerciseCatalog }>;
 

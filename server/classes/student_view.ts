@@ -1,10 +1,10 @@
 import { createCookieJar } from "@/server/http/cookies.ts";
 import type { Learner, RequestContext } from "@/server/learners/request_context.ts";
-import { isAtLeast } from "@/lib/roles.ts";
-import { newId } from "@/lib/new_id.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "../new_id.ts";
+import { isAtLeast } from "../roles.ts";
 import { deliverAnnouncements } from "./announcements.ts";
 import { listVisibleCohortIds } from "./cohort_staff.ts";
 

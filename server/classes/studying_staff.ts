@@ -8,9 +8,9 @@
  */
 import { HttpError } from "fresh";
 import { type RawBuilder, sql } from "kysely";
-import { siteRoleOf } from "@/lib/roles.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { Learner, RequestContext } from "@/server/learners/request_context.ts";
+import { siteRoleOf } from "../roles.ts";
 import { IS_STAFF_MEMBER } from "./roster/staff_members.ts";
 
 /**

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { Kysely, sql } from "kysely";
 import { type Migration, Migrator } from "kysely/migration";
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { DATABASE_FILE, openDatabase } from "./open_database.ts";
 import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 

@@ -1,7 +1,7 @@
 import type { Generated, Kysely } from "kysely";
 import type { LanguageName } from "@/languages/languages.ts";
-import type { Role } from "@/lib/roles.ts";
 import type { RegradePolicy, VerdictChange, VerdictKind } from "@/lib/verdict_change.ts";
+import type { Role } from "../roles.ts";
 import type { PlatformTables } from "./platform_tables.ts";
 
 /** All tables. Times are ISO 8601 in UTC, except for columns whose name ends in ms. */

@@ -2,9 +2,9 @@ import type { ComponentChildren, FunctionComponent } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { Chevron } from "@/components/Chevron.tsx";
 import { Html, InlineHtml } from "@/components/Html.tsx";
-import { STAGE_HEADING } from "@/lib/stages/parse_stages.ts";
 import { RECIPE_HEADING, STEPS_HEADING } from "@/lib/stages/recipes.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
+import { STAGE_HEADING } from "./parse_stages.ts";
 
 /** A part of a README: a main heading and what follows it, as HTML. */
 interface TaskPart {

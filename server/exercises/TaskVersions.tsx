@@ -1,6 +1,10 @@
 import type { ComponentChildren, FunctionComponent } from "preact";
-import { findUsedLanguage } from "@/islands/use_language.ts";
-import { getLanguage, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import {
+  findUsedLanguage,
+  getLanguage,
+  type LanguageName,
+  LANGUAGES,
+} from "@/languages/languages.ts";
 import { loadExerciseReadme } from "@/server/chapter/sections.ts";
 
 /** An exercise's task in one language. */

@@ -1,6 +1,6 @@
+import { rankInCourse } from "@/content/places.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
-import { importFile } from "@/lib/import_file.ts";
-import { rankInCourse } from "@/server/path/places.ts";
+import { importFile } from "@/files/import_file.ts";
 import { compareColumns } from "./gradebook_columns.ts";
 
 export type ExerciseEntry = Exercise & { readonly slug: string };

@@ -1,8 +1,8 @@
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database, HintTable } from "@/server/db/schema.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { newId } from "@/lib/new_id.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "../new_id.ts";
 
 /**
  * Records that a learner opened a hint; instructors see which ones and when.

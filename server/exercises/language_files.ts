@@ -1,3 +1,6 @@
+import type { CheckHints } from "@/engine/check_hints.ts";
+import type { Wording } from "@/engine/exercise_files.ts";
+import { importFile } from "@/files/import_file.ts";
 import type { Language } from "@/languages/language.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -6,10 +9,7 @@ import {
   LANGUAGES,
   locateFiles,
 } from "@/languages/languages.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
-import { importFile } from "@/lib/import_file.ts";
-import type { Wording } from "@/lib/wording.ts";
+import { applyEdits } from "./apply_edits.ts";
 import { readExercise } from "./exercises.ts";
 
 /** The parts of an exercise that depend on the language. */

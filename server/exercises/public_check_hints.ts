@@ -1,7 +1,7 @@
+import { type CheckHints, selectCheckHints } from "@/engine/check_hints.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { type CheckHints, selectCheckHints } from "@/lib/check_hints/check_hints.ts";
-import { importFile } from "@/lib/import_file.ts";
-import { ROOT } from "@/lib/root.ts";
+import { importFile } from "@/files/import_file.ts";
+import { ROOT } from "@/files/root.ts";
 import type { ExerciseEntry } from "./exercises.ts";
 
 /** Returns only the hints of public checks, for learners who may not see the hidden ones. */

@@ -1,5 +1,5 @@
 import type { ExampleFailure } from "@/components/failure/FailureExample.tsx";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 
 let failure: Promise<ExampleFailure | null> | undefined;
 

@@ -1,7 +1,7 @@
-import { splitHintsByStage } from "@/lib/split_hints.ts";
-import { parseStages } from "@/lib/stages/parse_stages.ts";
 import { listRecipes } from "@/lib/stages/recipes.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
+import { parseStages } from "./parse_stages.ts";
+import { splitHintsByStage } from "./split_hints.ts";
 
 /** Returns the stages of an exercise, without their texts. Most short exercises have none. */
 export async function readStages(root: string, slug: string): Promise<Stage[]> {

@@ -1,6 +1,6 @@
 import type { TaskRule } from "@/explanations/rules/task_rules.ts";
+import { ROOT } from "@/files/root.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 
 /** Reads the rules that an exercise's failed checks quote, as compiled by the build. */
 export async function readTaskRules(slug: string, language: LanguageName): Promise<TaskRule[]> {

@@ -1,11 +1,11 @@
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
+import { ROOT } from "@/files/root.ts";
+import type { HintsProps } from "@/lib/workspace/exercise_work.ts";
 import type { OpenedHint } from "./hints.ts";
-import type { HintsProps } from "@/islands/workspace/Hints.tsx";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { loadExerciseHints } from "@/server/chapter/sections.ts";
-import { ROOT } from "@/lib/root.ts";
 import { RECIPE_HEADING } from "@/lib/stages/recipes.ts";
 import { readHintGroups } from "./read_stages.ts";
 import { RecipeHint } from "./RecipeHint.tsx";

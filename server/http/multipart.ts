@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
 import { make } from "multipasta";
-import { concatBytes } from "@/lib/concat_bytes.ts";
+import { concatBytes } from "../concat_bytes.ts";
 
 /** Receives the content of a field in pieces, which are views of the parsed chunks. */
 export type FieldReceiver = (piece: Uint8Array<ArrayBuffer>) => void;

@@ -1,6 +1,6 @@
 import { HttpError } from "fresh";
-import { concatBytes } from "@/lib/concat_bytes.ts";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
+import { concatBytes } from "../concat_bytes.ts";
 import { createMultipartParser, keepBoundariesWhole } from "./multipart.ts";
 
 /**

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { HttpError } from "fresh";
-import { concatBytes } from "@/lib/concat_bytes.ts";
+import { concatBytes } from "../concat_bytes.ts";
 import { readBody, readForm, streamUploadedFile } from "./read_body.ts";
 
 const post = (body: BodyInit, type = "text/plain") =>

@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import { decodeBase64Url, encodeBase64Url } from "hono/utils/encode";
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "../start_error.ts";
 import { openSecretFile } from "./secret_file.ts";
 
 /** Signs short texts such as cookie values. */

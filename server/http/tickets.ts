@@ -1,6 +1,6 @@
 import { decodeBase64Url, encodeBase64Url } from "hono/utils/encode";
 import type { Database, UsedTicketTable } from "@/server/db/schema.ts";
-import { newId } from "@/lib/new_id.ts";
+import { newId } from "../new_id.ts";
 import { createCookieJar } from "./cookies.ts";
 import { openSigner } from "./signer.ts";
 

@@ -1,5 +1,5 @@
-import type { Role } from "@/lib/roles.ts";
 import type { Database } from "@/server/db/schema.ts";
+import type { Role } from "../roles.ts";
 
 /** Stores a new learner. Call it on the first request that changes something. */
 export async function insertLearnerIfMissing(

@@ -1,8 +1,8 @@
 import type { Context } from "fresh";
-import type { Role } from "@/lib/roles.ts";
 import type { Database, SignInMethod } from "@/server/db/schema.ts";
 import type { ClientInfo } from "@/server/http/client_info.ts";
 import type { TicketService } from "@/server/http/tickets.ts";
+import type { Role } from "../roles.ts";
 
 /**
  * A request as a subject sees it. A subject names only the services that it uses, so it cannot reach

@@ -1,8 +1,8 @@
 /** The record of changes to a gradebook's cells. */
 import type { Insertable } from "kysely";
-import { newId } from "@/lib/new_id.ts";
 import type { CellChangeTable } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { newId } from "../new_id.ts";
 import type { SentScore } from "./sent_scores.ts";
 
 type NewChange =

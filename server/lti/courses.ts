@@ -1,7 +1,7 @@
 import { type Selectable, sql, type Updateable } from "kysely";
-import { newId } from "@/lib/new_id.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { CourseTable } from "@/server/db/platform_tables.ts";
+import { newId } from "../new_id.ts";
 
 export type Course = Selectable<CourseTable>;
 

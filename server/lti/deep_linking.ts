@@ -1,9 +1,9 @@
 /** Links that an instructor adds to a course (LTI Deep Linking 2.0). */
 import { HttpError } from "fresh";
-import { SCORE_MAX } from "@/lib/score_max.ts";
 import { columnTitleOf } from "@/server/exercises/gradebook_columns.ts";
 import { listCohortExercises } from "@/server/classes/cohorts.ts";
 import type { TicketFields } from "@/server/http/tickets.ts";
+import { SCORE_MAX } from "../classes/grades/score_max.ts";
 import { findCourse } from "./courses.ts";
 import type { LtiLaunch } from "./launches.ts";
 import { type LtiContext, ltiToolUrlsOf, platformsOf } from "./platform_context.ts";

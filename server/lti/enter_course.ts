@@ -1,4 +1,3 @@
-import type { Role } from "@/lib/roles.ts";
 import { raiseCohortRole } from "@/server/accounts/account_queries.ts";
 import { type CohortSettings, findCohort, storeCohort } from "@/server/classes/cohorts.ts";
 import { addMember } from "@/server/classes/roster/members.ts";
@@ -7,6 +6,7 @@ import { isStaffOfCohort } from "@/server/classes/roster/staff_members.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { findLearner } from "@/server/learners/learners.ts";
+import type { Role } from "../roles.ts";
 import { followCourseRole } from "./course_people.ts";
 import {
   completeRosterEntries,

@@ -1,8 +1,8 @@
 import type { Insertable, Selectable, Updateable } from "kysely";
-import { newId } from "@/lib/new_id.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { LineItemTable } from "@/server/db/platform_tables.ts";
+import { newId } from "../new_id.ts";
 import { touchCourse } from "./courses.ts";
 import { storeSentScore } from "./sent_scores.ts";
 

@@ -8,8 +8,8 @@ import {
   type JWTPayload,
   SignJWT,
 } from "jose";
-import { StartError } from "@/lib/start_error.ts";
 import { openSecretFile } from "@/server/http/secret_file.ts";
+import { StartError } from "../start_error.ts";
 
 /** The site's key pair for signing messages to learning platforms. */
 export interface LtiKey {

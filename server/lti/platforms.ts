@@ -1,8 +1,8 @@
-import { newId } from "@/lib/new_id.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { PlatformTable } from "@/server/db/platform_tables.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "../new_id.ts";
 
 export type NewPlatform = Omit<PlatformTable, "id" | "added_at">;
 

@@ -1,6 +1,6 @@
 /** The grades in a gradebook's column (LTI Assignment and Grade Services 2.0, section 3.3). */
-import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { SCORE_MAX } from "../classes/grades/score_max.ts";
 import { ScopeRefusal } from "./authorized_requests.ts";
 import type { Cell } from "./cells.ts";
 import { readJsonText, RESULT_SCOPE, toJsonObject } from "./claims.ts";

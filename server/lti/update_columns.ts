@@ -1,5 +1,5 @@
-import { SCORE_MAX } from "@/lib/score_max.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { SCORE_MAX } from "../classes/grades/score_max.ts";
 import { ScopeRefusal } from "./authorized_requests.ts";
 import { LINE_ITEM_READ_SCOPE, LINE_ITEM_SCOPE, readJsonText, toJsonObject } from "./claims.ts";
 import type { Course } from "./courses.ts";

@@ -1,7 +1,7 @@
 /** The only place that changes a grade in a gradebook. */
-import { SCORE_MAX } from "@/lib/score_max.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { SCORE_MAX } from "../classes/grades/score_max.ts";
 import { forgetAttempt, recordChange } from "./cell_changes.ts";
 import { type Cell, reloadCell } from "./cells.ts";
 import { SCORE_SCOPE } from "./claims.ts";

@@ -1,4 +1,4 @@
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "../start_error.ts";
 
 /** Settings of the mail server, and the sender and links of e-mails. */
 export interface MailSettings {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "../start_error.ts";
 import { type MailSettings, readMailSettings } from "./mail_settings.ts";
 
 function read(changes: Record<string, string>): MailSettings {

@@ -1,7 +1,7 @@
-import { newId } from "@/lib/new_id.ts";
 import type { Database, NotificationTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { waitBriefly } from "@/server/db/wait_briefly.ts";
+import { newId } from "../new_id.ts";
 
 /** A notification for one or more learners. */
 export interface NewNotification

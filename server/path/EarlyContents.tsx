@@ -1,5 +1,5 @@
 import { Contents } from "@/islands/contents/Contents.tsx";
-import type { ContentsData } from "@/islands/contents/contents_data.ts";
+import type { ContentsData } from "@/lib/contents_data.ts";
 
 /** The `script` of a page with `EarlyContents`. */
 export const CONTENTS_SCRIPT = "/contents.js";

@@ -1,5 +1,5 @@
+import { isCoreExercise } from "@/content/places.ts";
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
-import { isCoreExercise } from "./places.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 
 /** Returns the exercises of a preset. Any value other than "core" stands for all of them. */

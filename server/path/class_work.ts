@@ -1,4 +1,4 @@
-import type { ClassNote } from "@/islands/contents/contents_data.ts";
+import type { ClassNote } from "@/lib/contents_data.ts";
 import type { StopId } from "@/lib/path.ts";
 import { type Assignment, listCohortNames } from "@/server/classes/assignments.ts";
 import type { Database, NotificationTable } from "@/server/db/schema.ts";

@@ -1,5 +1,5 @@
-import type { ContentsData, Entry } from "@/islands/contents/contents_data.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
+import type { ContentsData, Entry } from "@/lib/contents_data.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";
 import { type ClassWork, NO_CLASS_WORK, readClassWork } from "./class_work.ts";

@@ -1,5 +1,5 @@
-import { listParts, type NextStop, planNextStop } from "@/islands/path/next_stop.ts";
 import { FORMER_SECTIONS } from "@/lib/former_sections.ts";
+import { listParts, type NextStop, planNextStop } from "@/lib/next_stop.ts";
 import { CORE_ID, isOptionalLesson, type LearnerStop } from "@/lib/path.ts";
 import type { Section } from "@/server/chapter/sections.ts";
 

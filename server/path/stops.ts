@@ -1,4 +1,5 @@
-import { BREAK_TASKS } from "@/islands/raft_lab/break_tasks.ts";
+import { CORE, REFERENCE_SLUGS, type TrackPlan, TRACKS } from "@/content/course_plan.ts";
+import { finishIdOf, PLACES } from "@/content/places.ts";
 import {
   ADDED_TRACK,
   anchorOfTask,
@@ -7,9 +8,8 @@ import {
   type Stop,
   type StopId,
 } from "@/lib/path.ts";
+import { BREAK_TASKS } from "@/lib/raft_lab/break_tasks.ts";
 import { WARM_UP_MINUTES, WARM_UP_TITLES } from "@/lib/warm_ups.ts";
-import { CORE, REFERENCE_SLUGS, type TrackPlan, TRACKS } from "./course_plan.ts";
-import { finishIdOf, PLACES } from "./places.ts";
 import { listSections, type Section } from "@/server/chapter/sections.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";

@@ -1,11 +1,11 @@
 /** The real plan, with the real sections, games and exercises. */
 import assert from "node:assert/strict";
+import { CORE, TRACKS } from "@/content/course_plan.ts";
+import { finishIdOf, PLACES } from "@/content/places.ts";
+import { ROOT } from "@/files/root.ts";
 import { NO_PROGRESS } from "@/islands/chapter/progress.ts";
 import { addBrowserMarks } from "@/islands/path/browser_marks.ts";
 import { ADDED_TRACK, findNextStop, isInCore, listSteps, sumMinutes } from "@/lib/path.ts";
-import { ROOT } from "@/lib/root.ts";
-import { CORE, TRACKS } from "./course_plan.ts";
-import { finishIdOf, PLACES } from "./places.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { placeSection } from "./place_section.ts";

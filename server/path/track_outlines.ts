@@ -1,6 +1,6 @@
-import type { LaterNeed, Need, TrackOutline } from "@/islands/path/TrackPitch.tsx";
+import { type TrackPlan, TRACKS } from "@/content/course_plan.ts";
 import { isInCore, listSteps, type Stop } from "@/lib/path.ts";
-import { type TrackPlan, TRACKS } from "./course_plan.ts";
+import type { LaterNeed, Need, TrackOutline } from "@/lib/track_outline.ts";
 
 /** Describes the tracks after the core, for a learner who is choosing one. */
 export function outlineTracks(stops: readonly Stop[]): TrackOutline[] {

@@ -4,8 +4,8 @@ import { LineDiff } from "@/components/LineDiff.tsx";
 import MistakeRun from "@/islands/MistakeRun.tsx";
 import PredictionVerdict from "@/islands/PredictionVerdict.tsx";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
-import type { MistakeGroup, MistakeTask } from "@/lib/mistake_task.ts";
 import { ProgramVersions } from "./ProgramVersions.tsx";
+import type { MistakeGroup, MistakeTask } from "./mistake_task.ts";
 
 /** Explains the mistake, shows the correct lines, and runs the program until it fails. */
 export function MistakeAnswer({ group, task, predictedProperty, isFound, nextPath, children }: {

@@ -1,9 +1,9 @@
 import { Button } from "@/components/Button.tsx";
 import { Chevron } from "@/components/Chevron.tsx";
 import type { LanguageName } from "@/languages/languages.ts";
-import type { MistakeGroup, MistakeProgram, MistakeTask } from "@/lib/mistake_task.ts";
 import { CodeChoice } from "./CodeChoice.tsx";
 import { getProgram, ProgramVersions } from "./ProgramVersions.tsx";
+import type { MistakeGroup, MistakeProgram, MistakeTask } from "./mistake_task.ts";
 
 /** A wrong answer of the learner. */
 export interface WrongAnswer {

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { DEFAULT_LANGUAGE, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
-import type { MistakeProgram, MistakeTask } from "@/lib/mistake_task.ts";
+import type { MistakeProgram, MistakeTask } from "./mistake_task.ts";
 
 /** Renders a task's program in each of its languages. The stylesheet shows the reader's choice. */
 export function ProgramVersions({ task, children: renderProgram }: {

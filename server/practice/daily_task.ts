@@ -2,7 +2,7 @@ import { HttpError } from "fresh";
 import type { Exports, Guest } from "@/engine/world/guest.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { listRaftMistakes } from "./mistakes.ts";
-import type { RaftMistake } from "@/lib/raft_mistake.ts";
+import type { RaftMistake } from "./raft_mistake.ts";
 
 const DAY_MS = 86_400_000;
 /** Number of days for which a task stays open. */

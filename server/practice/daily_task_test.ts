@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { parse } from "yaml";
+import { ROOT } from "@/files/root.ts";
 import { listRaftMistakes } from "./mistakes.ts";
-import { ROOT } from "@/lib/root.ts";
 import { compileRaft } from "@/tools/build/mistakes/read_raft_mistakes.ts";
 import { chooseDailyTask, findDailyTask, formatDay } from "./daily_task.ts";
 import { judgeDailyRun, recordDailyRun } from "./judge_run.ts";

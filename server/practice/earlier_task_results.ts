@@ -1,5 +1,5 @@
-import { formatStepCount } from "@/islands/raft_lab/describe_steps.ts";
-import { decodeActions } from "@/islands/raft_lab/timed_actions.ts";
+import { formatStepCount } from "@/lib/raft_lab/describe_steps.ts";
+import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
 import type { PracticeContext } from "./task_runs.ts";
 import { findFewestSteps } from "./solutions.ts";
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { BreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
+import type { BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
 import type { State } from "@/server/site/state.ts";
 import { BREAK_SOLUTIONS } from "./solutions.ts";
 import { readEarlierTaskResults } from "./earlier_task_results.ts";

@@ -1,12 +1,12 @@
-import { Simulation, type TimedAction } from "@/islands/figures/kit/scene/simulation.ts";
-import type { BreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
-import { createLabSetup, createTaskLabState, LAB_SEED } from "@/islands/raft_lab/lab.ts";
-import { createCourseProgramMonitors } from "@/islands/raft_lab/properties.ts";
-import { decodeActions } from "@/islands/raft_lab/timed_actions.ts";
-import { type HandlerCall, recordCluster, simulateCluster } from "@/islands/run/record_cluster.ts";
-import type { RaftMistake } from "@/lib/raft_mistake.ts";
+import type { BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
+import { createLabSetup, createTaskLabState, LAB_SEED } from "@/lib/raft_lab/lab.ts";
+import { createCourseProgramMonitors } from "@/lib/raft_lab/properties.ts";
+import { type HandlerCall, recordCluster, simulateCluster } from "@/lib/raft_lab/record_cluster.ts";
+import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import { Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 import { fitsTaskRunLimits, TASK_RUN_LIMITS } from "@/lib/task_run_limits.ts";
 import { loadTaskProgram } from "./daily_task.ts";
+import type { RaftMistake } from "./raft_mistake.ts";
 
 /** Simulated time between two checks of the properties. */
 const JUDGE_INTERVAL_MS = 5;

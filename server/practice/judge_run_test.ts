@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { Simulation } from "@/islands/figures/kit/scene/simulation.ts";
-import { type BreakTaskName, isBreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
-import { createLabSetup, createTaskLabState, findOnlyTool } from "@/islands/raft_lab/lab.ts";
-import { decodeActions } from "@/islands/raft_lab/timed_actions.ts";
-import { CORE } from "../path/course_plan.ts";
+import { CORE } from "@/content/course_plan.ts";
+import { type BreakTaskName, isBreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
+import { createLabSetup, createTaskLabState, findOnlyTool } from "@/lib/raft_lab/lab.ts";
+import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { judgeTaskRun } from "./judge_run.ts";
 import { BREAK_SOLUTIONS } from "./solutions.ts";
 

@@ -5,10 +5,10 @@ import {
   type MissedMoment,
   PATIENCE_MS,
 } from "@/islands/figures/kit/scene/find_missed_moment.ts";
-import { Simulation, type TimedAction } from "@/islands/figures/kit/scene/simulation.ts";
-import type { BreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
-import { createLabSetup, createTaskLabState } from "@/islands/raft_lab/lab.ts";
-import { decodeActions, encodeActions } from "@/islands/raft_lab/timed_actions.ts";
+import type { BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
+import { createLabSetup, createTaskLabState } from "@/lib/raft_lab/lab.ts";
+import { decodeActions, encodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import { Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 import { BREAK_SOLUTIONS } from "./solutions.ts";
 
 function play(task: string, actions: readonly TimedAction[], waitMs = 3_000): Simulation {

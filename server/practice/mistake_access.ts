@@ -4,8 +4,8 @@ import {
   type SolutionAccess,
 } from "@/server/submissions/solutions/solution_access.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
+import type { MistakeGroup } from "./mistake_task.ts";
 import { listMistakeGroups } from "./mistakes.ts";
-import type { MistakeGroup } from "@/lib/mistake_task.ts";
 import type { PracticeContext } from "./task_runs.ts";
 
 /** Prefix for the names of "Find it" tasks, since the same table has the results of "Break it". */

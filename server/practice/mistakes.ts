@@ -1,6 +1,6 @@
-import type { MistakeGroup } from "@/lib/mistake_task.ts";
-import type { RaftMistake } from "@/lib/raft_mistake.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
+import type { MistakeGroup } from "./mistake_task.ts";
+import type { RaftMistake } from "./raft_mistake.ts";
 
 let mistakeGroups: Promise<readonly MistakeGroup[]> | undefined;
 let raftMistakes: Promise<readonly RaftMistake[]> | undefined;

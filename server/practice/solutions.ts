@@ -1,6 +1,6 @@
+import type { BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
+import type { RaftMistake } from "./raft_mistake.ts";
 import type { TaskRecord } from "./task_runs.ts";
-import type { BreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
-import type { RaftMistake } from "@/lib/raft_mistake.ts";
 
 /** The mistake in a task's program, and a short run that breaks it, for learners who ask. */
 export type BreakSolution = Pick<RaftMistake, "run" | "mistake">;

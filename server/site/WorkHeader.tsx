@@ -1,10 +1,10 @@
 /** The pages about submissions, similar programs and regrades serve one cohort, or everybody. */
 import { type Context, HttpError } from "fresh";
 import type { ComponentChildren } from "preact";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
-import { type PageTab, PageTabs, StaffNav } from "@/components/StaffNav.tsx";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import { findCohort, type StoredCohort } from "@/server/classes/cohorts.ts";
+import { CohortHeader } from "../classes/CohortHeader.tsx";
+import { type PageTab, PageTabs, StaffNav } from "../classes/StaffNav.tsx";
 import { applyCohortRole } from "./access.ts";
 import type { State } from "./state.ts";
 

@@ -2,7 +2,7 @@ import { type Context, HttpError, type Middleware } from "fresh";
 import { createHash, timingSafeEqual } from "node:crypto";
 import { isCohortAssistant } from "@/server/classes/cohort_staff.ts";
 import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
-import { isAtLeast, type Role, siteRoleOf } from "@/lib/roles.ts";
+import { isAtLeast, type Role, siteRoleOf } from "../roles.ts";
 import type { State } from "./state.ts";
 import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
 import { guardSample } from "./sample/guard_sample.ts";

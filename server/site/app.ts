@@ -1,11 +1,11 @@
 import { type App, csp, csrf, type Middleware, trailingSlashes } from "fresh";
 import { parse } from "hono/utils/cookie";
 import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
-import { isAtLeast } from "@/lib/roles.ts";
 import { authenticateToken } from "@/server/accounts/access_tokens.ts";
 import { serveBuiltFiles } from "@/server/assets/serve_built_files.ts";
 import { readStudentView } from "@/server/classes/student_view.ts";
 import { receiveSubmissionsFirst } from "@/server/submissions/receive_submission.ts";
+import { isAtLeast } from "../roles.ts";
 import { enforceAccess } from "./access.ts";
 import { createPageOwnerId, rejectPagesOfOtherAccounts, reportPageOwner } from "./page_owner.ts";
 import type { Services, State } from "./state.ts";

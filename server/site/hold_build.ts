@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import type { BuildManifest } from "@/server/assets/build_manifest.ts";
 import { holdFile } from "@/server/assets/remove_unused_builds.ts";
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "../start_error.ts";
 
 /** The build that this process runs from. */
 export interface HeldBuild extends Disposable {

@@ -1,5 +1,5 @@
-import { StartError } from "@/lib/start_error.ts";
 import { isEmailAddress } from "@/server/learners/email_address.ts";
+import { StartError } from "../start_error.ts";
 
 /** The people behind a site, as the footer of every page names them. */
 export interface Operator {

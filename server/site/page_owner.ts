@@ -1,7 +1,7 @@
 import type { Middleware } from "fresh";
+import { sha256 } from "@/files/hash_files.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { sha256 } from "@/lib/hash_files.ts";
 import {
   compareOwners,
   NOBODY,

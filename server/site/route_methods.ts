@@ -1,7 +1,7 @@
 import type { Middleware, RouteConfig } from "fresh";
-import { listFiles } from "@/lib/hash_files.ts";
-import { importFile } from "@/lib/import_file.ts";
-import { ROOT } from "@/lib/root.ts";
+import { listFiles } from "@/files/hash_files.ts";
+import { importFile } from "@/files/import_file.ts";
+import { ROOT } from "@/files/root.ts";
 import { MethodError } from "@/server/http/describe_error.ts";
 import { ROUTED_METHODS, sentLineOf } from "./guarded_app.ts";
 import type { State } from "./state.ts";

@@ -2,10 +2,10 @@
 import { createFirstInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { removeUrlSecrets } from "@/server/db/database_url.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
+import { StartError } from "../start_error.ts";
 import { listenForStop } from "./listen_for_stop.ts";
 import { isOutOfFiles, OUT_OF_FILES_LOG_LINE } from "./open_files.ts";
 import type { Settings } from "./settings.ts";
-import { StartError } from "@/lib/start_error.ts";
 import { formatStartForLog, formatStartForTerminal } from "./start_message.ts";
 import { VERSION } from "./version.ts";
 import { writeLog } from "./write_log.ts";

@@ -3,7 +3,7 @@ import { normalizeDatabaseUrl } from "@/server/db/database_url.ts";
 import type { GradingServiceOptions } from "@/server/submissions/grading_service.ts";
 import { type MailSettings, readMailSettings } from "@/server/notifications/mail_settings.ts";
 import { DEFAULT_LEARNER_RATES, type LearnerRates } from "@/server/submissions/rates.ts";
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "../start_error.ts";
 import { type Operator, readOperator } from "./operator_settings.ts";
 import { writeLog } from "./write_log.ts";
 

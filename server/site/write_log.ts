@@ -1,4 +1,4 @@
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "../start_error.ts";
 
 type Line = Readonly<Record<string, unknown>>;
 

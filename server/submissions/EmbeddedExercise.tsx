@@ -1,6 +1,6 @@
 import { renderToString } from "preact-render-to-string";
 import Workspace from "@/islands/Workspace.tsx";
-import type { ExerciseWork } from "@/islands/workspace/use_workspace.ts";
+import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import { lazyIsland } from "@/server/assets/lazy_island.ts";
 import { ExerciseTask, type LearnerTask } from "./ExerciseTask.tsx";
 

@@ -1,5 +1,5 @@
-import { formatId, newId, parseId } from "@/lib/new_id.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { formatId, newId, parseId } from "../new_id.ts";
 
 /** The moment at which a submission arrived. It decides whether the submission is late. */
 export interface Arrival {

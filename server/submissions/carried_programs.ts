@@ -1,6 +1,6 @@
 /** The programs that learners carry from one exercise into the one that continues it. */
-import type { EarlierPart, EarlierProgram } from "@/islands/workspace/earlier_part.ts";
 import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import type { EarlierPart, EarlierProgram } from "@/lib/workspace/earlier_part.ts";
 import { listCohortRules } from "@/server/classes/cohort_rules.ts";
 import { isTooLateForPoints } from "@/server/classes/due_times/late_score.ts";
 import { readSolutionOpenings } from "@/server/classes/grades/solution_openings.ts";

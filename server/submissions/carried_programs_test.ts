@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
-import { chooseBeginning } from "@/islands/workspace/earlier_part.ts";
-import { newId } from "@/lib/new_id.ts";
+import { chooseBeginning } from "@/lib/workspace/earlier_part.ts";
 import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { listEarlierParts, listExercises } from "@/server/exercises/exercises.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { newId } from "../new_id.ts";
 import { loadEarlierPart } from "./carried_programs.ts";
 import { enqueueSubmission } from "./queue/queue.ts";
 

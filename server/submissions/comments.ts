@@ -1,8 +1,8 @@
-import { newId } from "@/lib/new_id.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { CommentTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "../new_id.ts";
 
 export type StoredComment = CommentTable & { readonly author: string | null };
 

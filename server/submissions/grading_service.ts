@@ -1,6 +1,8 @@
+import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LANGUAGE, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
 import { generateLearnerName } from "@/server/learners/learner_name.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
+import { StartError } from "../start_error.ts";
 import { enqueueSubmission } from "./queue/queue.ts";
 import type { PeerConnection, PeerConnectionOptions } from "@/server/db/peer_connection.ts";
 import { readCohortRevision } from "@/server/classes/grades/matrix.ts";
@@ -17,8 +19,6 @@ import {
   type StoredSubmission,
 } from "./submissions.ts";
 import { type Arrival, chooseSubmissionId, stampArrival } from "./arrival.ts";
-import { ROOT } from "@/lib/root.ts";
-import { StartError } from "@/lib/start_error.ts";
 import { GRADING_NICENESS } from "@/sandbox/wrap_command.ts";
 import { startRegradeApplier } from "./regrades/apply_regrades.ts";
 import { assertLanguageAllowed, assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
-import { formatId } from "@/lib/new_id.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage, withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { formatId } from "../new_id.ts";
 import { type GradingService, startGradingService, type Submission } from "./grading_service.ts";
 
 const SLUG = "vector-clock";

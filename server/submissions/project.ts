@@ -1,9 +1,9 @@
 /** The project that a learner takes home: their Raft and their store, with a host from `project/`. */
 import { strToU8, zipSync } from "fflate";
+import { listFolder } from "@/files/hash_files.ts";
+import { ROOT } from "@/files/root.ts";
 import { getLanguage, type LanguageName, locateFiles } from "@/languages/languages.ts";
-import { listFolder } from "@/lib/hash_files.ts";
 import { PROJECT_SLUGS, REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
-import { ROOT } from "@/lib/root.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { whyNotShareable } from "./shares/why_not_shareable.ts";
 

@@ -1,5 +1,5 @@
+import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import type { ExercisePage } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { relative } from "node:path";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { buildChildBundle, listBundleFiles } from "@/sandbox/child_bundle.ts";
 import { copyFiles } from "@/tests/support/copy_files.ts";
 import { BUNDLED_FOLDERS } from "@/sandbox/child_bundle.ts";

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Families } from "@/lib/families.ts";
+import type { Families } from "@/engine/mod.ts";
 
 export default {
   fifo_only: {

@@ -1,4 +1,4 @@
 // hidden: truthlab-hidden-7f3a
-import type { Survivors } from "@/lib/survivors.ts";
+import type { Survivors } from "@/engine/mod.ts";
 
 export default [] satisfies Survivors;

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { Survivors } from "@/lib/survivors.ts";
+import type { Survivors } from "@/engine/mod.ts";
 
 export default [
   {

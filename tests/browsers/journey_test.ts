@@ -1,7 +1,7 @@
 /** One learner's way through the site, in the engines of Firefox and Safari. */
 import assert from "node:assert/strict";
 import { COPY_TIME_KEY } from "@/islands/offline/cache_course.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";

@@ -1,6 +1,6 @@
 /** Runs every task in a terminal, as an ordinary user. `first_start_test.ts` has more on `start`. */
 import assert from "node:assert/strict";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { readGraderScores } from "@/server/submissions/grader_score/score.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { LANGUAGES } from "@/languages/languages.ts";

@@ -1,7 +1,7 @@
 /** Runs the `run_autograder` of docs/gradescope.md, in a folder with Gradescope's layout. */
 import assert from "node:assert/strict";
 import { Ajv2020 } from "ajv/dist/2020.js";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { runTask } from "@/tests/server/run_task.ts";
 import { computeTaskPermissions } from "@/tests/server/start_site.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";

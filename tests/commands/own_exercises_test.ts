@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { runTask } from "@/tests/server/run_task.ts";
 import { copyFiles } from "@/tests/support/copy_files.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";

@@ -1,7 +1,7 @@
 /** Wrong programs that look unlike our mutants: restyled ones, and slips in learners' programs. */
 import { Random } from "@/engine/world/random.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { Changes } from "@/languages/changes.ts";
-import { listFolder } from "@/lib/hash_files.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { growRaft, RAFT_PARTS } from "../exercises/grown_raft/grow_raft.ts";
 import { applyInTurn, writeUpToStage } from "../exercises/stages/write_up_to_stage.ts";

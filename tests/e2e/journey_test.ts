@@ -1,7 +1,7 @@
 /** The way from the front page to a verdict, in each language. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { removeTopComments } from "@/lib/hidden_program.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { openChapter } from "./chapter/open_chapter.ts";

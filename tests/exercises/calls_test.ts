@@ -5,7 +5,7 @@ import type { CheckResult, Trace } from "@/engine/types.ts";
 import { listRawCalls } from "@/explanations/calls/list_raw_calls.ts";
 import { tellCalls } from "@/explanations/calls/tell_calls.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
-import { decodeSharedRun, encodeSharedRun } from "@/islands/trace_viewer/share_link.ts";
+import { decodeSharedRun, encodeSharedRun } from "@/lib/share_link.ts";
 import { validateCounterexample } from "@/server/submissions/grader/validate_counterexample.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms } from "@/tools/check/grade_programs.ts";

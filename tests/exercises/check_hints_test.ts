@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
+import { listCheckHints } from "@/engine/check_hints.ts";
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { findHintProblems } from "@/tools/check/find_hint_problems.ts";

@@ -1,9 +1,9 @@
-import { listFolder } from "@/lib/hash_files.ts";
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { TraceEvent } from "@/engine/types.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
 const SLUGS = listFolder("exercises").map(({ name }) => name).sort();

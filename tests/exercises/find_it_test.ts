@@ -6,11 +6,11 @@ import { countRows } from "@/engine/counterexamples/fold_events.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
+import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { locateImage } from "@/languages/images.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { openPython } from "@/languages/python/runtime/open_python.ts";
-import { ROOT } from "@/lib/root.ts";
 import { readMistakeGroups } from "@/tools/build/compile_mistakes.ts";
 import { COUNTEREXAMPLE_EVENTS_MAX } from "@/tools/check/grade_programs.ts";
 

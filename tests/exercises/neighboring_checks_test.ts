@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import type { Edit } from "@/engine/exercise_files.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 
 interface Mistake {

@@ -1,9 +1,9 @@
 /** Learners debug with their own Python. Ruff checks the syntax of files, and this test the rest. */
 import assert from "node:assert/strict";
+import { listFiles } from "@/files/hash_files.ts";
+import { ROOT } from "@/files/root.ts";
 import { diagnose } from "@/islands/language/python/create_python_answerer.ts";
 import { Pyright } from "@/islands/language/python/pyright.ts";
-import { listFiles } from "@/lib/hash_files.ts";
-import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { readPyrightScript } from "@/tools/build/bundle_type_checker.ts";
 import { readExerciseFiles } from "@/tools/exercise/exercise_files.ts";

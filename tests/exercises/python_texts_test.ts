@@ -1,10 +1,10 @@
 /** A learner who chooses Python never needs to read TypeScript in a task or a hint. */
 import assert from "node:assert/strict";
 import { type Diagnostic, PositionEncoding, Workspace } from "@astral-sh/ruff-wasm-nodejs";
+import { listCheckHints } from "@/engine/check_hints.ts";
+import { ROOT } from "@/files/root.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { TYPESCRIPT } from "@/languages/typescript/language.ts";
-import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
-import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readExerciseTexts } from "@/tools/build/content/read_exercise_texts.ts";

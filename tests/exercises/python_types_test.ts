@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
+import { listFiles } from "@/files/hash_files.ts";
 import type { LanguageAnswers, LanguageQuestion } from "@/islands/language/protocol.ts";
 import { createPythonAnswerer } from "@/islands/language/python/create_python_answerer.ts";
-import { listFiles } from "@/lib/hash_files.ts";
 import { readPyrightScript } from "@/tools/build/bundle_type_checker.ts";
 
 const answer = createPythonAnswerer(async () =>

@@ -13,15 +13,15 @@ import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import type { Counterexample, Monitor } from "@/engine/types.ts";
 import { toJson } from "@/engine/world/to_json.ts";
+import { ROOT } from "@/files/root.ts";
 import { describeOutcome } from "@/islands/program_question/describe_outcome.ts";
 import type { Change } from "@/languages/changes.ts";
 import { getLanguage, type LanguageName, LANGUAGES, locateFiles } from "@/languages/languages.ts";
 import { translateResult } from "@/languages/translate_result.ts";
 import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
-import { hasQuestions } from "@/lib/program_question.ts";
-import { ROOT } from "@/lib/root.ts";
 import type { Outcome, ProgramQuestion } from "@/sandbox/questions/question.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
+import { hasQuestions } from "@/server/exercises/program_question.ts";
 import { openQuestionMaker } from "@/server/submissions/questions/question_maker.ts";
 import { createPythonGuest } from "../python/load_python.ts";
 

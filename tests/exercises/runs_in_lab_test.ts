@@ -1,9 +1,9 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
+import { recordCluster } from "@/lib/raft_lab/record_cluster.ts";
+import { canRunInLab, ignoresWrites } from "@/lib/raft_lab/runs_in_lab.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
-import { recordCluster } from "@/islands/run/record_cluster.ts";
-import { canRunInLab, ignoresWrites } from "@/islands/raft_lab/runs_in_lab.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";

@@ -1,6 +1,6 @@
 /** A change to the engine or a check can change how mutants fail, without changing any name. */
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { readFamilies } from "@/server/submissions/mistakes/families.ts";
 import { toPairs } from "@/server/submissions/mistakes/match_family.ts";

@@ -1,4 +1,5 @@
 /** What Run shows of a stalled log, an endless exchange and a retried write. */
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { runInStages } from "./stages/run_in_stages.ts";
 import assert from "node:assert/strict";
 import { chooseHint } from "@/explanations/hints/choose_hint.ts";
@@ -7,7 +8,6 @@ import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { findStartStep } from "@/explanations/story/find_start_step.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
 import { checkFailure } from "@/tools/gate/explanations/check_failures.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";

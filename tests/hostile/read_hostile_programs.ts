@@ -1,4 +1,4 @@
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 
 /** A hostile program, and its expected verdicts. */
 export interface HostileProgram {

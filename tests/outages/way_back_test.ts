@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
 import { sql } from "kysely";
 import { Migrator } from "kysely/migration";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { connectToPostgres, DATABASE_FILE } from "@/server/db/open_database.ts";
 import { runTask } from "@/tests/server/run_task.ts";
 import { startSite } from "@/tests/server/start_site.ts";

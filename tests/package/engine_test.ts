@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import ts from "typescript";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { stopBundler } from "@/tools/build/bundle.ts";
 import { readEngineGuide } from "@/tools/build/content/read_engine_guide.ts";
 import { bundleEngine } from "@/tools/pack/bundle_engine.ts";

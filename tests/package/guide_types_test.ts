@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import ts from "typescript";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { readEngineGuide } from "@/tools/build/content/read_engine_guide.ts";
 
 const GUIDE = await readEngineGuide(ROOT);

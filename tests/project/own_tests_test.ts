@@ -1,7 +1,7 @@
 /** Tests the project's own tests: they pass right programs, and explain the classic bugs. */
 import assert from "node:assert/strict";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
 import { CHANGES } from "./changes.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { diagnose } from "@/islands/language/python/create_python_answerer.ts";
 import { Pyright } from "@/islands/language/python/pyright.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { readPyrightScript } from "@/tools/build/bundle_type_checker.ts";
 import { listProject } from "@/tools/sources/list_sources.ts";

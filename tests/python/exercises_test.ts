@@ -1,9 +1,9 @@
 /** The gate covers the hidden suites. These tests notice a broken runtime or API sooner. */
 import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
+import { ROOT } from "@/files/root.ts";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
-import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { formatVerdict } from "@/tools/grade/format_verdict.ts";

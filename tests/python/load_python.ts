@@ -1,10 +1,10 @@
 import type { Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
+import { ROOT } from "@/files/root.ts";
 import { locateImage } from "@/languages/images.ts";
 import type { ProgramListeners } from "@/languages/language.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { openPython } from "@/languages/python/runtime/open_python.ts";
-import { ROOT } from "@/lib/root.ts";
 
 export const createPythonGuest = openPython(await Deno.readFile(await locateImage(ROOT, PYTHON)));
 

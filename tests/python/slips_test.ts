@@ -1,12 +1,12 @@
 /** In these programs, `#!` marks the line that must be named. */
 import assert from "node:assert/strict";
 import { callGuest, type Guest } from "@/engine/world/guest.ts";
+import { ROOT } from "@/files/root.ts";
 import { locateImage } from "@/languages/images.ts";
 import { locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { unpackImage } from "@/languages/python/runtime/image/image_format.ts";
 import { listSlips } from "@/languages/python/runtime/list_warnings.ts";
-import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { createPythonGuest } from "./load_python.ts";
 

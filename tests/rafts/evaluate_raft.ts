@@ -3,7 +3,7 @@ import type { Guest } from "@/engine/world/guest.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 
 const SOURCE = Deno.readTextFileSync(
-  new URL("../../islands/figures/kit/raft_node.ts", import.meta.url),
+  new URL("../../lib/raft_lab/raft_node.ts", import.meta.url),
 );
 
 /** A small change to the text of the correct Raft. */
@@ -13,7 +13,7 @@ export interface Mutation {
   readonly by: string;
 }
 
-/** Evaluates the Raft of `islands/figures/kit`, with changes. */
+/** Evaluates the Raft of `lib/raft_lab`, with changes. */
 export function evaluateRaft(mutations: readonly Mutation[] = []): Guest {
   const source = mutations.reduce(applyMutation, SOURCE);
   const { code } = transform(source, { transforms: ["typescript"] });

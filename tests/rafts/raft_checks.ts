@@ -13,7 +13,7 @@ import { stateMachineSafety } from "@/engine/raft/state_machine_safety.ts";
 import { termMonotone } from "@/engine/raft/term_monotone.ts";
 import type { Monitor } from "@/engine/types.ts";
 
-/** Longest election timeout of `islands/figures/kit/raft_node.ts`. */
+/** Longest election timeout of `lib/raft_lab/raft_node.ts`. */
 export const ELECTION_TIMEOUT_MS_MAX = 300;
 /** Time within which a cluster must make progress after all faults have ended. */
 export const PROGRESS_MS_MAX = 20 * ELECTION_TIMEOUT_MS_MAX;

@@ -1,6 +1,5 @@
 import { deepEqual, equal, notEqual, ok } from "node:assert/strict";
 import * as fc from "fast-check";
-import { RaftNode } from "@/islands/figures/kit/raft_node.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { PROFILES } from "@/engine/world/fault_profile.ts";
 import { Recorder } from "@/engine/world/recorder.ts";
@@ -16,6 +15,7 @@ import { planPct } from "@/engine/schedulers/plan_pct.ts";
 import { planSearch } from "@/engine/schedulers/plan_search.ts";
 import type { Plan, RunContext, Scenario } from "@/engine/suite.ts";
 import type { Moment, Monitor, Observation, TraceEvent } from "@/engine/types.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
 
 type Profile = keyof typeof PROFILES;
 

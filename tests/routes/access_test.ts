@@ -1,8 +1,8 @@
 /** Access control: the table contains every route, and the site follows the table. */
 import assert from "node:assert/strict";
-import { COHORT_TABS } from "@/components/CohortHeader.tsx";
-import { STAFF_TABS } from "@/components/StaffNav.tsx";
-import { isAtLeast, type Role, ROLES } from "@/lib/roles.ts";
+import { COHORT_TABS } from "@/server/classes/CohortHeader.tsx";
+import { STAFF_TABS } from "@/server/classes/StaffNav.tsx";
+import { isAtLeast, type Role, ROLES } from "@/server/roles.ts";
 import {
   findAudience,
   isCohortRoute,

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { PROGRESS_BYTES_MAX } from "@/islands/sync/synced_progress.ts";
+import { PROGRESS_BYTES_MAX } from "@/lib/synced_progress.ts";
 import { writeLearnerExport } from "@/server/accounts/learner_export.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import { dissolveLearner } from "@/server/accounts/merge_learners.ts";

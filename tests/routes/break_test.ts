@@ -1,6 +1,6 @@
 /** The tasks of "Break it": submitting runs, and the table. */
 import assert from "node:assert/strict";
-import { BREAK_TASKS } from "@/islands/raft_lab/break_tasks.ts";
+import { BREAK_TASKS } from "@/lib/raft_lab/break_tasks.ts";
 import { formatUtcDate } from "@/server/practice/daily_task.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import MiniSearch from "minisearch";
 import { listCorrectAnswers } from "@/components/question_texts.ts";
+import { TRACKS } from "@/content/course_plan.ts";
 import { FORMER_SECTIONS } from "@/lib/former_sections.ts";
 import { anchorOfTask, listSteps, type Stop } from "@/lib/path.ts";
 import { toParagraphId } from "@/lib/search/passage.ts";
 import { listRecipes } from "@/lib/stages/recipes.ts";
 import { loadSearchIndex } from "@/server/chapter/search_index.ts";
-import { TRACKS } from "@/server/path/course_plan.ts";
 import { listSections, listTerms } from "@/server/chapter/sections.ts";
 import { listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import { withFakeSite } from "../server/with_fake_site.ts";

@@ -1,6 +1,7 @@
 /** Instructors and assistants of a learning platform's course, on a site with other cohorts. */
 import assert from "node:assert/strict";
 import { changeRole } from "@/server/accounts/account_queries.ts";
+import type { Role } from "@/server/roles.ts";
 import {
   enqueueSubmission,
   leaseSubmission,
@@ -12,7 +13,6 @@ import {
   findCheckNamesRule,
   type SubmissionContext,
 } from "@/server/submissions/load_submission.ts";
-import type { Role } from "@/lib/roles.ts";
 import { isCohortRoute } from "@/server/site/access.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import { createRoutePath, SITE_ROUTES } from "../server/visitors.ts";

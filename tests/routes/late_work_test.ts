@@ -1,6 +1,5 @@
 /** Last days, opened solutions and excuses, as a member meets them. */
 import assert from "node:assert/strict";
-import { newId } from "@/lib/new_id.ts";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { DEFAULT_COHORT_DRAFT, toCohortValues } from "@/server/classes/CohortForm.tsx";
 import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
@@ -8,6 +7,7 @@ import { archiveCohort, findCohort, listCohorts } from "@/server/classes/cohorts
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
 import { findHelpGroups } from "@/server/classes/needs_help/find_help_needs.ts";
+import { newId } from "@/server/new_id.ts";
 import * as queue from "@/server/submissions/queue/queue.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { createVisitorHeaders } from "../server/visitors.ts";

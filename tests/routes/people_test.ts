@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
-import type { Role } from "@/lib/roles.ts";
+import type { Role } from "@/server/roles.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
 const AT = "2026-11-25T00:00:00.000Z";

@@ -4,7 +4,7 @@ import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
-import { type Role, ROLES } from "@/lib/roles.ts";
+import { type Role, ROLES } from "@/server/roles.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
 const AT = "2026-11-25T00:00:00.000Z";

@@ -2,12 +2,8 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
 import { encodeBase64Url } from "hono/utils/encode";
+import { decodeSharedRun, encodeSharedRun, type SharedRun } from "@/lib/share_link.ts";
 import { findShare, SHARE_LENGTH_MAX } from "@/server/submissions/shares/shares.ts";
-import {
-  decodeSharedRun,
-  encodeSharedRun,
-  type SharedRun,
-} from "@/islands/trace_viewer/share_link.ts";
 import { removeIslandProps } from "@/tests/support/remove_island_props.ts";
 import {
   createTestCounterexample,

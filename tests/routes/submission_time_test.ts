@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { newId } from "@/lib/new_id.ts";
+import { newId } from "@/server/new_id.ts";
 import type { Arrival } from "@/server/submissions/arrival.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { encodeSharedRun } from "@/islands/trace_viewer/share_link.ts";
+import { encodeSharedRun } from "@/lib/share_link.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";

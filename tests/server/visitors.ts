@@ -1,6 +1,6 @@
 /** All kinds of visitors and all routes, for tests that combine them. */
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { type Role, ROLES } from "@/lib/roles.ts";
+import { type Role, ROLES } from "@/server/roles.ts";
 import { listRoutes } from "@/server/site/route_methods.ts";
 import { FAKE_EXERCISE, type FakeSite, METRICS_TOKEN } from "./with_fake_site.ts";
 import { createCohort } from "@/server/classes/cohorts.ts";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 
 /** The Markdown files that people read in the repository, not on the site. */
 export const MANUAL_PAGES: readonly string[] = [".", "docs", "docs/contributing", "examples"]

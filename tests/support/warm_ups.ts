@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { Simulation, type SimulationSetup } from "@/islands/figures/kit/scene/simulation.ts";
 import { createCallAnswerer } from "@/islands/run/answer_calls.ts";
 import { findMistake } from "@/islands/warm_ups/find_mistake.ts";
 import { LearnerProgram, type Program } from "@/islands/warm_ups/program.ts";
@@ -9,6 +8,7 @@ import { locateImage } from "@/languages/images.ts";
 import { LANGUAGES, locateFiles } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { openPython } from "@/languages/python/runtime/open_python.ts";
+import { Simulation, type SimulationSetup } from "@/lib/scene/simulation.ts";
 import { openTypeScript } from "@/sandbox/inner/create_guest.ts";
 
 const createPythonGuest = openPython(await Deno.readFile(await locateImage(".", PYTHON)));

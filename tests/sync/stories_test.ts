@@ -1,6 +1,6 @@
 /** Days that random ones rarely reach, or whose outcome the laws leave open. The laws hold here too. */
 import assert from "node:assert/strict";
-import { PROGRESS_BYTES_MAX } from "@/islands/sync/synced_progress.ts";
+import { PROGRESS_BYTES_MAX } from "@/lib/synced_progress.ts";
 import { CALM_MS, type Campus, readPage, withCampus } from "./campus.ts";
 import { NETWORK_FAULTS } from "./fake_browser.ts";
 import { FIELDS, NOTHING_LEFT, ONLY_ADDS, SHOWN_FIRST } from "./laws.ts";

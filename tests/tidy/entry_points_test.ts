@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ENTRY_POINTS } from "@/lib/entry_points.ts";
+import { ENTRY_POINTS } from "@/files/entry_points.ts";
 import { readSource } from "@/tools/sources/list_sources.ts";
 
 Deno.test("entry points only list names, so that no hash has to cover them", async () => {

@@ -1,4 +1,4 @@
-import { ENTRY_POINTS } from "@/lib/entry_points.ts";
+import { ENTRY_POINTS } from "@/files/entry_points.ts";
 import {
   type FoundImport,
   type ImportTarget,
@@ -26,6 +26,7 @@ const SITE_FOLDERS = [
   "engine",
   "exercises",
   "explanations",
+  "files",
   "fresh",
   "islands",
   "languages",
@@ -57,14 +58,19 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   exercises: [
     "TaskText.tsx",
     "TaskVersions.tsx",
+    "apply_edits.ts",
     "exercises.ts",
     "gradebook_columns.ts",
+    "hidden_program.ts",
     "hints.ts",
     "language_files.ts",
+    "parse_stages.ts",
+    "program_question.ts",
     "public_check_hints.ts",
     "read_stages.ts",
     "read_task_rules.ts",
     "render_hints.ts",
+    "variant.ts",
   ],
   // Storage and delivery. Each text is defined in the subject that sends it.
   notifications: ["notifications.ts"],
@@ -93,7 +99,9 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "grades/manual_grades.ts",
     "grades/uncounted_submissions.ts",
     "grades/matrix.ts",
+    "grades/parse_score.ts",
     "grades/roster_grades.ts",
+    "grades/score_max.ts",
     "grades/solution_openings.ts",
     "grades/standings.ts",
     "grades/summarize_attempts.ts",
@@ -141,19 +149,22 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   site: [],
 };
 
-/** The order of the course. It imports no subject, so that all of them may import it. */
-const COURSE_PLAN = ["server/path/course_plan.ts", "server/path/places.ts"];
-
 const RULES: Readonly<Record<string, Rule>> = {
+  files: { may: [], packages: [], because: "every command finds its files with it" },
   lib: {
-    may: ["engine/check_hints.ts", "engine/exercise_files.ts", "lib/search"],
-    packages: [],
+    may: ["engine", "languages/languages.ts", "lib/search"],
+    packages: ["preact"],
     because: "the server and the browser share it",
   },
-  "lib/judging": {
-    may: ["engine"],
+  "lib/raft_lab": {
+    may: ["engine", "explanations/state", "lib/scene", "type exercises/raft-replication/api.ts"],
     packages: [],
-    because: "it tests monitors, and knows no exercise",
+    because: "the server judges a game with the code that plays it in the browser",
+  },
+  "lib/workspace": {
+    may: ["languages/languages.ts", "lib", "type components", "type engine", "type explanations"],
+    packages: [],
+    because: "it says what the server gives to the workspace",
   },
   "lib/search": {
     may: [],
@@ -171,35 +182,35 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "the engine is pure and the same in both homes",
   },
   exercises: {
-    may: ["engine", "lib"],
+    may: ENTRY_POINTS,
     packages: [],
     because: "an exercise is what the learner may see, and only those on Raft share files",
   },
   graders: {
-    may: ["engine", "lib", "exercises"],
+    may: [...ENTRY_POINTS, "exercises"],
     packages: [],
     because: "a grader knows its own exercise only, and those whose checks it inherits",
   },
   solutions: {
-    may: ["engine", "lib", "exercises"],
+    may: [...ENTRY_POINTS, "exercises"],
     packages: [],
     because: "a solution knows its own exercise only",
   },
-  puzzles: { may: ["engine", "lib"], packages: [], because: "browsers run its checks" },
+  puzzles: { may: ["engine"], packages: [], because: "browsers run its checks" },
   languages: {
-    may: ["engine", "lib"],
+    may: ["engine", "files", "lib"],
     packages: ["node:buffer", "@lezer/javascript", "@lezer/python", "acorn", "sucrase"],
     because: "a language runs in the browser too, and knows neither exercises nor the sandbox",
   },
   sandbox: {
-    may: ["debugger", "engine", "type explanations", "languages", "lib", "sandbox/inner"],
+    may: ["debugger", "engine", "type explanations", "files", "languages", "lib", "sandbox/inner"],
     because: "the sandbox must not depend on exercises",
   },
   "sandbox/inner": {
     may: ["engine", "languages", "lib"],
     because: "the lockdown runs in the browser too",
   },
-  fresh: { may: ["lib"], because: "it stands in for a library" },
+  fresh: { may: ["files"], because: "it stands in for a library" },
   explanations: {
     may: [
       "engine",
@@ -249,14 +260,14 @@ const RULES: Readonly<Record<string, Rule>> = {
     ],
     because: "an island is sent to the browser",
   },
-  content: { may: [], because: "a section names figures by tag and sources by key" },
+  content: { may: ["lib/path.ts"], because: "it is the course's text and order, and nothing else" },
   server: { may: SITE_FOLDERS, because: ONLY_SUBMISSIONS },
   "server/submissions": {
     may: [...SITE_FOLDERS, "graders", "solutions", "sandbox"],
     because: "a subject knows no route",
   },
   routes: { may: SITE_FOLDERS, because: ONLY_SUBMISSIONS },
-  [ROOT]: { may: ["fresh", "lib", "server"], because: "main.ts only starts the server" },
+  [ROOT]: { may: ["files", "fresh", "server"], because: "main.ts only starts the server" },
   tools: { may: ["*"], because: "" },
   tests: { may: ["*"], because: "" },
 };
@@ -326,13 +337,16 @@ function findComplaint(
       }, since ${rule.because}`;
     }
   }
-  const isEngine = ["engine", "lib/judging"].includes(targetFolder);
-  if (SLUG_FOLDERS.includes(home) && isEngine && !ENTRY_POINTS.includes(target.path)) {
+  const isShared = /^(?:engine|lib)\//.test(target.path);
+  if (SLUG_FOLDERS.includes(home) && isShared && !ENTRY_POINTS.includes(target.path)) {
     return `use one of ${listOf(ENTRY_POINTS)}, since authors copy the exercises`;
   }
   if (rule.may[0] === "*" || isTest(path)) return undefined;
   if (path.startsWith("server/") && target.path.startsWith("server/")) {
     return findSubjectComplaint(path, target.path);
+  }
+  if (path.startsWith("server/") && targetFolder === "islands" && !target.path.endsWith(".tsx")) {
+    return "server may import only components from islands: move what both use to lib";
   }
   if (home === targetFolder) return undefined;
   if (path === "server/site/version.ts" && target.path === "deno.json") return undefined;
@@ -342,8 +356,8 @@ function findComplaint(
 }
 
 function findSubjectComplaint(path: string, targetPath: string): string | undefined {
-  if (COURSE_PLAN.includes(targetPath)) return undefined;
-  if (COURSE_PLAN.includes(path)) return "the course plan may import no subject";
+  if (isOutsideSubjects(targetPath)) return undefined;
+  if (isOutsideSubjects(path)) return "a file that all subjects use may import none of them";
   const [own, other] = [path, targetPath].map(subfolderOf);
   const names = Object.keys(SUBJECTS);
   const unknown = [own, other].find((name) => !names.includes(name));
@@ -359,6 +373,10 @@ function findSubjectComplaint(path: string, targetPath: string): string | undefi
     return undefined;
   }
   return `${other} offers ${listOf(offered)} to other subjects`;
+}
+
+function isOutsideSubjects(path: string): boolean {
+  return /^server\/[^/]+$/.test(path);
 }
 
 function mayImport(rule: Rule, path: string, isTypeOnly: boolean): boolean {

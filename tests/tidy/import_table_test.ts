@@ -68,7 +68,7 @@ Deno.test("findForbidden() lets exercises import the engine only through its ent
   const complain = (target: string) => findForbidden("graders/a/b.ts", `import "@/${target}";`);
 
   assert.deepEqual(["engine/mod.ts", "engine/raft/mod.ts"].flatMap(complain), []);
-  assert.equal(["engine/suite.ts", "lib/judging/watch_run.ts"].flatMap(complain).length, 2);
+  assert.equal(["engine/suite.ts", "engine/judging/watch_run.ts"].flatMap(complain).length, 2);
 });
 
 Deno.test("findForbidden() rejects imports from another exercise", () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
-import { PLACES } from "@/server/path/places.ts";
+import { PLACES } from "@/content/places.ts";
+import { ROOT } from "@/files/root.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { listSources } from "@/tools/sources/list_sources.ts";
 

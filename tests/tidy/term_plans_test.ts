@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 

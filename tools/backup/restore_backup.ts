@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { lockDatabase } from "@/server/db/lock_database.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";

@@ -1,9 +1,9 @@
+import { ROOT } from "@/files/root.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingCpuMs } from "@/server/submissions/grader/verify_verdict.ts";
 import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "../check/grade_programs.ts";
-import { ROOT } from "@/lib/root.ts";
 import { type Benchmark, median } from "./benchmark.ts";
 import { measureChildrenMb } from "./measure_children_mb.ts";
 

@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms } from "../check/grade_programs.ts";
 import { type Benchmark, median } from "./benchmark.ts";

@@ -3,7 +3,7 @@
  * Prints the median largest contentful paint of the slowest ones, in milliseconds, as JSON by slug.
  */
 import type { Browser } from "playwright-core";
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { openBrowser } from "@/tests/e2e/open_browser.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { median } from "./benchmark.ts";

@@ -3,13 +3,13 @@ import type { Guest } from "@/engine/world/guest.ts";
 import type { Context, Node } from "@/engine/types.ts";
 import { walk } from "@/engine/schedulers/walk.ts";
 import { World } from "@/engine/world/world.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import type { GuestOptions } from "@/languages/typescript/runtime/load_program.ts";
 import { median, readOwnCpuMs } from "./benchmark.ts";
-import { RaftNode } from "@/islands/figures/kit/raft_node.ts";
 
 const RAFT_SOURCE = Deno.readTextFileSync(
-  new URL("../../islands/figures/kit/raft_node.ts", import.meta.url),
+  new URL("../../lib/raft_lab/raft_node.ts", import.meta.url),
 );
 
 /** Creates a guest that runs Raft as trusted code, without a sandbox. Messages are still copied. */

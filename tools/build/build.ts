@@ -5,7 +5,7 @@
  * last run.
  */
 import { existsSync } from "node:fs";
-import { hashFiles, sha256 } from "@/lib/hash_files.ts";
+import { hashFiles, sha256 } from "@/files/hash_files.ts";
 import { BUNDLED_FOLDERS, writeChildBundle } from "@/sandbox/child_bundle.ts";
 import type { BuildManifest, BuiltFile, OfflineList } from "@/server/assets/build_manifest.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
@@ -110,7 +110,7 @@ async function buildLocked(
   // Each step also depends on the versions of its tools.
   const versions = await Deno.readTextFile(`${root}/deno.json`);
   const hashStep = async ({ sources, salt }: Pick<BuildStep, "sources" | "salt">) => {
-    const paths = ["tools/build", ...sources];
+    const paths = ["files", "tools/build", ...sources];
     for (const path of paths) {
       if (!knownHashes.has(path)) knownHashes.set(path, hashSource(root, path));
     }

@@ -1,7 +1,7 @@
 /** Builds the site before a task that needs it. Unlike `deno task build`, it leaves no message. */
 import { existsSync } from "node:fs";
 import process from "node:process";
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { copyProgram } from "../pack/copy_program.ts";

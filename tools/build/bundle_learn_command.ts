@@ -18,17 +18,17 @@ import { listOutputs } from "./list_outputs.ts";
 export const bundleLearnCommand: BuildStep = {
   name: "learn",
   sources: [
+    "content/course_plan.ts",
+    "content/places.ts",
     "debugger",
     "engine",
     "languages",
     "exercises",
     "explanations",
+    "files",
     "lib",
     "sandbox",
-    "islands/figures/kit",
-    "islands/raft_lab",
     "islands/run",
-    "islands/workspace/earlier_part.ts",
     ...["exercise", "grade", "learn", "real", "submit", "terminal"].map((name) => `tools/${name}`),
     "server/accounts/new_token.ts",
     "server/exercises",
@@ -37,6 +37,7 @@ export const bundleLearnCommand: BuildStep = {
     "islands/live/listen_to_events.ts",
     "server/submissions/decode_source.ts",
     "server/site/version.ts",
+    "server/start_error.ts",
   ],
 
   async run(root) {

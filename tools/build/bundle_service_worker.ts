@@ -1,4 +1,5 @@
 import * as esbuild from "esbuild";
+import { listFiles } from "@/files/hash_files.ts";
 import { locateExerciseFiles } from "@/islands/run/load_exercise_files.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -7,7 +8,6 @@ import {
   LANGUAGES,
   locateFiles,
 } from "@/languages/languages.ts";
-import { listFiles } from "@/lib/hash_files.ts";
 import {
   type BuildManifest,
   isIslandScript,

@@ -14,10 +14,12 @@ export const bundleSite: BuildStep = {
   sources: [
     "_fresh/content",
     "components",
+    "content",
     "debugger",
     "engine",
     "exercises",
     "explanations",
+    "files",
     "fresh",
     "graders",
     "islands",

@@ -1,7 +1,7 @@
 import type { Plugin } from "esbuild";
+import { listFiles, sha256 } from "@/files/hash_files.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { listFiles, sha256 } from "@/lib/hash_files.ts";
-import { LANGUAGE_LIBRARIES } from "@/lib/language_libraries.ts";
+import { LANGUAGE_LIBRARIES } from "@/languages/typescript/language_libraries.ts";
 import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";

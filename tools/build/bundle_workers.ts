@@ -1,4 +1,5 @@
 import type { Plugin } from "esbuild";
+import { listFiles } from "@/files/hash_files.ts";
 import { locateWorker } from "@/islands/run/locate_worker.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -6,7 +7,6 @@ import {
   type LanguageName,
   LANGUAGES,
 } from "@/languages/languages.ts";
-import { listFiles } from "@/lib/hash_files.ts";
 import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
@@ -25,8 +25,6 @@ export const bundleWorkers: BuildStep = {
   name: "workers",
   sources: [
     "islands/run",
-    "islands/figures/kit",
-    "islands/raft_lab",
     "explanations",
     "languages",
     "debugger",

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { listPackages } from "../install/install_packages.ts";
 import type { BuildStep } from "./build.ts";
 import { listOutputs } from "./list_outputs.ts";

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { formatLicenses } from "./collect_licenses.ts";
 
 const text = await formatLicenses(ROOT);

@@ -1,7 +1,7 @@
 import type { BuildOptions, Plugin } from "esbuild";
+import { createBundleOptions } from "@/files/bundle_options.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import type { BuildManifest } from "@/server/assets/build_manifest.ts";
-import { listFiles } from "@/lib/hash_files.ts";
-import { createBundleOptions } from "@/lib/source_aliases.ts";
 
 /** Defines `require` in an ES module. Bundled CommonJS packages use it to load Node's modules. */
 const REQUIRE_PRELUDE = `import { createRequire as createRequire_ } from "node:module";
@@ -64,7 +64,7 @@ function createModuleRegistration(paths: readonly string[]): string {
     }`
   );
   return [
-    `import { registerBundledModules } from "@/lib/import_file.ts";`,
+    `import { registerBundledModules } from "@/files/import_file.ts";`,
     ...paths.map((path, index) =>
       isRarelyUsedModule(path) ? "" : `import * as m${index} from ${quote(path)};`
     ),

@@ -1,12 +1,12 @@
 import { compile } from "@mdx-js/mdx";
 import remarkGfm from "remark-gfm";
 import MiniSearch from "minisearch";
+import { listFiles, sha256 } from "@/files/hash_files.ts";
 import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { DEFAULT_LANGUAGE, getLanguage } from "@/languages/languages.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import { removeRecipes } from "@/lib/stages/recipes.ts";
-import { listFiles, sha256 } from "@/lib/hash_files.ts";
 import { INDEX_OPTIONS, type Passage } from "@/lib/search.ts";
 import type { SectionQuestions } from "@/lib/section.ts";
 import { compareSections } from "@/server/chapter/sections.ts";
@@ -52,6 +52,7 @@ export const compileContent: BuildStep = {
     "languages",
     "lib",
     "server/chapter",
+    "server/exercises",
     ...ENGINE_GUIDE_PATHS,
     ...PRACTICE_PASSAGE_SOURCES,
   ],

@@ -1,15 +1,11 @@
 import { parse } from "yaml";
 import type { Suite } from "@/engine/suite.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
-import { listFiles } from "@/lib/hash_files.ts";
-import type {
-  MistakeGroup,
-  MistakeProgram,
-  Puzzle,
-  TranslatedMistakes,
-} from "@/lib/mistake_task.ts";
+import type { Puzzle, TranslatedMistakes } from "@/puzzles/puzzle_files.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
+import type { MistakeGroup, MistakeProgram } from "@/server/practice/mistake_task.ts";
 import type { BuildStep } from "./build.ts";
 import { importChanged, importDefault } from "./mistakes/import_changed.ts";
 import { locateMistake } from "./mistakes/locate_mistake.ts";
@@ -27,7 +23,15 @@ const CHOSEN_MISTAKES_FILE = "puzzles/find_it.yaml";
  */
 export const compileMistakes: BuildStep = {
   name: "mistakes",
-  sources: ["engine", "exercises", "lib", "puzzles", "solutions", "tools/mutants"],
+  sources: [
+    "engine",
+    "exercises",
+    "lib",
+    "puzzles",
+    "server/exercises",
+    "solutions",
+    "tools/mutants",
+  ],
 
   async run(root) {
     const write = (name: string, data: unknown) =>

@@ -1,5 +1,5 @@
 import type { BuildOptions, Plugin } from "esbuild";
-import { createBundleOptions } from "@/lib/source_aliases.ts";
+import { createBundleOptions } from "@/files/bundle_options.ts";
 
 /**
  * Common options for all browser bundles. When you add plugins, keep the existing ones: they

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { OnLoadArgs, OnLoadResult, Plugin, PluginBuild } from "esbuild";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 
 /** Returns the plugins' result for a file, or undefined if esbuild may load it. */

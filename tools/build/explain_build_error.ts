@@ -1,7 +1,7 @@
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure } from "esbuild";
-import { StartError } from "@/lib/start_error.ts";
+import { StartError } from "@/server/start_error.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 
 /** An exercise's file in an error, with its line and column. An import may have added a query. */

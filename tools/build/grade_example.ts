@@ -7,7 +7,16 @@ import type { BuildStep } from "./build.ts";
  */
 export const gradeExample: BuildStep = {
   name: "example",
-  sources: ["engine", "exercises", "graders", "languages", "lib", "sandbox", "solutions"],
+  sources: [
+    "engine",
+    "exercises",
+    "graders",
+    "languages",
+    "lib",
+    "sandbox",
+    "server/exercises",
+    "solutions",
+  ],
 
   async run(root) {
     const { success, stdout, stderr } = await new Deno.Command(Deno.execPath(), {

@@ -1,4 +1,4 @@
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { getMimeType } from "hono/utils/mime";
 

@@ -1,4 +1,4 @@
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import type { BuildStep } from "./build.ts";
 import { getContentType, hashBytes } from "./list_outputs.ts";

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import type { ExampleFailure } from "@/components/failure/FailureExample.tsx";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { readSolutionAndMutants } from "./mistakes/read_solution_and_mutants.ts";

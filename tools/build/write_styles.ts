@@ -1,4 +1,4 @@
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import type { BuildStep } from "./build.ts";
 import { createStylesheet } from "./create_stylesheet.ts";
 import { hashBytes, listOutputs } from "./list_outputs.ts";

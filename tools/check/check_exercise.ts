@@ -1,12 +1,12 @@
 import type { Exercise } from "@/engine/exercise_files.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
+import { HIDDEN_LINE } from "@/server/exercises/hidden_program.ts";
+import { parseStages } from "@/server/exercises/parse_stages.ts";
+import { splitHintsByStage } from "@/server/exercises/split_hints.ts";
 import { buildMutants, locateMutant } from "@/tools/mutants/build_mutants.ts";
 import { buildVariants, listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
 import { readExpectedFailure } from "@/tools/mutants/program_text.ts";
 import { parseImports, resolveImport } from "../sources/parse_imports.ts";
-import { splitHintsByStage } from "@/lib/split_hints.ts";
-import { parseStages } from "@/lib/stages/parse_stages.ts";
 import { checkStages } from "./check_stages.ts";
 import { checkWorld } from "./check_world.ts";
 import type { ExerciseFolders } from "./exercise_folders.ts";

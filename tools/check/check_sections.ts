@@ -1,11 +1,11 @@
 import { parse } from "yaml";
+import { listFiles } from "@/files/hash_files.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { listStops } from "@/server/path/stops.ts";
 import {
   readSharedContent,
   type SharedContent,
 } from "@/tools/build/content/read_shared_content.ts";
-import { listFiles } from "@/lib/hash_files.ts";
 import { checkFigures } from "./content/check_figures.ts";
 import { checkFrontMatter } from "./content/check_front_matter.ts";
 import { checkLinks } from "./content/check_links.ts";
@@ -23,8 +23,10 @@ export interface SectionFindings {
 
 /** Files in `content/` that are not sections. */
 const SHARED_CONTENT_FILES = [
+  "content/course_plan.ts",
   "content/glossary.yaml",
   "content/outline.yaml",
+  "content/places.ts",
   "content/sources.yaml",
 ];
 

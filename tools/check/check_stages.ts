@@ -1,7 +1,7 @@
 import type { Suite } from "@/engine/suite.ts";
-import { parseStages, type WrittenStage } from "@/lib/stages/parse_stages.ts";
 import { findStageDemo, splitSuite } from "@/lib/stages/split_suite.ts";
 import { STAGE_COUNT_MAX } from "@/lib/stages/stage.ts";
+import { parseStages, type WrittenStage } from "@/server/exercises/parse_stages.ts";
 
 const WORD_COUNT_MAX = 150;
 const MINUTES = { min: 10, max: 20 };

@@ -1,6 +1,6 @@
 import type { Language } from "@/languages/language.ts";
-import { formatHiddenLine } from "@/lib/hidden_program.ts";
 import { DEFAULT_LANGUAGE, getLanguage, locateFiles } from "@/languages/languages.ts";
+import { formatHiddenLine } from "@/server/exercises/hidden_program.ts";
 import { readExerciseTexts } from "../build/content/read_exercise_texts.ts";
 import { listCodeLanguages } from "../build/content/select_code_blocks.ts";
 import { buildMutants } from "../mutants/build_mutants.ts";

@@ -10,7 +10,7 @@ import {
 import type { Suite } from "@/engine/suite.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { listNamedChecks } from "@/lib/stages/parse_stages.ts";
+import { listNamedChecks } from "@/server/exercises/parse_stages.ts";
 
 /**
  * Checks that an exercise's README agrees with its world and its hidden checks. An exercise that

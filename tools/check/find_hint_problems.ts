@@ -2,11 +2,11 @@ import {
   type CheckHints,
   FACT_PREFIXES,
   type Hint,
+  listCheckHints,
   PLAIN_FACTS,
   type RunFact,
 } from "@/engine/check_hints.ts";
 import type { Check } from "@/engine/suite.ts";
-import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
 
 /** About two lines beside the editor. */
 const LENGTH_MAX = 170;

@@ -1,10 +1,10 @@
 import { countRows } from "@/engine/counterexamples/fold_events.ts";
 import { readFailureSentence } from "@/engine/counterexamples/read_failure_sentence.ts";
 import { listNamedNodes, listNamedSteps } from "@/engine/counterexamples/split_sentence.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
 import { type Grader, GradingAbortedError } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { getLanguage, type LanguageName, locateFiles } from "@/languages/languages.ts";
-import { ProgramError } from "@/lib/apply_edits.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import { buildMutants, locateMutant } from "../mutants/build_mutants.ts";
 import { buildVariants, listCorrectPrograms } from "../mutants/correct_programs.ts";

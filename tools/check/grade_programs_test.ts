@@ -1,8 +1,8 @@
 import { deepEqual, match, throws } from "node:assert/strict";
 import type { CheckResult } from "@/engine/types.ts";
+import { HIDDEN_LINE } from "@/server/exercises/hidden_program.ts";
 import type { GradeOptions, Grader } from "@/server/submissions/grader/grader.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
-import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
 import {
   checkVerdict,
   gradePrograms,

@@ -1,9 +1,9 @@
 import type { Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
+import { ROOT } from "@/files/root.ts";
 import { locateImage } from "@/languages/images.ts";
 import type { CreateGuest, ProgramListeners } from "@/languages/language.ts";
 import { getLanguage, type LanguageName, locateFiles } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import type { TestProgram } from "./grade_programs.ts";
 

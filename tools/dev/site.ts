@@ -21,7 +21,7 @@ const CONTENT_READERS = [SECTIONS_MODULE, `${ROOT_URL}server/chapter/search_inde
  * URL of the module that imports other modules by path. It does not count as their importer, since
  * each new app calls it again.
  */
-const IMPORT_MODULE = `${ROOT_URL}lib/import_file.ts`;
+const IMPORT_MODULE = `${ROOT_URL}files/import_file.ts`;
 /** Modules that only a restart can replace, since they open connections or change Preact. */
 const MODULES_NEEDING_RESTART = /\/(?:fresh\/\w+|server\/site\/(?:open_services|serve))\.ts$/;
 
@@ -98,7 +98,7 @@ async function followChanges(services: Services): Promise<void> {
 const { readSettings } = await import("@/server/site/settings.ts");
 const { openServices } = await import("@/server/site/open_services.ts");
 const { serve } = await import("@/server/site/serve.ts");
-const { exitOnError } = await import("@/lib/start_error.ts");
+const { exitOnError } = await import("@/server/start_error.ts");
 
 await exitOnError(async () => {
   const settings = readSettings();

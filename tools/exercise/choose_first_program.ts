@@ -2,6 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import process from "node:process";
+import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import {
   chooseBeginning,
   type EarlierPart,
@@ -11,8 +12,7 @@ import {
   SPOILER_WARNING,
   START_LABELS,
   WAITING_LABEL,
-} from "@/islands/workspace/earlier_part.ts";
-import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+} from "@/lib/workspace/earlier_part.ts";
 import { readProgram } from "../grade/read_program.ts";
 import type { FoundProgram } from "../real/find_programs.ts";
 import { askToChoose, type Option } from "../terminal/ask_to_choose.ts";

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
+import { sha256 } from "@/files/hash_files.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { sha256 } from "@/lib/hash_files.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 import type { ExerciseFiles } from "./exercise_files.ts";
 import { moveRecipesOut } from "./help_files.ts";

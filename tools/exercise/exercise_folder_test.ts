@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { readExerciseFiles } from "./exercise_files.ts";
 import { findExerciseFolder, writeExerciseFolder } from "./exercise_folder.ts";

@@ -1,7 +1,7 @@
 /** Help in a learner's folder. An editor folds nothing, so each rung has a file of its own. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { OFFER_LEAD, type Rung, TRIES_BEFORE_OFFER } from "@/lib/stages/failed_runs.ts";
+import { OFFER_LEAD, type Rung, TRIES_BEFORE_OFFER } from "@/explanations/stages/failed_runs.ts";
 import { listRecipes, RECIPE_HEADING, removeRecipes, STEPS_HEADING } from "@/lib/stages/recipes.ts";
 import type { ExerciseFiles } from "./exercise_files.ts";
 

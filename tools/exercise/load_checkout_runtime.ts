@@ -1,6 +1,6 @@
+import { ROOT } from "@/files/root.ts";
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { readApis } from "@/server/submissions/grader/hash_graders.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 import { createMissingLanguageError, type LoadRuntime } from "./runtime_input.ts";

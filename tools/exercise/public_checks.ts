@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import type { CheckCommand } from "./start_public_checks.ts";
 
 /**

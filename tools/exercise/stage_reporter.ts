@@ -3,9 +3,6 @@ import {
   type Opening,
   OPENING_LEAD,
 } from "@/explanations/results/choose_opening.ts";
-import { tellGist } from "@/explanations/story/tell_gist.ts";
-import type { StagesResult, Staging } from "@/islands/run/protocol.ts";
-import type { WrittenStage } from "@/lib/stages/parse_stages.ts";
 import {
   addRun,
   describeChallenge,
@@ -14,7 +11,10 @@ import {
   findStageState,
   NO_PROGRESS,
   type StageProgress,
-} from "@/lib/stages/stage_progress.ts";
+} from "@/explanations/stages/stage_progress.ts";
+import { tellGist } from "@/explanations/story/tell_gist.ts";
+import type { StagesResult, Staging } from "@/islands/run/protocol.ts";
+import type { WrittenStage } from "@/server/exercises/parse_stages.ts";
 import type { ReportFormat, ReportPart } from "../terminal/fit_report.ts";
 import { removeBoldMarkup } from "../terminal/format_failure.ts";
 import { formatRows } from "../terminal/format_rows.ts";

@@ -1,14 +1,14 @@
 import { dirname } from "node:path";
+import type { CheckHints } from "@/engine/check_hints.ts";
 import { describeLimits } from "@/explanations/results/describe_limits.ts";
 import { describeResults } from "@/explanations/results/describe_results.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import type { Stats } from "@/engine/types.ts";
+import { FailedRuns } from "@/explanations/stages/failed_runs.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
 import { findLanguageOfFile } from "@/languages/languages.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { FailedRuns } from "@/lib/stages/failed_runs.ts";
-import { parseStages } from "@/lib/stages/parse_stages.ts";
+import { parseStages } from "@/server/exercises/parse_stages.ts";
 import { formatWarnings } from "../grade/format_verdict.ts";
 import { readProgram } from "../grade/read_program.ts";
 import { fitReport, type ReportFormat, type ReportPart } from "../terminal/fit_report.ts";

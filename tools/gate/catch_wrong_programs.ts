@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { startWorkerPool } from "../check/worker_pool.ts";

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { isOwnExercise } from "@/server/path/places.ts";
+import { isOwnExercise } from "@/content/places.ts";
 
 /** Returns false in the installed program, whose source has no tests. */
 export function isCheckout(): boolean {

@@ -1,5 +1,4 @@
-import type { CheckHints, Hint, RunFact } from "@/engine/check_hints.ts";
-import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
+import { type CheckHints, type Hint, listCheckHints, type RunFact } from "@/engine/check_hints.ts";
 
 export interface ExerciseFacts {
   readonly slug: string;

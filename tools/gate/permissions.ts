@@ -1,7 +1,7 @@
 /** Reads what a task allows: see "What a task allows" in docs/contributing/graders.md. */
-import { readComments } from "@/lib/stages/parse_stages.ts";
 import { removeRecipes } from "@/lib/stages/recipes.ts";
 import { splitBlocks } from "@/explanations/rules/task_rules.ts";
+import { readComments } from "@/server/exercises/parse_stages.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 
 /** The choices of the crossed Raft are in `tests/`, and its tests look after them. */

@@ -1,8 +1,8 @@
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
+import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
-import { readKnownAs } from "@/lib/stages/parse_stages.ts";
 import { readLanguageFiles, readTask } from "@/server/exercises/language_files.ts";
+import { readKnownAs } from "@/server/exercises/parse_stages.ts";
 import type { Guidance } from "../terminal/format_failure.ts";
 
 /** Reads an exercise's hints and rules. There are none if the exercise or the language is missing. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
+import { ROOT } from "@/files/root.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { readExerciseFiles } from "../exercise/exercise_files.ts";
-import { ROOT } from "@/lib/root.ts";
 import { readGuidance } from "./read_guidance.ts";
 
 Deno.test("commands quote the task as the learner got it, in each language", async () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
+import { listFiles } from "@/files/hash_files.ts";
 import { findLanguageOfFile } from "@/languages/languages.ts";
-import { listFiles } from "@/lib/hash_files.ts";
 import { detectOtherLanguage } from "./detect_other_language.ts";
 import { readProgram } from "./read_program.ts";
 

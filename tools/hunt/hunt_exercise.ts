@@ -1,4 +1,4 @@
-import type { Survivors } from "@/lib/survivors.ts";
+import type { Survivors } from "@/engine/exercise_files.ts";
 import type { CorrectProgram } from "../mutants/correct_programs.ts";
 import { type AutomaticMutant, createMutants } from "./create_mutants.ts";
 import type { Finding } from "./explain_failure.ts";

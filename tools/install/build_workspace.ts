@@ -2,8 +2,8 @@
  * Builds a part of the workspace in the current folder: see `workspace.mjs`. The argument "images"
  * builds the languages' images. "grader" builds the child processes' bundle, and prints its path.
  */
-import { StartError } from "@/lib/start_error.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
+import { StartError } from "@/server/start_error.ts";
 import { buildImages } from "../build/build_images.ts";
 import { describeSourceErrors } from "../build/explain_build_error.ts";
 

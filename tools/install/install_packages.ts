@@ -4,8 +4,8 @@
  */
 import { existsSync } from "node:fs";
 import process from "node:process";
-import { sha256 } from "@/lib/hash_files.ts";
-import { StartError } from "@/lib/start_error.ts";
+import { sha256 } from "@/files/hash_files.ts";
+import { StartError } from "@/server/start_error.ts";
 import { assertBuildAllowed, explainBuildError } from "../build/explain_build_error.ts";
 import { runCommand } from "../terminal/run_command.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";

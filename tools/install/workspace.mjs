@@ -21,7 +21,7 @@ import { updateExercises } from "./update_exercises.mjs";
 /** @typedef {{ home: string, own?: string, deno: string }} Installation */
 
 /** Folders that no command in a workspace needs. */
-const UNUSED_FOLDERS = ["content", "dist", "examples", "project", "routes", "static", "tests"];
+const UNUSED_FOLDERS = ["dist", "examples", "project", "routes", "static", "tests"];
 const UNUSED_DAYS_MAX = 7;
 /** Folder of a workspace with one file for each command that runs there, named by its process id. */
 const USERS_FOLDER = "_fresh/users";

@@ -1,6 +1,6 @@
-import { canRunInLab, locateOwnProgram } from "@/islands/raft_lab/runs_in_lab.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { FINALE_ARGUMENTS, REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
+import { canRunInLab, locateOwnProgram } from "@/lib/raft_lab/runs_in_lab.ts";
 import { listWithSlugs, type SiteExercises } from "./site_exercises.ts";
 
 interface Pass {

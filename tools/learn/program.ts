@@ -10,10 +10,10 @@ import {
   type LanguageName,
   LANGUAGES,
 } from "@/languages/languages.ts";
+import { readKnownAs } from "@/server/exercises/parse_stages.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { VERSION } from "@/server/site/version.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
-import { readKnownAs } from "@/lib/stages/parse_stages.ts";
 import { chooseFirstProgram } from "../exercise/choose_first_program.ts";
 import {
   describeWrittenExercise,

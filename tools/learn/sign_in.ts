@@ -1,8 +1,8 @@
 import { hostname } from "node:os";
 import process from "node:process";
+import { sha256 } from "@/files/hash_files.ts";
 import { createAccessToken, createConfirmationCode } from "@/server/accounts/new_token.ts";
-import { sha256 } from "@/lib/hash_files.ts";
-import type { TokenOwner } from "@/lib/token_owner.ts";
+import type { TokenOwner } from "@/server/accounts/token_owner.ts";
 import { TOKEN_VARIABLE } from "../submit/read_token.ts";
 import { fetchTokenOwner, revokeToken, type SiteLogin } from "../submit/site_client.ts";
 import { InvalidTokenError, SUBMIT_EXIT_CODES, SubmitError } from "../submit/submit_error.ts";

@@ -1,6 +1,6 @@
 /** The content of `/learn/exercises.json`. */
+import type { CheckHints } from "@/engine/check_hints.ts";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import type { ExerciseFiles } from "../exercise/exercise_files.ts";
 
 /** An exercise in one language. */

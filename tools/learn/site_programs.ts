@@ -1,5 +1,5 @@
-import type { EarlierPart } from "@/islands/workspace/earlier_part.ts";
 import { getLanguage, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
+import type { EarlierPart } from "@/lib/workspace/earlier_part.ts";
 import type { EarlierPartSite } from "../exercise/choose_first_program.ts";
 import type { FoundProgram, SitePrograms } from "../real/find_programs.ts";
 import { describeNetworkError } from "../submit/describe_network_error.ts";

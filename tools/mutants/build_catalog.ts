@@ -1,6 +1,6 @@
-import { applyEdits, ProgramError } from "@/lib/apply_edits.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
 import type { Edit } from "@/engine/exercise_files.ts";
+import { applyEdits, ProgramError } from "@/server/exercises/apply_edits.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import type { CorrectProgram } from "./correct_programs.ts";
 
 /** A file with programs that are stored as edits: `mutants.ts` or `variants.ts`. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
 import type { Mutant, Mutants } from "@/engine/exercise_files.ts";
+import { HIDDEN_LINE } from "@/server/exercises/hidden_program.ts";
 import { buildMutants } from "./build_mutants.ts";
 
 const files = new Map([

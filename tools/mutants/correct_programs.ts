@@ -1,5 +1,5 @@
 import { getLanguage, locateFiles } from "@/languages/languages.ts";
-import { formatVariant } from "@/lib/variant.ts";
+import { formatVariant } from "@/server/exercises/variant.ts";
 import type { ExerciseFolders } from "../check/exercise_folders.ts";
 import { buildCatalog, type BuiltPrograms } from "./build_catalog.ts";
 

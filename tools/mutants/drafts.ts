@@ -1,5 +1,5 @@
-import { ProgramError } from "@/lib/apply_edits.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import type { ExerciseFolders } from "../check/exercise_folders.ts";
 import { buildMutants } from "./build_mutants.ts";
 import { formatWrongProgram, parseWrongProgram } from "./program_text.ts";

@@ -1,12 +1,12 @@
 import { Random } from "@/engine/world/random.ts";
-import type { SceneAction, TimedAction } from "@/islands/figures/kit/scene/simulation.ts";
-import { LAB_SEED } from "@/islands/raft_lab/lab.ts";
-import { createCourseProgramMonitors } from "@/islands/raft_lab/properties.ts";
-import { encodeActions } from "@/islands/raft_lab/timed_actions.ts";
-import { simulateCluster } from "@/islands/run/record_cluster.ts";
 import { shortenRun, type ViolatingRun } from "@/islands/run/shorten_run.ts";
-import type { RaftMistake } from "@/lib/raft_mistake.ts";
+import { LAB_SEED } from "@/lib/raft_lab/lab.ts";
+import { createCourseProgramMonitors } from "@/lib/raft_lab/properties.ts";
+import { simulateCluster } from "@/lib/raft_lab/record_cluster.ts";
+import { encodeActions } from "@/lib/raft_lab/timed_actions.ts";
+import type { SceneAction, TimedAction } from "@/lib/scene/simulation.ts";
 import { loadTaskProgram } from "@/server/practice/daily_task.ts";
+import type { RaftMistake } from "@/server/practice/raft_mistake.ts";
 
 const TRIES_MAX = 3_000;
 /** The search ends early if it finds a run with at most this number of actions. */

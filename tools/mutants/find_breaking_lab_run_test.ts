@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { judgeDailyRun } from "@/server/practice/judge_run.ts";
 import { compileRaft } from "../build/mistakes/read_raft_mistakes.ts";
 import { findBreakingLabRun } from "./find_breaking_lab_run.ts";

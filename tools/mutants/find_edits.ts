@@ -1,6 +1,6 @@
 import { diffArrays } from "diff";
 import type { Edit } from "@/engine/exercise_files.ts";
-import { occursOnce } from "@/lib/apply_edits.ts";
+import { occursOnce } from "@/server/exercises/apply_edits.ts";
 
 /** A line of a diff, which occurs in the base, in the program, or in both. */
 interface DiffLine {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
-import { applyEdits } from "@/lib/apply_edits.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { findEdits } from "./find_edits.ts";
 
 const BASE = `f(): void {

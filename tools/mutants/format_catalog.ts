@@ -1,5 +1,5 @@
-import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
 import type { Edit, Mutant, Variant } from "@/engine/exercise_files.ts";
+import { HIDDEN_LINE } from "@/server/exercises/hidden_program.ts";
 
 const LINE_WIDTH = 100;
 

@@ -1,4 +1,4 @@
-import { HIDDEN_LINE, removeTopComments } from "@/lib/hidden_program.ts";
+import { HIDDEN_LINE, removeTopComments } from "@/server/exercises/hidden_program.ts";
 
 /** A wrong program in a file of its own, in `solutions/<slug>/wrong/`. */
 export interface WrongProgram {

@@ -1,5 +1,5 @@
 import ts from "typescript";
-import { ProgramError } from "@/lib/apply_edits.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
 import { type EditedProgram, formatCatalog, formatCatalogEntry } from "./format_catalog.ts";
 
 /**

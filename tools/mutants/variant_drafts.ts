@@ -1,6 +1,6 @@
-import { ProgramError } from "@/lib/apply_edits.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
-import { formatVariant } from "@/lib/variant.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
+import { formatVariant } from "@/server/exercises/variant.ts";
 import type { ExerciseFolders } from "../check/exercise_folders.ts";
 import { buildVariants } from "./correct_programs.ts";
 import { readProgramName } from "./drafts.ts";

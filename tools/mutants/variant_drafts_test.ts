@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
 import type { Variants } from "@/engine/exercise_files.ts";
+import { HIDDEN_LINE } from "@/server/exercises/hidden_program.ts";
 import type { ExerciseFolders } from "../check/exercise_folders.ts";
 import { createVariantDraft, saveVariant } from "./variant_drafts.ts";
 

@@ -1,8 +1,8 @@
 import type { Suite } from "@/engine/suite.ts";
-import { ProgramError } from "@/lib/apply_edits.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { listScripts } from "@/sandbox/compute_signature.ts";
 import type { ScriptFailure } from "@/sandbox/protocol.ts";
+import { ProgramError } from "@/server/exercises/apply_edits.ts";
 import { type ExerciseFamilies, readFamilies } from "@/server/submissions/mistakes/families.ts";
 import { matchFamily, rankMutants } from "@/server/submissions/mistakes/match_family.ts";
 import { readMutants } from "@/server/submissions/mistakes/read_mutants.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Suite } from "@/engine/suite.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { listScripts } from "@/sandbox/compute_signature.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { readFamilies } from "@/server/submissions/mistakes/families.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 
 async function runDeno(cwd: string, args: readonly string[]) {
   const { code, stdout, stderr } = await new Deno.Command(Deno.execPath(), {

@@ -1,5 +1,5 @@
-import { listFiles } from "@/lib/hash_files.ts";
-import { ROOT } from "@/lib/root.ts";
+import { listFiles } from "@/files/hash_files.ts";
+import { ROOT } from "@/files/root.ts";
 
 /** An exercise whose folders have no slug, so that the project checks and lints it where it is. */
 const TEMPLATE = `${ROOT}/tools/new/template`;

@@ -5,8 +5,8 @@
  */
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { listFiles } from "@/lib/hash_files.ts";
-import { ROOT } from "@/lib/root.ts";
+import { listFiles } from "@/files/hash_files.ts";
+import { ROOT } from "@/files/root.ts";
 import { VERSION } from "@/server/site/version.ts";
 
 /** The folder with the copies. It belongs to Truthlab, and git ignores it. */

@@ -1,5 +1,5 @@
 import * as esbuild from "esbuild";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { createCommandOptions } from "../build/command_options.ts";
 import { replaceTaskNames } from "../install/replace_task_names.mjs";
 

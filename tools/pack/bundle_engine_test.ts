@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { bundleEngine } from "./bundle_engine.ts";
 
 // esbuild keeps a worker, which other tests in this process share.

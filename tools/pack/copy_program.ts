@@ -1,8 +1,8 @@
+import { listFolder } from "@/files/hash_files.ts";
+import { ROOT } from "@/files/root.ts";
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
-import { listFolder } from "@/lib/hash_files.ts";
 import { locateScores } from "@/server/submissions/grader_score/score.ts";
-import { ROOT } from "@/lib/root.ts";
 import { listBundleFiles, writeChildBundle } from "@/sandbox/child_bundle.ts";
 
 /** Files that the commands read, in addition to the child process's bundle and the images. */
@@ -29,6 +29,7 @@ const PROGRAM_FILES = [
   "engine",
   "exercises",
   "explanations",
+  "files",
   "graders",
   ...LANGUAGES.map(locateScores),
   "languages",

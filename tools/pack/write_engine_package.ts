@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { readEngineGuide } from "../build/content/read_engine_guide.ts";
 import { copyPath } from "./copy_program.ts";
 

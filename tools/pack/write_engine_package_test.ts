@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { writeEnginePackage } from "./write_engine_package.ts";
 
 Deno.test("the engine's package stands alone", async (t) => {

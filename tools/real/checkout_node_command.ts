@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { listNodePermissions, type NodeCommand } from "./node_process.ts";
 
 /** Starts a node from the source files of this checkout. */

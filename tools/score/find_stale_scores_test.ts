@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
+import { ROOT } from "@/files/root.ts";
 import { PYTHON } from "@/languages/python/language.ts";
-import { ROOT } from "@/lib/root.ts";
 import { readGraderScores } from "@/server/submissions/grader_score/score.ts";
 import { findStaleScores } from "./find_stale_scores.ts";
 

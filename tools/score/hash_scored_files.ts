@@ -1,7 +1,7 @@
 import { version as esbuildVersion } from "esbuild";
+import { hashTexts, listFiles, sha256 } from "@/files/hash_files.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, findLanguageOfFolder, locateFiles } from "@/languages/languages.ts";
-import { hashTexts, listFiles, sha256 } from "@/lib/hash_files.ts";
 import {
   hashChild,
   hashLoadedFiles,

@@ -1,4 +1,4 @@
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 
 /**

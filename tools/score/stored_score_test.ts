@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
+import { ROOT } from "@/files/root.ts";
 import { readGraderScores } from "@/server/submissions/grader_score/score.ts";
 import {
   UNSEEN_TOTAL,
   UNSEEN_TRIALS_VERSION,
 } from "@/server/submissions/grader_score/unseen_programs.ts";
 import { PYTHON } from "@/languages/python/language.ts";
-import { ROOT } from "@/lib/root.ts";
 import { hasOnlyRightVerdicts } from "./find_stale_scores.ts";
 
 Deno.test("every program in the stored score got the right verdict", async () => {

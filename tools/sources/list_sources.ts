@@ -1,4 +1,4 @@
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 
 /** Folders whose files are generated, or not part of the project. */
 const EXCLUDED_FOLDERS = ["_fresh", "data", "dist", ".git"];

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { listFiles as listInstalledFiles } from "../install/cache.mjs";
 import { listProject } from "./list_sources.ts";
 

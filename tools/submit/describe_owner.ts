@@ -1,4 +1,4 @@
-import type { TokenOwner } from "@/lib/token_owner.ts";
+import type { TokenOwner } from "@/server/accounts/token_owner.ts";
 import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "./submit_error.ts";
 

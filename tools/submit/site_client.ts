@@ -1,10 +1,10 @@
 import type { DebugReply, DebugRequest } from "@/debugger/protocol.ts";
 import { readDebugReply } from "@/sandbox/debug_readers.ts";
+import type { TokenOwner } from "@/server/accounts/token_owner.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingStatus } from "@/islands/live/follow_submission.ts";
 import { EVENT_SILENCE_MS_MAX } from "@/islands/live/listen_to_events.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import type { TokenOwner } from "@/lib/token_owner.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
 import { EXIT_USAGE } from "../terminal/usage_error.ts";
 import { describeNetworkError } from "./describe_network_error.ts";

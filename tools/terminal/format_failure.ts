@@ -1,3 +1,4 @@
+import type { CheckHints } from "@/engine/check_hints.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { chooseHint } from "@/explanations/hints/choose_hint.ts";
 import { describeFailure } from "@/explanations/results/describe_failure.ts";
@@ -5,7 +6,6 @@ import { describeFirstNaN } from "@/explanations/results/describe_first_nan.ts";
 import { chooseTaskRule, type TaskRule } from "@/explanations/rules/task_rules.ts";
 import { formatSentence, listMentionedSteps } from "@/explanations/sentence.ts";
 import type { LanguageName } from "@/languages/languages.ts";
-import type { CheckHints } from "@/lib/check_hints/check_hints.ts";
 import { fitReport, type ReportFormat, type ReportPart } from "./fit_report.ts";
 import { listInspectionParts, listShownLinks } from "./format_inspection.ts";
 import { formatOperations } from "./format_operations.ts";

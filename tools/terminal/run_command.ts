@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
-import { explainToOperator } from "@/lib/start_error.ts";
 import { VERSION } from "@/server/site/version.ts";
+import { explainToOperator } from "@/server/start_error.ts";
 import { escapeControlCharacters } from "./escape_control_characters.ts";
 import { EXIT_USAGE, UsageError } from "./usage_error.ts";
 

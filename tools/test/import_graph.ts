@@ -1,5 +1,5 @@
 import { buildSync } from "esbuild";
-import { createBundleOptions } from "@/lib/source_aliases.ts";
+import { createBundleOptions } from "@/files/bundle_options.ts";
 
 /** For each TypeScript file, the project's files that it imports at run time. */
 export type ImportGraph = ReadonlyMap<string, readonly string[]>;

@@ -1,6 +1,6 @@
 /** Lets unit tests run without waiting for the build. */
 import { buildSync } from "esbuild";
-import { createBundleOptions } from "@/lib/source_aliases.ts";
+import { createBundleOptions } from "@/files/bundle_options.ts";
 
 /** Code that names the build's folder, or runs other code that could read it. */
 const BUILD_USE = /_fresh\/|Deno\.Command|child_process|new Worker\(|"esbuild"/;

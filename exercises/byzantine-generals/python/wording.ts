@@ -1,4 +1,4 @@
-import type { Wording } from "@/lib/wording.ts";
+import type { Wording } from "@/engine/mod.ts";
 
 export default {
   task: [

@@ -1,5 +1,5 @@
-import { PYTHON_REPLICATION_HINTS } from "@/lib/check_hints/python_raft_hints.ts";
-import type { Wording } from "@/lib/wording.ts";
+import type { Wording } from "@/engine/mod.ts";
+import { PYTHON_REPLICATION_HINTS } from "@/engine/raft/mod.ts";
 
 export default {
   task: [

@@ -1,5 +1,5 @@
 import type { World } from "@/engine/world/world.ts";
-import type { SceneAction } from "../kit/scene/simulation.ts";
+import type { SceneAction } from "@/lib/scene/simulation.ts";
 import { BRANCHES, type BranchRecord, readBranch } from "./bank.ts";
 
 /** The latest audit, collected from the records of the branches. */

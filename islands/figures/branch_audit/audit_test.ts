@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import BranchAudit from "../BranchAudit.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { askBranch, readAudit, sendMarkers } from "./audit.ts";
 import { BANK, BRANCHES, TOTAL } from "./bank.ts";
 

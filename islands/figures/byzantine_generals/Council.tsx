@@ -1,10 +1,11 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { interpolatePlaces, type Place } from "@/lib/scene/places.ts";
 import { Links } from "../kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "../kit/scene/Messages.tsx";
+import { Messages } from "../kit/scene/Messages.tsx";
 import { NodeDisk } from "../kit/scene/NodeDisk.tsx";
 import { Pill } from "../kit/scene/Pill.tsx";
-import { interpolatePlaces } from "../kit/scene/places.ts";
-import type { Place, Scene } from "../kit/scene/use_scene.ts";
+import type { Scene } from "../kit/scene/use_scene.ts";
 import { listGenerals, readCommanderOrders } from "./council.ts";
 import { getOppositeOrder, type OrderMessage } from "./generals.ts";
 

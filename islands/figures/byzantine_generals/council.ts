@@ -1,6 +1,6 @@
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import {
   COMMANDER_ID,
   type CommanderNode,

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import ByzantineGenerals from "../ByzantineGenerals.tsx";
 import FourGenerals from "../FourGenerals.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { areGeneralsSplit, createCouncilSetup, findAgreement, listGenerals } from "./council.ts";
 
 /** Yields the result of a round for each way in which the traitor can give its orders. */

@@ -1,5 +1,5 @@
 import type { World } from "@/engine/world/world.ts";
-import { roundCoordinate } from "../kit/scene/places.ts";
+import { roundCoordinate } from "@/lib/scene/places.ts";
 import { type BitcoinVersion, findBitcoinNode } from "./bitcoin_node.ts";
 
 export const CHAIN_Y_BY_VERSION: Readonly<Record<BitcoinVersion, number>> = { new: 80, old: 156 };

@@ -1,6 +1,6 @@
 import type { Context, Data, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 
 export const SHOPS = ["Berlin", "Madrid"];
 export const MINERS = [1, 2, 3, 4, 5].map((number) => `Miner ${number}`);

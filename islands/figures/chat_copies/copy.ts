@@ -1,6 +1,6 @@
 import type { Context, Data, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 
 export const CONSISTENCY_GUARANTEES = ["eventual", "causal", "linearizable"] as const;
 export type Guarantee = typeof CONSISTENCY_GUARANTEES[number];

@@ -1,7 +1,7 @@
 import { runScript, type ScenarioScript } from "@/engine/schedulers/script.ts";
 import type { Context } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { type RunSetup, startRun } from "../kit/run_moves.ts";
+import { type RunSetup, startRun } from "@/lib/scene/run_moves.ts";
 
 /**
  * A run that tests a claim: the events, what the nodes observed, and whether the claim was true.

@@ -1,4 +1,4 @@
-import { RaftNode } from "../kit/raft_node.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
 import { BankNode } from "./bank_node.ts";
 import { createRunSetup } from "./claim_run.ts";
 import { CopyNode } from "./copy_node.ts";

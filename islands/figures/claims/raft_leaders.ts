@@ -1,5 +1,5 @@
 import type { World } from "@/engine/world/world.ts";
-import { readRaftState } from "../kit/raft_state.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
 import { runScriptOnNewCluster } from "./claim_run.ts";
 import { RAFT_SETUP } from "./clusters.ts";
 

@@ -1,4 +1,4 @@
-import { roundCoordinate } from "../kit/scene/places.ts";
+import { roundCoordinate } from "@/lib/scene/places.ts";
 import type { Scene } from "../kit/scene/use_scene.ts";
 import { useClockSlider } from "../kit/scene/use_clock_slider.ts";
 import { BANKS, CLOCK_ERROR_MS_MAX, isTooEarly, listPayments } from "./banks.ts";

@@ -1,11 +1,11 @@
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 import { type Bets, computeBetError } from "../../bets/bets.ts";
 import { type ClaimRun, runScriptOnNewCluster } from "../claims/claim_run.ts";
 import type { BankNode } from "../claims/bank_node.ts";
 import { type CopyNode, LEADER_TIMEOUT_MS } from "../claims/copy_node.ts";
 import { BANK_SETUP, COPIES_SETUP, RAFT_SETUP } from "../claims/clusters.ts";
 import { ELECT_LEADER_SCRIPT, findFirstLeader, listLeaders } from "../claims/raft_leaders.ts";
-import { findProgram } from "../kit/moves.ts";
-import { readRaftState } from "../kit/raft_state.ts";
 import type { World } from "@/engine/world/world.ts";
 
 /** A claim to bet on, with its test runs. */

@@ -4,7 +4,7 @@
  */
 import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 
 export const VIEW_SERVICE = "Views";
 export const SERVERS = ["Berlin", "Madrid"] as const;

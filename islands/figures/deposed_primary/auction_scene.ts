@@ -1,7 +1,7 @@
 import type { NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import type { Simulation } from "../kit/scene/simulation.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import {
   BIDDER,
   findOtherServer,

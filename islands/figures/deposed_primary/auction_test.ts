@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import DeposedPrimary from "../DeposedPrimary.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import {
   BIDDER,
   createClientCommand,

@@ -1,9 +1,11 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import type { Place } from "@/lib/scene/places.ts";
 import { Links } from "../kit/scene/Links.tsx";
 import { Log } from "../kit/scene/Log.tsx";
-import { type MessageLook, Messages } from "../kit/scene/Messages.tsx";
+import { Messages } from "../kit/scene/Messages.tsx";
 import { NodeDisk } from "../kit/scene/NodeDisk.tsx";
-import type { Place, Scene } from "../kit/scene/use_scene.ts";
+import type { Scene } from "../kit/scene/use_scene.ts";
 import {
   CUSTOMER,
   type DatabaseMessage,

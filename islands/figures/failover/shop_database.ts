@@ -1,6 +1,6 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 
 export const CUSTOMER = "Ana";
 

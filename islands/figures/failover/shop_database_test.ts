@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import LostOrder from "../LostOrder.tsx";
 import WaitForStandby from "../WaitForStandby.tsx";
 import WrongStandby from "../WrongStandby.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { describeDatabase } from "./describe_database.ts";
 import {
   createDatabaseSetup,

@@ -1,9 +1,10 @@
 import type { ComponentChildren } from "preact";
 import type { PendingEvent, World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 import { Links } from "../kit/scene/Links.tsx";
 import { Log } from "../kit/scene/Log.tsx";
-import { type MessageLook, Messages } from "../kit/scene/Messages.tsx";
+import { Messages } from "../kit/scene/Messages.tsx";
 import { NodeDisk } from "../kit/scene/NodeDisk.tsx";
 import { Pill } from "../kit/scene/Pill.tsx";
 import { TimerArc } from "../kit/scene/TimerArc.tsx";

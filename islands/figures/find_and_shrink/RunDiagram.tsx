@@ -1,4 +1,4 @@
-import { roundCoordinate } from "../kit/scene/places.ts";
+import { roundCoordinate } from "@/lib/scene/places.ts";
 import type { Experiment } from "./experiments.ts";
 import type { Step } from "./list_steps.ts";
 

@@ -1,7 +1,7 @@
 import type { World } from "@/engine/world/world.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Goal } from "@/lib/scene/simulation.ts";
 import type { Program } from "../../warm_ups/program.ts";
-import type { Goal } from "../kit/scene/simulation.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
 import { abbreviateNumber, formatLikes, PHONES, sumLikes } from "./counts.ts";
 import { createLearnerCounter } from "./learner_counters.ts";
 import { countGivenLikes, createPhonesSetup, listPhones, type PhoneNode } from "./phone.ts";

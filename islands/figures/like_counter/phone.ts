@@ -1,7 +1,7 @@
 import type { Context, Data, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import { addLike, type Counts, PHONES, sumLikes } from "./counts.ts";
 
 /** One phone's copy of the number of likes. */

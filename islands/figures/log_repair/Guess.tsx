@@ -1,6 +1,6 @@
+import type { Place } from "@/lib/scene/places.ts";
 import { LOG_CELL_WIDTH } from "../kit/scene/Log.tsx";
 import { createSvgButtonProps } from "../kit/scene/button_props.ts";
-import type { Place } from "../kit/scene/use_scene.ts";
 
 const CLICK_AREA_HEIGHT = 44;
 

@@ -1,8 +1,8 @@
 import type { NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
-import { RaftNode } from "../kit/raft_node.ts";
-import type { RaftState } from "../kit/raft_state.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import type { RaftState } from "@/lib/raft_lab/raft_state.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 
 /**
  * The consistency check of an AppendEntries message: does the follower have an entry of this term

@@ -1,7 +1,7 @@
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
-import type { SceneAction } from "../kit/scene/simulation.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { SceneAction } from "@/lib/scene/simulation.ts";
 import {
   BACKUPS,
   type Buyer,

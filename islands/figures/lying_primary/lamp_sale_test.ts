@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import LyingPrimary from "../LyingPrimary.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { commandLiar, isSoldTwice, LAMP_SALE_SETUP, toggleMute } from "./lamp_sale.ts";
 
 /** Counts the runs with random delays in which a lie gets a lamp sold twice. */

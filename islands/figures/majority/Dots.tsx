@@ -1,7 +1,7 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
-import type { MessageLook } from "../kit/scene/Messages.tsx";
-import { interpolatePlaces } from "../kit/scene/places.ts";
-import type { Place, Scene } from "../kit/scene/use_scene.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import { interpolatePlaces, type Place } from "@/lib/scene/places.ts";
+import type { Scene } from "../kit/scene/use_scene.ts";
 
 /** Messages in flight as dots without labels, for links that are too short for `Messages`. */
 export function Dots({ scene, findEnds, look }: {

@@ -1,4 +1,4 @@
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 import { NodeDisk, type NodeDiskProps } from "../kit/scene/NodeDisk.tsx";
 import { CUSTOMER_TONES, type VotingShopNode } from "./voting_shop.ts";
 

@@ -1,7 +1,7 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 import { CUSTOMERS } from "../kit/lamp_sale/customer_node.ts";
-import { findProgram } from "../kit/moves.ts";
 import { type VoteMessage, VotingShopNode } from "./voting_shop.ts";
 
 /** Returns whether this many votes sell the lamp, or undefined if the learner's code fails. */

@@ -1,7 +1,7 @@
 import type { World } from "@/engine/world/world.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Goal, SceneAction } from "@/lib/scene/simulation.ts";
 import { CUSTOMERS } from "../kit/lamp_sale/customer_node.ts";
-import type { Goal, SceneAction } from "../kit/scene/simulation.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
 import {
   createSpawn,
   HOP_MS,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { assertWarmUpWorks } from "@/tests/support/warm_ups.ts";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { type IsEnough, listOwners } from "./cable.ts";
 import { createSaleSetup, isMajority, TALLIES } from "./create_sale_setup.ts";
 import { MAJORITY_WARM_UP } from "./warm_up.ts";

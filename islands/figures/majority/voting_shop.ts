@@ -1,5 +1,5 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
-import type { MessageLook, Tone } from "../kit/scene/Messages.tsx";
+import type { MessageLook, Tone } from "@/lib/scene/looks.ts";
 
 /** Names of the shops. A figure takes as many as it needs. */
 export const SHOPS = ["Berlin", "Paris", "Rome", "Oslo", "Madrid", "Porto"];

@@ -1,16 +1,16 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import type { Program } from "../../warm_ups/program.ts";
-import { RaftNode } from "../kit/raft_node.ts";
-import { readRaftState } from "../kit/raft_state.ts";
-import { placeInCircle } from "../kit/scene/places.ts";
 import {
   createRaftClusterSetup,
   describeMissingMajority,
   findLeader,
   findLeaders,
-} from "../kit/scene/raft_cluster.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
+} from "@/lib/raft_lab/raft_cluster.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { placeInCircle } from "@/lib/scene/places.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import type { Program } from "../../warm_ups/program.ts";
 import { MAY_VOTE } from "./warm_up.ts";
 
 /** A Raft server that lets the learner's function decide about its votes. */

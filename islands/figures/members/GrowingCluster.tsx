@@ -1,8 +1,8 @@
-import { readRaftState } from "../kit/raft_state.ts";
+import { styleRaftMessage } from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
 import { Links } from "../kit/scene/Links.tsx";
 import { Messages } from "../kit/scene/Messages.tsx";
 import { Pill } from "../kit/scene/Pill.tsx";
-import { styleRaftMessage } from "../kit/scene/raft_cluster.ts";
 import { RaftServer } from "../kit/scene/RaftServer.tsx";
 import type { Scene } from "../kit/scene/use_scene.ts";
 import {

@@ -1,10 +1,10 @@
 import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
-import { RaftNode } from "../kit/raft_node.ts";
-import { readRaftState } from "../kit/raft_state.ts";
-import { createRaftClusterSetup } from "../kit/scene/raft_cluster.ts";
-import type { SceneAction } from "../kit/scene/simulation.ts";
+import { createRaftClusterSetup } from "@/lib/raft_lab/raft_cluster.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneAction } from "@/lib/scene/simulation.ts";
 
 export const OLD_MEMBERS: readonly NodeId[] = ["n1", "n2", "n3"];
 /** A split of the network separates this many servers, from n1 on, from the others. */

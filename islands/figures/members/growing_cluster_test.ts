@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import AddOneServer from "../AddOneServer.tsx";
 import AddTwoServers from "../AddTwoServers.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import {
   createGrowingClusterSetup,
   describeCluster,

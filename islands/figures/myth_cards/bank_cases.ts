@@ -1,7 +1,7 @@
+import { findProgram } from "@/lib/scene/moves.ts";
 import type { BankNode } from "../claims/bank_node.ts";
 import { type ClaimRun, runScriptOnNewCluster } from "../claims/claim_run.ts";
 import { BANK_SETUP } from "../claims/clusters.ts";
-import { findProgram } from "../kit/moves.ts";
 
 function runBank(script: string): { booked: number; seen: string } {
   const world = runScriptOnNewCluster(BANK_SETUP, script);

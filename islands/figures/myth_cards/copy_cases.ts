@@ -1,7 +1,7 @@
+import { findProgram } from "@/lib/scene/moves.ts";
 import { type ClaimRun, runScriptOnNewCluster } from "../claims/claim_run.ts";
 import { COPIES_SETUP } from "../claims/clusters.ts";
 import { type CopyNode, LEADER_TIMEOUT_MS } from "../claims/copy_node.ts";
-import { findProgram } from "../kit/moves.ts";
 
 /** Runs a script with two copies of a value. Returns both copies. */
 function runCopies(script: string): readonly [CopyNode, CopyNode] {

@@ -1,8 +1,8 @@
 import type { Context } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { decodeMoves } from "../kit/moves.ts";
-import { runMoves } from "../kit/run_moves.ts";
-import { RaftNode } from "../kit/raft_node.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import { decodeMoves } from "@/lib/scene/moves.ts";
+import { runMoves } from "@/lib/scene/run_moves.ts";
 
 /**
  * First part of figure 8 of the Raft paper, as text for `decodeMoves`. n1 leads term 2 and copies

@@ -1,8 +1,8 @@
 import type { World } from "@/engine/world/world.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
 import { type ClaimRun, runScriptOnNewCluster } from "../claims/claim_run.ts";
 import { RAFT_SETUP } from "../claims/clusters.ts";
 import { ELECT_LEADER_SCRIPT, findFirstLeader, listLeaders } from "../claims/raft_leaders.ts";
-import { readRaftState } from "../kit/raft_state.ts";
 import { runFigure8 } from "./figure_8.ts";
 
 /** Returns the latest value that a node knows to be committed. */

@@ -1,4 +1,4 @@
-import { interpolatePlaces } from "../kit/scene/places.ts";
+import { interpolatePlaces } from "@/lib/scene/places.ts";
 import { createSvgButtonProps } from "../kit/scene/button_props.ts";
 import type { Scene } from "../kit/scene/use_scene.ts";
 import { findLeaderNode } from "./group.ts";

@@ -1,6 +1,6 @@
 import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 import { LEADER_REGION } from "./regions.ts";
 
 /** Time between two writes. It is long enough for all answers to the first one to arrive. */

@@ -1,5 +1,5 @@
 import type { FaultProfile, Range } from "@/engine/world/fault_profile.ts";
-import type { Place } from "../kit/scene/use_scene.ts";
+import type { Place } from "@/lib/scene/places.ts";
 
 export const [MAP_WIDTH, MAP_HEIGHT] = [360, 175];
 

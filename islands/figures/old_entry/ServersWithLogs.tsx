@@ -1,7 +1,7 @@
+import { readLogEntries, styleRaftMessage } from "@/lib/raft_lab/raft_cluster.ts";
 import { Links } from "../kit/scene/Links.tsx";
 import { Log, LOG_CELL_WIDTH } from "../kit/scene/Log.tsx";
 import { Messages } from "../kit/scene/Messages.tsx";
-import { readLogEntries, styleRaftMessage } from "../kit/scene/raft_cluster.ts";
 import { RaftServer } from "../kit/scene/RaftServer.tsx";
 import type { Scene } from "../kit/scene/use_scene.ts";
 import { N1, N3 } from "./setup.ts";

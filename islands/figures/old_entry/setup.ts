@@ -1,9 +1,9 @@
 import type { Context, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import type { RaftNode } from "../kit/raft_node.ts";
-import { createRaftClusterSetup, readLogEntries } from "../kit/scene/raft_cluster.ts";
+import { createRaftClusterSetup, readLogEntries } from "@/lib/raft_lab/raft_cluster.ts";
+import type { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import { createSpawnWithDisks, type SavedState } from "../kit/scene/create_spawn_with_disks.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
 
 /** Indices of the servers. */
 export const [N1, N2, N3] = [0, 1, 2];

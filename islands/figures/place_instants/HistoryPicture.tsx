@@ -1,4 +1,4 @@
-import type { Tone } from "../kit/scene/Messages.tsx";
+import type { Tone } from "@/lib/scene/looks.ts";
 import { useIsHydrated } from "../kit/use_is_hydrated.ts";
 import { FIRST_VALUE, isExplained, type PlacedOperation, TICK_COUNT } from "./histories.ts";
 

@@ -1,8 +1,9 @@
 import type { ComponentChildren } from "preact";
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { MessageLook, Tone } from "@/lib/scene/looks.ts";
 import { createTextBox } from "../kit/scene/find_readable_labels.ts";
 import { Links } from "../kit/scene/Links.tsx";
-import { type MessageLook, Messages, type Tone } from "../kit/scene/Messages.tsx";
+import { Messages } from "../kit/scene/Messages.tsx";
 import { NodeDisk } from "../kit/scene/NodeDisk.tsx";
 import type { Scene } from "../kit/scene/use_scene.ts";
 import {

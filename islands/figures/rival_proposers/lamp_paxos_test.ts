@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import CalmBallot from "../CalmBallot.tsx";
 import RivalProposers from "../RivalProposers.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { listChosenValues, PROPOSERS, readAcceptor, readProposer } from "./lamp_paxos.ts";
 import { DUEL_SCENE } from "./paxos_scene.ts";
 

@@ -1,6 +1,6 @@
 import type { NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
 import {
   ACCEPTORS,
   listChosenValues,

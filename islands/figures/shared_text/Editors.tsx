@@ -1,7 +1,8 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook, Tone } from "@/lib/scene/looks.ts";
 import { createSvgButtonProps } from "../kit/scene/button_props.ts";
 import { Links } from "../kit/scene/Links.tsx";
-import { type MessageLook, Messages, type Tone } from "../kit/scene/Messages.tsx";
+import { Messages } from "../kit/scene/Messages.tsx";
 import type { Scene } from "../kit/scene/use_scene.ts";
 import { compareCopies, FIRST_TEXT, type Keystroke, listEditors } from "./editor.ts";
 import { type Character, type Edit, spellText } from "./text_edits.ts";

@@ -1,6 +1,6 @@
 import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 import { type Addressing, type Character, type Edit, spellText } from "./text_edits.ts";
 
 export const FIRST_TEXT: readonly Character[] = [..."cat"].map((letter, index) => ({

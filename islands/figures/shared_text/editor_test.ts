@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import CharacterIds from "../CharacterIds.tsx";
 import ShiftingPositions from "../ShiftingPositions.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { compareCopies, createEditorsSetup, describeEditors, listEditors } from "./editor.ts";
 import { type Addressing, BY_ID, BY_POSITION, spellText } from "./text_edits.ts";
 

@@ -1,14 +1,16 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
+import { readLogEntries, styleRaftMessage } from "@/lib/raft_lab/raft_cluster.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import type { Place } from "@/lib/scene/places.ts";
 import { Customer } from "../kit/lamp_sale/Customer.tsx";
 import { CUSTOMERS, listReceiptHolders } from "../kit/lamp_sale/customer_node.ts";
 import { Lamp } from "../kit/lamp_sale/Lamp.tsx";
-import { readRaftState } from "../kit/raft_state.ts";
 import { Links } from "../kit/scene/Links.tsx";
 import { Log } from "../kit/scene/Log.tsx";
-import { type MessageLook, Messages } from "../kit/scene/Messages.tsx";
-import { readLogEntries, styleRaftMessage } from "../kit/scene/raft_cluster.ts";
+import { Messages } from "../kit/scene/Messages.tsx";
 import { RaftServer } from "../kit/scene/RaftServer.tsx";
-import type { Place, Scene } from "../kit/scene/use_scene.ts";
+import type { Scene } from "../kit/scene/use_scene.ts";
 import type { ShopMessage } from "./shop.ts";
 
 /** Shops with their lists of sales, their customers, and the lamp. */

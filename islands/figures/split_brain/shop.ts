@@ -1,7 +1,7 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
+import { RaftNode } from "@/lib/raft_lab/raft_node.ts";
+import type { RaftState } from "@/lib/raft_lab/raft_state.ts";
 import { CustomerNode, CUSTOMERS, type SaleMessage } from "../kit/lamp_sale/customer_node.ts";
-import { RaftNode } from "../kit/raft_node.ts";
-import type { RaftState } from "../kit/raft_state.ts";
 
 type RaftMessage = Parameters<RaftNode["onMessage"]>[1];
 export type ShopMessage = RaftMessage | SaleMessage;

@@ -1,6 +1,6 @@
 import type { Command, Context, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
 
 /** How two shops with copies of one list decide who gets the lamp. */
 export const CONFLICT_RULES = ["ask", "last", "merge"] as const;

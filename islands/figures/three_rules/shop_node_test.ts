@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import ThreeRules from "../ThreeRules.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { CONFLICT_RULES, readRuleOutcome, ShopNode, SHOPS } from "./shop_node.ts";
 
 /** Ana and Ben buy at these times; the links are mended at the end. */

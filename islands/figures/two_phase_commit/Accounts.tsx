@@ -1,6 +1,7 @@
 import type { PendingEvent } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
 import { Links } from "../kit/scene/Links.tsx";
-import { type MessageLook, Messages } from "../kit/scene/Messages.tsx";
+import { Messages } from "../kit/scene/Messages.tsx";
 import { NodeDisk } from "../kit/scene/NodeDisk.tsx";
 import { TimerArc } from "../kit/scene/TimerArc.tsx";
 import type { Scene } from "../kit/scene/use_scene.ts";

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { Random } from "@/engine/world/random.ts";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import BlockedShards from "../BlockedShards.tsx";
 import ImpatientShard from "../ImpatientShard.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { describeTransfer } from "./describe_transfer.ts";
 import {
   createTransferSetup,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
+import { Simulation } from "@/lib/scene/simulation.ts";
 import { FigurePlayer } from "@/tests/support/figures/figure_player.ts";
 import WhoIsAlive from "../WhoIsAlive.tsx";
-import { Simulation } from "../kit/scene/simulation.ts";
 import { findMember, listBelievers, MEMBERS, PERIOD_MS } from "./member_node.ts";
 import { MEMBERSHIP_SCENE } from "./membership_scene.ts";
 

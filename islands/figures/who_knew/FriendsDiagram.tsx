@@ -1,8 +1,8 @@
 import { Fragment } from "preact";
+import type { Tone } from "@/lib/scene/looks.ts";
+import { interpolatePlaces, type Place, roundCoordinate } from "@/lib/scene/places.ts";
 import { createSvgButtonProps } from "../kit/scene/button_props.ts";
-import type { Tone } from "../kit/scene/Messages.tsx";
-import { interpolatePlaces, roundCoordinate } from "../kit/scene/places.ts";
-import type { Place, Scene } from "../kit/scene/use_scene.ts";
+import type { Scene } from "../kit/scene/use_scene.ts";
 import { findLastEvent, type FriendEvent, FRIENDS, listEvents, select } from "./friends.ts";
 
 const FIRST_COLUMN_X = 62;

@@ -1,8 +1,8 @@
 import type { Command, Context, Data, Node, NodeId } from "@/engine/types.ts";
 import type { World } from "@/engine/world/world.ts";
-import { findProgram } from "../kit/moves.ts";
-import { type SceneAction, Simulation, type TimedAction } from "../kit/scene/simulation.ts";
-import type { SceneSetup } from "../kit/scene/use_scene.ts";
+import { findProgram } from "@/lib/scene/moves.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import { type SceneAction, Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 
 export const FRIENDS = ["Ana", "Ben", "Cem"];
 /** The reader, who selects events. */

@@ -1,4 +1,4 @@
-import type { TranslatedMistakes } from "@/lib/mistake_task.ts";
+import type { TranslatedMistakes } from "../../puzzle_files.ts";
 
 export default {
   never_retries: [['        self.context.set_timer("retry", RETRY_MS)\n', ""]],

@@ -1,4 +1,4 @@
-import type { TranslatedMistakes } from "@/lib/mistake_task.ts";
+import type { TranslatedMistakes } from "../../puzzle_files.ts";
 
 export default {
   forgets_itself: [["[self.context.id, *self.context.peers]", "self.context.peers"]],

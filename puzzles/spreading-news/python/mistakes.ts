@@ -1,4 +1,4 @@
-import type { TranslatedMistakes } from "@/lib/mistake_task.ts";
+import type { TranslatedMistakes } from "../../puzzle_files.ts";
 
 export default {
   only_first_news: [["if text in self.known:", "if len(self.known) > 0:"]],

@@ -4,6 +4,7 @@ import { Button } from "@/components/Button.tsx";
 import { LineDiff } from "@/components/LineDiff.tsx";
 import { Page } from "@/components/Page.tsx";
 import { SourceCode } from "@/components/SourceCode.tsx";
+import { ROOT } from "@/files/root.ts";
 import type { Attempt, Submission } from "@/server/submissions/grading_service.ts";
 import {
   type ExerciseSolutions,
@@ -13,7 +14,6 @@ import { readVisitorSolutionAccess } from "@/server/submissions/solutions/soluti
 import { ConfirmOpening } from "@/server/submissions/solutions/ConfirmOpening.tsx";
 import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { listAllowedLanguages } from "@/server/classes/cohort_rules.ts";
 import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import { assertLanguageOffered, readLanguage } from "@/server/submissions/read_language.ts";

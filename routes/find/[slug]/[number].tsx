@@ -4,9 +4,8 @@ import { PageHead } from "@/components/Page.tsx";
 import { SectionLinks } from "@/components/SectionLinks.tsx";
 import ChooseLanguage from "@/islands/ChooseLanguage.tsx";
 import Continue from "@/islands/Continue.tsx";
-import { planNextStop } from "@/islands/path/next_stop.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
-import type { MistakeGroup, MistakeTask } from "@/lib/mistake_task.ts";
+import { planNextStop } from "@/lib/next_stop.ts";
 import { isInCore, type StopId } from "@/lib/path.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
@@ -17,6 +16,7 @@ import {
   mistakeResultName,
   readMistakeResults,
 } from "@/server/practice/mistake_access.ts";
+import type { MistakeGroup, MistakeTask } from "@/server/practice/mistake_task.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";

@@ -1,12 +1,12 @@
 import { HttpError, page } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CORE } from "@/content/course_plan.ts";
 import CrashTheLeader from "@/islands/figures/CrashTheLeader.tsx";
 import { isAchievementOf, TrackStory } from "@/islands/path/TrackStory.tsx";
 import { RevokeSharedLink } from "@/server/accounts/RevokeSharedLink.tsx";
 import { findSharedLink, LINK_GONE_MESSAGE } from "@/server/accounts/shared_link.ts";
 import { lazyIsland } from "@/server/assets/lazy_island.ts";
-import { CORE } from "@/server/path/course_plan.ts";
 import { listCoreTasks, readCoreShare, SHARED_CORE_TITLE } from "@/server/path/core_share.ts";
 import { listStops } from "@/server/path/stops.ts";
 import { outlineTrack } from "@/server/path/track_outlines.ts";

@@ -1,8 +1,8 @@
 import { type Context, HttpError, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CORE } from "@/content/course_plan.ts";
 import TrackEnd from "@/islands/TrackEnd.tsx";
-import { CORE } from "@/server/path/course_plan.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
 import { listAchievements } from "@/server/path/achievements.ts";

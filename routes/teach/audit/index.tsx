@@ -3,7 +3,6 @@ import type { ComponentChildren } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { StaffNav } from "@/components/StaffNav.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import {
   type AuditedObject,
@@ -15,6 +14,7 @@ import {
   type StoredAuditEntry,
 } from "@/server/audit/audit.ts";
 import { AUDIT_ACTIONS, isAuditAction } from "@/server/audit/audit_actions.ts";
+import { StaffNav } from "@/server/classes/StaffNav.tsx";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
 import { describeAuditEntry } from "@/server/site/describe_audit_entry.ts";

@@ -1,5 +1,5 @@
 import { Button } from "@/components/Button.tsx";
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { readSeenValues } from "@/server/forms/posted_form.ts";
 import { type ReplacedValue, saveForm, toStoredValues } from "@/server/forms/save_form.ts";

@@ -1,7 +1,7 @@
-import { newId } from "@/lib/new_id.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "../../new_id.ts";
 import { selectBrokenRule } from "../grades/uncounted_submissions.ts";
 import {
   notifyOfCheckoff,

@@ -1,13 +1,13 @@
 import { useContext } from "preact/hooks";
-import { CohortVisit } from "@/components/CohortHeader.tsx";
+import { isCoreExercise, PLACES, rankInCourse } from "@/content/places.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { TextField } from "@/components/Field.tsx";
 import ExercisePresets from "@/islands/ExercisePresets.tsx";
 import { describeMinutes, describeWorkload } from "@/lib/describe_minutes.ts";
 import { CORE_ID } from "@/lib/path.ts";
-import { isCoreExercise, PLACES, rankInCourse } from "@/server/path/places.ts";
 import type { ExerciseEntry } from "@/server/exercises/exercises.ts";
 import { columnTitleOf } from "@/server/exercises/gradebook_columns.ts";
+import { CohortVisit } from "../CohortHeader.tsx";
 import type { StoredCohort } from "../cohorts.ts";
 import {
   SectionNames,

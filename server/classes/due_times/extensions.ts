@@ -1,4 +1,4 @@
-import { newId } from "@/lib/new_id.ts";
+import { newId } from "../../new_id.ts";
 import type { Extension } from "./learner_due_time.ts";
 import type { Database, ExtensionTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";

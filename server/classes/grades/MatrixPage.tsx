@@ -1,6 +1,5 @@
 import type { ComponentChildren } from "preact";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import Matrix from "@/islands/Matrix.tsx";
@@ -13,7 +12,8 @@ import {
 } from "@/lib/matrix_view.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { PersonSearchField } from "@/server/people/PersonSearch.tsx";
-import type { Role } from "@/lib/roles.ts";
+import type { Role } from "../../roles.ts";
+import { CohortHeader } from "../CohortHeader.tsx";
 import type { StoredCohort } from "../cohorts.ts";
 import { type CohortContext, listCohortExerciseEntries } from "../load_cohort.ts";
 import { HELP_RULE_TEXT } from "../needs_help/help_rule.ts";

@@ -2,10 +2,10 @@ import type { Person } from "../roster/list_people.ts";
 import type { Grade } from "./grades.ts";
 import type { CheckoffState, CheckoffStates } from "../checkoffs/checkoff_states.ts";
 import { isLate } from "../due_times/due_time.ts";
-import { SCORE_MAX } from "@/lib/score_max.ts";
 import { columnTitleOf } from "@/server/exercises/gradebook_columns.ts";
 import { writeCsv } from "@/server/http/csv.ts";
 import type { Schedule } from "../due_times/schedule.ts";
+import { SCORE_MAX } from "./score_max.ts";
 
 /** File formats for grades: those that Canvas and Moodle import, and a generic table. */
 export const GRADEBOOK_FORMATS = ["canvas", "moodle", "table"] as const;

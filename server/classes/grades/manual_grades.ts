@@ -1,4 +1,4 @@
-import { newId } from "@/lib/new_id.ts";
+import { newId } from "../../new_id.ts";
 import { refreshStandings } from "./standings.ts";
 import { hasExcuse } from "../due_times/excuses.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";

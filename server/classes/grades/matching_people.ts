@@ -9,10 +9,10 @@ import {
   URGENCY_SORT,
 } from "@/lib/matrix_view.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { hasQuestions } from "@/lib/program_question.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { sortByLastName } from "@/server/people/compare_names.ts";
 import { SEARCH_LENGTH_MAX } from "@/server/people/search_text.ts";
+import { hasQuestions } from "../../exercises/program_question.ts";
 import { needsCheckoff, readCheckoffStates } from "../checkoffs/checkoff_states.ts";
 import { readSchedule, type Schedule } from "../due_times/schedule.ts";
 import {

@@ -9,9 +9,9 @@ import {
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
 import { readSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";
-import { newId } from "@/lib/new_id.ts";
 import { stopClock } from "@/tests/support/stop_clock.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
+import { newId } from "../../new_id.ts";
 import { findPassingSubmissionId } from "../checkoffs/checkoffs.ts";
 import { listCheckoffStudents } from "../checkoffs/students.ts";
 import { readCohortNotes } from "../cohort_notes.ts";

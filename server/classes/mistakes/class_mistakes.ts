@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from "kysely";
 import type { CheckResult } from "@/engine/types.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { readExercise } from "@/server/exercises/exercises.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";

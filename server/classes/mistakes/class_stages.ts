@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";

@@ -1,7 +1,7 @@
 /** Reads workbooks in a child process, since a small one can take seconds and hundreds of MB. */
 import { deserialize, serialize } from "node:v8";
 import PQueue from "p-queue";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { detectWorkbook } from "./file_kinds.ts";
 import { UnreadableFileError } from "./file_rows.ts";
 import { readRoster, type RosterChoices, type RosterFile } from "./read_roster.ts";

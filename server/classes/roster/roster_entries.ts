@@ -1,7 +1,7 @@
-import { newId } from "@/lib/new_id.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "../../new_id.ts";
 import { notifyOfNewDueTimes } from "../due_times/notify_due_times.ts";
 import { removeRepeatedExtensions } from "../due_times/transfer_roster_extensions.ts";
 import { removeReplacedRosterGrades } from "../grades/roster_grades.ts";

@@ -1,5 +1,5 @@
 import { type ColumnDefinitionBuilder, type Kysely, sql } from "kysely";
-import { newId } from "@/lib/new_id.ts";
+import { newId } from "../../new_id.ts";
 import { isPostgres } from "../in_transaction.ts";
 
 /** Keeps people, gradebook columns and sent scores by course instead of by cohort. */

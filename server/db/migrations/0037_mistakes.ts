@@ -1,5 +1,5 @@
 import { type Kysely, sql } from "kysely";
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import { isPostgres } from "../in_transaction.ts";
 
 /** Adds each learner's current mistakes, and announcements to those who share one. */

@@ -1,10 +1,10 @@
 import type { Random } from "@/engine/world/random.ts";
-import { formatId } from "@/lib/new_id.ts";
 import { changeCohortExercises, listCohortExercises } from "@/server/classes/cohorts.ts";
 import { addCalendarDays } from "@/server/classes/due_times/zoned_time.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { formatId } from "../../new_id.ts";
 import { TIME_ZONE } from "./plan_term.ts";
 
 /** Default author of everything that staff have done in a generated class. */

@@ -1,6 +1,5 @@
 import { hashText, Random } from "@/engine/world/random.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { newId } from "@/lib/new_id.ts";
 import { changeCohortExercises, createCohort } from "@/server/classes/cohorts.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
@@ -9,6 +8,7 @@ import type { Database, Schema } from "@/server/db/schema.ts";
 import { listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import { MADE_UP_ID_PREFIX } from "@/server/people/made_up_learners.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
+import { newId } from "../../new_id.ts";
 import {
   ACTOR_ID,
   addCheckoffs,

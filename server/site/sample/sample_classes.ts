@@ -1,6 +1,5 @@
 /** Each instructor can have one sample class, which only they see. */
-import { parseId } from "@/lib/new_id.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { deleteCohortRows } from "@/server/archives/remove_abandoned_imports.ts";
 import { findSampleId } from "@/server/classes/cohort_staff.ts";
@@ -10,6 +9,7 @@ import type { Learner } from "@/server/learners/request_context.ts";
 import { isMadeUp } from "@/server/people/made_up_learners.ts";
 import { hasCurrentHashes } from "@/server/submissions/regrades/stale_verdicts.ts";
 import { SAMPLE_SLUGS } from "@/server/submissions/sample/sample_programs.ts";
+import { parseId } from "../../new_id.ts";
 import { generateClass } from "../generator/generate_class.ts";
 import { DAYS_TO_NEXT_DUE_TIME } from "../generator/plan_term.ts";
 import type { Services } from "../state.ts";

@@ -1,4 +1,4 @@
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { DEEP_SLICE_COUNT, type DeepSlice } from "../grader/deep_check.ts";
 import type { Grader } from "../grader/grader.ts";

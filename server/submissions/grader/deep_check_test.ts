@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { CheckResult } from "@/engine/types.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import type { GradingJob } from "./confirm_failures.ts";

@@ -1,11 +1,11 @@
 import type { Stats } from "@/engine/types.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import {
   DEFAULT_LANGUAGE,
   getLanguage,
   type LanguageName,
   LANGUAGES,
 } from "@/languages/languages.ts";
-import { sha256 } from "@/lib/hash_files.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import type { ChildCounts } from "@/sandbox/child_pool.ts";

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { openGrader } from "./grader.ts";
 

@@ -1,7 +1,7 @@
+import { sha256 } from "@/files/hash_files.ts";
 import { hashRuntime } from "@/languages/images.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, locateFiles } from "@/languages/languages.ts";
-import { sha256 } from "@/lib/hash_files.ts";
 import type { ChildHashes } from "@/sandbox/hash_loaded_files.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 

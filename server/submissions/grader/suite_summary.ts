@@ -1,7 +1,7 @@
 import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { ScoredSuite } from "@/engine/scoring/score_results.ts";
 import type { Check, Suite } from "@/engine/suite.ts";
-import { importFile } from "@/lib/import_file.ts";
+import { importFile } from "@/files/import_file.ts";
 
 /** A check as its suite defines it, as opposed to what a child process reports. */
 export type CheckDefinition = Pick<Check, "name" | "promise" | "weight">;

@@ -1,7 +1,7 @@
-import type { Families, InheritedMutants } from "@/lib/families.ts";
-import { listFiles, sha256 } from "@/lib/hash_files.ts";
-import { importFile } from "@/lib/import_file.ts";
-import { ROOT } from "@/lib/root.ts";
+import type { Families, InheritedMutants } from "@/engine/exercise_files.ts";
+import { listFiles, sha256 } from "@/files/hash_files.ts";
+import { importFile } from "@/files/import_file.ts";
+import { ROOT } from "@/files/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { locateSignatures, parseSignatures, type Signatures } from "./signature_file.ts";
 

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { setImmediate } from "node:timers/promises";
 import type { Edit } from "@/engine/exercise_files.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
+import { applyEdits } from "../../exercises/apply_edits.ts";
 import { GradingAbortedError, openGrader } from "../grader/grader.ts";
 import { readFamilies } from "./families.ts";
 import { MistakeNamer } from "./mistake_namer.ts";

@@ -1,4 +1,4 @@
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { readExercise } from "@/server/exercises/exercises.ts";

@@ -1,8 +1,7 @@
-import type { Mutants } from "@/engine/exercise_files.ts";
-import { applyEdits, ProgramError } from "@/lib/apply_edits.ts";
-import type { InheritedMutants } from "@/lib/families.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
-import { importFile } from "@/lib/import_file.ts";
+import type { InheritedMutants, Mutants } from "@/engine/exercise_files.ts";
+import { importFile } from "@/files/import_file.ts";
+import { applyEdits, ProgramError } from "../../exercises/apply_edits.ts";
+import { removeTopComments } from "../../exercises/hidden_program.ts";
 import { readVariants } from "../solutions/read_variants.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** The format of `solutions/<slug>/signatures.txt`. */
-import { sha256 } from "@/lib/hash_files.ts";
-import { HIDDEN_LINE } from "@/lib/hidden_program.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import type { ScriptFailure } from "@/sandbox/protocol.ts";
+import { HIDDEN_LINE } from "../../exercises/hidden_program.ts";
 
 /** The failures of an exercise's mutants. */
 export interface Signatures {

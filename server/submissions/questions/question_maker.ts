@@ -2,7 +2,6 @@ import type { Counterexample } from "@/engine/types.ts";
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage } from "@/languages/languages.ts";
 import { translateResult } from "@/languages/translate_result.ts";
-import { concatBytes } from "@/lib/concat_bytes.ts";
 import { SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
 import {
   createChildCommand,
@@ -23,6 +22,7 @@ import {
   ShapeError,
   textReader,
 } from "@/sandbox/shapes.ts";
+import { concatBytes } from "../../concat_bytes.ts";
 import type { GraderOptions } from "../grader/grader.ts";
 import { readApis } from "../grader/hash_graders.ts";
 import { validateCounterexample } from "../grader/validate_counterexample.ts";

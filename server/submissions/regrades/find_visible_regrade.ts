@@ -1,11 +1,11 @@
 import { HttpError } from "fresh";
+import type { Role } from "../../roles.ts";
 import { findRegrade, type StoredRegrade } from "./regrades.ts";
 import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { isCohortInstructor } from "@/server/classes/cohort_instructors.ts";
 import type { RegradableLearners } from "./stale_verdicts.ts";
 import type { Database } from "@/server/db/schema.ts";
-import type { Role } from "@/lib/roles.ts";
 import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
 
 /**

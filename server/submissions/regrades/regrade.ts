@@ -2,6 +2,7 @@
  * Begins, approves and applies regrades. `isRegradable` in `server/submissions/regrades/stale_verdicts.ts` decides
  * whose verdicts a regrade may change.
  */
+import { newId } from "../../new_id.ts";
 import { hasApprovedRegrade, leaseApprovedRegrade } from "./regrade_queue.ts";
 import {
   createRegrade,
@@ -19,7 +20,6 @@ import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { Database, RegradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { newId } from "@/lib/new_id.ts";
 import { compareVerdicts, isChangeAllowed, type Outcome } from "@/lib/verdict_change.ts";
 import { listFailedChecks } from "../grader/list_failed_checks.ts";
 import { RequestError } from "@/server/http/request_error.ts";

@@ -5,12 +5,12 @@
  * begins, and again when it is approved.
  */
 import { sql } from "kysely";
-import { newId } from "@/lib/new_id.ts";
 import type { RegradePolicy, VerdictChange, VerdictKind } from "@/lib/verdict_change.ts";
 import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, RegradeJobTable, RegradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { newId } from "../../new_id.ts";
 import { type NewFailure, storeFailures } from "../queue/queue.ts";
 import {
   type GraderVersion,

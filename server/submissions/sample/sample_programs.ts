@@ -3,8 +3,8 @@
  * would all be listed as copies of our solution. Each program adds seconds to the first opening.
  */
 import type { Edit } from "@/engine/exercise_files.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
 import { readExercise } from "@/server/exercises/exercises.ts";
+import { applyEdits } from "../../exercises/apply_edits.ts";
 import type { SignatureJob } from "../mistakes/mistake_namer.ts";
 import { readSolutions } from "../solutions/read_solutions.ts";
 

@@ -1,9 +1,5 @@
 import { HttpError } from "fresh";
-import {
-  decodeSharedRun,
-  removeProgram,
-  type SharedRun,
-} from "@/islands/trace_viewer/share_link.ts";
+import { decodeSharedRun, removeProgram, type SharedRun } from "@/lib/share_link.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { GradingService, Submission } from "../grading_service.ts";
 import type { StoredShare } from "./shares.ts";

@@ -1,6 +1,6 @@
 /** The course's own code for an exercise: what learners are given, and what they could copy. */
+import { ROOT } from "@/files/root.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { type ExerciseEntry, listEarlierParts } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readHintCode } from "@/server/exercises/read_stages.ts";

@@ -1,6 +1,6 @@
+import { ROOT } from "@/files/root.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, locateFiles } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { readVariants } from "./read_variants.ts";
 

@@ -1,10 +1,10 @@
+import { listFiles } from "@/files/hash_files.ts";
+import { importFile } from "@/files/import_file.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, locateFiles } from "@/languages/languages.ts";
-import { ProgramError } from "@/lib/apply_edits.ts";
-import { listFiles } from "@/lib/hash_files.ts";
-import { importFile } from "@/lib/import_file.ts";
 import type { Variants } from "@/engine/exercise_files.ts";
-import { createVariantText } from "@/lib/variant.ts";
+import { ProgramError } from "../../exercises/apply_edits.ts";
+import { createVariantText } from "../../exercises/variant.ts";
 
 /**
  * Reads the variants of an exercise: the files in `variants/`, and the edits in `variants.ts`.

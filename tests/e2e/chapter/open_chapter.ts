@@ -1,6 +1,6 @@
 import type { BrowserContextOptions, Page } from "playwright-core";
 import assert from "node:assert/strict";
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { visit } from "../visit.ts";
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { removeTopComments } from "@/lib/hidden_program.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";

@@ -1,7 +1,7 @@
 /** The games, the lab and the puzzles in the window of a small laptop. */
 import assert from "node:assert/strict";
-import { LAB_PRESETS } from "@/islands/raft_lab/presets.ts";
-import { decodeActions } from "@/islands/raft_lab/timed_actions.ts";
+import { LAB_PRESETS } from "@/lib/raft_lab/presets.ts";
+import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";
 import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
 import { assertOnFirstScreen } from "../assert_fits.ts";

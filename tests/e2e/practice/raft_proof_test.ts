@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { removeTopComments } from "@/lib/hidden_program.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { chooseInMenu } from "../choose_in_menu.ts";

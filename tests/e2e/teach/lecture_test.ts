@@ -1,8 +1,8 @@
 /** A lecture with a clicker, on a 1920×1080 projector at 200 % zoom. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { LAB_PRESETS } from "@/islands/raft_lab/presets.ts";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
+import { LAB_PRESETS } from "@/lib/raft_lab/presets.ts";
 import { readMutants } from "@/server/submissions/mistakes/read_mutants.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
 import { passExercise } from "../pass_exercise.ts";

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "@/engine/types.ts";
-import { encodeSharedRun } from "@/islands/trace_viewer/share_link.ts";
+import { encodeSharedRun } from "@/lib/share_link.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 

@@ -1,7 +1,7 @@
 /** A failed Submit: from the first failing run to the name of the mistake. */
 import assert from "node:assert/strict";
-import { applyEdits } from "@/lib/apply_edits.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import mutants from "@/solutions/raft-election/mutants.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { locateStory } from "../locate_story.ts";

@@ -1,7 +1,7 @@
 /** The learner's own Raft on five servers: after the pass, and at the end of the core. */
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
-import { applyEdits } from "@/lib/apply_edits.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
 import { appendText, pasteProgram } from "../edit_program.ts";
 import { RAFT_LAB_ID } from "../open_draft_in_lab.ts";

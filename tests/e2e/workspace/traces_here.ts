@@ -5,7 +5,7 @@
 import "@/sandbox/inner/lockdown.ts";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { sha256 } from "@/lib/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
 /** A program, and the plan whose random walks are recorded. */

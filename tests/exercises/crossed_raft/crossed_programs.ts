@@ -1,4 +1,4 @@
-import { applyEdits, type Edit } from "@/lib/apply_edits.ts";
+import { applyEdits, type Edit } from "@/server/exercises/apply_edits.ts";
 import { MISTAKES } from "./mistakes.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { Edit } from "@/lib/apply_edits.ts";
+import type { Edit } from "@/server/exercises/apply_edits.ts";
 
 /** A change to `raft_node.ts` that breaks a rule of a task. */
 interface Mistake {

@@ -1,6 +1,6 @@
+import { readComments } from "@/server/exercises/parse_stages.ts";
 import { defineCrossingTest } from "./check_crossing.ts";
 import assert from "node:assert/strict";
-import { readComments } from "@/lib/stages/parse_stages.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED as seed } from "@/server/submissions/grader/grader.ts";
 import { findFailure, listPlans } from "@/tools/hunt/find_failure.ts";

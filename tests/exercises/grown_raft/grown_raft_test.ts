@@ -1,6 +1,6 @@
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { runInStages } from "../stages/run_in_stages.ts";
 import assert from "node:assert/strict";
-import { applyEdits } from "@/lib/apply_edits.ts";
 import { defineGrowthTests } from "./check_growth.ts";
 import { growRaft, RAFT_PARTS } from "./grow_raft.ts";
 

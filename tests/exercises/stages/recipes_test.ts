@@ -1,4 +1,7 @@
 /** Nothing shows a recipe before the learner asks for it. */
+import { listCheckHints } from "@/engine/check_hints.ts";
+import { listNamedChecks, readKnownAs } from "@/server/exercises/parse_stages.ts";
+import { splitHintsByStage } from "@/server/exercises/split_hints.ts";
 import { readStages, runInStages } from "./run_in_stages.ts";
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
@@ -6,9 +9,6 @@ import register from "@/exercises/quorum-register/exercise.ts";
 import { chooseHint } from "@/explanations/hints/choose_hint.ts";
 import { chooseTaskRule, parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
-import { listCheckHints } from "@/lib/check_hints/check_hints.ts";
-import { splitHintsByStage } from "@/lib/split_hints.ts";
-import { listNamedChecks, readKnownAs } from "@/lib/stages/parse_stages.ts";
 import { listRecipes, RECIPE_HEADING, removeRecipes } from "@/lib/stages/recipes.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";

@@ -1,8 +1,8 @@
+import { ROOT } from "@/files/root.ts";
 import { checkOpening, readStages, runInStages, STAGED_SLUGS } from "./run_in_stages.ts";
 import assert from "node:assert/strict";
 import { describeOpening } from "@/explanations/results/choose_opening.ts";
 import { getLanguage, LANGUAGES, locateFiles } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { splitSuite } from "@/lib/stages/split_suite.ts";
 import { readHintGroups } from "@/server/exercises/read_stages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";

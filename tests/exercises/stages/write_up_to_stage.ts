@@ -1,5 +1,5 @@
 import type { Edit } from "@/engine/exercise_files.ts";
-import { applyEdits } from "@/lib/apply_edits.ts";
+import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import election from "./walkthroughs/raft_election.ts";
 
 /** How a learner gets through an exercise, stage by stage. */

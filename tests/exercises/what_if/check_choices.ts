@@ -1,4 +1,3 @@
-import { listFolder } from "@/lib/hash_files.ts";
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import {
@@ -7,6 +6,7 @@ import {
   type ReplayOptions,
 } from "@/engine/counterexamples/replay_request.ts";
 import type { Plan, ScriptedPlan, Suite } from "@/engine/suite.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 
 const SLUGS = listFolder("exercises").map(({ name }) => name).sort();

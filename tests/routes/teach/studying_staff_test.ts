@@ -1,6 +1,6 @@
 /** Pat is staff of the class "Lab", and tries every route for the work of the class "Seminar". */
 import assert from "node:assert/strict";
-import type { Role } from "@/lib/roles.ts";
+import type { Role } from "@/server/roles.ts";
 import { findAudience, ROUTE_ACCESS } from "@/server/site/access.ts";
 import { beginRegrade } from "@/server/submissions/regrades/regrade.ts";
 import { findSubmission, listNewestSubmissions } from "@/server/submissions/submissions.ts";

@@ -1,8 +1,8 @@
-import type { Role } from "@/lib/roles.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { enterCourse } from "@/server/lti/enter_course.ts";
 import { addPlatform, listPlatforms } from "@/server/lti/platforms.ts";
 import type { Database } from "@/server/db/schema.ts";
+import type { Role } from "@/server/roles.ts";
 
 const SETTINGS = {
   timeZone: "UTC",

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { newId } from "@/lib/new_id.ts";
 import { setManualGrade, withdrawManualGrade } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
 import { findCourse } from "@/server/lti/courses.ts";
 import { listPlatforms } from "@/server/lti/platforms.ts";
+import { newId } from "@/server/new_id.ts";
 import {
   enqueueSubmission,
   leaseSubmission,

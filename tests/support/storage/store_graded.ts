@@ -1,6 +1,6 @@
-import { newId } from "@/lib/new_id.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { newId } from "@/server/new_id.ts";
 import {
   enqueueSubmission,
   leaseSubmission,

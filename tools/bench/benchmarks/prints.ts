@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { type Benchmark, median } from "../benchmark.ts";
 import { type Extent, gradeEach } from "../benchmark_exercise.ts";

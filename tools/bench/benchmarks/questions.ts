@@ -1,9 +1,9 @@
+import { ROOT } from "@/files/root.ts";
 import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
-import { hasQuestions, QUESTION_COUNTS } from "@/lib/program_question.ts";
-import { ROOT } from "@/lib/root.ts";
 import { SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
 import type { MadeQuestions } from "@/sandbox/questions/question.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
+import { hasQuestions, QUESTION_COUNTS } from "@/server/exercises/program_question.ts";
 import { openQuestionMaker } from "@/server/submissions/questions/question_maker.ts";
 import { readExerciseFolders } from "../../check/exercise_folders.ts";
 import { listTestPrograms } from "../../check/grade_programs.ts";

@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
 import { SLOW_AFTER_MS } from "@/server/submissions/queue/worker.ts";
 import { STUCK_LINE } from "@/tests/support/stuck_program.ts";

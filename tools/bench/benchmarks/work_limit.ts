@@ -1,7 +1,7 @@
 /** Shows that wasteful programs reach the limit on counted work long before the one on CPU time. */
 import { SUITE_WORK_MAX, TOO_MUCH_WORK_MESSAGE } from "@/engine/world/limit_work.ts";
+import { ROOT } from "@/files/root.ts";
 import { getLanguage, type LanguageName, LANGUAGES } from "@/languages/languages.ts";
-import { ROOT } from "@/lib/root.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import { DEFAULT_LIMITS } from "@/sandbox/limits.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";

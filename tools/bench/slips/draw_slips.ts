@@ -3,8 +3,8 @@ import { type Counterexample, digest, Random, runSuite, type Suite } from "@/eng
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { Changes } from "@/languages/changes.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { DebugOptions } from "@/debugger/debug_run.ts";
 import { type ExerciseFolders, readExerciseFolders } from "../../check/exercise_folders.ts";

@@ -1,4 +1,4 @@
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { type Benchmark, median } from "../benchmark.ts";
 import { requireProgram } from "../require_program.ts";
 import { runProgram } from "../run_program.ts";

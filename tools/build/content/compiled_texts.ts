@@ -1,4 +1,4 @@
-import { hashFiles, listFolder, sha256 } from "@/lib/hash_files.ts";
+import { hashFiles, listFolder, sha256 } from "@/files/hash_files.ts";
 
 /** Stores compiled texts, so that a build only compiles those that have changed. */
 export interface CompiledTextCache {

@@ -1,9 +1,9 @@
-import { listFiles } from "@/lib/hash_files.ts";
-import type { Puzzle } from "@/lib/mistake_task.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import type { Passage } from "@/lib/search.ts";
+import type { Puzzle } from "@/puzzles/puzzle_files.ts";
 import { importChanged, importDefault } from "../mistakes/import_changed.ts";
 
-const BREAK_TASKS_FILE = "islands/raft_lab/break_tasks.ts";
+const BREAK_TASKS_FILE = "lib/raft_lab/break_tasks.ts";
 
 /** Files and folders that `listPracticePassages` reads. */
 export const PRACTICE_PASSAGE_SOURCES = [BREAK_TASKS_FILE, "puzzles"];

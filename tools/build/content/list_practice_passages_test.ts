@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import MiniSearch from "minisearch";
-import { ROOT } from "@/lib/root.ts";
+import { ROOT } from "@/files/root.ts";
 import { findHits, INDEX_OPTIONS } from "@/lib/search.ts";
 import { listPracticePassages } from "./list_practice_passages.ts";
 

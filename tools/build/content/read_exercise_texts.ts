@@ -1,8 +1,7 @@
-import type { Edit } from "@/engine/exercise_files.ts";
+import type { Edit, Wording } from "@/engine/exercise_files.ts";
 import { type DEFAULT_LANGUAGE, locateFiles } from "@/languages/languages.ts";
-import { applyEdits, ProgramError } from "@/lib/apply_edits.ts";
-import { splitHints } from "@/lib/split_hints.ts";
-import type { Wording } from "@/lib/wording.ts";
+import { applyEdits, ProgramError } from "@/server/exercises/apply_edits.ts";
+import { splitHints } from "@/server/exercises/split_hints.ts";
 import { importDefault } from "../mistakes/import_changed.ts";
 import { changeProse, selectCodeBlocks } from "./select_code_blocks.ts";
 

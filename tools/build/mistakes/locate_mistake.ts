@@ -1,5 +1,5 @@
 import { diffLines } from "diff";
-import type { MistakeProgram } from "@/lib/mistake_task.ts";
+import type { MistakeProgram } from "@/server/practice/mistake_task.ts";
 
 /** Maximum number of lines to show at once. Longer programs are shown in parts. */
 const SHOWN_LINES_MAX = 75;

@@ -1,6 +1,6 @@
 import { transform } from "sucrase";
 import { parse } from "yaml";
-import type { RaftMistake } from "@/lib/raft_mistake.ts";
+import type { RaftMistake } from "@/server/practice/raft_mistake.ts";
 import { readSolutionAndMutants } from "./read_solution_and_mutants.ts";
 
 const DAILY_TASKS_FILE = "puzzles/task_of_the_day.yaml";

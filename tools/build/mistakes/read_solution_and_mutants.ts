@@ -1,6 +1,6 @@
-import { applyEdits, occursOnce } from "@/lib/apply_edits.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
 import type { Mutants } from "@/engine/exercise_files.ts";
+import { applyEdits, occursOnce } from "@/server/exercises/apply_edits.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { importDefault } from "./import_changed.ts";
 
 /** The solution of an exercise, and its mutants. */

@@ -1,6 +1,6 @@
 /** Checks that readers gain nothing by always picking the longest option of a question. */
 import assert from "node:assert/strict";
-import { listFiles } from "@/lib/hash_files.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import type { QuestionSource } from "@/lib/section.ts";
 import { splitSection } from "@/tools/build/content/front_matter.ts";
 

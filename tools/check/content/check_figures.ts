@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
+import { listFiles } from "@/files/hash_files.ts";
 import type { FigureDescription } from "@/lib/section.ts";
-import { listFiles } from "@/lib/hash_files.ts";
 
 /** Returns the errors in the figures' files: see `docs/contributing/figures.md`. */
 export async function checkFigures(): Promise<string[]> {

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { transform } from "sucrase";
 import { callGuest } from "@/engine/world/guest.ts";
+import { listFiles } from "@/files/hash_files.ts";
 import { locateImage } from "@/languages/images.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { openPython } from "@/languages/python/runtime/open_python.ts";
-import { listFiles } from "@/lib/hash_files.ts";
 
 const TYPESCRIPT_BLOCK = /^```ts\n([\s\S]*?)^```$/gm;
 const PYTHON_BLOCK = /^```python\n([\s\S]*?)^```$/gm;

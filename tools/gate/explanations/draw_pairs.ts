@@ -1,7 +1,7 @@
 /** Makes programs with two mistakes, since one mistake can mislead the check of another. */
 import { Random } from "@/engine/world/random.ts";
-import { applyEdits, ProgramError } from "@/lib/apply_edits.ts";
-import { removeTopComments } from "@/lib/hidden_program.ts";
+import { applyEdits, ProgramError } from "@/server/exercises/apply_edits.ts";
+import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { type ExerciseFolders, readExerciseFolders } from "../../check/exercise_folders.ts";
 import type { TestProgram } from "../../check/grade_programs.ts";
 import { locateMutant } from "../../mutants/build_mutants.ts";

@@ -1,4 +1,4 @@
-import type { Place } from "../scene/use_scene.ts";
+import type { Place } from "@/lib/scene/places.ts";
 
 /** The lamp, with the names of all customers who have a receipt for it. */
 export function Lamp({ at, owners }: { at: Place; owners: readonly string[] }) {

@@ -1,8 +1,8 @@
+import { interpolatePlaces, type Place } from "@/lib/scene/places.ts";
+import { nameLink } from "@/lib/scene/simulation.ts";
 import { LINK_BUTTON_RADIUS } from "./avoid_link_buttons.ts";
-import { interpolatePlaces } from "./places.ts";
 import { createSvgButtonProps } from "./button_props.ts";
-import { nameLink } from "./simulation.ts";
-import type { Place, Scene } from "./use_scene.ts";
+import type { Scene } from "./use_scene.ts";
 
 /** Draws the links between the nodes, which the reader may cut or slow down if allowed. */
 export function Links({ scene, pairs = listPairs(scene), canCut = false, canSlow = false }: {

@@ -1,5 +1,5 @@
+import type { Place } from "@/lib/scene/places.ts";
 import { createSvgButtonProps } from "./button_props.ts";
-import type { Place } from "./use_scene.ts";
 
 const CARD_WIDTH = 104;
 const ROW_HEIGHT = 30;

@@ -1,21 +1,8 @@
 import { useRef } from "preact/hooks";
 import { SVG_CELL_HEIGHT, SvgLogCell } from "@/components/log/SvgLogCell.tsx";
-import { roundCoordinate } from "./places.ts";
-import type { Place, Scene } from "./use_scene.ts";
-
-export interface LogEntry {
-  /** Abbreviated command. */
-  readonly text: string;
-  /** Gives the cell its color. Only the entries of a Raft log have one. */
-  readonly term?: number;
-  /** A small number after the text, in place of a term. */
-  readonly subscript?: number;
-  readonly isCommitted: boolean;
-  /** True if the node knew before a crash that the entry is committed. It then looks committed. */
-  readonly wasCommitted?: boolean;
-  /** True to show the entry in red, since it is the result of a fault or mistake. */
-  readonly isWrong?: boolean;
-}
+import type { LogEntry } from "@/lib/scene/looks.ts";
+import { type Place, roundCoordinate } from "@/lib/scene/places.ts";
+import type { Scene } from "./use_scene.ts";
 
 export const LOG_CELL_WIDTH = 30;
 const CELL_GAP = 3;

@@ -1,4 +1,7 @@
 import type { PendingEvent, World } from "@/engine/world/world.ts";
+import type { MessageLook } from "@/lib/scene/looks.ts";
+import type { Place } from "@/lib/scene/places.ts";
+import { nameLink } from "@/lib/scene/simulation.ts";
 import { LINK_BUTTON_RADIUS, measureRoom, placeBesideLink } from "./avoid_link_buttons.ts";
 import {
   type Box,
@@ -8,24 +11,8 @@ import {
 } from "./find_readable_labels.ts";
 import { NODE_RADIUS } from "./NodeDisk.tsx";
 import { createSvgButtonProps } from "./button_props.ts";
-import { nameLink } from "./simulation.ts";
 import { TrafficInWords } from "./TrafficInWords.tsx";
-import type { Place, Scene } from "./use_scene.ts";
-
-/** Color of something in a scene, named after its meaning. */
-export type Tone = "ink" | "muted" | "accent" | "warn" | "good" | "bad";
-
-/** Appearance of a message. */
-export interface MessageLook {
-  /**
-   * Label beside the message, left out where it would cover something. Without a name, the message
-   * is a smaller dot.
-   */
-  readonly name?: string;
-  readonly tone: Tone;
-  /** True if the reader can drop the message by clicking it. */
-  readonly canLose?: boolean;
-}
+import type { Scene } from "./use_scene.ts";
 
 /** Duration of a lost message's fading, in virtual time. */
 const FADE_MS = 14;

@@ -1,4 +1,5 @@
-import type { Place, Scene } from "./use_scene.ts";
+import type { Place } from "@/lib/scene/places.ts";
+import type { Scene } from "./use_scene.ts";
 import { useClockSlider } from "./use_clock_slider.ts";
 
 /** Duration of an hour on the clock's face, in virtual time. */

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { Tone } from "./Messages.tsx";
+import type { Tone } from "@/lib/scene/looks.ts";
 import { createSvgButtonProps } from "./button_props.ts";
 import type { Scene } from "./use_scene.ts";
 

@@ -1,6 +1,6 @@
-import type { Tone } from "./Messages.tsx";
+import type { Tone } from "@/lib/scene/looks.ts";
+import type { Place } from "@/lib/scene/places.ts";
 import { createSvgButtonProps } from "./button_props.ts";
-import type { Place } from "./use_scene.ts";
 
 const PILL_HEIGHT = 26;
 

@@ -1,4 +1,4 @@
-import { readRaftState } from "../raft_state.ts";
+import { readRaftState } from "@/lib/raft_lab/raft_state.ts";
 import { NODE_RADIUS, NodeDisk, type NodeDiskProps } from "./NodeDisk.tsx";
 import { TimerArc } from "./TimerArc.tsx";
 import type { Scene } from "./use_scene.ts";

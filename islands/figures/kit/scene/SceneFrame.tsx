@@ -1,12 +1,12 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useMemo } from "preact/hooks";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import type { FigureDescription } from "@/lib/section.ts";
 import { handleClickerKey } from "../../../clicker.ts";
 import { TextAlternative } from "../TextAlternative.tsx";
 import { TaskLine } from "../TaskLine.tsx";
 import { useFocusRestoration } from "../use_focus_restoration.ts";
 import { useHasEntered } from "../use_has_entered.ts";
-import type { Simulation } from "./simulation.ts";
 import { describeFault, tellHistory } from "./tell_history.ts";
 import { Timeline } from "./Timeline.tsx";
 import { TooLate } from "./TooLate.tsx";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
+import type { Simulation } from "@/lib/scene/simulation.ts";
 import { findMissedMoment, type MissedMoment, PATIENCE_MS } from "./find_missed_moment.ts";
-import type { Simulation } from "./simulation.ts";
 import type { Scene } from "./use_scene.ts";
 
 /** Time that the search may take of each frame. */

@@ -1,5 +1,4 @@
-import { interpolatePlaces } from "./places.ts";
-import type { Place } from "./use_scene.ts";
+import { interpolatePlaces, type Place } from "@/lib/scene/places.ts";
 
 export const LINK_BUTTON_RADIUS = 10;
 

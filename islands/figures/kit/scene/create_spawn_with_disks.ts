@@ -1,5 +1,5 @@
 import type { Context, Node, NodeId } from "@/engine/types.ts";
-import type { RaftNode } from "../raft_node.ts";
+import type { RaftNode } from "@/lib/raft_lab/raft_node.ts";
 
 /** Content of a Raft server's disk when it starts for the first time. */
 export interface SavedState {

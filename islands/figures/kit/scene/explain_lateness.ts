@@ -1,4 +1,4 @@
-import { nameLink, type Simulation, type TimedAction } from "./simulation.ts";
+import { nameLink, type Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 
 /**
  * Says what the late actions have missed.

@@ -3,8 +3,8 @@
  * actions at earlier times. It needs no rules about a game, and reveals no move that the reader has
  * not made.
  */
+import { EVENTS_MAX, Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 import { explainLateness } from "./explain_lateness.ts";
-import { EVENTS_MAX, Simulation, type TimedAction } from "./simulation.ts";
 
 export interface MissedMoment {
   readonly reason: string;

@@ -1,4 +1,4 @@
-import type { Place } from "./use_scene.ts";
+import type { Place } from "@/lib/scene/places.ts";
 
 /** A message with its position and its label. */
 interface LabeledMessage {

@@ -1,5 +1,5 @@
 import type { NodeId } from "@/engine/types.ts";
-import { CAPTIONS_MAX, type SceneAction, type Simulation } from "./simulation.ts";
+import { CAPTIONS_MAX, type SceneAction, type Simulation } from "@/lib/scene/simulation.ts";
 
 /** Tells the end of a run in order: important messages, faults and captions. */
 export function tellHistory(simulation: Simulation): string[] {

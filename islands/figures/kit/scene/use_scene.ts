@@ -1,25 +1,10 @@
 import { type RefObject } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from "preact/hooks";
+import type { Place } from "@/lib/scene/places.ts";
+import type { SceneSetup } from "@/lib/scene/scene_setup.ts";
+import { type SceneAction, Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 import type { Step } from "../../../clicker.ts";
 import { useHydration } from "../use_is_hydrated.ts";
-import {
-  type SceneAction,
-  Simulation,
-  type SimulationSetup,
-  type TimedAction,
-} from "./simulation.ts";
-
-export interface Place {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface SceneSetup extends SimulationSetup {
-  /** Position of each node, in the order of the nodes. A scene is 360 units wide. */
-  readonly places: readonly Place[];
-  /** Virtual milliseconds per second. Default: 45, so that a message takes half a second. */
-  readonly pace?: number;
-}
 
 /** A simulation with the state of its figure on the page. */
 export interface Scene {

@@ -1,5 +1,5 @@
 import { Buffer } from "node:buffer";
-import { listFolder } from "@/lib/hash_files.ts";
+import { listFolder } from "@/files/hash_files.ts";
 import { WORKING_MODULES } from "../../modules.ts";
 import { C_NAMES } from "../c_api.ts";
 import { Machine } from "../machine.ts";

@@ -1,5 +1,5 @@
 import { HttpError } from "fresh";
-import { isBreakTaskName } from "@/islands/raft_lab/break_tasks.ts";
+import { isBreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
 import { define } from "@/server/site/define.ts";
 import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
 

@@ -1,7 +1,7 @@
 import { HttpError } from "fresh";
+import { findCheckHint } from "@/engine/check_hints.ts";
+import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LANGUAGE, getLanguage, isLanguageName, LANGUAGES } from "@/languages/languages.ts";
-import { findCheckHint } from "@/lib/check_hints/check_hints.ts";
-import { ROOT } from "@/lib/root.ts";
 import { readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readPublicCheckHints } from "@/server/exercises/public_check_hints.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";

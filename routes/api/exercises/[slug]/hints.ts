@@ -1,8 +1,8 @@
 import { type Context, HttpError } from "fresh";
+import { ROOT } from "@/files/root.ts";
 import { recordOpenedHint } from "@/server/exercises/hints.ts";
 import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 import type { State } from "@/server/site/state.ts";
-import { ROOT } from "@/lib/root.ts";
 import { readHintGroups } from "@/server/exercises/read_stages.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm, readJsonBody, readMediaType } from "@/server/http/read_body.ts";

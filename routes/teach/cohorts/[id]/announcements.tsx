@@ -1,10 +1,10 @@
 import { type Context, HttpError, page } from "fresh";
 import { formatCount } from "@/lib/format_count.ts";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { LinkedText } from "@/components/LinkedText.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import {
   countRecipients,
   findRecipients,

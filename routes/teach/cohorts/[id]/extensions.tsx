@@ -1,8 +1,8 @@
 import { type Context, HttpError, page } from "fresh";
 import type { JSX } from "preact";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { findTicked, NOBODY_CHOSEN, readTicks } from "@/server/classes/actions/action_request.ts";
 import { actionUrl, learnerUrl } from "@/server/classes/actions/action_url.ts";
 import { runExtendAction } from "@/server/classes/actions/ExtendAction.tsx";

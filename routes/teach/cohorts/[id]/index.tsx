@@ -1,9 +1,9 @@
 import { page } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { JoinInvitation } from "@/components/JoinInvitation.tsx";
 import { Page } from "@/components/Page.tsx";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { MatrixPage, readMatrixPage } from "@/server/classes/grades/MatrixPage.tsx";
 import { loadCohort } from "@/server/classes/load_cohort.ts";
 import { createJoinUrl } from "@/server/classes/roster/join_code.ts";

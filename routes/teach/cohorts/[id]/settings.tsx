@@ -1,9 +1,9 @@
 import { type Context, HttpError, page } from "fresh";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { ConfirmChange } from "@/components/ConfirmChange.tsx";
 import { Page } from "@/components/Page.tsx";
 import { ArchiveForm, findLaterChanges } from "@/server/classes/ArchiveForm.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import {
   addCohortInstructor,
   isCohortInstructor,

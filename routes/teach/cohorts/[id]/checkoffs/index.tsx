@@ -1,9 +1,8 @@
 import { page } from "fresh";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { hasQuestions } from "@/lib/program_question.ts";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { needsCheckoff } from "@/server/classes/checkoffs/checkoff_states.ts";
 import { Mark } from "@/server/classes/checkoffs/CheckoffHistory.tsx";
 import { type CheckoffStudent, listCheckoffStudents } from "@/server/classes/checkoffs/students.ts";
@@ -11,6 +10,7 @@ import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { filterPeople, findIdentifier } from "@/server/classes/roster/list_people.ts";
 import { readSectionFilter, SectionField } from "@/server/classes/sections/SectionField.tsx";
+import { hasQuestions } from "@/server/exercises/program_question.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { define } from "@/server/site/define.ts";
 import { PersonSearchField } from "@/server/people/PersonSearch.tsx";

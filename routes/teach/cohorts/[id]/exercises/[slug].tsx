@@ -2,10 +2,10 @@ import { HttpError, page } from "fresh";
 import type { ComponentChildren } from "preact";
 import { BarTable } from "@/components/BarTable.tsx";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { FailureTable } from "@/components/FailureTable.tsx";
 import { Page } from "@/components/Page.tsx";
 import { type MatrixFilter, matrixUrl } from "@/lib/matrix_view.ts";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 import { describeDueTimes } from "@/server/classes/due_times/shared_due_times.ts";
 import {

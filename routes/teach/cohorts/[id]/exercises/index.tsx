@@ -1,8 +1,8 @@
 import { type Context, page } from "fresh";
 import { Alert, FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
 import OtherTimeZone from "@/islands/OtherTimeZone.tsx";

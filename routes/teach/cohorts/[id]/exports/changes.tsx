@@ -1,10 +1,10 @@
 import { page } from "fresh";
 import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { loadCohort } from "@/server/classes/load_cohort.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { type CellChange, findRestoreObstacle, selectChanges } from "@/server/lti/cell_changes.ts";

@@ -1,7 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
 import { FormError } from "@/components/Alert.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { Downloads, readDownloads } from "@/server/classes/grades/Downloads.tsx";
 import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
 import { listMissingExercises } from "@/server/classes/missing_exercises.ts";

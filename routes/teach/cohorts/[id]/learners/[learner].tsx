@@ -1,8 +1,8 @@
 import { type Context, HttpError, page } from "fresh";
 import { canManageAccount } from "@/server/accounts/reset_links.ts";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { HintsSeen } from "@/components/HintsSeen.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { CheckoffHistory } from "@/server/classes/checkoffs/CheckoffHistory.tsx";
 import { listCheckoffs } from "@/server/classes/checkoffs/checkoffs.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
@@ -13,6 +13,7 @@ import { ActionResult } from "@/server/classes/actions/ActionResult.tsx";
 import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
 import { readSchedule } from "@/server/classes/due_times/schedule.ts";
 import { AttemptTimeline } from "@/server/classes/grades/AttemptTimeline.tsx";
+import { SCORE_MAX } from "@/server/classes/grades/score_max.ts";
 import { readLearnerMistakes } from "@/server/classes/mistakes/class_mistakes.ts";
 import { formatInTimeZone } from "@/server/classes/due_times/zoned_time.ts";
 import { readSolutionOpenings } from "@/server/classes/grades/solution_openings.ts";
@@ -25,9 +26,8 @@ import {
   listStandingsOfLearner,
   listSubmissionTimeline,
 } from "@/server/classes/grades/timeline.ts";
-import { SCORE_MAX } from "@/lib/score_max.ts";
-import { isAtLeast, siteRoleOf } from "@/lib/roles.ts";
 import { listOpenedHints } from "@/server/exercises/hints.ts";
+import { isAtLeast, siteRoleOf } from "@/server/roles.ts";
 import { listOpenedMistakeHints } from "@/server/submissions/mistakes/mistake_hints.ts";
 import {
   actorIdOf,

@@ -1,6 +1,6 @@
 import { type Context, HttpError, page } from "fresh";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { fold } from "@/server/people/search_text.ts";
 import {
   changeRosterEntry,

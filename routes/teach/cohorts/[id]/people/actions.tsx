@@ -1,7 +1,7 @@
 import { type Context, HttpError, page } from "fresh";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
 import { matrixUrl, toFilterParams } from "@/lib/matrix_view.ts";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import {
   findTicked,
   NOBODY_CHOSEN,

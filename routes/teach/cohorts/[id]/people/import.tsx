@@ -2,8 +2,8 @@ import { HttpError, page } from "fresh";
 import { Buffer } from "node:buffer";
 import { Alert, FormError } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
-import { CohortHeader } from "@/components/CohortHeader.tsx";
 import { Page } from "@/components/Page.tsx";
+import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import {
   importRoster,
   type PlannedRosterEntry,

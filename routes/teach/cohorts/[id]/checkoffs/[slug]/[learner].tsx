@@ -4,7 +4,6 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import ProgramQuiz from "@/islands/ProgramQuiz.tsx";
-import { hasQuestions, QUESTION_COUNTS } from "@/lib/program_question.ts";
 import { CheckoffHistory } from "@/server/classes/checkoffs/CheckoffHistory.tsx";
 import {
   type CheckoffKey,
@@ -22,6 +21,7 @@ import {
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
+import { hasQuestions, QUESTION_COUNTS } from "@/server/exercises/program_question.ts";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import {
