@@ -17,16 +17,17 @@ export class FakeNode {
   }
 
   insertBefore(child: FakeNode, next: FakeNode | null): FakeNode {
-    child.parentNode?.removeChild(child);
+    child.remove();
     const index = next === null ? this.childNodes.length : this.childNodes.indexOf(next);
     this.childNodes.splice(index, 0, child);
     child.parentNode = this;
     return child;
   }
 
-  removeChild(child: FakeNode): void {
-    this.childNodes.splice(this.childNodes.indexOf(child), 1);
-    child.parentNode = null;
+  remove(): void {
+    const siblings = this.parentNode?.childNodes;
+    siblings?.splice(siblings.indexOf(this), 1);
+    this.parentNode = null;
   }
 
   getAttribute(name: string): string | undefined {
