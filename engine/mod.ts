@@ -84,6 +84,7 @@ export type {
   Probe,
   RunContext,
   Scenario,
+  Scoring,
   ScriptedPlan,
   Suite,
 } from "./suite.ts";

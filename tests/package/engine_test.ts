@@ -170,7 +170,7 @@ test("the guide's examples print what it says inside Deno.test", async () => {
   assertOutputs(await run(Deno.execPath(), ["test", "--no-check", "-R=.", "deno_test.js"]));
 });
 
-test("the package's other files can still be imported", async () => {
-  const script = 'console.log(require("truthlab/package.json").name)';
-  assert.equal(await run("node", ["--input-type=commonjs", "-e", script]), "truthlab\n");
+test("the package exports only the engine", async () => {
+  const script = 'import("truthlab/dist/engine.js").catch(({ code }) => console.log(code))';
+  assert.equal(await run("node", ["-e", script]), "ERR_PACKAGE_PATH_NOT_EXPORTED\n");
 });

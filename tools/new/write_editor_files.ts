@@ -71,7 +71,7 @@ async function replaceCopies(): Promise<void> {
   if (existsSync(COPY_FOLDER)) await Deno.remove(COPY_FOLDER, { recursive: true });
   await Deno.mkdir(COPY_FOLDER);
   await Deno.writeTextFile(`${COPY_FOLDER}/.gitignore`, "*\n");
-  for (const path of await listFiles(ROOT, ["docs", "engine", "lib"])) {
+  for (const path of await listFiles(ROOT, ["docs", "engine", "lib/judging"])) {
     if (!/\.(?:ts|json|md)$/.test(path)) continue;
     const text = await Deno.readTextFile(`${ROOT}/${path}`);
     const copy = `${COPY_FOLDER}/${path}`;

@@ -17,7 +17,7 @@ export async function writeEnginePackage(folder: string): Promise<void> {
     description: "Truthlab's engine: a simulator and model checker for distributed protocols",
     license,
     type,
-    exports: { "./engine": exports["./engine"], "./package.json": "./package.json" },
+    exports,
     engines,
   };
   const guide = await readEngineGuide(ROOT);
