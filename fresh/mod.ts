@@ -2,7 +2,7 @@
  * The part of Fresh 2's public API that this site uses, over Hono and Preact.
  *
  * Fresh itself is published on JSR only. This folder offers nothing that Fresh does not, so that the
- * import `fresh` can point to the original: see "Fresh and JSR" in docs/architecture.md.
+ * import `fresh` can point to the original: see "Fresh and JSR" in docs/contributing/architecture.md.
  */
 export { App, type ListenOptions } from "./app.ts";
 export type { Context } from "./context.ts";
