@@ -1,6 +1,7 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
+import { explainBuildError } from "./build/explain_build_error.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkTranslatedHints, checkTranslationFiles } from "./check/check_translation.ts";
 import { checkExerciseTypes, checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
@@ -35,7 +36,7 @@ every program in exercises/ and solutions/.
 Exit code: 0 no errors, 1 errors found, ${EXIT_USAGE} wrong usage.`;
 
 async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promise<number> {
-  const allExercises = await readExerciseFolders();
+  const allExercises = await readExerciseFolders().catch(explainBuildError);
   const slugs = allExercises.map(({ slug }) => slug);
   assertKnownSlugs(selectedSlugs, slugs);
   const isAll = selectedSlugs.length === 0;

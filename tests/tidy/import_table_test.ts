@@ -67,8 +67,18 @@ Deno.test("findForbidden() allows components to import only the engine's types",
 Deno.test("findForbidden() lets exercises import the engine only through its entry points", () => {
   const complain = (target: string) => findForbidden("graders/a/b.ts", `import "@/${target}";`);
 
-  assert.deepEqual(["engine/mod.ts", "engine/raft/mod.ts"].flatMap(complain), []);
-  assert.equal(["engine/suite.ts", "engine/judging/watch_run.ts"].flatMap(complain).length, 2);
+  assert.deepEqual(
+    ["engine/mod.ts", "engine/raft/mod.ts", "lib/judging/mod.ts"].flatMap(complain),
+    [],
+  );
+  assert.equal(["engine/suite.ts", "lib/path.ts", "files/root.ts"].flatMap(complain).length, 3);
+});
+
+Deno.test("findForbidden() lets the server import only components from islands", () => {
+  const complain = (target: string) => findForbidden("server/path/a.ts", `import "@/${target}";`);
+
+  assert.deepEqual(complain("islands/Contents.tsx"), []);
+  assert.match(complain("islands/use_language.ts")[0], /move what both use to lib/);
 });
 
 Deno.test("findForbidden() rejects imports from another exercise", () => {

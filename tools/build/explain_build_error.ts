@@ -1,11 +1,16 @@
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure } from "esbuild";
+import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
 import { StartError } from "@/server/start_error.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 
 /** An exercise's file in an error, with its line and column. An import may have added a query. */
 const EXERCISE_FILE = /<root>((?:exercises|graders|solutions)\/[^\s:?'"]+)(?:\?\w+)?(:\d+:\d+)?/;
+
+/** An error of esbuild or Deno about an import of the engine that cannot be satisfied. */
+const FAILED_IMPORT =
+  /^(?:exercises|graders|solutions)\/.*(?:resolve|export in|not found|requested module) ["'].*\b(?:engine|lib)\//;
 
 /**
  * Call this before heavy work, which would crash at a limit of the shell.
@@ -41,6 +46,13 @@ export function explainBuildError(error: unknown): never {
  * exercise's path is the same as in EXERCISES_DIR.
  */
 export function describeSourceErrors(error: unknown): string[] {
+  const problems = listProblems(error);
+  return problems.some((problem) => FAILED_IMPORT.test(problem))
+    ? [...problems, UPGRADE_ADVICE]
+    : problems;
+}
+
+function listProblems(error: unknown): string[] {
   const { errors, code, message = "", stack = "" } = error as Partial<
     BuildFailure & { code: string }
   >;

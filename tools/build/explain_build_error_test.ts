@@ -1,4 +1,8 @@
 import assert from "node:assert/strict";
+import * as esbuild from "esbuild";
+import { createBundleOptions } from "@/files/bundle_options.ts";
+import { ROOT } from "@/files/root.ts";
+import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
 import { describeSourceErrors } from "./explain_build_error.ts";
 
 Deno.test("an error in an exercise gets its file and line, and any other keeps its stack", async () => {
@@ -13,4 +17,22 @@ Deno.test("an error in an exercise gets its file and line, and any other keeps i
   ]);
   assert.deepEqual(describe("server/exercises/exercises.ts:1:1"), []);
   assert.deepEqual(describeSourceErrors(missing), ["exercises/a/api.ts is missing"]);
+});
+
+Deno.test("an import of a deleted file or name leads to the changelog's upgrade step", async () => {
+  const describe = async (contents: string) => {
+    const stdin = { contents, sourcefile: "graders/a/grader.ts", resolveDir: ROOT };
+    const options = { ...createBundleOptions(ROOT), stdin, write: false };
+    return describeSourceErrors(await esbuild.build(options).catch((error) => error)).join("\n");
+  };
+  try {
+    assert.match(await describe('import "@/engine/story.ts";'), /story\.ts.*\n.*CHANGELOG/);
+    assert.match(await describe('export { CALM } from "@/engine/mod.ts";'), /CALM.*\n.*CHANGELOG/);
+    assert.doesNotMatch(await describe('import "./typo.ts";'), /CHANGELOG/);
+  } finally {
+    await esbuild.stop();
+  }
+
+  const [heading] = UPGRADE_ADVICE.match(/(?<=").*(?=")/)!;
+  assert.ok((await Deno.readTextFile("CHANGELOG.md")).includes(`# ${heading}\n`));
 });

@@ -1,8 +1,10 @@
 import type { Exercise } from "@/engine/exercise_files.ts";
 import type { Suite } from "@/engine/suite.ts";
+import { ENTRY_POINTS } from "@/files/entry_points.ts";
 import { HIDDEN_LINE } from "@/server/exercises/hidden_program.ts";
 import { parseStages } from "@/server/exercises/parse_stages.ts";
 import { splitHintsByStage } from "@/server/exercises/split_hints.ts";
+import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
 import { buildMutants, locateMutant } from "@/tools/mutants/build_mutants.ts";
 import { buildVariants, listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
 import { readExpectedFailure } from "@/tools/mutants/program_text.ts";
@@ -38,6 +40,7 @@ export function checkExerciseFiles(
     ...checkTexts(slug, files),
     ...[...files].flatMap(([path, text]) => checkFirstLines(path, text)),
     ...[...files].flatMap(([path, text]) => findHiddenImports(path, text)),
+    ...findInternalImports(files),
     ...buildVariants(folders).complaints.values(),
     ...buildMutants(folders).complaints.values(),
   ];
@@ -113,6 +116,26 @@ function findHiddenImports(path: string, text: string): string[] {
       ? [`${path}:${line}: learners must not see ${target.path}: move what you need to exercises/`]
       : [];
   });
+}
+
+/** Finds imports of Truthlab's own files, which any release can change. */
+function findInternalImports(files: ReadonlyMap<string, string>): string[] {
+  const modules = [...files].filter(([path]) => /(?<!_test)\.ts$/.test(path));
+  const complaints = modules.flatMap(([path, text]) =>
+    parseImports(path, text).flatMap(({ specifier, line }) => {
+      const target = resolveImport(path, specifier, {});
+      return "path" in target && isInternal(target.path)
+        ? [`${path}:${line}: ${specifier} is not an entry point`]
+        : [];
+    })
+  );
+  if (complaints.length === 0) return [];
+  const entryPoints = ENTRY_POINTS.map((path) => `@/${path}`).join(", ");
+  return [[...complaints, `Import only from ${entryPoints}.`, UPGRADE_ADVICE].join("\n")];
+}
+
+function isInternal(path: string): boolean {
+  return !/^(?:exercises|graders|solutions)\//.test(path) && !ENTRY_POINTS.includes(path);
 }
 
 function checkProgramCounts(folders: ExerciseFolders): string[] {

@@ -34,6 +34,12 @@ Deno.test("checkExerciseFiles() reports the position and the fix", () => {
     [`solutions/${slug}/wrong/swapped.ts`, "// FAILS: a\n", /line 2 must be/],
     [`solutions/${slug}/solution.ts`, "export {};\n", /line 1 must be/],
     [`exercises/${slug}/examples.ts`, `import "../../graders/a/b.ts";`, /:1: .* not see graders/],
+    [
+      `graders/${slug}/grader.ts`,
+      `import type { Suite } from "@/engine/suite.ts";`,
+      /:1: @\/engine\/suite\.ts is not an entry point\nImport only from .*\n.* CHANGELOG\.md/,
+    ],
+    [`exercises/${slug}/api.ts`, `import "../../lib/path.ts";`, /path\.ts is not an entry point/],
   ];
 
   for (const [path, text, expected] of cases) {

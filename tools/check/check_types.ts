@@ -1,4 +1,5 @@
 import { pathToFileURL } from "node:url";
+import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
 import { listSources } from "../sources/list_sources.ts";
 import type { ExerciseFolders } from "./exercise_folders.ts";
 import type { TestProgram } from "./grade_programs.ts";
@@ -19,7 +20,9 @@ export async function checkExerciseTypes(exercises: readonly ExerciseFolders[]):
   const paths = exercises.flatMap(({ files }) => [...files.keys()])
     .filter((path) => path.endsWith(".ts") && !PROGRAM_OR_TEST.test(path));
   const errors = paths.length === 0 ? undefined : await findTypeErrors(paths);
-  return errors === undefined ? [] : [`An exercise has type errors: fix them\n${errors}`];
+  return errors === undefined
+    ? []
+    : [`An exercise has type errors: fix them\n${errors}\n${UPGRADE_ADVICE}`];
 }
 
 /**
