@@ -73,11 +73,13 @@ export {
   FAULTS_EXCEPT_CLOCKS,
   OUTAGE_MS_MAX,
 } from "./declared_world.ts";
+export { filterPlans, listPlans } from "./check_plans.ts";
 export { runSuite, type SuiteResult } from "./run_suite.ts";
 export { withPublicPlans } from "./with_public_plans.ts";
 export type {
   Check,
   FailingRun,
+  MonitoredPlan,
   MonitorFactory,
   Plan,
   PlanResult,

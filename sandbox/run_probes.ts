@@ -1,4 +1,4 @@
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { Probe, RunContext } from "@/engine/suite.ts";
 import { GuestExceptionError } from "@/engine/world/guest.ts";
 import type { ScriptFailure } from "./protocol.ts";

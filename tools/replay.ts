@@ -4,7 +4,7 @@
  */
 import { debugRun } from "@/debugger/debug_run.ts";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
@@ -132,12 +132,12 @@ async function replayCounterexample(
   language: LanguageName | undefined,
 ): Promise<ReplayReport> {
   const { check: name, plan: planName, program, seed, schedule, trace } = counterexample;
-  const { check, plan, suite } = await findPlan(trace.slug, name, planName);
+  const { check, plan, suite } = await findClaimedPlan(trace.slug, name, planName);
   const { guest, translate } = await loadGuest(program, suite, language);
   const stats = { schedules: 0, events: 0, states: 0 };
   const context = { guest, seed, slug: trace.slug, stats };
   const scenario = scenarioOfRun(plan, seed);
-  const monitor = check?.monitor(context, scenario);
+  const monitor = check.monitor?.(context, scenario);
   const run = replayScenario({ runContext: context, scenario, seed, schedule, monitor });
   const events = translate(run.events);
   const differingIndex = trace.events.findIndex((event, index) =>
@@ -153,16 +153,14 @@ async function replayCounterexample(
 }
 
 /** Finds the plan of a counterexample, in the public or the hidden suite. */
-async function findPlan(slug: string, checkName: string, planName: string) {
+async function findClaimedPlan(slug: string, checkName: string, planName: string) {
   if (!(await listExerciseSlugs(ROOT)).includes(slug)) {
     throw new UsageError(`There is no exercise "${slug}" here`);
   }
   for (const path of [`graders/${slug}/grader.ts`, `exercises/${slug}/examples.ts`]) {
     const { suite } = await importFile(`${ROOT}/${path}`) as { suite: Suite };
-    const check = suite.checks.find((each) => each.name === checkName);
-    const candidates = checkName === NO_EXCEPTION.name ? suite.checks : check ? [check] : [];
-    const plan = candidates.flatMap(({ plans }) => plans).find((each) => each.name === planName);
-    if (plan !== undefined) return { check, plan, suite };
+    const found = findPlan(suite, { check: checkName, plan: planName });
+    if (found !== undefined) return { ...found, suite };
   }
   throw new UsageError(`${slug} has no check "${checkName}" with a plan "${planName}"`);
 }
@@ -179,7 +177,7 @@ async function printReplays(
     const { check, plan, seed } = request.claim;
     // The values of a different run would not fit the story.
     if (replays.some((replay) => replay.check === check && !replay.isSame)) return undefined;
-    const { suite } = await findPlan(slug, check, plan);
+    const { suite } = await findClaimedPlan(slug, check, plan);
     const { load } = await loadGuest(program, suite, language);
     return debugRun(request, { suite, seed, load });
   });
@@ -191,7 +189,7 @@ async function printReplays(
 
 async function toCheckResult({ counterexample, message }: Failure): Promise<CheckResult> {
   const { check: name, plan, trace, culprit } = counterexample;
-  const { check = NO_EXCEPTION } = await findPlan(trace.slug, name, plan);
+  const { check } = await findClaimedPlan(trace.slug, name, plan);
   return {
     name,
     promise: check.promise,

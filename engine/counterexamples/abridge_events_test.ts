@@ -1,4 +1,5 @@
 import { deepEqual, equal, match, ok } from "node:assert/strict";
+import { listPlans } from "../check_plans.ts";
 import { runSuite } from "../run_suite.ts";
 import { replayScenario } from "../schedulers/run_scenario.ts";
 import type { Check, Plan, Suite } from "../suite.ts";
@@ -56,7 +57,7 @@ Deno.test("a long counterexample loses large values only in its folds, except fo
 Deno.test("a long counterexample is the same in a replay, apart from the values that it lost", () => {
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed: 1, slug: "test", stats };
-  const { scenario } = suite.checks[0].plans[0];
+  const { scenario } = listPlans(suite.checks)[0];
 
   const { events } = replayScenario({ ...claim, runContext, scenario });
 

@@ -1,3 +1,4 @@
+import { listPlans } from "../check_plans.ts";
 import { type DeclaredWorld, selectTraceFields } from "../declared_world.ts";
 import { createWorld, type ScenarioReplay } from "../schedulers/run_scenario.ts";
 import { type Check, type Plan, type RunContext, scenarioOfRun, type Suite } from "../suite.ts";
@@ -57,7 +58,7 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
   const { violation, events } = investigate(run, repeatable);
   const culprit = violation.steps.at(-1) ?? world.step;
   const { monitor, plans = [] } = check;
-  const isInevitable = plans.find((each) => each.isInevitable !== undefined)?.isInevitable;
+  const isInevitable = listPlans([{ plans }]).find((each) => each.isInevitable)?.isInevitable;
   const pointOfNoReturn = monitor &&
     findPointOfNoReturn({ ...repeatable, steps: run.steps, monitor, isInevitable });
   const details = readViolationDetails(violation, events.length, world.nodes);

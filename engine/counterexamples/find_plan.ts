@@ -1,4 +1,5 @@
-import { NO_EXCEPTION } from "../run_suite.ts";
+import { listChecksOf, listPlans } from "../check_plans.ts";
+import { NO_EXCEPTION } from "../no_exception.ts";
 import type { Plan, Suite } from "../suite.ts";
 import type { Counterexample } from "../types.ts";
 import type { FailedCheck } from "./build_failure_report.ts";
@@ -8,22 +9,20 @@ export type CounterexampleRef = Pick<Counterexample, "check" | "plan" | "seed" |
 
 /**
  * Finds the check and the plan of a counterexample; undefined if the suite has no such pair. Plans
- * for the check `NO_EXCEPTION` may belong to any check or demo.
+ * for the check `NO_EXCEPTION` may belong to any check or demo. Any other check has the monitor that
+ * watches this plan.
  */
 export function findPlan(
   suite: Suite,
   claim: Pick<CounterexampleRef, "check" | "plan">,
 ): { readonly check: FailedCheck; readonly plan: Plan } | undefined {
-  const claimedChecks = suite.checks.filter(({ name }) => name === claim.check);
-  const check: FailedCheck | undefined = claim.check === NO_EXCEPTION.name
-    ? NO_EXCEPTION
-    : claimedChecks[0];
-  const plans = check === NO_EXCEPTION
-    ? [
-      ...suite.checks.flatMap((each) => each.plans),
-      ...(suite.demos ?? []).map(({ plan }) => plan),
-    ]
-    : claimedChecks.flatMap((each) => each.plans);
-  const plan = plans.find(({ name }) => name === claim.plan);
-  return check === undefined || plan === undefined ? undefined : { check, plan };
+  const isClaimed = ({ name }: Plan) => name === claim.plan;
+  if (claim.check === NO_EXCEPTION.name) {
+    const demoPlans = suite.demos?.map(({ plan }) => plan) ?? [];
+    const plan = [...listPlans(suite.checks), ...demoPlans].find(isClaimed);
+    return plan && { check: NO_EXCEPTION, plan };
+  }
+  const checks = suite.checks.filter(({ name }) => name === claim.check);
+  const plan = listPlans(checks).find(isClaimed);
+  return plan && { check: listChecksOf(checks, plan)[0], plan };
 }

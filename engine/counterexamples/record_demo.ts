@@ -1,4 +1,4 @@
-import { NO_EXCEPTION } from "../run_suite.ts";
+import { NO_EXCEPTION } from "../no_exception.ts";
 import type { Suite } from "../suite.ts";
 import type { Counterexample } from "../types.ts";
 import type { Guest } from "../world/guest.ts";

@@ -1,4 +1,5 @@
 /** Collects what a program prints in one run. */
+import { listChecksOf, listPlans } from "../check_plans.ts";
 import { createWorld } from "../schedulers/run_scenario.ts";
 import { sortPlansByCost } from "../schedulers/sort_plans_by_cost.ts";
 import type { MonitorFactory, RunContext, Suite } from "../suite.ts";
@@ -57,7 +58,7 @@ export function recordFailureOutput(options: FailureOutputOptions): Output | und
 
 /** Returns what the top level of the file prints, and the program in a suite's simplest plan. */
 export function recordSampleOutput(suite: Suite, runContext: RunContext): Output | undefined {
-  const [plan] = sortPlansByCost(suite.checks.flatMap(({ plans }) => plans));
+  const [plan] = sortPlansByCost(listPlans(suite.checks));
   return listen(runContext.guest, (guest, buffer) => {
     let place: Omit<PrintedLine, "text"> = {};
     let runCount = 0;
@@ -76,8 +77,7 @@ export function recordSampleOutput(suite: Suite, runContext: RunContext): Output
       };
     };
     // The checks' monitors call functions that no node calls, such as `compare`.
-    const monitors = suite.checks.filter(({ plans }) => plans.includes(plan))
-      .map(({ monitor }) => monitor);
+    const monitors = listChecksOf(suite.checks, plan).map(({ monitor }) => monitor);
     try {
       plan?.run({ ...runContext, guest, sample: { first: 0, runs: 1 } }, [watch, ...monitors]);
     } finally {

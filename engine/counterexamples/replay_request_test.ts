@@ -6,6 +6,7 @@ import { suite } from "@/exercises/raft-election/examples.ts";
 import { createGuest, openTypeScript } from "@/sandbox/inner/create_guest.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
+import { listChecksOf } from "../check_plans.ts";
 import { splitSchedule } from "./split_schedule.ts";
 import { findPlan } from "./find_plan.ts";
 import { listAlternativeActions, replayCounterexample } from "./replay_request.ts";
@@ -239,7 +240,7 @@ Deno.test("replayCounterexample() ends a branch at a wrong event, and shows what
   // The check fails at step 2, so the run ends there, although a message is still in flight.
   assert.deepEqual(branch(lamportSuite, alwaysTied, "one-node", sending), [2, 2]);
   // Scripted peers would not vote in the branch.
-  const checks = suite.checks.filter(({ plans }) => plans.includes(NO_FAULTS_PLAN))
+  const checks = listChecksOf(suite.checks, NO_FAULTS_PLAN)
     .map((check) => ({ ...check, plans: [NO_FAULTS_PLAN] }));
   const [culprit, count] = branch(
     { ...suite, checks },

@@ -1,7 +1,7 @@
 /** Shows how an endless exchange begins, and one round of it. */
-import { runUntilLimit } from "../schedulers/keep_violations.ts";
+import { runPlan } from "../run_plan.ts";
 import { replayScenario } from "../schedulers/run_scenario.ts";
-import { scenarioOfRun } from "../suite.ts";
+import { type Check, scenarioOfRun } from "../suite.ts";
 import type { Counterexample, Schedule, Violation } from "../types.ts";
 import { digest } from "../world/encode.ts";
 import { type Guest, LimitExceededError } from "../world/guest.ts";
@@ -18,6 +18,7 @@ import { splitSchedule } from "./split_schedule.ts";
 const NAMED_STEPS_MAX = 4;
 
 export interface EndlessRunOptions extends Omit<FailureReportOptions, "seed" | "run"> {
+  readonly check: Check;
   /** Why the run was stopped. */
   readonly reason: string;
 }
@@ -44,11 +45,12 @@ class InputRecorder extends Recorder {
 
 /** Returns the beginning of the run that ended a plan, or null if its loop starts too late to show. */
 export function reportEndlessRun(options: EndlessRunOptions): Counterexample | null {
-  const { runContext, plan, check: { name, promise, monitor }, reason } = options;
+  const { runContext, plan, check, reason } = options;
+  const { name, promise } = check;
   let last: InputRecorder | undefined;
   const createRecorder = (seed: number): Recorder =>
     last = new InputRecorder(runContext.guest, seed);
-  runUntilLimit(plan, { ...runContext, createRecorder }, [monitor!]);
+  runPlan({ checks: [check] }, plan, { ...runContext, createRecorder });
   const loop = last?.world?.cutOff === undefined ? undefined : findLoop(last.inputs);
   if (last === undefined || loop === undefined) return null;
   const { seed } = last;

@@ -1,4 +1,5 @@
-import type { Check, MonitorFactory, Plan, PlanResult, Scenario } from "../suite.ts";
+import { listMonitoredPlans } from "../check_plans.ts";
+import type { Check, MonitorFactory, Plan, PlanResult } from "../suite.ts";
 import type { Monitor } from "../types.ts";
 
 /** Plans for some checks to watch in addition to their own. */
@@ -8,10 +9,6 @@ export interface Backstop {
   readonly names?: readonly string[];
   /** By name: the checks that need another monitor there. A suite need not have them all. */
   readonly monitors?: Readonly<Partial<Record<string, MonitorFactory>>>;
-}
-
-interface MarkedScenario extends Scenario {
-  readonly backstop?: Backstop;
 }
 
 /**
@@ -26,18 +23,22 @@ export function addBackstops(checks: readonly Check[], ...all: Backstop[]): read
 function addBackstop(checks: readonly Check[], backstop: Backstop): Check[] {
   const { plans, names = [], monitors = {} } = backstop;
   const added = new WeakSet<Monitor>();
-  const copies = new Map(plans.map((plan) => [plan, copyPlan(plan, backstop, added)]));
+  const asBackstop = (create: MonitorFactory): MonitorFactory => (runContext, scenario) => {
+    if (runContext.hasFailed) return new IdleMonitor();
+    const monitor = create(runContext, scenario);
+    added.add(monitor);
+    return monitor;
+  };
+  const copies = new Map(plans.map((plan) => [plan, failOnlyOnce(plan, added)]));
   return checks.map((check): Check => {
+    const byPlan = new Map(listMonitoredPlans(check).map(({ plan, monitor }) => [plan, monitor]));
     const create = names.includes(check.name) ? check.monitor : monitors[check.name];
-    const allPlans = new Set([...check.plans, ...create ? plans : []]);
-    const monitor: MonitorFactory = (runContext, scenario: MarkedScenario) => {
-      if (!create || scenario.backstop !== backstop) return check.monitor(runContext, scenario);
-      if (runContext.hasFailed) return new IdleMonitor();
-      const created = create(runContext, scenario);
-      added.add(created);
-      return created;
-    };
-    return { ...check, monitor, plans: [...allPlans].map((plan) => copies.get(plan) ?? plan) };
+    if (create !== undefined) plans.forEach((plan) => byPlan.set(plan, asBackstop(create)));
+    const entries = [...byPlan].map(([plan, monitor]) => ({
+      plan: copies.get(plan) ?? plan,
+      monitor,
+    }));
+    return { ...check, plans: entries };
   });
 }
 
@@ -48,17 +49,16 @@ class IdleMonitor implements Monitor {
   observe(): undefined {}
 }
 
-function copyPlan(plan: Plan, backstop: Backstop, added: WeakSet<Monitor>): Plan {
-  const { scenario, scenarioOf } = plan;
-  const mark = (unmarked: Scenario): MarkedScenario => ({ ...unmarked, backstop });
+/** Copies a plan. The copy reports at most one `added` monitor, and only if no other one fails. */
+function failOnlyOnce(plan: Plan, added: WeakSet<Monitor>): Plan {
   const run: Plan["run"] = (runContext, monitors) => {
     const isIdle = (create: MonitorFactory) =>
-      create(runContext, mark(scenario)) instanceof IdleMonitor;
+      create(runContext, plan.scenario) instanceof IdleMonitor;
     // Skip a plan that nobody watches: an exception in it would be one more failure.
     if (runContext.hasFailed && monitors.every(isIdle)) return NOT_RUN;
     const isAdded: boolean[] = [];
-    const marked = monitors.map((create, index): MonitorFactory => (context, ofRun) => {
-      const monitor = create(context, mark(ofRun));
+    const watched = monitors.map((create, index): MonitorFactory => (context, scenario) => {
+      const monitor = create(context, scenario);
       isAdded[index] = added.has(monitor);
       return monitor;
     });
@@ -66,7 +66,7 @@ function copyPlan(plan: Plan, backstop: Backstop, added: WeakSet<Monitor>): Plan
     const onViolation = (monitor: Monitor) => {
       if (!added.has(monitor)) runContext.onViolation?.(monitor);
     };
-    const result = plan.run({ ...runContext, onViolation }, marked);
+    const result = plan.run({ ...runContext, onViolation }, watched);
     const hasOtherFailure = result.found.some((run, index) => run && !isAdded[index]);
     const kept = hasOtherFailure ? -1 : result.found.findIndex(Boolean);
     const found = result.found.map((run, index) =>
@@ -74,10 +74,5 @@ function copyPlan(plan: Plan, backstop: Backstop, added: WeakSet<Monitor>): Plan
     );
     return { ...result, found };
   };
-  return {
-    ...plan,
-    scenario: mark(scenario),
-    scenarioOf: scenarioOf && ((seed) => mark(scenarioOf(seed))),
-    run,
-  };
+  return { ...plan, run };
 }

@@ -1,7 +1,16 @@
+import { listMonitoredPlans, listPlans } from "../check_plans.ts";
 import { allowsAction, type DeclaredWorld } from "../declared_world.ts";
 import { parseScript, type ScenarioScript } from "../schedulers/script.ts";
 import { scriptedPlan } from "../schedulers/scripted_plan.ts";
-import type { Check, Plan, Scenario, ScriptedPlan, Suite } from "../suite.ts";
+import type {
+  Check,
+  MonitoredPlan,
+  MonitorFactory,
+  Plan,
+  Scenario,
+  ScriptedPlan,
+  Suite,
+} from "../suite.ts";
 import type { Action } from "../types.ts";
 
 /** A script together with its cluster. */
@@ -18,42 +27,41 @@ export interface Heir {
   readonly swarm?: Plan;
   /** Adapts a script to the heir's programs, or returns undefined to leave it out. */
   readonly adapt?: (run: ScriptedRun) => ScriptedRun | undefined;
-}
-
-/** The cluster of an inherited script. */
-interface InheritedScenario extends Scenario {
-  readonly inheritedFrom?: string;
+  /** Adapts the inherited monitors of a check to the heir's programs. */
+  readonly adaptMonitor?: (monitor: MonitorFactory, checkName: string) => MonitorFactory;
 }
 
 /**
  * Returns an exercise's own checks together with those of an earlier exercise, which keep their
  * monitors and scripts. Two checks with the same name become one, in which each monitor watches its
- * own plans. Other inherited checks come last, with a weight of 1.
+ * own plans. Other inherited checks come last.
  */
 export function inheritChecks(
   own: readonly Check[],
   earlier: Pick<Suite, "slug" | "checks">,
   heir: Heir,
 ): Check[] {
-  const plans = new Set(earlier.checks.flatMap((check) => check.plans));
+  const { adaptMonitor = (monitor) => monitor } = heir;
   // Checks that share a plan must still share it, or it would run once for each of them.
   const scripts = new Map(
-    [...plans].map((plan) => [plan, inheritScript(plan, earlier.slug, heir)]),
+    listPlans(earlier.checks).map((plan) => [plan, inheritScript(plan, earlier.slug, heir)]),
   );
-  const listScripts = (check: Check): Plan[] =>
-    check.plans.flatMap((plan) => scripts.get(plan) ?? []);
+  const listScripts = (check: Check): MonitoredPlan[] =>
+    listMonitoredPlans(check).flatMap(({ plan, monitor }) => {
+      const script = scripts.get(plan);
+      return script ? { plan: script, monitor: adaptMonitor(monitor, check.name) } : [];
+    });
   const extendedChecks = own.map((check): Check => {
     const inherited = earlier.checks.find(({ name }) => name === check.name);
-    if (inherited === undefined) return check;
-    const monitor: Check["monitor"] = (runContext, scenario: InheritedScenario) =>
-      (scenario.inheritedFrom === earlier.slug ? inherited : check).monitor(runContext, scenario);
-    return { ...check, monitor, plans: [...check.plans, ...listScripts(inherited)] };
+    return inherited ? { ...check, plans: [...check.plans, ...listScripts(inherited)] } : check;
   });
   const newChecks = earlier.checks
     .filter(({ name }) => !own.some((check) => check.name === name))
     .map((check): Check => {
-      const swarm = check.plans.some(({ kind }) => kind === "swarm") ? heir.swarm : undefined;
-      return { ...check, weight: 1, plans: [...listScripts(check), ...swarm ? [swarm] : []] };
+      const hasSwarm = listPlans([check]).some(({ kind }) => kind === "swarm");
+      const swarms = hasSwarm && heir.swarm ? [heir.swarm] : [];
+      const monitor = adaptMonitor(check.monitor, check.name);
+      return { ...check, monitor, plans: [...listScripts(check), ...swarms] };
     });
   return [...extendedChecks, ...newChecks.filter((check) => check.plans.length > 0)];
 }
@@ -63,9 +71,7 @@ function inheritScript(plan: Plan, slug: string, heir: Heir): Plan | undefined {
   if (script === undefined || !fitsWorld({ scenario, script }, heir.world)) return undefined;
   const { adapt = (run) => run } = heir;
   const run = adapt({ scenario, script });
-  if (run === undefined) return undefined;
-  const inheritedScenario: InheritedScenario = { ...run.scenario, inheritedFrom: slug };
-  return scriptedPlan(`${name} (from ${slug})`, inheritedScenario, run.script);
+  return run && scriptedPlan(`${name} (from ${slug})`, run.scenario, run.script);
 }
 
 /** The verbs of scripts that cause a fault under another name. */

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { listMonitoredPlans, listPlans } from "../check_plans.ts";
 import type { DeclaredWorld } from "../declared_world.ts";
 import { scriptedPlan } from "../schedulers/scripted_plan.ts";
 import type { Check, Plan, RunContext } from "../suite.ts";
@@ -9,7 +10,7 @@ import { inheritChecks } from "./inherit_checks.ts";
 const world: DeclaredWorld = { nodes: { min: 2, usual: 3, max: 5 }, faults: ["partition"] };
 
 function createCheck(name: string, plans: readonly Plan[], monitor?: Monitor): Check {
-  return { name, promise: "It holds.", weight: 5, plans, monitor: () => monitor! };
+  return { name, promise: "It holds.", plans, monitor: () => monitor! };
 }
 
 const createPlan = (name: string, script = "run 1ms", nodeCount = 3): Plan =>
@@ -27,7 +28,7 @@ Deno.test("inheritChecks() leaves out scripts that go beyond the heir's world", 
   const inherited = inheritChecks([], { slug: "earlier", checks }, { world });
 
   assert.deepEqual(
-    inherited.map(({ name, plans }) => [name, plans.map((plan) => plan.name)]),
+    inherited.map((check) => [check.name, listPlans([check]).map(({ name }) => name)]),
     [["some", ["split (from earlier)"]]],
   );
 });
@@ -39,7 +40,8 @@ Deno.test("inheritChecks() gives each plan of a check with a shared name its own
 
   const [merged, ...others] = inheritChecks([own], { slug: "earlier", checks }, { world });
 
-  const used = merged.plans.map(({ scenario }) => merged.monitor({} as RunContext, scenario));
+  const used = listMonitoredPlans(merged)
+    .map(({ plan, monitor }) => monitor({} as RunContext, plan.scenario));
   assert.deepEqual(used.map((monitor) => monitors.indexOf(monitor)), [0, 1]);
   assert.deepEqual(others, []);
 });
@@ -51,13 +53,22 @@ Deno.test("inheritChecks() lets checks that shared a script still share its run"
   const [one, other] = inheritChecks([], { slug: "earlier", checks }, { world });
 
   assert.equal(one.plans.length, 1);
-  assert.equal(one.plans[0], other.plans[0]);
+  assert.equal(other.plans.length, 1);
+  assert.equal(listPlans([one, other]).length, 1);
 });
 
-Deno.test("inheritChecks() keeps the weight of an own check, and gives the others a weight of 1", () => {
-  const checks = ["old", "same"].map((name) => createCheck(name, [createPlan(name)]));
+Deno.test("inheritChecks() adapts the inherited monitors, and no others", () => {
+  const [original, adapted]: Monitor[] = [{ observe() {} }, { observe() {} }];
+  const checks = ["old", "same"].map((name) => createCheck(name, [createPlan(name)], original));
+  const own = createCheck("same", [createPlan("new")], original);
+  const heir = { world, adaptMonitor: () => () => adapted };
 
-  const all = inheritChecks([createCheck("same", [])], { slug: "earlier", checks }, { world });
+  const all = inheritChecks([own], { slug: "earlier", checks }, heir);
 
-  assert.deepEqual(all.map(({ name, weight }) => [name, weight]), [["same", 5], ["old", 1]]);
+  const adaptedPlans = all.flatMap(listMonitoredPlans)
+    .filter(({ plan, monitor }) => monitor({} as RunContext, plan.scenario) === adapted);
+  assert.deepEqual(adaptedPlans.map(({ plan }) => plan.name), [
+    "same (from earlier)",
+    "old (from earlier)",
+  ]);
 });

@@ -10,17 +10,9 @@ export interface LargeTestMistake {
   readonly position?: SourcePosition;
 }
 
-/**
- * Adds a plan to a check, in which the monitor of a large test takes the place of the usual one. No
- * other plan of the check may have the same scenario object.
- */
+/** Adds a plan to a check, in which the monitor of a large test takes the place of the usual one. */
 export function withLargeTest(check: Check, plan: Plan, monitor: MonitorFactory): Check {
-  return {
-    ...check,
-    monitor: (runContext, scenario) =>
-      (scenario === plan.scenario ? monitor : check.monitor)(runContext, scenario),
-    plans: [...check.plans, plan],
-  };
+  return { ...check, plans: [...check.plans, { plan, monitor }] };
 }
 
 /**

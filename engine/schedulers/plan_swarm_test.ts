@@ -1,5 +1,6 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { RunMeter } from "@/tools/gate/run_meter.ts";
+import { listPlans } from "../check_plans.ts";
 import { reproduceFailure } from "../counterexamples/reproduce_failure.ts";
 import type { DeclaredWorld, Fault } from "../declared_world.ts";
 import { allDoneWithin, type OpenTask } from "../monitors/all_done.ts";
@@ -76,7 +77,7 @@ function observeRuns(world: DeclaredWorld, options: Partial<RunContext> = {}): O
     return { observe: (_, observation) => void run.push(observation) };
   };
   const stats = { schedules: 0, events: 0, states: 0 };
-  const [plan] = createSuite(() => false, world).checks[0].plans;
+  const [plan] = listPlans(createSuite(() => false, world).checks);
   plan.run({ guest, seed: 1, slug: "test", stats, effort: 0.3, ...options }, [record]);
   return runs;
 }
@@ -138,7 +139,7 @@ Deno.test("a failure is shown in the smallest cluster that has it", () => {
 
   const { seed } = runSuite(suite, guest, { seed: 1 }).checks[1].counterexample!;
 
-  ok(suite.checks[0].plans[0].scenarioOf!(seed).nodes.length < 5);
+  ok(listPlans(suite.checks)[0].scenarioOf!(seed).nodes.length < 5);
 });
 
 Deno.test("runs have only the faults of their world", () => {
@@ -214,7 +215,7 @@ Deno.test("steady commands show starvation, in a shrunk run that a correct progr
   const claim = grade(30).counterexample!;
 
   equal(grade(0).verdict, "passed");
-  const scenario = createSuite(() => false, world).checks[0].plans[0].scenarioOf!(claim.seed);
+  const scenario = listPlans(createSuite(() => false, world).checks)[0].scenarioOf!(claim.seed);
   const runContext = {
     guest,
     seed: 1,

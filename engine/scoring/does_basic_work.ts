@@ -1,5 +1,7 @@
+import { listPlans } from "../check_plans.ts";
+import { runPlan } from "../run_plan.ts";
 import type { Check, Plan, RunContext, Scoring, Suite } from "../suite.ts";
-import { type Guest, LimitExceededError } from "../world/guest.ts";
+import type { Guest } from "../world/guest.ts";
 import { limitWork, SUITE_WORK_MAX } from "../world/limit_work.ts";
 
 /** Extra work for the simplest runs, as a share of the suite's limit. They usually need far less. */
@@ -19,15 +21,10 @@ export function doesBasicWork(suite: Suite, guest: Guest, seed: number): boolean
 }
 
 function passesAll(runs: ReturnType<typeof listBasicRuns>, runContext: RunContext): boolean {
-  try {
-    return runs.every(({ check, plan }) => {
-      const { found, exception, cutOff } = plan.run(runContext, [check.monitor]);
-      return found[0] === undefined && exception === undefined && cutOff === undefined;
-    });
-  } catch (error) {
-    if (error instanceof LimitExceededError) return false;
-    throw error;
-  }
+  return runs.every(({ check, plan }) => {
+    const { found, exception, cutOff, limit } = runPlan({ checks: [check] }, plan, runContext);
+    return [found[0], exception, cutOff, limit].every((setback) => setback === undefined);
+  });
 }
 
 /** Like `doesBasicWork`, for a program that has a limit on its work: see `SuiteOptions.workMax`. */
@@ -46,7 +43,7 @@ export function listBasicRuns(
 ): { check: Check; plan: Plan }[] {
   return Object.entries(work).map(([checkName, planName]) => {
     const check = checks.find(({ name }) => name === checkName);
-    const plan = check?.plans.find(({ name }) => name === planName);
+    const plan = check && listPlans([check]).find(({ name }) => name === planName);
     if (check === undefined || plan === undefined) {
       throw new Error(
         `${slug} has no check "${checkName}" with a plan "${planName}": fix scoring.basicWork`,

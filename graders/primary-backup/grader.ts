@@ -36,8 +36,7 @@ const HIDDEN_SUITE: Suite = {
     { ...CHECKS.answers, plans: progressPlans },
     {
       ...CHECKS.nothingLost,
-      monitor: nothingLostOrVanished,
-      plans: [...safetyPlans, EMPTY_BACKUP_PLAN],
+      plans: [...safetyPlans, { plan: EMPTY_BACKUP_PLAN, monitor: nothingLostOrVanished }],
     },
     { ...CHECKS.freshReads, plans: safetyPlans },
     { ...CHECKS.once, plans: safetyPlans },

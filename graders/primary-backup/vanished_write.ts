@@ -7,7 +7,6 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
-  type Scenario,
   scriptedPlan,
   type Violation,
 } from "@/engine/mod.ts";
@@ -28,7 +27,7 @@ import { VIEW_SERVICE_ID } from "@/exercises/primary-backup/view_service.ts";
 /** A correct store stops for good here. One that acknowledges too early gets an empty primary. */
 export const EMPTY_BACKUP_PLAN = scriptedPlan(
   "the primary crashes while its backup is empty",
-  { ...cluster(2), followsFirstWrite: true } as Scenario,
+  cluster(2),
   `${FIRST_WRITE}
   cut n2 > n3
   crash n3
@@ -44,7 +43,6 @@ export const EMPTY_BACKUP_PLAN = scriptedPlan(
 
 /** Extends `nothingLost` to an empty primary that gives no answers, and so no wrong ones. */
 export const nothingLostOrVanished: MonitorFactory = (runContext, scenario) => {
-  if (!("followsFirstWrite" in scenario)) return nothingLost(runContext, scenario);
   const { nodes } = scenario;
   const progress = everyCommandAnswered(runContext, scenario);
   const createMonitor = () => new VanishedWrite(progress, new ViewLog(nodes));

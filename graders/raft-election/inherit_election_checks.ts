@@ -3,8 +3,10 @@ import {
   type Check,
   type Context,
   type Exports,
+  filterPlans,
   type Moment,
   type Monitor,
+  type MonitorFactory,
   type NodeId,
   type Observation,
   type Scenario,
@@ -43,11 +45,16 @@ export interface ElectionHeir extends Omit<Heir, "adapt"> {
 /** Returns the checks of a later Raft exercise together with those of this one. */
 export function inheritElectionChecks(own: readonly Check[], heir: ElectionHeir): Check[] {
   // Later exercises check Leader Completeness themselves, for logs that grow.
-  const checks = HIDDEN_SUITE.checks.filter(({ name }) => name !== LEADER_COMPLETENESS.name).map(
-    adaptCheck,
-  );
-  const adapt = (run: ScriptedRun) => adaptRun(run, heir);
-  return inheritChecks(own, { slug: HIDDEN_SUITE.slug, checks }, { ...heir, adapt });
+  const checks = HIDDEN_SUITE.checks.filter(({ name }) => name !== LEADER_COMPLETENESS.name)
+    .map((check) =>
+      filterPlans(check, ({ kind }) => kind === "script" || !SCRIPTS_ONLY.includes(check.name))
+    );
+  const { adaptMonitor = (monitor) => monitor } = heir;
+  return inheritChecks(own, { slug: HIDDEN_SUITE.slug, checks }, {
+    ...heir,
+    adapt: (run) => adaptRun(run, heir),
+    adaptMonitor: (monitor, checkName) => adaptMonitor(adaptToInitialLog(monitor), checkName),
+  });
 }
 
 /**
@@ -71,17 +78,12 @@ function createDialect(context: Context, program: Exports, heir: Speaker): Diale
   return new Dialect(context, { program, spawn }, plainTypes);
 }
 
-function adaptCheck(check: Check): Check {
-  const needsScript = SCRIPTS_ONLY.includes(check.name);
-  return {
-    ...check,
-    plans: check.plans.filter(({ kind }) => kind === "script" || !needsScript),
-    monitor(runContext, heirScenario) {
-      // The heir's swarm has neither initial logs nor scripted peers.
-      const scenario = { ...cluster(heirScenario.nodes.length), ...heirScenario };
-      const monitor = check.monitor(runContext, scenario);
-      return scenario.logs.get("n1")!.length > 0 ? new AfterInitialLog(monitor) : monitor;
-    },
+function adaptToInitialLog(create: MonitorFactory): MonitorFactory {
+  return (runContext, heirScenario) => {
+    // The heir's swarm has neither initial logs nor scripted peers.
+    const scenario = { ...cluster(heirScenario.nodes.length), ...heirScenario };
+    const monitor = create(runContext, scenario);
+    return scenario.logs.get("n1")!.length > 0 ? new AfterInitialLog(monitor) : monitor;
   };
 }
 

@@ -24,7 +24,7 @@ import { replicate } from "@/graders/raft-replication/leader_steps.ts";
 /** A value that a log and a snapshot both contain word for word. */
 const VALUE = "worth keeping";
 
-const scenario = { ...cluster(2), looksAtDisks: true };
+const scenario = cluster(2);
 
 const PLAN = scriptedPlan(
   "five commands are answered, and both nodes lose power",
@@ -36,12 +36,8 @@ const PLAN = scriptedPlan(
 
 /** Adds the plan to a check about answered commands, and watches it with a monitor of its own. */
 export function withDestroyedCommands(check: Check): Check {
-  return {
-    ...check,
-    plans: [...check.plans, PLAN],
-    monitor: (runContext, watched) =>
-      "looksAtDisks" in watched ? new DestroyedCommand() : check.monitor(runContext, watched),
-  };
+  const monitor = () => new DestroyedCommand();
+  return { ...check, plans: [...check.plans, { plan: PLAN, monitor }] };
 }
 
 /**

@@ -49,7 +49,7 @@ import {
 } from "./one_node.ts";
 import { SECOND_SNAPSHOT_PLANS } from "./second_snapshots.ts";
 import { SnapshotCountsInElections } from "./snapshot_counts_in_elections.ts";
-import { STALE_TAIL_PLANS, trustScriptedLeader } from "./stale_tails.ts";
+import { withStaleTails } from "./stale_tails.ts";
 import { RAFT_SAFETY_RULES } from "../raft-election/safety_rules.ts";
 
 const ALL_PLANS: readonly Plan[] = [...ONE_NODE_PLANS, ...CLUSTER_PLANS];
@@ -133,7 +133,7 @@ const SNAPSHOT_CHECKS: readonly Check[] = [
   ]),
   raftCheck(P.electionSafety, CLUSTER_PLANS),
   raftCheck(P.logMatching, CLUSTER_PLANS),
-  trustScriptedLeader(raftCheck(P.commitByMajority, [...CLUSTER_PLANS, ...STALE_TAIL_PLANS])),
+  withStaleTails(raftCheck(P.commitByMajority, CLUSTER_PLANS)),
   raftCheck(P.leaderCompleteness, CLUSTER_PLANS),
   raftCheck(P.stateMachineSafety, ALL_PLANS),
   createCheck(

@@ -1,5 +1,11 @@
 // hidden: truthlab-hidden-7f3a
-import type { Check, Plan, Scenario } from "@/engine/mod.ts";
+import {
+  type Check,
+  filterPlans,
+  type MonitorFactory,
+  type Plan,
+  type Scenario,
+} from "@/engine/mod.ts";
 import { inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
 import { withStateMachine } from "@/exercises/raft-snapshots/state_machine.ts";
 import {
@@ -53,16 +59,16 @@ const NOT_INHERITED = "log-continuity";
 
 /** Returns this exercise's checks together with those of the three Raft exercises before it. */
 export function inheritEarlierChecks(own: readonly Check[], swarm: Plan): Check[] {
-  const heir = { world: WORLD, swarm, adapt: adaptRun };
+  const heir = { world: WORLD, swarm, adapt: adaptRun, adaptMonitor: hideSnapshots };
   const persistence = {
     slug: "raft-persistence",
     checks: PERSISTENCE_CHECKS.map(adaptPersistenceCheck),
   };
   const replication = { slug: "raft-replication", checks: REPLICATION_CHECKS };
   const logChecks = inheritChecks(inheritChecks(own, persistence, heir), replication, heir);
-  return inheritElectionChecks(logChecks, { world: WORLD, swarm, ...SPEAKER })
+  return inheritElectionChecks(logChecks, { ...heir, ...SPEAKER })
     .filter(({ name }) => name !== NOT_INHERITED).map((check) =>
-      hideSnapshots(check, own.some(({ name }) => name === check.name))
+      choosePlans(check, own.some(({ name }) => name === check.name))
     );
 }
 
@@ -83,18 +89,15 @@ function adaptRun({ scenario, script }: ScriptedRun): ScriptedRun {
   return { script, scenario: { ...scenario, spawn } };
 }
 
-/** Adapts the inherited monitors of a check. A check of this exercise has them for scripts only. */
-function hideSnapshots(check: Check, isOwn: boolean): Check {
-  const watchesSwarm = isOwn || CHECKS_OF_SWARM.includes(check.name);
-  const plans = check.plans.filter(({ kind }) => kind !== "swarm" || watchesSwarm);
-  return {
-    ...check,
-    plans: [...plans, ...ADDED_PLANS[check.name] ?? []],
-    monitor(runContext, scenario) {
-      const monitor = check.monitor(runContext, scenario);
-      if (isOwn && !("inheritedFrom" in scenario)) return monitor;
-      const adapted = new WithoutSnapshots(monitor);
-      return NEED_WHOLE_LOG.includes(check.name) ? new UntilDeletedEntries(adapted) : adapted;
-    },
+function hideSnapshots(create: MonitorFactory, checkName: string): MonitorFactory {
+  return (runContext, scenario) => {
+    const monitor = new WithoutSnapshots(create(runContext, scenario));
+    return NEED_WHOLE_LOG.includes(checkName) ? new UntilDeletedEntries(monitor) : monitor;
   };
+}
+
+function choosePlans(check: Check, isOwn: boolean): Check {
+  const watchesSwarm = isOwn || CHECKS_OF_SWARM.includes(check.name);
+  const { plans } = filterPlans(check, ({ kind }) => kind !== "swarm" || watchesSwarm);
+  return { ...check, plans: [...plans, ...ADDED_PLANS[check.name] ?? []] };
 }

@@ -1,5 +1,11 @@
 // hidden: truthlab-hidden-7f3a
-import { type Check, type Plan, scriptedPlan, scriptPeerMessage } from "@/engine/mod.ts";
+import {
+  type Check,
+  type MonitorFactory,
+  type Plan,
+  scriptedPlan,
+  scriptPeerMessage,
+} from "@/engine/mod.ts";
 import { dropInFlight } from "@/engine/raft/mod.ts";
 import { heartbeat } from "@/graders/raft-replication/leader_steps.ts";
 import { cluster, scriptCommands } from "@/exercises/raft-snapshots/state_machine.ts";
@@ -41,7 +47,7 @@ const REFUSAL_SCRIPTS: Readonly<Record<string, string>> = {
 };
 
 /** Runs in which a snapshot says nothing about the entries that its receiver has after it. */
-export const STALE_TAIL_PLANS: readonly Plan[] = Object.entries(REFUSAL_SCRIPTS).map((
+const STALE_TAIL_PLANS: readonly Plan[] = Object.entries(REFUSAL_SCRIPTS).map((
   [name, refusals],
 ) =>
   scriptedPlan(
@@ -52,21 +58,19 @@ export const STALE_TAIL_PLANS: readonly Plan[] = Object.entries(REFUSAL_SCRIPTS)
 );
 
 /**
- * Hides the entries that the scripted leader has committed from a check. Shrinking could otherwise
- * make that leader commit too early, and blame the program for it.
+ * Adds these runs to a check, and hides from it the entries that the scripted leader has committed.
+ * Shrinking could otherwise make that leader commit too early, and blame the program for it.
  */
-export function trustScriptedLeader(check: Check): Check {
-  return {
-    ...check,
-    monitor(runContext, watched) {
-      const monitor = check.monitor(runContext, watched);
-      if (watched !== scenario) return monitor;
-      return {
-        observe: (moment, observation) =>
-          observation.kind === "apply" && observation.index <= COMMITTED_COUNT
-            ? undefined
-            : monitor.observe(moment, observation),
-      };
-    },
+export function withStaleTails(check: Check): Check {
+  const monitor: MonitorFactory = (runContext, watched) => {
+    const original = check.monitor(runContext, watched);
+    return {
+      observe: (moment, observation) =>
+        observation.kind === "apply" && observation.index <= COMMITTED_COUNT
+          ? undefined
+          : original.observe(moment, observation),
+    };
   };
+  const added = STALE_TAIL_PLANS.map((plan) => ({ plan, monitor }));
+  return { ...check, plans: [...check.plans, ...added] };
 }

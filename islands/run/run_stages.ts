@@ -1,6 +1,8 @@
+import { listPlans } from "@/engine/check_plans.ts";
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
-import { NO_EXCEPTION, runSuite, type SuiteOptions } from "@/engine/run_suite.ts";
+import { runSuite, type SuiteOptions } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
@@ -91,7 +93,8 @@ function blameStage(parts: readonly Suite[], { checks, stats }: SeedsResult): St
     const index = parts.findIndex((part) =>
       part.checks.some((check) =>
         (name === check.name || name === NO_EXCEPTION.name) &&
-        (verdict === "passed" || check.plans.some((plan) => plan.name === counterexample?.plan))
+        (verdict === "passed" ||
+          listPlans([check]).some((plan) => plan.name === counterexample?.plan))
       )
     );
     // A result without a run does not say which plan it comes from.

@@ -1,5 +1,6 @@
+import { listChecksOf, listPlans } from "@/engine/check_plans.ts";
 import { reproduceFailure } from "@/engine/counterexamples/reproduce_failure.ts";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { Plan, Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
@@ -64,10 +65,10 @@ interface ReplayTarget {
 }
 
 function findReplayTarget(suite: Suite, test: SavedCounterexample): ReplayTarget | undefined {
-  const plans = suite.checks.flatMap((check) => check.plans);
+  const plans = listPlans(suite.checks);
   const samePlan = plans.find(({ name }) => name === test.plan);
   const hasCheck = test.check === NO_EXCEPTION.name ||
-    suite.checks.some(({ name, plans }) => name === test.check && plans.includes(samePlan!));
+    listChecksOf(suite.checks, samePlan!).some(({ name }) => name === test.check);
   if (samePlan !== undefined && hasCheck) {
     // Also check for exceptions. They end the run, maybe before the test's own check can fail.
     const checks = [...new Set([test.check, NO_EXCEPTION.name])];
@@ -75,7 +76,7 @@ function findReplayTarget(suite: Suite, test: SavedCounterexample): ReplayTarget
   }
   const plan = plans.find(({ scenario }) => test.nodes.every((id) => scenario.nodes.includes(id)));
   if (plan === undefined) return undefined;
-  const planChecks = suite.checks.filter((check) => check.plans.includes(plan));
+  const planChecks = listChecksOf(suite.checks, plan);
   return {
     plan,
     checks: [NO_EXCEPTION.name, ...planChecks.map(({ name }) => name)],

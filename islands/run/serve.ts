@@ -1,5 +1,6 @@
 import "@/sandbox/inner/lockdown.ts";
 import { debugRun } from "@/debugger/debug_run.ts";
+import { listPlans } from "@/engine/check_plans.ts";
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
 import { OutputBuffer } from "@/engine/counterexamples/output_buffer.ts";
 import { recordSampleOutput } from "@/engine/counterexamples/record_output.ts";
@@ -93,7 +94,7 @@ function recordTrace(
   runtime: Runtime,
   { id, source, plan: name, seed }: TraceRequest,
 ): RunAnswer {
-  const plan = suite.checks.flatMap(({ plans }) => plans).find((each) => each.name === name);
+  const plan = listPlans(suite.checks).find((each) => each.name === name);
   if (plan === undefined) return { kind: "our fault", id, reason: `There is no plan "${name}"` };
   const guest = runtime.createGuest({ source, exports: suite.exports });
   const stats = { schedules: 0, events: 0, states: 0 };

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { listPlans } from "@/engine/check_plans.ts";
 import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { Plan, Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
@@ -156,7 +157,7 @@ Deno.test("serve() tries the seed that failed last before other random ones", ()
       ...check,
       plans: [{
         name: "watched",
-        scenario: check.plans[0].scenario,
+        scenario: listPlans([check])[0].scenario,
         run: ({ seed }, monitors) => {
           seeds.push(seed);
           return { found: monitors.map(() => undefined), coverage: "" };
@@ -179,7 +180,7 @@ function suiteWithSeeds(...seeds: readonly number[]): Suite {
   const failing = suite.checks.filter(({ name }) => name !== "knows-concurrent");
   const checks = seeds.map((wanted, index) => {
     const check = failing[index];
-    const [plan] = check.plans;
+    const [plan] = listPlans([check]);
     const run: Plan["run"] = (runContext, monitors) =>
       runContext.seed === wanted
         ? plan.run(runContext, monitors)

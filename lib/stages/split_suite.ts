@@ -1,3 +1,4 @@
+import { filterPlans, listPlans } from "@/engine/check_plans.ts";
 import type { Demo, Plan, ScriptedPlan, Suite } from "@/engine/suite.ts";
 import type { Stage } from "./stage.ts";
 
@@ -20,7 +21,7 @@ export function selectFirstStages(suite: Suite, stages: readonly Stage[], count:
 
 /** Returns the run to watch after a stage, or undefined if the suite has no such script. */
 export function findStageDemo({ checks, demos = [] }: Suite, { demo }: Stage): Demo | undefined {
-  const plan = [...demos.map(({ plan }) => plan), ...checks.flatMap(({ plans }) => plans)]
+  const plan = [...demos.map(({ plan }) => plan), ...listPlans(checks)]
     .find((each): each is ScriptedPlan => each.name === demo.plan && "record" in each);
   return plan && { plan, about: demo.about };
 }
@@ -35,10 +36,7 @@ function createStageFinder(stages: readonly Stage[]): (check: string, plan: Plan
 
 function selectRuns(suite: Suite, isSelected: (check: string, plan: Plan) => boolean): Suite {
   const checks = suite.checks
-    .map((check) => ({
-      ...check,
-      plans: check.plans.filter((plan) => isSelected(check.name, plan)),
-    }))
+    .map((check) => filterPlans(check, (plan) => isSelected(check.name, plan)))
     .filter(({ plans }) => plans.length > 0);
   return { ...suite, checks };
 }

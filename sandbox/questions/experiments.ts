@@ -1,6 +1,6 @@
 import { replayCounterexample, type ReplayedRun } from "@/engine/counterexamples/replay_request.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import { Random } from "@/engine/world/random.ts";

@@ -1,3 +1,4 @@
+import { listChecksOf } from "@/engine/check_plans.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import type { Random } from "@/engine/world/random.ts";
@@ -129,7 +130,7 @@ function findBrokenPromise(
   guest: Guest,
 ): string | undefined {
   for (const { plan, seed } of experiments.within(CALLS_MAX.promise, runs)) {
-    const checks = experiments.suite.checks.filter(({ plans }) => plans.includes(plan));
+    const checks = listChecksOf(experiments.suite.checks, plan);
     const run = checks.length === 0 ? undefined : experiments.run(guest, { plan, seed, checks });
     if (run?.hasThrown === false && run.failed.length > 0) return run.failed[0].promise;
   }

@@ -1,4 +1,5 @@
 /** Runs only the first steps of a suite's plans. Questions need short runs, and time is limited. */
+import { listPlans } from "@/engine/check_plans.ts";
 import { unfoldSettle } from "@/engine/counterexamples/split_schedule.ts";
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { createWorld, walkScenario } from "@/engine/schedulers/run_scenario.ts";
@@ -56,7 +57,7 @@ export interface ShortRunOptions extends RunRef {
 export function listRuns({ demos = [], checks }: Suite): RunRef[] {
   const plans = new Set([
     ...demos.map(({ plan }) => plan),
-    ...checks.flatMap(({ plans }) => plans),
+    ...listPlans(checks),
   ]);
   return [...plans].flatMap((plan) => {
     if (readScript(plan) !== undefined) return [{ plan, seed: PUBLIC_CHECK_SEED }];

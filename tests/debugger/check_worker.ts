@@ -1,5 +1,7 @@
 /** A worker that finds the failing run of a wrong program, and checks the debugger and the board on it. */
 import "@/sandbox/inner/lockdown.ts";
+import { listPlans } from "@/engine/check_plans.ts";
+import { runPlan } from "@/engine/run_plan.ts";
 import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { HIDDEN_SUITE_SEED as seed } from "@/server/submissions/grader/grader.ts";
@@ -24,12 +26,12 @@ async function findPublicFailure(program: TestProgram): Promise<Failure | undefi
   const load = await openProgram(suite, program);
   const stats = { schedules: 0, events: 0, states: 0 };
   const context = { guest: load(), seed, slug: program.slug, stats };
-  for (const plan of new Set(sortPlansByCost(suite.checks.flatMap(({ plans }) => plans)))) {
-    const checks = suite.checks.filter(({ plans }) => plans.includes(plan));
-    const result = plan.run(context, checks.map(({ monitor }) => monitor));
+  for (const plan of sortPlansByCost(listPlans(suite.checks))) {
+    const result = runPlan(suite, plan, context);
+    if (result.limit) throw result.limit;
     if (!result.exception && !result.found.some(Boolean)) continue;
     const [{ counterexample: claim }] = sortChecks(
-      describeCatch(suite, context, { plan, checks, result }).checks,
+      describeCatch(suite, context, { plan, result }).checks,
     );
     if (claim) return { suite, seed, load, claim };
   }

@@ -1,7 +1,7 @@
 /** Carries every right program one part forward. */
 import { readStages, runInStages } from "./stages/run_in_stages.ts";
 import assert from "node:assert/strict";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { checkProgramTypes } from "@/tools/check/check_types.ts";

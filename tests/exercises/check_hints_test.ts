@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { listCheckHints } from "@/engine/check_hints.ts";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";

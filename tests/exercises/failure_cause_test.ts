@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { RunStory } from "@/components/story/RunStory.tsx";
+import { listPlans } from "@/engine/check_plans.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
 import { foldEvents } from "@/engine/counterexamples/fold_events.ts";
@@ -48,7 +49,7 @@ const SCRIPT = `
   crash n1
   settle 20000ms
 `;
-const plan = scriptedPlan("a lost grant", lockSuite.checks[0].plans[0].scenario, SCRIPT);
+const plan = scriptedPlan("a lost grant", listPlans(lockSuite.checks)[0].scenario, SCRIPT);
 const suite: Suite = {
   ...lockSuite,
   checks: [{ name: "added", promise: "Lines are added.", monitor: everyLineAdded, plans: [plan] }],

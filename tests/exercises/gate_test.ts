@@ -1,6 +1,7 @@
 /** The gate passes on the project's own exercises, so these tests show that its rules can fail. */
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { filterPlans, listPlans } from "@/engine/check_plans.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { suite as examples } from "@/exercises/causal-broadcast/examples.ts";
 import { suite } from "@/graders/causal-broadcast/grader.ts";
@@ -11,14 +12,14 @@ import { scriptedPlan, type Suite } from "@/engine/mod.ts";
 
 const keepScripts = ({ checks, ...rest }: Suite): Suite => ({
   ...rest,
-  checks: checks.map((each) => ({ ...each, plans: each.plans.filter((plan) => "script" in plan) })),
+  checks: checks.map((each) => filterPlans(each, (plan) => "script" in plan)),
 });
 
 Deno.test("a counterexample cannot lose a message in a network that loses none", () => {
   const source = Deno.readTextFileSync("solutions/causal-broadcast/solution.ts");
   const guest = createGuest(source, suite.exports);
   const delivers = examples.checks.find(({ name }) => name === "everybody-delivers")!;
-  const [{ scenario, script }] = keepScripts({ ...examples, checks: [delivers] }).checks[0].plans;
+  const [{ scenario, script }] = listPlans(keepScripts({ ...examples, checks: [delivers] }).checks);
   const [post] = script.match(/^\s*command n1 .*$/m);
   const plans = [scriptedPlan("a loss", scenario, `${post}\ndrop n1>n2\nsettle 5000ms`)];
   const lossy = { ...examples, checks: [{ ...delivers, plans }] };

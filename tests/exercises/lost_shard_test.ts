@@ -1,5 +1,6 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { filterPlans } from "@/engine/check_plans.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { suite } from "@/graders/sharded-store/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
@@ -12,10 +13,9 @@ const KEEP = "this.outbox.push(handover);";
 function listFailedChecks(keep: string): string[] {
   const source = SOLUTION.replace(RESEND, "").replace(KEEP, keep)
     .replace("private config: Config;", "private config: Config; #kept: unknown;");
-  const checks = suite.checks.map((check) => ({
-    ...check,
-    plans: check.plans.filter(({ name }) => name === "one of two handovers is lost"),
-  })).filter(({ plans }) => plans.length > 0);
+  const checks = suite.checks.map((check) =>
+    filterPlans(check, ({ name }) => name === "one of two handovers is lost")
+  ).filter(({ plans }) => plans.length > 0);
   const guest = createGuest(source, suite.exports);
   return runSuite({ ...suite, scoring: undefined, checks }, guest, { seed: 1 }).checks
     .filter(({ verdict }) => verdict === "failed").map(({ name }) => name);

@@ -1,6 +1,7 @@
 /** A mistake fails the check whose promise it breaks, and not the ones beside it. */
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { filterPlans } from "@/engine/check_plans.ts";
 import type { Edit } from "@/engine/exercise_files.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
@@ -88,7 +89,7 @@ async function listFailedChecks({ slug, edits, plan, fails, keeps }: Mistake): P
   const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
   const solution = await Deno.readTextFile(`${ROOT}/solutions/${slug}/solution.ts`);
   const checks = suite.checks.filter(({ name }) => name === fails || keeps.includes(name))
-    .map((check) => ({ ...check, plans: check.plans.filter(({ name }) => name === plan) }));
+    .map((check) => filterPlans(check, ({ name }) => name === plan));
   const result = runSuite(
     { ...suite, checks, scoring: undefined },
     createGuest(applyEdits(solution, edits), suite.exports),

@@ -1,5 +1,6 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { listMonitoredPlans } from "@/engine/check_plans.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { encodeGraph } from "@/engine/schedulers/search/graph.ts";
 import type { Check, Suite } from "@/engine/suite.ts";
@@ -42,8 +43,10 @@ for (const slug of await listExerciseSlugs(Deno.cwd())) {
     );
     const checks = suite.checks.map((check): Check => ({
       ...check,
-      monitor: (runContext, scenario) =>
-        showAllKinds(check.name, check.monitor(runContext, scenario)),
+      plans: listMonitoredPlans(check).map(({ plan, monitor }) => ({
+        plan,
+        monitor: (runContext, scenario) => showAllKinds(check.name, monitor(runContext, scenario)),
+      })),
     }));
 
     const { verdict } = runSuite({ ...suite, checks }, guest, {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { listBasicRuns } from "@/engine/scoring/does_basic_work.ts";
 import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { ScriptedPlan, Suite } from "@/engine/suite.ts";

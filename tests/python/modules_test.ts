@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { listPlans } from "@/engine/check_plans.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { cloneGraph, encodeGraph } from "@/engine/schedulers/search/graph.ts";
 import type { Data } from "@/engine/types.ts";
@@ -441,8 +442,10 @@ class RaftNode(RaftNode):
   const counts: unknown[] = [];
   const onLog = (count: unknown) => void counts.push(count);
   const guest = createPythonGuest({ source, api, exports: suite.exports }, { onLog });
-  const check = suite.checks.find(({ plans }) => plans.some(({ kind }) => kind === "search"))!;
-  const plans = check.plans.filter(({ kind }) => kind === "search").slice(0, 1);
+  const check = suite.checks.find((each) =>
+    listPlans([each]).some(({ kind }) => kind === "search")
+  )!;
+  const plans = listPlans([check]).filter(({ kind }) => kind === "search").slice(0, 1);
 
   runSuite({ ...suite, checks: [{ ...check, plans }] }, guest, { seed: 1 });
 

@@ -172,7 +172,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "the site and the browser search the same index",
   },
   "lib/stages": {
-    may: ["type engine"],
+    may: ["type engine", "engine/check_plans.ts"],
     packages: [],
     because: "the site, the browser and the terminal all read an exercise's stages",
   },

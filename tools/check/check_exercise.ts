@@ -1,3 +1,4 @@
+import { listPlans } from "@/engine/check_plans.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { ENTRY_POINTS } from "@/files/entry_points.ts";
@@ -298,8 +299,7 @@ function checkSuite(place: string, suite: Suite, slug: string): string[] {
  * otherwise be replayed with the wrong one.
  */
 function checkPlanNames(place: string, { checks }: Suite): string[] {
-  const plans = [...new Set(checks.flatMap((check) => check.plans))];
-  const names = plans.map((plan) => plan.name);
+  const names = listPlans(checks).map((plan) => plan.name);
   const duplicateNames = new Set(names.filter((name, index) => names.indexOf(name) !== index));
   return [...duplicateNames].map((name) => `${place}: two plans are called "${name}": rename one`);
 }

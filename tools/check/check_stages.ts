@@ -1,3 +1,4 @@
+import { listPlans } from "@/engine/check_plans.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { findStageDemo, splitSuite } from "@/lib/stages/split_suite.ts";
 import { STAGE_COUNT_MAX } from "@/lib/stages/stage.ts";
@@ -43,7 +44,7 @@ function checkSize({ text, minutes }: WrittenStage): string[] {
 }
 
 function checkRuns(stage: WrittenStage, examples: Suite): string[] {
-  const names = examples.checks.flatMap(({ plans }) => plans.map(({ name }) => name));
+  const names = listPlans(examples.checks).map(({ name }) => name);
   return [
     ...stage.plans.filter((name) => !names.includes(name)).map((name) =>
       `names the run "${name}", which no public check has: correct its name`

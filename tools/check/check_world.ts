@@ -1,3 +1,4 @@
+import { listPlans } from "@/engine/check_plans.ts";
 import { joinNames, nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import {
   CLOCK_DRIFT_MAX,
@@ -22,7 +23,7 @@ export function checkWorld(readme: string, examples: Suite, grader: Suite): stri
     return [`exercises/${slug}/examples.ts: give its suite the same \`world\` as the grader's`];
   }
   if (world === undefined) return [];
-  const hasSwarm = grader.checks.some(({ plans }) => plans.some(({ kind }) => kind === "swarm"));
+  const hasSwarm = listPlans(grader.checks).some(({ kind }) => kind === "swarm");
   return [
     ...hasSwarm ? [] : [`graders/${slug}: no check has a swarm: add one with \`planSwarm\``],
     ...[...checkLimits(readme, world), ...checkRules(readme, examples, grader)]

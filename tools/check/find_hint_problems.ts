@@ -6,6 +6,7 @@ import {
   PLAIN_FACTS,
   type RunFact,
 } from "@/engine/check_hints.ts";
+import { listPlans } from "@/engine/check_plans.ts";
 import type { Check } from "@/engine/suite.ts";
 
 /** About two lines beside the editor. */
@@ -45,7 +46,7 @@ export function findHintProblems(checkHints: CheckHints): string[] {
 
 /** Returns a problem for each hint that names a plan which none of these checks has. */
 export function findUnknownRuns(checkHints: CheckHints, checks: readonly Check[]): string[] {
-  const known = new Set(checks.flatMap(({ plans }) => plans.map(({ name }) => `run: ${name}`)));
+  const known = new Set(listPlans(checks).map(({ name }) => `run: ${name}`));
   return Object.keys(checkHints).flatMap((name) =>
     listCheckHints(checkHints, name).flatMap(({ when = [], unless = [] }) => [...when, ...unless])
       .filter((fact) => fact.startsWith("run: ") && !known.has(fact))

@@ -1,3 +1,4 @@
+import { listPlans } from "@/engine/check_plans.ts";
 import { createWorld } from "@/engine/schedulers/run_scenario.ts";
 import { runScript, ScriptError } from "@/engine/schedulers/script.ts";
 import type { RunContext, ScriptedPlan, Suite } from "@/engine/suite.ts";
@@ -15,8 +16,8 @@ export function findMissedStates(suite: Suite, solution: Guest, seed: number): s
   const { slug, checks } = suite;
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest: solution, seed, slug, stats };
-  const plans = new Set(checks.flatMap((check) => check.plans as readonly ScriptedPlan[]));
-  return [...plans].filter(({ script }) => script?.includes("@expect")).flatMap((plan) => {
+  const plans = listPlans(checks) as ScriptedPlan[];
+  return plans.filter(({ script }) => script?.includes("@expect")).flatMap((plan) => {
     const problem = findMissedState(plan, runContext);
     if (problem === undefined) return [];
     return [`with the solution, the script "${plan.name}" ${problem}. Fix the script`];

@@ -1,3 +1,4 @@
+import { listPlans } from "@/engine/check_plans.ts";
 import { type DeclaredWorld, OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
 import { isRandomPlan } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import { OUTAGES } from "@/engine/schedulers/swarm/outages.ts";
@@ -25,8 +26,7 @@ interface Limit {
 export function checkLimits(suite: Suite, runContext: RunContext): string[] {
   const { slug, world, checks } = suite;
   if (world === undefined) return [];
-  const plans = [...new Set(checks.flatMap((check) => check.plans))];
-  const runs = plans.filter(({ kind }) => kind !== "search")
+  const runs = listPlans(checks).filter(({ kind }) => kind !== "search")
     .flatMap((plan) => measureRuns(plan, runContext));
   const missed = listLimits(world).filter(({ isReached }) => !runs.some(isReached))
     .map(({ what }) => `no run has ${what}: add one, or change the world`);

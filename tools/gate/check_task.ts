@@ -1,4 +1,5 @@
 /** Holds a task, its stages and its grader against each other. Only for use after lockdown. */
+import { listPlans } from "@/engine/check_plans.ts";
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { isRandomPlan } from "@/engine/schedulers/sort_plans_by_cost.ts";
@@ -59,10 +60,10 @@ async function checkUsersPassRun(
 }
 
 export function checkSubmitIncludesRun({ slug, checks }: Suite, examples: Suite): string[] {
-  const lacksPlans = checks.some(({ name, plans }) => {
-    const names = plans.map((plan) => plan.name.replace(/ \(public\)$/, ""));
-    const example = examples.checks.find((check) => check.name === name);
-    return example?.plans.some((plan) => !names.includes(plan.name));
+  const lacksPlans = checks.some((check) => {
+    const names = listPlans([check]).map(({ name }) => name.replace(/ \(public\)$/, ""));
+    const namesakes = examples.checks.filter(({ name }) => name === check.name);
+    return listPlans(namesakes).some(({ name }) => !names.includes(name));
   });
   return lacksPlans ? [`graders/${slug}: Submit lacks runs of Run: use \`withPublicPlans\``] : [];
 }
@@ -71,7 +72,7 @@ export function checkSubmitIncludesRun({ slug, checks }: Suite, examples: Suite)
 export function checkLastStage({ path, readme }: TaskJob, examples: Suite): string[] {
   if (listRecipes(readme).length === 0) return [];
   const { checks } = splitSuite(examples, parseStages(readme)).at(-1) ?? examples;
-  const hasRandomRuns = checks.some(({ plans }) => plans.some(isRandomPlan));
+  const hasRandomRuns = listPlans(checks).some(isRandomPlan);
   return hasRandomRuns ? [] : [`${path}: its last stage has no random runs: add a few`];
 }
 

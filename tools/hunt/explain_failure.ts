@@ -1,10 +1,11 @@
+import { listChecksOf } from "@/engine/check_plans.ts";
 import { shrink } from "@/engine/counterexamples/shrink.ts";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { createWorld, replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import type { ScenarioScript } from "@/engine/schedulers/script.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { type RunContext, type Scenario, scenarioOfRun, type Suite } from "@/engine/suite.ts";
-import { type Failure, listChecksOf } from "./find_failure.ts";
+import type { Failure } from "./find_failure.ts";
 import { type ScriptDetails, writeScript } from "./write_script.ts";
 
 /** A failure, as a script for the grader. */
@@ -33,7 +34,7 @@ export function explainFailure(suite: Suite, failure: Failure, runContext: RunCo
   const { plan } = failure;
   const scenario = scenarioOfRun(plan, failure.seed);
   const options = { ...failure, runContext, scenario };
-  const check = listChecksOf(suite, plan).find(({ monitor }) =>
+  const check = listChecksOf(suite.checks, plan).find(({ monitor }) =>
     replayScenario({ ...options, monitor: monitor(runContext, scenario), eventsMax: 0 }).violation
   );
   const allowedFaults = suite.world?.faults;

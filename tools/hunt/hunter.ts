@@ -1,17 +1,11 @@
-import { isRandomPlan } from "@/engine/schedulers/sort_plans_by_cost.ts";
+import { listPlans } from "@/engine/check_plans.ts";
+import { isRandomPlan, sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import type { Plan, RunContext, Suite } from "@/engine/suite.ts";
 import { type Guest, GuestError } from "@/engine/world/guest.ts";
 import { deriveSeed } from "@/engine/world/random.ts";
 import type { Workload } from "./calm_run.ts";
 import { explainFailure, type Finding } from "./explain_failure.ts";
-import {
-  combineMonitors,
-  type Failure,
-  findFailure,
-  listChecksOf,
-  listPlans,
-  type RanOut,
-} from "./find_failure.ts";
+import { combineChecks, type Failure, findFailure, type RanOut } from "./find_failure.ts";
 import { findWorkloads } from "./find_workloads.ts";
 import { placeFaults, type PlacementCounts } from "./place_faults.ts";
 
@@ -42,7 +36,7 @@ export class Hunter {
 
   constructor(options: HunterOptions) {
     this.#options = options;
-    this.#plans = listPlans(options.suite);
+    this.#plans = sortPlansByCost(listPlans(options.suite.checks));
     this.#workloads = this.#plans.flatMap((plan) =>
       options.effort === 0 || !plan.world?.faults.length
         ? []
@@ -98,7 +92,7 @@ export class Hunter {
         runContext,
         workload,
         allowed: plan.world!.faults,
-        monitor: combineMonitors(listChecksOf(suite, plan)),
+        monitor: combineChecks(suite, plan),
         workMax: effort * PLACEMENT_WORK / this.#workloads.length,
         counts: this.#counts,
       });

@@ -1,5 +1,6 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { filterPlans } from "@/engine/check_plans.ts";
 import { runSuite, type Suite } from "@/engine/mod.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
@@ -44,10 +45,7 @@ Deno.test("a new exercise has its slug and title, and imports only engine/mod.ts
 });
 
 Deno.test("a new exercise's swarm alone tells its correct programs from its mutants", () => {
-  const checks = grader.checks.map((check) => ({
-    ...check,
-    plans: check.plans.filter(({ kind }) => kind === "swarm"),
-  }));
+  const checks = grader.checks.map((check) => filterPlans(check, ({ kind }) => kind === "swarm"));
   const swarmOnly = { ...grader, scoring: undefined, checks };
 
   const complaints = programs.flatMap((program) => checkVerdict(program, run(swarmOnly, program)));

@@ -1,4 +1,4 @@
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 

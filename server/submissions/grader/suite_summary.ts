@@ -1,4 +1,4 @@
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { ScoredSuite } from "@/engine/scoring/score_results.ts";
 import type { Check, Suite } from "@/engine/suite.ts";
 import { importFile } from "@/files/import_file.ts";

@@ -1,4 +1,4 @@
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";

@@ -1,4 +1,4 @@
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { ScriptFailure } from "@/sandbox/protocol.ts";
 import type { ExerciseFamilies } from "./families.ts";
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { listPlans } from "@/engine/check_plans.ts";
 import type { Plan, Suite } from "@/engine/suite.ts";
 import { openSharedSite } from "../shared_site.ts";
 import type { TracedProgram } from "./traces_here.ts";
@@ -27,7 +28,7 @@ Deno.test(`${SEEDS.length} seeds give the same traces here and in Chromium`, asy
 async function compareTraces(slug: string, worker: Worker, page: Page): Promise<void> {
   const { suite } = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
   const source = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
-  const plans = suite.checks.flatMap((check) => check.plans);
+  const plans = listPlans(suite.checks);
   const sizeOf = ({ scenario }: Plan) => scenario.nodes.length;
   // Prefer a plan with client commands, otherwise the one with most nodes.
   const plan = plans.find((each) => each.scenario.commands) ??

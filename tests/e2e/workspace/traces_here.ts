@@ -3,6 +3,7 @@
  * freezes all built-in objects, and the browser's driver does not work with frozen ones.
  */
 import "@/sandbox/inner/lockdown.ts";
+import { listPlans } from "@/engine/check_plans.ts";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { sha256 } from "@/files/hash_files.ts";
@@ -23,7 +24,7 @@ const scope = self as unknown as {
 
 scope.onmessage = async ({ data: { slug, source, plan: name, seeds } }) => {
   const { suite } = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
-  const plan = suite.checks.flatMap(({ plans }) => plans).find((each) => each.name === name)!;
+  const plan = listPlans(suite.checks).find((each) => each.name === name)!;
   const hashes = seeds.map((seed) => {
     const guest = createGuest(source, suite.exports);
     const context = { guest, seed, slug, stats: { schedules: 0, events: 0, states: 0 } };

@@ -1,9 +1,10 @@
+import { listPlans } from "@/engine/check_plans.ts";
 import { readComments } from "@/server/exercises/parse_stages.ts";
 import { defineCrossingTest } from "./check_crossing.ts";
 import assert from "node:assert/strict";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED as seed } from "@/server/submissions/grader/grader.ts";
-import { findFailure, listPlans } from "@/tools/hunt/find_failure.ts";
+import { findFailure } from "@/tools/hunt/find_failure.ts";
 import { DESIGNS, listCrossedPrograms } from "./crossed_programs.ts";
 import { MISTAKES } from "./mistakes.ts";
 
@@ -59,7 +60,7 @@ for (const name of [/last entry/, /after it has answered/, /before the sync/]) {
 
   Deno.test(`random runs alone catch ${path}`, async () => {
     const { suite } = await import(`@/graders/${slug}/grader.ts`);
-    const swarms = listPlans(suite).filter(({ kind }) => kind === "swarm");
+    const swarms = listPlans(suite.checks).filter(({ kind }) => kind === "swarm");
     const guest = createGuest(source, suite.exports);
     const stats = { schedules: 0, events: 0, states: 0 };
 
@@ -70,7 +71,7 @@ for (const name of [/last entry/, /after it has answered/, /before the sync/]) {
 Deno.test("a right program passes with three live nodes, whichever of them leads", async () => {
   const { slug, source } = pick([], /replication.*no mistake/);
   const { suite } = await import(`@/graders/${slug}/grader.ts`);
-  const plans = listPlans(suite).filter(({ name }) => name === "3 of 3");
+  const plans = listPlans(suite.checks).filter(({ name }) => name === "3 of 3");
   const guest = createGuest(source, suite.exports);
 
   assert.equal(plans.length, 1);

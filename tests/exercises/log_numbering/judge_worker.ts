@@ -1,8 +1,9 @@
 /** A worker that runs a right program in a demo and some of the grader's plans, and judges the log of each run. */
 import "@/sandbox/inner/lockdown.ts";
+import { listPlans } from "@/engine/check_plans.ts";
 import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
 import { replayCounterexample } from "@/engine/counterexamples/replay_request.ts";
-import { NO_EXCEPTION } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import { scenarioOfRun, type ScriptedPlan, type Suite } from "@/engine/suite.ts";
 import { Random } from "@/engine/world/random.ts";
@@ -24,7 +25,7 @@ async function recordRuns(program: TestProgram): Promise<RecordedRun[]> {
   const suite: Suite = (await import(`@/graders/${slug}/grader.ts`)).suite;
   const guest = (await openProgram(suite, program))();
   const random = new Random(1, path);
-  const plans = random.shuffle([...new Set(suite.checks.flatMap(({ plans }) => plans))]);
+  const plans = random.shuffle(listPlans(suite.checks));
   const examples: Suite = (await import(`@/exercises/${slug}/examples.ts`)).suite;
   const demo = recordDemo({ suite: examples, guest, seed: 1 }, examples.demos!.at(-1)!.plan.name);
   const runs = plans.slice(0, PLAN_COUNT).map((plan, seed) => {

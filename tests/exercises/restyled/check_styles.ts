@@ -1,5 +1,7 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { listPlans } from "@/engine/check_plans.ts";
+import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
@@ -8,7 +10,7 @@ import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "@/tools/check/grade_programs.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
 import { findCatchingPlan } from "@/tools/gate/find_catching_plan.ts";
-import { findFailure, listPlans } from "@/tools/hunt/find_failure.ts";
+import { findFailure } from "@/tools/hunt/find_failure.ts";
 import { shufflePrograms } from "@/tools/score/sample_programs.ts";
 
 interface Sample {
@@ -53,12 +55,16 @@ async function assertVerdict(program: TestProgram) {
   const { suite, runContext } = await load(program);
   const { kind, path } = program;
   if (kind === "wrong") assert.ok(findCatchingPlan(suite, runContext, program), path);
-  else assert.equal(findFailure(suite, listPlans(suite), runContext)?.plan.name, undefined, path);
+  else {assert.equal(
+      findFailure(suite, sortPlansByCost(listPlans(suite.checks)), runContext)?.plan.name,
+      undefined,
+      path,
+    );}
 }
 
 async function assertFoundBySearch(program: TestProgram) {
   const { suite, runContext } = await load(program);
-  const searches = listPlans(suite).filter(({ kind }) => kind === "search");
+  const searches = listPlans(suite.checks).filter(({ kind }) => kind === "search");
   const failure = findFailure(suite, searches, runContext);
   assert.ok(failure !== undefined && "schedule" in failure, program.path);
 }

@@ -1,3 +1,4 @@
+import { listChecksOf, listPlans } from "@/engine/check_plans.ts";
 import { numberActions } from "@/engine/counterexamples/failing_schedule.ts";
 import {
   createShrinkReplay,
@@ -18,13 +19,13 @@ const STEPS_MAX = 5_000;
 export function failPartsOfScripts({ slug, exports, checks }: Suite, source: string): string[] {
   const guest = createGuest(source, exports);
   const runContext = { guest, seed: 1, slug, stats: { schedules: 0, events: 0, states: 0 } };
-  const scripts = [...new Set(checks.flatMap(({ plans }) => plans))]
+  const scripts = listPlans(checks)
     .filter((plan): plan is ScriptedPlan => "record" in plan);
   return scripts.flatMap((plan) => {
     const { name, scenario } = plan;
     const replay = (entries: readonly ShrinkableAction[]) => {
       const { recorder, perform } = createShrinkReplay(guest, true);
-      const monitors = checks.filter(({ plans }) => plans.includes(plan))
+      const monitors = listChecksOf(checks, plan)
         .map(({ monitor }) => monitor(runContext, scenario));
       const world = createWorld({ runContext, scenario, seed: 1, recorder, monitors });
       return { performed: perform(world, entries), world };

@@ -1,5 +1,6 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
+import { listChecksOf, listPlans } from "@/engine/check_plans.ts";
 import {
   listAlternativeActions,
   replayCounterexample,
@@ -23,9 +24,9 @@ export function defineChoiceTests(scope: string, scriptsMax: number): void {
       const guest = createGuest(source, suite.exports);
       const stats = { schedules: 0, events: 0, states: 0 };
 
-      const plans = new Set(suite.checks.flatMap((check) => check.plans).filter(isScripted));
+      const plans = listPlans(suite.checks).filter(isScripted);
       for (const plan of plans.values().take(scriptsMax)) {
-        const { name: check } = suite.checks.find((each) => each.plans.includes(plan))!;
+        const [{ name: check }] = listChecksOf(suite.checks, plan);
         const schedule = plan.record({ guest, seed: SEED, slug, stats });
         const claim = { check, plan: plan.name, seed: SEED, schedule };
         assert.deepEqual(listBrokenBranches({ suite, guest, seed: SEED, claim }), []);

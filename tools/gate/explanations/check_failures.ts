@@ -6,7 +6,8 @@ import {
   listNamedSteps,
   splitPlainSentence,
 } from "@/engine/counterexamples/split_sentence.ts";
-import { NO_EXCEPTION, type SuiteResult } from "@/engine/run_suite.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
+import type { SuiteResult } from "@/engine/run_suite.ts";
 import { scenarioOfRun } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { checkVerdict } from "../../check/grade_programs.ts";

@@ -1,13 +1,15 @@
 import { deepEqual } from "node:assert/strict";
-import { runSuite } from "../run_suite.ts";
-import type { Check, Plan } from "../suite.ts";
-import type { Context } from "../types.ts";
-import { LimitExceededError } from "../world/guest.ts";
-import { trustedGuest } from "../world/trusted_guest.ts";
-import { planBatchEdges } from "./plan_batch_edges.ts";
-import { planLongHistory } from "./plan_long_history.ts";
-import { planSwarm } from "./plan_swarm.ts";
-import { scriptedPlan } from "./scripted_plan.ts";
+import { reproduceFailure } from "./counterexamples/reproduce_failure.ts";
+import { runPlan } from "./run_plan.ts";
+import { runSuite } from "./run_suite.ts";
+import type { Check, MonitorFactory, Plan, RunContext } from "./suite.ts";
+import type { Context } from "./types.ts";
+import { LimitExceededError } from "./world/guest.ts";
+import { trustedGuest } from "./world/trusted_guest.ts";
+import { planBatchEdges } from "./schedulers/plan_batch_edges.ts";
+import { planLongHistory } from "./schedulers/plan_long_history.ts";
+import { planSwarm } from "./schedulers/plan_swarm.ts";
+import { scriptedPlan } from "./schedulers/scripted_plan.ts";
 
 /** Only the large runs of a swarm have so many. */
 const COMMAND_COUNT = 50;
@@ -29,7 +31,7 @@ const WASTES: Record<string, (context: Context, program: Meter) => void> = {
   },
 };
 
-function listPlans(spawn: Plan["scenario"]["spawn"]): Plan[] {
+function createPlans(spawn: Plan["scenario"]["spawn"]): Plan[] {
   const scenario = { nodes: ["n1"], spawn, stepsMax: 0 };
   const commands = Array(COMMAND_COUNT).fill("command n1 1\n");
   const ending = "settle 1000000ms";
@@ -62,7 +64,7 @@ for (const [limit, waste] of Object.entries(WASTES)) {
         if (!program.hasFuel) throw new LimitExceededError("fuel", "Out of fuel");
       },
     };
-    const plans = listPlans((context) => {
+    const plans = createPlans((context) => {
       let count = 0;
       return {
         onCommand() {
@@ -94,3 +96,50 @@ for (const [limit, waste] of Object.entries(WASTES)) {
     deepEqual(verdicts, plans.map(({ name }) => [name, "failed", false]));
   });
 }
+
+const scenario = { nodes: ["n1"], spawn: () => ({}), stepsMax: 1 };
+const accept: MonitorFactory = () => ({ observe: () => undefined });
+const forbidCrashes: MonitorFactory = () => ({
+  observe: ({ step }, { kind }) =>
+    kind === "crash" ? { message: "n1 crashed.", steps: [step] } : undefined,
+});
+
+function createRunContext(): RunContext {
+  const stats = { schedules: 0, events: 0, states: 0 };
+  return { guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats };
+}
+
+Deno.test("a plan's own monitor judges, shrinks and replays its runs, and no others", () => {
+  const [plain, shared] = ["plain", "shared"]
+    .map((name) => scriptedPlan(name, scenario, "pause n1\nresume n1\ncrash n1"));
+  const ownMonitor = { plan: shared, monitor: forbidCrashes };
+  const checks: Check[] = [
+    { name: "strict", promise: "", monitor: accept, plans: [plain, ownMonitor] },
+    { name: "lenient", promise: "", monitor: accept, plans: [shared] },
+    { name: "elsewhere", promise: "", monitor: accept, plans: [plain] },
+  ];
+  const suite = { slug: "test", exports: {}, checks };
+  const runContext = createRunContext();
+
+  const outcome = runPlan(suite, shared, runContext);
+  const claim = runSuite(suite, runContext.guest, { seed: 1 }).checks[1].counterexample!;
+
+  deepEqual(outcome.checks.map(({ name }) => name), ["strict", "lenient"]);
+  deepEqual(outcome.found.map(Boolean), [true, false]);
+  deepEqual([claim.plan, claim.schedule.length], ["shared", 1]);
+  deepEqual(reproduceFailure(suite, runContext.guest, { seed: 1, claim }).verdict, "failed");
+});
+
+Deno.test("runPlan() returns the limit that ends a plan", () => {
+  const limit = new LimitExceededError("fuel", "Out of fuel");
+  const plan: Plan = {
+    name: "endless",
+    scenario,
+    run() {
+      throw limit;
+    },
+  };
+  const checks = [{ name: "any", promise: "", monitor: accept, plans: [plan] }];
+
+  deepEqual(runPlan({ checks }, plan, createRunContext()).limit, limit);
+});

@@ -1,0 +1,67 @@
+import { listChecksOf } from "./check_plans.ts";
+import type { Check, MonitorFactory, Plan, PlanResult, RunContext, Suite } from "./suite.ts";
+import type { Monitor } from "./types.ts";
+import { type Guest, LimitExceededError } from "./world/guest.ts";
+
+/** The result of a plan for the checks of a suite. */
+export interface PlanOutcome extends PlanResult {
+  /** The checks that watched the plan, in the order of `found`: see `listChecksOf`. */
+  readonly checks: readonly Check[];
+  /** The limit that the program exceeded, if that ended the plan. */
+  readonly limit?: LimitExceededError;
+}
+
+export interface RunPlanOptions {
+  /** Seed for the monitors. Default: the one that the plan gives them. */
+  readonly monitorSeed?: number;
+  /** Returns the program for repeating the plan, if its work may be used up. Default: the same. */
+  readonly renewGuest?: () => Guest;
+}
+
+/**
+ * Runs a plan for all checks of a suite that have it. An exceeded limit is returned, not thrown.
+ *
+ * No violation is lost. A run goes on after a violation, for the other monitors, and may then exceed
+ * a limit. The plan ends, or skips that run as too large. So it runs again for each monitor whose
+ * violation is missing: with only that monitor, the run ends at the violation.
+ */
+export function runPlan(
+  suite: Pick<Suite, "checks">,
+  plan: Plan,
+  runContext: RunContext,
+  { monitorSeed, renewGuest = () => runContext.guest }: RunPlanOptions = {},
+): PlanOutcome {
+  const checks = listChecksOf(suite.checks, plan);
+  const indexes = new WeakMap<Monitor, number>();
+  const monitors = checks.map((check, index): MonitorFactory => (context, scenario) => {
+    const seeded = monitorSeed === undefined ? context : { ...context, seed: monitorSeed };
+    const monitor = check.monitor(seeded, scenario);
+    indexes.set(monitor, index);
+    return monitor;
+  });
+  const violatedIndexes = new Set<number | undefined>();
+  const onViolation = (monitor: Monitor): void => void violatedIndexes.add(indexes.get(monitor));
+  const result = runUntilLimit(plan, { ...runContext, onViolation }, monitors);
+  let guest: Guest | undefined;
+  const found = monitors.map((monitor, index) => {
+    if (result.found[index] !== undefined || !violatedIndexes.has(index)) {
+      return result.found[index];
+    }
+    guest ??= renewGuest();
+    return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
+  });
+  return { ...result, checks, found };
+}
+
+function runUntilLimit(
+  plan: Plan,
+  runContext: RunContext,
+  monitors: readonly MonitorFactory[],
+): Omit<PlanOutcome, "checks"> {
+  try {
+    return plan.run(runContext, monitors);
+  } catch (limit) {
+    if (!(limit instanceof LimitExceededError)) throw limit;
+    return { found: [], coverage: `a part of "${plan.name}"`, limit };
+  }
+}
