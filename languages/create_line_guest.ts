@@ -1,4 +1,4 @@
-import type { LineTracingGuest } from "@/engine/counterexamples/replay_request.ts";
+import type { LineTracingGuest } from "@/engine/counterexamples/line_tracing_guest.ts";
 import { type Json, toJson } from "@/engine/world/to_json.ts";
 import type { CreateGuest, Program } from "./language.ts";
 

@@ -1,5 +1,5 @@
 import { replayScenario } from "../schedulers/run_scenario.ts";
-import type { MonitorFactory, Plan, RunContext, Scenario } from "../suite.ts";
+import type { Plan, RunPrefix } from "../suite.ts";
 import type { Schedule } from "../types.ts";
 import { LimitExceededError } from "../world/guest.ts";
 import { deriveSeed } from "../world/random.ts";
@@ -13,6 +13,13 @@ const CONTINUATION_MS = 2_000;
 const SCHEDULE_LENGTH_MAX = 60;
 /** Maximum work of all continuations. After that, the earliest step so far is the result. */
 const CONTINUATION_WORK_MAX = 20_000;
+
+interface FailedRun extends RunPrefix {
+  /** Step number of each action of the schedule. */
+  readonly steps: readonly number[];
+  /** Proves that a failure is inevitable. Undefined if no plan of the check searches. */
+  readonly isInevitable?: Plan["isInevitable"];
+}
 
 /** The step after which a failure could no longer be avoided. */
 export interface PointOfNoReturn {
@@ -35,17 +42,7 @@ export interface PointOfNoReturn {
  *
  * @returns undefined if the run can still succeed after the second-to-last action.
  */
-export function findPointOfNoReturn(options: {
-  readonly runContext: RunContext;
-  readonly scenario: Scenario;
-  readonly seed: number;
-  readonly schedule: Schedule;
-  /** Step number of each action of the schedule. */
-  readonly steps: readonly number[];
-  readonly monitor: MonitorFactory;
-  /** Proves that a failure is inevitable. Undefined if no plan of the check searches. */
-  readonly isInevitable?: Plan["isInevitable"];
-}): PointOfNoReturn | undefined {
+export function findPointOfNoReturn(options: FailedRun): PointOfNoReturn | undefined {
   const { schedule, steps, runContext, scenario, seed, monitor, isInevitable } = options;
   if (schedule.length > SCHEDULE_LENGTH_MAX) return undefined;
   let length = schedule.length;
@@ -53,19 +50,13 @@ export function findPointOfNoReturn(options: {
   // Go backwards until a prefix can still succeed.
   while (length > 1 && alwaysFailsAfter(options, schedule.slice(0, length - 1), budget)) length--;
   if (length === schedule.length) return undefined;
-  const isProved = isInevitable !== undefined && isInevitable(() => ({
-    runContext,
-    scenario,
-    seed,
-    schedule: schedule.slice(0, length),
-    monitors: [monitor(runContext, scenario)],
-    bounds: { timeouts: scenario.nodes.length },
-  }));
+  const prefix = { runContext, scenario, seed, monitor, schedule: schedule.slice(0, length) };
+  const isProved = isInevitable?.(prefix) ?? false;
   return { step: steps[length - 1], isProved };
 }
 
 function alwaysFailsAfter(
-  options: Parameters<typeof findPointOfNoReturn>[0],
+  options: FailedRun,
   prefix: Schedule,
   budget: WorkBudget,
 ): boolean {

@@ -7,9 +7,9 @@ import type { Monitor, NodeId, Output, PrintedLine } from "../types.ts";
 import { type Guest, GuestError, GuestExceptionError, LimitExceededError } from "../world/guest.ts";
 import { toJson } from "../world/to_json.ts";
 import type { RepeatableRun } from "./find_stall.ts";
+import type { LineTracingGuest, LoggedValues } from "./line_tracing_guest.ts";
 import { OutputBuffer } from "./output_buffer.ts";
 import { replay } from "./replay.ts";
-import type { LineTracingGuest, LoggedValues } from "./replay_request.ts";
 import { traceFailedCall } from "./trace_failed_call.ts";
 
 /** Maximum number of lines that one call of the program can add: more than a buffer keeps. */

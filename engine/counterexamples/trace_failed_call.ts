@@ -1,7 +1,7 @@
 import type { MonitorFactory, RunContext, Scenario, Suite } from "../suite.ts";
 import type { Moment, Monitor, Observation, Violation } from "../types.ts";
 import { interceptCalls, type InterceptedCall } from "./intercept_calls.ts";
-import type { LineTracingGuest, LoggedValues } from "./replay_request.ts";
+import type { LineTracingGuest, LoggedValues } from "./line_tracing_guest.ts";
 
 /** The lines of the program that ran, in the order of their last execution, and its log output. */
 export interface ExecutedCode {

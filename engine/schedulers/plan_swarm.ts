@@ -29,12 +29,8 @@ import {
   type RunKind,
   type RunSize,
 } from "./swarm/run_sizes.ts";
-import {
-  type Recovery,
-  SwarmRun,
-  type SwarmRunOptions,
-  type SwarmRunSpec,
-} from "./swarm/swarm_run.ts";
+import { type Recovery, SwarmRun, type SwarmRunOptions } from "./swarm/swarm_run.ts";
+import type { SwarmRunSpec } from "./swarm/swarm_run_spec.ts";
 
 export type { ClientCommand, ClientContext, Clients } from "./swarm/clients.ts";
 

@@ -1,4 +1,4 @@
-import type { PendingEvent } from "./world.ts";
+import type { PendingEvent } from "./pending_event.ts";
 
 /** Number of delivered messages that the list may keep, however few are in flight. */
 const GONE_MESSAGES_MIN = 32;

@@ -2,7 +2,7 @@
 import { splitMessage } from "../counterexamples/message_type.ts";
 import { joinNames } from "../counterexamples/name_node.ts";
 import type { NodeId } from "../types.ts";
-import type { PendingEvent } from "./world.ts";
+import type { PendingEvent } from "./pending_event.ts";
 
 /** Number of a run's last messages and timers that show what repeats. */
 export const RECENT_COUNT = 200;

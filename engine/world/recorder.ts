@@ -12,9 +12,10 @@ import {
 } from "../types.ts";
 import { callGuest, type Guest, GuestExceptionError } from "./guest.ts";
 import { describePayload } from "./notation.ts";
+import type { PendingEvent } from "./pending_event.ts";
 import { isProvidedKey, isProvidedMessage } from "./provided_code.ts";
 import { changesBetween, type Json, toJson } from "./to_json.ts";
-import type { PendingEvent, World } from "./world.ts";
+import type { World, WorldRecorder } from "./world.ts";
 
 type EventDraft = { -readonly [Key in keyof TraceEvent]: TraceEvent[Key] } & {
   effects: TraceEffect[];
@@ -33,7 +34,7 @@ export interface RecorderOptions {
  * Records a run: the schedule, which is enough to repeat it, and the trace, which is enough to show
  * it. Recording draws no random numbers, so it does not change the run.
  */
-export class Recorder {
+export class Recorder implements WorldRecorder {
   readonly schedule: Action[] = [];
   /** Step number of each action of the schedule. */
   readonly steps: number[] = [];

@@ -2,7 +2,7 @@ import { useMemo } from "preact/hooks";
 import { ConsoleOutput } from "@/components/ConsoleOutput.tsx";
 import { RowLine } from "@/components/story/RowLine.tsx";
 import { StoryDiagram } from "@/components/story/StoryDiagram.tsx";
-import type { LoggedValues } from "@/engine/counterexamples/replay_request.ts";
+import type { LoggedValues } from "@/engine/counterexamples/line_tracing_guest.ts";
 import type { Trace } from "@/engine/types.ts";
 import type { Sentence } from "@/explanations/sentence.ts";
 import type { StoryRow } from "@/explanations/story/story.ts";

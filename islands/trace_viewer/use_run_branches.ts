@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
+import type { LoggedValues } from "@/engine/counterexamples/line_tracing_guest.ts";
 import type {
   BranchRequest,
   CheckOutcome,
   InitialNodeState,
-  LoggedValues,
   ReplayedRun,
 } from "@/engine/counterexamples/replay_request.ts";
 import type { Counterexample } from "@/engine/types.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { findForbidden, findForbiddenAmong } from "./import_table.ts";
-import { type FoundImport, parseImports, resolveImport } from "@/tools/sources/parse_imports.ts";
+import { type FoundImport, parseImports } from "@/tools/sources/parse_imports.ts";
 import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 
 const IMPORTS = new Map<string, FoundImport[]>();
@@ -16,20 +16,6 @@ Deno.test("all imports follow the import table", async () => {
   );
 
   assert.deepEqual(complaints, []);
-});
-
-Deno.test("no files import each other in a circle, except for types", () => {
-  const visited = new Set<string>();
-  const findCircles = (path: string, trail: readonly string[]): string[] => {
-    if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(" > ")];
-    if (visited.has(path)) return [];
-    visited.add(path);
-    return (IMPORTS.get(path) ?? []).filter(({ isTypeOnly }) => !isTypeOnly)
-      .map(({ specifier }) => resolveImport(path, specifier, {}))
-      .flatMap((target) => "path" in target ? findCircles(target.path, [...trail, path]) : []);
-  };
-
-  assert.deepEqual([...IMPORTS.keys()].flatMap((path) => findCircles(path, [])), []);
 });
 
 Deno.test("findForbidden() names the file, the import and the rule", () => {

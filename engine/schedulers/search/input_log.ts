@@ -1,6 +1,12 @@
 import type { Data, Moment, Monitor, Observation } from "../../types.ts";
 import type { World } from "../../world/world.ts";
-import type { Input } from "./local_store.ts";
+
+/** An input that makes a node run one of its handlers. */
+export type Input =
+  | { readonly kind: "boot"; readonly restarted: boolean }
+  | { readonly kind: "message"; readonly from: string; readonly payload: Data }
+  | { readonly kind: "timer"; readonly name: string }
+  | { readonly kind: "command"; readonly id: string; readonly client: string; readonly body: Data };
 
 /** An input of a node, with everything the node could read while handling it. */
 export interface PastInput {

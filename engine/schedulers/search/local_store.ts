@@ -5,18 +5,11 @@ import type { Exports, Guest } from "../../world/guest.ts";
 import type { Process } from "../../world/process.ts";
 import type { Random } from "../../world/random.ts";
 import { cloneGraph, Cloner, encodeGraph, type EncodeOptions, NotCopyableError } from "./graph.ts";
-import type { PastInput } from "./input_log.ts";
+import type { Input, PastInput } from "./input_log.ts";
 import { isSameGraph } from "./is_same_graph.ts";
 import { type OrderedState, ReorderedStates } from "./reordered_states.ts";
 import { StateRevealer } from "./reveal_state.ts";
 import type { Permutation } from "./symmetry.ts";
-
-/** An input that makes a node run one of its handlers. */
-export type Input =
-  | { readonly kind: "boot"; readonly restarted: boolean }
-  | { readonly kind: "message"; readonly from: string; readonly payload: Data }
-  | { readonly kind: "timer"; readonly name: string }
-  | { readonly kind: "command"; readonly id: string; readonly client: string; readonly body: Data };
 
 /** State of one node: its fields, its disk and its timers. Many global states share it. */
 export interface LocalState extends OrderedState {

@@ -1,8 +1,8 @@
 import { digest } from "../../world/encode.ts";
-import type { PendingEvent } from "../../world/world.ts";
+import type { PendingEvent } from "../../world/pending_event.ts";
 import type { HoldingNetwork } from "../holding_network.ts";
 import { type FaultMix, SHORT_OUTAGE_MS_MAX } from "./fault_mix.ts";
-import type { Stream } from "./hostile_network.ts";
+import type { Stream } from "./message_faults.ts";
 
 /** The nodes that a broadcast and its retries can reach, until a time. */
 interface Reach {

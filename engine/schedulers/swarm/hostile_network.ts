@@ -1,16 +1,11 @@
 import type { DeclaredWorld } from "../../declared_world.ts";
+import type { PendingEvent } from "../../world/pending_event.ts";
 import type { Random } from "../../world/random.ts";
-import type { PendingEvent, World } from "../../world/world.ts";
+import type { World } from "../../world/world.ts";
 import { HoldingNetwork } from "../holding_network.ts";
 import { DrawnQuorums } from "./drawn_quorums.ts";
 import { drawByMagnitude, type FaultMix } from "./fault_mix.ts";
-import { findFault, type MessageFault } from "./message_faults.ts";
-
-/** The fate of a stream's messages, and how long it lasts. */
-export interface Stream {
-  readonly fate: "delivered" | MessageFault["fate"];
-  readonly untilMs: number;
-}
+import { findFault, type MessageFault, type Stream } from "./message_faults.ts";
 
 /** Maximum number of held messages if the network may lose the others. */
 const HELD_MAX = 200;

@@ -1,6 +1,6 @@
 import type { DeclaredWorld } from "../../declared_world.ts";
+import type { PendingEvent } from "../../world/pending_event.ts";
 import type { Random } from "../../world/random.ts";
-import type { PendingEvent } from "../../world/world.ts";
 
 /** A long fault that affects the messages of one shape: see `Shapes`. */
 export interface MessageFault {
@@ -9,6 +9,12 @@ export interface MessageFault {
   /** Index of the only sender, or the only receiver, that is affected. Default: all are. */
   readonly from?: number;
   readonly to?: number;
+}
+
+/** The fate of a stream's messages, and how long it lasts. */
+export interface Stream {
+  readonly fate: "delivered" | MessageFault["fate"];
+  readonly untilMs: number;
 }
 
 const FATES = { loss: "lost", delay: "held", duplication: "repeated" } as const;

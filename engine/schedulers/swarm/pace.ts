@@ -1,6 +1,6 @@
 import type { Random } from "../../world/random.ts";
 import { drawByMagnitude } from "./fault_mix.ts";
-import type { SwarmRunOptions } from "./swarm_run.ts";
+import type { SwarmRunSpec } from "./swarm_run_spec.ts";
 
 /** Number of commands from which they follow each other closely, so that the run stays short. */
 export const MANY_COMMANDS_MIN = 16;
@@ -25,7 +25,7 @@ export interface Pace {
   readonly tailMs: number;
 }
 
-export function drawPace(random: Random, { spec, warmUpMs }: SwarmRunOptions): Pace {
+export function drawPace(random: Random, spec: SwarmRunSpec, warmUpMs: number): Pace {
   const { commandCount } = spec;
   const hasPair = spec.messageFaults !== undefined;
   const hasManyCommands = commandCount >= MANY_COMMANDS_MIN;

@@ -8,7 +8,7 @@ import {
   drawDurationNearConstant,
   type ProgramConstants,
 } from "./program_constants.ts";
-import type { SwarmRunSpec } from "./swarm_run.ts";
+import type { SwarmRunSpec } from "./swarm_run_spec.ts";
 
 /** A run is large in at most one way. Otherwise a few runs would use up the whole budget. */
 export type RunKind = "small" | "long outage" | "many commands" | "fault pair" | "steered";
