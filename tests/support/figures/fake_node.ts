@@ -62,7 +62,7 @@ export class FakeNode {
   /** Calls a handler. `type` is spelled as in the prop: `KeyDown` for `onKeyDown`. */
   dispatch(type: string, fields: object = {}): void {
     const event = { type, currentTarget: this, preventDefault() {}, ...fields };
-    this.#listeners.get(type)!.call(this, event);
+    this.#listeners.get(type.toLowerCase())!.call(this, event);
   }
 
   listDescendants(): FakeNode[] {
