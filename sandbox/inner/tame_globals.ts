@@ -20,6 +20,9 @@ delete (Array as { fromAsync?: unknown }).fromAsync;
 for (const name of ["resize", "transfer", "transferToFixedLength"]) {
   delete (ArrayBuffer.prototype as unknown as Record<string, unknown>)[name];
 }
+// Remove `Iterator.zip`. Each of its steps can advance any number of iterators, free of charge.
+// Safari 17 has no `Iterator`.
+for (const name of ["zip", "zipKeyed"]) Reflect.deleteProperty(globalThis.Iterator ?? {}, name);
 replaceSorts();
 if (!HAS_CALL_SITES) switchOffStacks();
 

@@ -72,6 +72,7 @@ const MEANINGS: readonly [name: string, body: string, result: unknown][] = [
     "-->",
     "import(",
   ]],
+  ["Iterator.zip", "return 'zip' in Iterator || 'zipKeyed' in Iterator;", false],
   ["a look-behind", "return 'abc'.replace(/(?<=a)b(?=c)/, 'X');", "aXc"],
   ["bigint", "return String(2n ** 70n << 3n);", "9444732965739290427392"],
   ["a catch with a pattern", "try { throw { m: 1 }; } catch ({ m, n = 2 }) { return [m, n]; }", [
@@ -270,6 +271,7 @@ const UNLOADABLE: readonly [source: string, message: RegExp][] = [
   ["export async function run() {}", /`async` is not available here/],
   ["export function run() { return eval('1'); }", /`eval` is not available here/],
   ["export function run() { return import('x'); }", /`import\(\)` is not available/],
+  ["export function run() { return import.source('x'); }", /^Line 1/],
   ["export * from './x.ts';", /`export … from` is not available here/],
   ["export function run() { using x = y; }", /`using` is not available here/],
   ["export function run() { return $meter$.fuel; }", /A name with `\$meter\$` is not/],
