@@ -33,6 +33,7 @@ x-environment: &environment
 
 services:
   database:
+    # Held back: a newer major version cannot open the volume of an existing site.
     image: docker.io/library/postgres:17
     environment:
       POSTGRES_USER: truthlab

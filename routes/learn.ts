@@ -17,7 +17,7 @@ export const handler = define.handlers({
       version: VERSION,
       type: "module",
       bin: "launch.mjs",
-      engines: { node: ">=20" },
+      engines: { node: ">=26" },
       site: relyingPartyOf(ctx).origin,
     };
     const files = {

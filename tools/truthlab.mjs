@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** The command of the installed package. It runs the others with the Deno that it depends on. */
+import "./install/refuse_old_node.mjs";
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -35,7 +35,7 @@ jobs:
           - { part: test, minutes: 30 }
           - { part: slow, minutes: 180 }
     steps:
-      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           # The gate compares with the previous commit.
           fetch-depth: 2
@@ -54,5 +54,5 @@ jobs:
             --security-opt seccomp=unconfined \
             --security-opt systempaths=unconfined \
             --security-opt apparmor=unconfined \
-            --volume "$PWD:/checkout:ro" --env ALL --env PART node:20-bookworm \
+            --volume "$PWD:/checkout:ro" --env ALL --env PART node:26-bookworm \
             bash -c 'cp -R /checkout /truthlab && exec /truthlab/.ci/run $ALL "$PART"'

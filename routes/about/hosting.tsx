@@ -11,7 +11,7 @@ export default define.page(() => (
     <h1 class="text-4xl font-semibold tracking-[-0.03em]">Host Truthlab</h1>
     <div class="prose mt-6">
       <p>
-        You need Linux, two cores, 2 GB of memory, and Node 20 or later. In a copy of Truthlab's
+        You need Linux, two cores, 2 GB of memory, and Node 26 or later. In a copy of Truthlab's
         source, run:
       </p>
       <pre class="whitespace-pre-wrap rounded-lg bg-sunken px-4 py-3 text-sm"><code>npx --yes deno@2.9.10 --quiet task start</code></pre>

@@ -105,7 +105,7 @@ function OwnEditorHelp(
       <summary class="py-3 font-medium hover:text-accent">In your own editor</summary>
       <div class="pb-4 text-[0.9375rem] leading-relaxed">
         <p>
-          With Node 20 or later, this writes the exercise to a folder and runs the public checks
+          With Node 26 or later, this writes the exercise to a folder and runs the public checks
           whenever you save:
         </p>
         <TaskVersions versions={versions}>

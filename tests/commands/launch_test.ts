@@ -65,7 +65,7 @@ Deno.test("the launcher uses a proxy, except for the hosts in NO_PROXY", async (
     );
 
   assert.deepEqual(await launchWith(""), { code: 2, output: "submit,a b\n" });
-  assert.match((await launchWith("127.0.0.1")).output, /\(status 403\)\n$/);
+  assert.match((await launchWith("127.0.0.1")).output, /\(status 403\)\n/);
 });
 
 Deno.test("a failed download names the proxy's variable, but not its password", async () => {
@@ -76,4 +76,13 @@ Deno.test("a failed download names the proxy's variable, but not its password", 
   assert.equal(code, 69);
   assert.match(output, /^Cannot reach .*\(status 502\)\n.*proxy in http_proxy/);
   assert.doesNotMatch(output, /secret/);
+});
+
+Deno.test("a proxy without a scheme gets advice", async () => {
+  const { code, output } = await launch([serveProgram], (url) => ({
+    HTTP_PROXY: url.replace("http://", ""),
+  }));
+
+  assert.equal(code, 69);
+  assert.match(output, /proxy in HTTP_PROXY works and has the form http:\/\/HOST:PORT/);
 });

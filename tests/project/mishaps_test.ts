@@ -63,7 +63,7 @@ for (const language of LANGUAGES) {
       const before = project.text().length;
       assert.equal(await project.start("n1")(), 1);
       assert.match(project.text().slice(before), /^data\/n1 is damaged[^]*Don't delete the file/m);
-      assert.doesNotMatch(project.text(), /Upgrade Node|too old/);
+      assert.doesNotMatch(project.text(), /too old/);
     }
 
     // The README's repair.

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { diagnose } from "@/islands/language/python/create_python_answerer.ts";
 import { Pyright } from "@/islands/language/python/pyright.ts";
-import { LANGUAGES } from "@/languages/languages.ts";
+import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
 import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { readPyrightScript } from "@/tools/build/bundle_type_checker.ts";
@@ -61,24 +61,17 @@ for (const language of LANGUAGES) {
 
     assert.equal(await project.start("n2")(), 1);
     assert.match(project.text(), /missing[^]*n2 has stopped.*Differences from the course/);
-    assert.doesNotMatch(project.text(), /Upgrade Node|too old/);
+    assert.doesNotMatch(project.text(), /too old/);
   });
 }
 
-Deno.test("a node advises a newer version if a built-in is missing", async () => {
-  const missing = {
-    typescript: "delete Set.prototype.union; new Set().union(new Set());",
-    python: "import itertools, sys; sys.version_info = (3, 11); itertools.of_3_14",
-  };
-  for (const solutions of LANGUAGES.map(readSolutions)) {
-    const raft = solutions.language === "python"
-      ? `${solutions.raft}\n${missing.python}`
-      : solutions.raft.replace("onStart(): void {", `$& ${missing.typescript}`);
-    await using project = await openProject({ ...solutions, raft });
+Deno.test("a node advises a newer Python if a built-in is missing", async () => {
+  const solutions = readSolutions(getLanguage("python"));
+  const missing = "import itertools, sys; sys.version_info = (3, 11); itertools.of_3_14";
+  await using project = await openProject({ ...solutions, raft: `${solutions.raft}\n${missing}` });
 
-    assert.equal(await project.start("n2")(), 1);
-    assert.match(project.text(), /n2 has stopped.*(Upgrade Node|too old)/);
-  }
+  assert.equal(await project.start("n2")(), 1);
+  assert.match(project.text(), /n2 has stopped.*too old/);
 });
 
 /** Prints what a node writes first. Unlike a pipe, this socket keeps the writes apart. */

@@ -30,6 +30,7 @@ export const bundleLearnCommand: BuildStep = {
     "sandbox",
     "islands/run",
     ...["exercise", "grade", "learn", "real", "submit", "terminal"].map((name) => `tools/${name}`),
+    "tools/install/refuse_old_node.mjs",
     "server/accounts/new_token.ts",
     "server/exercises",
     "server/http/request_error.ts",
@@ -97,11 +98,6 @@ async function bundleLauncher(root: string): Promise<void> {
     outdir: "_fresh/learn",
     outExtension: { ".js": ".mjs" },
     platform: "node",
-    // undici is written in CommonJS, and loads Node's modules with `require`.
-    banner: {
-      js:
-        `import { createRequire } from "node:module"; const require = createRequire(import.meta.url);`,
-    },
   });
 }
 
@@ -115,7 +111,6 @@ function createChecksPlugin(slugs: readonly string[]): Plugin {
   );
   // Import `process`, since the sandbox's lockdown removes the global one.
   const contents = `
-    import "@/tools/learn/add_group_by.ts";
     import process from "node:process";
     import { runChecksOverStdio } from "@/tools/exercise/run_checks_over_stdio.ts";
     const suites = {${suites.join()}};

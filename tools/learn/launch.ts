@@ -1,14 +1,15 @@
 #!/usr/bin/env node
 /** Downloads the current `program.mjs` from the site that this package came from, and runs it. */
+import "../install/refuse_old_node.mjs";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import http from "node:http";
 import { join } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import { describeNetworkError } from "../submit/describe_network_error.ts";
 import { SUBMIT_EXIT_CODES } from "../submit/submit_error.ts";
 import { locateCache } from "./locate_cache.ts";
-import { findProxy, routeFetchThrough } from "./proxy.ts";
 
 /** Installed launchers download only these files, so new code must go into one of them. */
 const FILES = ["program.mjs", "checks.mjs", "exercises.json"];
@@ -16,7 +17,6 @@ const DOWNLOAD_MS_MAX = 120_000;
 
 const { site } = JSON.parse(await readFile(new URL("package.json", import.meta.url), "utf8"));
 const folder = locateCache(site);
-const proxy = findProxy(new URL(site), process.env);
 
 interface Download {
   readonly path: string;
@@ -54,7 +54,7 @@ async function store({ path, bytes, etag }: Download): Promise<void> {
 async function updateAll(): Promise<boolean> {
   await mkdir(folder, { recursive: true });
   try {
-    if (proxy !== undefined) await routeFetchThrough(proxy);
+    http.setGlobalProxyFromEnv();
     const downloads = await Promise.all(FILES.map(download));
     await Promise.all(downloads.filter((file) => file !== undefined).map(store));
     return true;
@@ -64,13 +64,20 @@ async function updateAll(): Promise<boolean> {
     console.error(
       `Cannot reach ${site} (${reason})${hasAll ? ": using the copy from last time" : ""}`,
     );
-    if (proxy !== undefined) {
-      console.error(
-        `Check the proxy in ${proxy.variable}, or add ${new URL(site).hostname} to NO_PROXY`,
-      );
-    }
+    adviseOnProxy();
     return hasAll;
   }
+}
+
+/** Names only the variables, since a proxy's URL may contain a password. */
+function adviseOnProxy(): void {
+  const names = Object.keys(process.env)
+    .filter((name) => /^https?_proxy$/i.test(name) && process.env[name] !== "");
+  if (names.length === 0) return;
+  console.error(
+    `Check that the proxy in ${names.join(" and ")} works and has the form http://HOST:PORT. ` +
+      `If the site needs none, list ${new URL(site).hostname} in NO_PROXY`,
+  );
 }
 
 if (await updateAll()) {

@@ -1,5 +1,5 @@
 /** The command with which learners solve exercises in their own editor. Runs on Node and Deno. */
-import "./add_group_by.ts";
+import "../install/refuse_old_node.mjs";
 import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { fileURLToPath } from "node:url";

@@ -3,8 +3,8 @@
  * TypeScript in node_modules.
  *
  * Both files are committed, because an installation from git cannot rely on a `prepare` script. With
- * one, `npm install --global` installs an empty folder in npm 10 and 11, and `--ignore-scripts`
- * skips it in npm 11 and 12. The files are not minified, so stack traces and diffs stay readable.
+ * one, `npm install --global` installs an empty folder in npm 11, and `--ignore-scripts` skips
+ * it. The files are not minified, so stack traces and diffs stay readable.
  */
 import * as esbuild from "esbuild";
 
@@ -13,18 +13,6 @@ const FOLDER = "dist";
 
 const ENTRY_POINT = "engine/mod.ts";
 const HEADER = `// Generated from ${ENTRY_POINT} by \`deno task pack --engine\`. Do not edit.\n`;
-
-/** Replaces `Map.groupBy`, which Node 20 lacks, without changing the user's globals. */
-const GROUP_BY = `function groupBy_(items, keyOf) {
-  const groups = new Map();
-  let index = 0;
-  for (const item of items) {
-    const key = keyOf(item, index++);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key).push(item);
-  }
-  return groups;
-}`;
 
 /** Writes the engine of the project in `root` into a package. */
 export async function bundleEngine(root: string, packageFolder: string): Promise<void> {
@@ -40,9 +28,6 @@ async function bundleCode(root: string): Promise<string> {
     entryPoints: [ENTRY_POINT],
     bundle: true,
     format: "esm",
-    target: "node20",
-    define: { "Map.groupBy": "groupBy_" },
-    footer: { js: GROUP_BY },
     metafile: true,
     write: false,
     // Keeps the layout of node_modules out of the comments that name each file.

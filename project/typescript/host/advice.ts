@@ -6,16 +6,6 @@ const DIFFERENCES = "see 'Differences from the course' in README.md";
 
 export const STALL_ADVICE = `Are most nodes running? If so, run npm test, and ${DIFFERENCES}.`;
 
-/** Built-in methods that the course has and older versions of Node lack, each with its owner. */
-const NEW_METHODS: [call: RegExp, owner: object][] = [
-  [/\.(union|intersection|(?:d|symmetricD)ifference|is\w+(?:Of|From))$/, Set.prototype],
-  [/\.(getOrInsert\w*)$/, Map.prototype],
-  [/^(?:Map|Object)\.(groupBy)$/, Map],
-  [/^Math\.(sumPrecise)$/, Math],
-  [/\.(?:keys|values|entries)\(\.\.\.\)\.(drop|every|filter|find|flatMap|forEach)$/, [].keys()],
-  [/\.(?:keys|values|entries)\(\.\.\.\)\.(map|reduce|some|take|toArray)$/, [].keys()],
-];
-
 /** Ends the node, whose state is unknown after an exception. Raft expects crashes anyway. */
 export function stop(id: string, error: NodeJS.ErrnoException): never {
   if (error.code === "EADDRINUSE") {
@@ -27,19 +17,7 @@ export function stop(id: string, error: NodeJS.ErrnoException): never {
         "To replace it safely, see 'If a file is damaged' in README.md.",
     );
   } else {
-    const advice = adviseOnVersion(error) ?? `If this code passed in the course, ${DIFFERENCES}.`;
-    console.error(error, `\n${id} has stopped. ${advice}`);
+    console.error(error, `\n${id} has stopped. If this code passed in the course, ${DIFFERENCES}.`);
   }
   process.exit(1);
-}
-
-/** Returns undefined unless the error is about a built-in that this version of Node lacks. */
-export function adviseOnVersion(error: Error): string | undefined {
-  const [, call = ""] = /^(.+) is not a function/.exec(error.message) ?? [];
-  const isMissing = error.message === "Iterator is not defined" ||
-    NEW_METHODS.some(([pattern, owner]) => {
-      const name = pattern.exec(call)?.[1];
-      return name !== undefined && !(name in owner);
-    });
-  return isMissing ? `Node ${process.versions.node} lacks this built-in. Upgrade Node.` : undefined;
 }

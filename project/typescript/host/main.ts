@@ -1,4 +1,5 @@
 /** `npm start` runs all nodes of cluster.json, each in its own process. `npm start n2` runs one. */
+import "./refuse_old_node.ts";
 import { fork } from "node:child_process";
 import { readFileSync } from "node:fs";
 import process from "node:process";

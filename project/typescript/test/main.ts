@@ -1,8 +1,8 @@
 /** `npm test` plays many runs, and reports the first broken rule with the shortest run it finds. */
+import "../host/refuse_old_node.ts";
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
-import { adviseOnVersion } from "../host/advice.ts";
 import { createPlan } from "./plan.ts";
 import { play } from "./scenario.ts";
 import { BrokenRule, type Event, Simulator } from "./simulator.ts";
@@ -25,9 +25,9 @@ function attempt(name: string, eventsMax = 200_000): Run {
     return { name, events: sim.events };
   } catch (error) {
     if (error instanceof BrokenRule) return { name, events: sim.events, failure: error };
-    const advice = Object(error).syscall ? USE_SYSTEM : adviseOnVersion(Object(error));
+    const advice = Object(error).syscall ? USE_SYSTEM : "";
     const stack = String(Object(error).stack ?? error).split("\n").slice(0, 4);
-    const how = [...stack, advice ?? ""].join("\n").trim();
+    const how = [...stack, advice].join("\n").trim();
     const failure = new BrokenRule("No code throws an exception.", how, sim.events.slice(-1));
     return { name, events: sim.events, failure };
   }

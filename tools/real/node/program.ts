@@ -2,7 +2,6 @@ import { createRaftNode } from "@/engine/raft/create_raft_node.ts";
 import type { Context, Node } from "@/engine/types.ts";
 import { callGuest, type Guest, GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import type { Failure } from "../protocol.ts";
-import { explainMissingBuiltIn } from "./missing_built_in.ts";
 
 /** A learner's program has thrown, has run out of fuel, or does not load. */
 export class ProgramError extends Error {
@@ -52,13 +51,7 @@ export class Program {
       const verb = this.#guest.notation === undefined ? "threw" : "raised";
       throw error instanceof LimitExceededError
         ? new ProgramError("ran out", `Your ${this.#name} was stopped. ${message}`)
-        : blameOldNode(message) ??
-          new ProgramError("failed", `Your ${this.#name} ${verb} ${message}`);
+        : new ProgramError("failed", `Your ${this.#name} ${verb} ${message}`);
     }
   }
-}
-
-function blameOldNode(message: string): ProgramError | undefined {
-  const advice = explainMissingBuiltIn(message);
-  return advice === undefined ? undefined : new ProgramError("our fault", advice);
 }
