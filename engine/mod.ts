@@ -76,6 +76,7 @@ export {
 export { filterPlans, listPlans } from "./check_plans.ts";
 export { runSuite, type SuiteResult } from "./run_suite.ts";
 export { withPublicPlans } from "./with_public_plans.ts";
+export { withStandIns } from "./with_stand_ins.ts";
 export type {
   Check,
   FailingRun,

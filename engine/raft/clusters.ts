@@ -1,3 +1,4 @@
+import { withStandIns } from "../with_stand_ins.ts";
 import { createRaftNode } from "./create_raft_node.ts";
 import type { RaftProgressOptions } from "./raft_progress.ts";
 import { raftProgress } from "./raft_progress.ts";
@@ -45,20 +46,17 @@ export function cluster(count: number): Scenario {
  * A cluster in which only n1 runs the learner's program. The other nodes are scripted: see
  * `ScriptedPeer`.
  */
-export const singleNodeWithScriptedPeers: Scenario = {
-  nodes: ["n1", "n2", "n3"],
-  spawn: (context, program) =>
-    context.id === "n1" ? createRaftNode(context, program) : new ScriptedPeer(context),
-  stepsMax: 100,
-};
+export const singleNodeWithScriptedPeers: Scenario = withStandIns(
+  { ...cluster(3), stepsMax: 100 },
+  (id) => id !== "n1",
+  (context) => new ScriptedPeer(context),
+);
 
 /** Creates a cluster in which only the first `aliveCount` nodes ever start. */
 export function clusterWithDeadNodes(count: number, aliveCount: number): Scenario {
-  const fullCluster = cluster(count);
-  const isAlive = (id: string) => fullCluster.nodes.indexOf(id) < aliveCount;
-  const spawn: Scenario["spawn"] = (context, program) =>
-    isAlive(context.id) ? createRaftNode(context, program) : new ScriptedPeer(context);
-  return { ...fullCluster, spawn };
+  const scenario = cluster(count);
+  const deadNodes = scenario.nodes.slice(aliveCount);
+  return withStandIns(scenario, deadNodes, (context) => new ScriptedPeer(context));
 }
 
 /** Generates `count` distinct commands, sent to random nodes at random times. */

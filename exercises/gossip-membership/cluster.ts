@@ -3,6 +3,7 @@ import {
   type Node,
   type Scenario,
   ScriptedPeer,
+  withStandIns,
 } from "@/engine/mod.ts";
 import type { Context, Message, News, NodeId, Status } from "./api.ts";
 import { STATUSES } from "./news.ts";
@@ -31,15 +32,14 @@ export function createCluster(
   scriptedNodes: readonly NodeId[] = [],
   Peer = ScriptedPeer,
 ): Cluster {
-  return {
+  const cluster: Cluster = {
     nodes: [...members, ...scriptedNodes],
     scriptedNodes,
     stepsMax: 200,
     spawn: (context, { Member }) =>
-      scriptedNodes.includes(context.id)
-        ? new Peer(context)
-        : new (Member as new (context: Context) => Node)(createContext(context)),
+      new (Member as new (context: Context) => Node)(createContext(context)),
   };
+  return withStandIns(cluster, scriptedNodes, (context) => new Peer(context));
 }
 
 /** Creates the learner's context. It checks messages and reports, so monitors can rely on them. */

@@ -1,4 +1,4 @@
-import { type NodeId, type Plan, type Scenario, scriptedPlan } from "@/engine/mod.ts";
+import { type NodeId, type Plan, scriptedPlan, withStandIns } from "@/engine/mod.ts";
 import {
   append,
   AWAIT_ANSWERS,
@@ -42,10 +42,7 @@ const SKIP_VIEW = `cut n1 > n2\ncut n3 > n1\n${SILENCE}\nheal n3 > n1\n${ROUND}\
 const LOSE_PRIMARY = `drop n2>n3 all?\ncut n2 > n3\nrun 50ms\ncrash n2\n${SILENCE}`;
 
 /** n3 runs no server. A crash would not do, because `RECOVER` restarts every node. */
-const DEAD_BACKUP: Scenario = {
-  ...cluster(2),
-  spawn: (context, exports) => context.id === "n3" ? {} : cluster(2).spawn(context, exports),
-};
+const DEAD_BACKUP = withStandIns(cluster(2), ["n3"], () => ({}));
 
 const RETRY_PLANS = [
   plan("an append is sent three times", 1, [

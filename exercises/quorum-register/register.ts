@@ -9,7 +9,6 @@ import {
   formatData,
   formatValue,
   linearizable,
-  markProvided,
   type Moment,
   type Monitor,
   type MonitorFactory,
@@ -39,15 +38,6 @@ export const spawn: Scenario["spawn"] = (context, program) =>
 export interface Cluster extends Pick<Scenario, "nodes" | "spawn"> {
   /** The nodes that are silent, or will be. They need not answer their commands. */
   readonly silentNodes: readonly NodeId[];
-}
-
-/** A broken node, which never answers. */
-class SilentNode implements Node {}
-
-/** Creates nodes of the learner's class, except for some broken ones. */
-export function spawnWithSilentNodes(...silentNodes: readonly NodeId[]): Scenario["spawn"] {
-  return (context, program) =>
-    silentNodes.includes(context.id) ? markProvided(new SilentNode()) : spawn(context, program);
 }
 
 /** Creates a client's command. */

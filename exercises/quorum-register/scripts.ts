@@ -5,8 +5,9 @@ import {
   type Scenario,
   type ScriptedPlan,
   scriptedPlan,
+  withStandIns,
 } from "@/engine/mod.ts";
-import { ANSWERED_WITHIN_MS, spawn, spawnWithSilentNodes } from "./register.ts";
+import { ANSWERED_WITHIN_MS, spawn } from "./register.ts";
 
 export const THREE_NODES: Scenario = { nodes: ["n1", "n2", "n3"], spawn, stepsMax: 300 };
 const FOUR_NODES: Scenario = { ...THREE_NODES, nodes: [...THREE_NODES.nodes, "n4"] };
@@ -22,18 +23,9 @@ const N2_ANSWERS_TWICE = [
 ];
 
 export const SILENT_NODE_SCRIPTS: readonly Plan[] = [
-  plan("one node never answers", WRITE_THEN_READ, {
-    ...THREE_NODES,
-    spawn: spawnWithSilentNodes("n3"),
-  }),
-  plan("one of four nodes never answers", WRITE_THEN_READ, {
-    ...FOUR_NODES,
-    spawn: spawnWithSilentNodes("n4"),
-  }),
-  plan("two of five nodes never answer", WRITE_THEN_READ, {
-    ...FIVE_NODES,
-    spawn: spawnWithSilentNodes("n4", "n5"),
-  }),
+  plan("one node never answers", WRITE_THEN_READ, withStandIns(THREE_NODES, ["n3"])),
+  plan("one of four nodes never answers", WRITE_THEN_READ, withStandIns(FOUR_NODES, ["n4"])),
+  plan("two of five nodes never answer", WRITE_THEN_READ, withStandIns(FIVE_NODES, ["n4", "n5"])),
 ];
 
 /** A finished program's write has two rounds, so a fault that should mislead it happens twice. */

@@ -12,6 +12,7 @@ import {
   type Scenario,
   selectKinds,
   type Violation,
+  withStandIns,
 } from "@/engine/mod.ts";
 import { RAFT_ADAPTER, type RaftMessage, type RaftProperty, readRaft } from "@/engine/raft/mod.ts";
 import type { Entry } from "./api.ts";
@@ -42,23 +43,21 @@ export function cluster(count: number, options: ClusterOptions = {}): ElectionSc
   const nodes = Array.from({ length: count }, (_, index) => `n${index + 1}`);
   const terms = new Map(nodes.map((node, index) => [node, logs[index] ?? []]));
   const scriptedPeers = nodes.slice(programs);
-  return {
+  const scenario: ElectionScenario = {
     nodes,
     logs: terms,
     scriptedPeers,
     stepsMax: 300,
     ...rest,
-    spawn(context, program) {
-      if (!scriptedPeers.includes(context.id)) {
-        return createNode(context, program, terms.get(context.id)!);
-      }
-      const dialect = new Dialect(context, {
-        program,
-        spawn: (own, copy) => createNode(own, copy, []),
-      });
-      return new ElectionPeer(context, dialect);
-    },
+    spawn: (context, program) => createNode(context, program, terms.get(context.id)!),
   };
+  return withStandIns(scenario, scriptedPeers, (context, program) => {
+    const dialect = new Dialect(context, {
+      program,
+      spawn: (own, copy) => createNode(own, copy, []),
+    });
+    return new ElectionPeer(context, dialect);
+  });
 }
 
 type RaftNodeClass = new (context: Context, log: readonly Entry[]) => Node;

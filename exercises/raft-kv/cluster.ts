@@ -9,6 +9,7 @@ import {
   type PlannedCommand,
   type Random,
   type Scenario,
+  withStandIns,
 } from "@/engine/mod.ts";
 import type { Command, Context as StoreContext, StoreNode } from "./api.ts";
 import { belongsToRaft, ELECTION_TIMER, HEARTBEAT_TIMER, MESSAGE_TYPES, Raft } from "./raft.ts";
@@ -84,9 +85,6 @@ function createStoreContext(context: Context, raft: Raft): StoreContext {
 
 const spawn: Scenario["spawn"] = (context, { Store }) => new Server(context, Store as StoreClass);
 
-/** A node that never does anything, like a crashed one. */
-class DeadServer implements Node {}
-
 /** A cluster in which some nodes may be dead from the start. */
 export interface Cluster extends Scenario {
   readonly deadNodes: readonly NodeId[];
@@ -99,13 +97,7 @@ export function cluster(count: number, dead: readonly NodeId[] = []): Cluster {
 }
 
 export function clusterOf(nodes: readonly NodeId[], dead: readonly NodeId[]): Cluster {
-  return {
-    deadNodes: dead,
-    nodes,
-    spawn: (context, program) =>
-      dead.includes(context.id) ? markProvided(new DeadServer()) : spawn(context, program),
-    stepsMax: 600,
-  };
+  return withStandIns({ deadNodes: dead, nodes, spawn, stepsMax: 600 }, dead);
 }
 
 // ---- Scripts ----------------------------------------------------------------------------------

@@ -11,6 +11,7 @@ import {
   type Random,
   type Scenario,
   ScriptedPeer,
+  withStandIns,
 } from "@/engine/mod.ts";
 import { createRaftNode, DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/mod.ts";
 
@@ -99,17 +100,21 @@ export interface Cluster extends Scenario {
 export function cluster(count: number, peers: readonly NodeId[] = []): Cluster {
   const lastSpawned = new Map<NodeId, Node>();
   const lags = new Map<NodeId, SnapshotLag>();
+  const spawnWithLag: Scenario["spawn"] = (context, program) =>
+    spawn(context, program, lags.get(context.id));
+  const mixed = withStandIns(
+    { spawn: spawnWithLag },
+    peers,
+    (context) => new ScriptedPeer(context),
+  );
   return {
     lastSpawned,
     lags,
     scriptedPeers: peers,
     nodes: Array.from({ length: count }, (_, index) => `n${index + 1}`),
     spawn(context, program) {
-      const lag = { commandCount: 0 };
-      lags.set(context.id, lag);
-      const node = peers.includes(context.id)
-        ? new ScriptedPeer(context)
-        : spawn(context, program, lag);
+      lags.set(context.id, { commandCount: 0 });
+      const node = mixed.spawn(context, program);
       lastSpawned.set(context.id, node);
       return node;
     },

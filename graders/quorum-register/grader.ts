@@ -14,6 +14,7 @@ import {
   scriptedPlan,
   type Suite,
   withPublicPlans,
+  withStandIns,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
 import { planChosenQuorums } from "@/exercises/quorum-register/chosen_quorums.ts";
@@ -32,7 +33,6 @@ import {
   repliedCommandId,
   slowLinks,
   spawn,
-  spawnWithSilentNodes,
 } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";
 import { SWARM_PLAN } from "./swarm.ts";
@@ -254,12 +254,7 @@ const SILENT_NODE_PLANS: readonly Plan[] = [
   { nodes: FIVE_NODES, silent: ["n1", "n2"] },
   { nodes: FIVE_NODES, silent: ["n3", "n5"] },
 ].map(({ nodes, silent }) => {
-  const cluster = {
-    nodes,
-    silentNodes: silent,
-    spawn: spawnWithSilentNodes(...silent),
-    stepsMax: 800,
-  };
+  const cluster = withStandIns({ nodes, silentNodes: silent, spawn, stepsMax: 800 }, silent);
   const [first, second] = nodes.filter((node) => !silent.includes(node));
   return scriptedPlan(
     `${nodes.length} nodes, and never an answer from ${silent.join(" and ")}`,

@@ -5,13 +5,10 @@ import {
   type Clients,
   type Plan,
   planSwarm,
+  withStandIns,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
-import {
-  ANSWERED_WITHIN_MS,
-  type Cluster,
-  spawnWithSilentNodes,
-} from "@/exercises/quorum-register/register.ts";
+import { ANSWERED_WITHIN_MS, type Cluster, spawn } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";
 
 /** Clocks jump only before the first command, which the swarm's initial clock offsets cover. */
@@ -22,7 +19,7 @@ export const SWARM_PLAN: Plan = planSwarm({ ...WORLD, faults }, {
   setUp(nodes, random): Cluster {
     const silentCount = random.chance(0.15) ? (nodes.length - 1) >> 1 : 0;
     const silentNodes = random.shuffle(nodes).slice(0, silentCount);
-    return { nodes, silentNodes, spawn: spawnWithSilentNodes(...silentNodes) };
+    return withStandIns({ nodes, silentNodes, spawn }, silentNodes);
   },
   createClients,
   recovery: { forMs: ANSWERED_WITHIN_MS, steadyCommandsMax: 40 },

@@ -1,8 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 import {
   type Check,
-  type Context,
-  type Exports,
   filterPlans,
   type Moment,
   type Monitor,
@@ -13,6 +11,7 @@ import {
   scriptPeerMessage,
   selectKinds,
   type Violation,
+  withStandIns,
 } from "@/engine/mod.ts";
 import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
 import { cluster, readMessage } from "@/exercises/raft-election/cluster.ts";
@@ -65,17 +64,15 @@ export function spawnAmongPeers(
   heir: Speaker,
   Peer: typeof ElectionPeer = ElectionPeer,
 ): Scenario["spawn"] {
-  return (context, program) =>
-    context.id === "n1"
-      ? heir.spawn(context, program)
-      : new Peer(context, createDialect(context, program, heir));
+  return withStandIns(heir, (id) => id !== "n1", spawnPeer(heir, Peer)).spawn;
 }
 
 type Speaker = Pick<ElectionHeir, "spawn" | "plainTypes">;
 
-function createDialect(context: Context, program: Exports, heir: Speaker): Dialect {
+function spawnPeer(heir: Speaker, Peer: typeof ElectionPeer): Scenario["spawn"] {
   const { spawn, plainTypes = ["RequestVote", "AppendEntries"] } = heir;
-  return new Dialect(context, { program, spawn }, plainTypes);
+  return (context, program) =>
+    new Peer(context, new Dialect(context, { program, spawn }, plainTypes));
 }
 
 function adaptToInitialLog(create: MonitorFactory): MonitorFactory {
@@ -94,11 +91,8 @@ function adaptToInitialLog(create: MonitorFactory): MonitorFactory {
 function adaptRun(run: ScriptedRun, heir: ElectionHeir): ScriptedRun | undefined {
   const { logs, scriptedPeers, answersPreVotes } = run.scenario as PreVoteScenario;
   const Peer = answersPreVotes ? PreVotePeer : ElectionPeer;
-  const spawn: Scenario["spawn"] = (context, program) =>
-    scriptedPeers.includes(context.id)
-      ? new Peer(context, createDialect(context, program, heir))
-      : heir.spawn(context, program);
-  const scenario = { ...run.scenario, spawn };
+  const heirScenario = { ...run.scenario, spawn: heir.spawn };
+  const scenario = withStandIns(heirScenario, scriptedPeers, spawnPeer(heir, Peer));
   if ([...logs.values()].every((log) => log.length === 0)) return { ...run, scenario };
   if (!scriptedPeers.includes("n2")) return undefined;
   return { scenario, script: scriptInitialLog("n2", logs.get("n1")!) + run.script };

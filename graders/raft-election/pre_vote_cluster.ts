@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import type { NodeId } from "@/engine/mod.ts";
+import { type NodeId, withStandIns } from "@/engine/mod.ts";
 import { cluster, type ElectionScenario, readMessage } from "@/exercises/raft-election/cluster.ts";
 import { Dialect } from "@/exercises/raft-election/dialect.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
@@ -15,14 +15,11 @@ export interface PreVoteScenario extends ElectionScenario {
 export function preVoteCluster(count: number, log: readonly number[] = []): PreVoteScenario {
   const scenario = cluster(count, { programs: 1, logs: [log] });
   const { spawn } = cluster(count);
-  return {
-    ...scenario,
-    answersPreVotes: true,
-    spawn: (context, program) =>
-      context.id === "n1"
-        ? scenario.spawn(context, program)
-        : new PreVotePeer(context, new Dialect(context, { program, spawn })),
-  };
+  return withStandIns(
+    { ...scenario, answersPreVotes: true },
+    scenario.scriptedPeers,
+    (context, program) => new PreVotePeer(context, new Dialect(context, { program, spawn })),
+  );
 }
 
 /** A scripted peer that lets the learner's program answer the message types that it has added. */

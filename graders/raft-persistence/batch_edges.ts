@@ -1,6 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 /** Plans for programs that page, sync or compact their log every so many entries. */
-import { type Plan, planBatchEdges, type Scenario } from "@/engine/mod.ts";
+import { type Plan, planBatchEdges, type Scenario, withStandIns } from "@/engine/mod.ts";
 import { elect } from "@/engine/raft/mod.ts";
 import { HISTORY_LENGTH, WITHOUT_CLIENTS } from "@/graders/raft-election/batch_edges.ts";
 import { CountingLeader, type LeaderInstruction } from "./counting_leader.ts";
@@ -13,10 +13,9 @@ const scriptLeader = (...instructions: readonly LeaderInstruction[]): string =>
  * must still have them, also after one more entry and a second restart.
  */
 export function planFollowerEdges(cluster: Scenario): Plan {
-  const spawn: Scenario["spawn"] = (context, program) =>
-    context.id === "n2" ? new CountingLeader(context) : cluster.spawn(context, program);
+  const withLeader = withStandIns(cluster, ["n2"], (context) => new CountingLeader(context));
   const secondLife = scriptLeader("heartbeat", "again", "next");
-  const scenario = { ...cluster, spawn, settleMs: 100 };
+  const scenario = { ...withLeader, settleMs: 100 };
   return planBatchEdges("entries one by one, and the power fails", scenario, {
     ...WITHOUT_CLIENTS,
     commands: Array(HISTORY_LENGTH).fill(scriptLeader("next")),
