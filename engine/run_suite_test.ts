@@ -5,7 +5,7 @@ import { TOO_MUCH_WORK_MESSAGE } from "./world/limit_work.ts";
 import { eventually } from "./monitors/eventually.ts";
 import { scriptedPlan } from "./schedulers/scripted_plan.ts";
 import { planWalks } from "./schedulers/plan_walks.ts";
-import { type MoreRuns, runSuite, summarizeResults } from "./run_suite.ts";
+import { type MoreRuns, runSuite } from "./run_suite.ts";
 import { EVENTS_SHOWN } from "./counterexamples/events_shown.ts";
 import type { Plan, RunContext, Suite } from "./suite.ts";
 import type { Context, Monitor, Node } from "./types.ts";
@@ -333,50 +333,6 @@ Deno.test("runSuite() shows the nodes that a lost message connects, and no other
   const { counterexample } = runSuite(suite, trustedGuest(() => ({})), { seed: 1 }).checks[1];
 
   deepEqual(counterexample?.trace.nodes, ["n1", "n2"]);
-});
-
-Deno.test("summarizeResults() gives points for what the starter does not do yet", () => {
-  const checks = [
-    { name: "safe", weight: 3 },
-    { name: "alive" },
-    { name: "works", weight: 2 },
-    { name: "fast" },
-  ];
-  const scoreOf = (passed: readonly string[], counted = checks) => {
-    const results = counted.map(({ name }) =>
-      ({ name, verdict: passed.includes(name) ? "passed" : "failed" }) as const
-    );
-    return summarizeResults(counted, results, ["safe", "alive"]).score;
-  };
-
-  equal(scoreOf(["safe", "alive"]), 0);
-  equal(scoreOf([]), 0);
-  equal(scoreOf(["safe", "alive", "works"]), 66);
-  equal(scoreOf(["safe", "works", "fast"]), 75, "a check of the starter is lost");
-  equal(scoreOf(["safe", "alive", "works", "fast"]), 100);
-  equal(scoreOf(["safe"], checks.slice(0, 1)), 100, "a check that is run alone");
-});
-
-Deno.test("summarizeResults() takes a share of all points for each penalty", () => {
-  const checks = [
-    { name: "safe", weight: 2 },
-    { name: "old" },
-    { name: "works", weight: 3 },
-    { name: "fast" },
-  ];
-  const scoreOf = (...passed: readonly string[]) => {
-    const results = checks.map(({ name }) =>
-      ({ name, verdict: passed.includes(name) ? "passed" : "not run" }) as const
-    );
-    return summarizeResults(checks, results, ["old"], { safe: 0.5, old: 0.3 }).score;
-  };
-
-  equal(scoreOf("safe", "old", "works", "fast"), 100);
-  equal(scoreOf("old", "works", "fast"), 50);
-  equal(scoreOf("safe", "works", "fast"), 70);
-  equal(scoreOf("works", "fast"), 35);
-  equal(scoreOf("safe", "old", "works"), 75);
-  equal(scoreOf("safe", "old"), 0, "a program that only breaks no rule");
 });
 
 Deno.test("runSuite() with `moreRuns` changes the seed of random plans, but not of monitors", () => {

@@ -120,7 +120,7 @@ export const RAFT_PROPERTIES = {
 } as const satisfies Record<string, RaftProperty>;
 
 /** Creates a check of a property in the runs of these plans. */
-export function raftCheck(property: RaftProperty, plans: readonly Plan[], weight = 1): Check {
+export function raftCheck(property: RaftProperty, plans: readonly Plan[]): Check {
   const { name, promise, watch } = property;
-  return { name, promise, weight, plans, monitor: (_, { nodes }) => watch(nodes.length) };
+  return { name, promise, plans, monitor: (_, { nodes }) => watch(nodes.length) };
 }

@@ -21,7 +21,7 @@ import { strongConvergence } from "./strong_convergence.ts";
 
 /** The parts of a suite that depend on the exercise. */
 export interface CrdtSuiteOptions<Body>
-  extends Pick<Suite, "slug" | "exports" | "scoring" | "passedByStarter" | "probes"> {
+  extends Pick<Suite, "slug" | "exports" | "scoring" | "probes"> {
   /** With a world, the suite also tries many replicas and long histories. */
   readonly world?: ReplicaWorld;
   /** Draws the updates of these large tests. Default: `plans.draw`. */
@@ -67,7 +67,7 @@ export interface CommonChecks {
 
 /** Builds the hidden suite of a state-based replicated data type. */
 export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<Body>): Suite {
-  const { slug, exports, scoring, passedByStarter, probes } = options;
+  const { slug, exports, scoring, probes } = options;
   const { world, swarm, spec: suiteSpec, checks } = options;
   const swarms = world && swarm
     ? [planReplicaSwarm(type, { world, work: swarm.work, updates: swarm.updates })]
@@ -90,14 +90,12 @@ export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<
     converges: (promise) => ({
       name: "converges",
       promise,
-      weight: 3,
       monitor: strongConvergence(type),
       plans: plans.all,
     }),
     survivesRestart: (promise, scripts) => ({
       name: "survives-restart",
       promise,
-      weight: 2,
       monitor: causeMonitor(type, suiteSpec, {
         evidence: "Without crashes, the value would be right. A restart merges the saved state " +
           "into a new replica, so look at both state and merge.",
@@ -118,7 +116,7 @@ export function crdtSuite<Body>(type: DataType<Body>, options: CrdtSuiteOptions<
       : check
   );
   const allChecks = [...exerciseChecks, ...laws];
-  return { slug, exports, world, scoring, passedByStarter, probes, checks: allChecks };
+  return { slug, exports, world, scoring, probes, checks: allChecks };
 }
 
 /** Share of the updates that are invalid in the swarm that has any. */

@@ -1,13 +1,8 @@
-import type { Check, Suite } from "../suite.ts";
+import { NO_EXCEPTION } from "../no_exception.ts";
+import type { Suite } from "../suite.ts";
 import type { Outcome } from "../types.ts";
 import { awardPoints, type ScoredResults } from "./award_points.ts";
 import { findWorstOutcome } from "./find_worst_outcome.ts";
-import { summarizeResults } from "./summarize_results.ts";
-
-/** The declarations of a suite on which its scores depend. */
-export interface ScoredSuite extends Pick<Suite, "scoring" | "passedByStarter" | "penalties"> {
-  readonly checks: readonly Pick<Check, "name" | "weight">[];
-}
 
 export interface ScoredVerdict {
   readonly verdict: Outcome;
@@ -18,9 +13,19 @@ export interface ScoredVerdict {
 }
 
 /** Computes verdict and score from the results of a suite's checks. */
-export function scoreResults(suite: ScoredSuite, results: ScoredResults): ScoredVerdict {
-  const { checks, scoring, passedByStarter, penalties } = suite;
+export function scoreResults(
+  { scoring }: Pick<Suite, "scoring">,
+  results: ScoredResults,
+): ScoredVerdict {
+  const verdict = findWorstOutcome(results.checks);
   return scoring === undefined
-    ? summarizeResults(checks, results.checks, passedByStarter, penalties)
-    : { verdict: findWorstOutcome(results.checks), ...awardPoints(scoring, results) };
+    ? { verdict, score: computePercentPassed(results) }
+    : { verdict, ...awardPoints(scoring, results) };
+}
+
+/** Counts only the suite's own checks. Rounds down, so that only a perfect result gets 100. */
+function computePercentPassed({ checks }: ScoredResults): number {
+  const own = checks.filter(({ name }) => name !== NO_EXCEPTION.name);
+  const passed = own.filter(({ verdict }) => verdict === "passed");
+  return own.length === 0 ? 0 : Math.floor(100 * passed.length / own.length);
 }

@@ -23,7 +23,7 @@ Deno.test("a grader keeps using its build while an upgrade replaces the files", 
   const grader = await openGrader({ root, warmCount: 1 });
   try {
     const file = `${root}/graders/${SLUG}/grader.ts`;
-    const check = `{ name: "new-check", promise: "", weight: 1 }`;
+    const check = `{ name: "new-check", promise: "" }`;
     await Deno.writeTextFile(file, `export const suite = { checks: [${check}] };`);
     const source = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
 

@@ -63,8 +63,7 @@ export async function runSlice(grading: GradingJob, slice: number): Promise<Veri
   const checks = summary.allChecks.map(({ name, promise }) =>
     failures.checks.find((check) => check.name === name) ?? { name, promise, ...PASSED }
   );
-  const scoredSuite = { ...summary, checks: summary.scoredChecks };
-  return { ...base, checks, ...scoreResults(scoredSuite, { checks, doesBasicWork: true }) };
+  return { ...base, checks, ...scoreResults(summary, { checks, doesBasicWork: true }) };
 }
 
 /** Reads the result of a slice from the verdict that `runSlice` led to. */

@@ -208,10 +208,7 @@ function combineResults(
     const confirmed = confirmedChecks.find(({ name }) => name === check.name);
     return mergeResults(check, summary.allChecks[index], confirmed);
   });
-  const verdictAndScore = scoreResults({ ...summary, checks: summary.scoredChecks }, {
-    checks,
-    doesBasicWork,
-  });
+  const verdictAndScore = scoreResults(summary, { checks, doesBasicWork });
   return { kind, stats, cpuMs, checks, ...warnings && { warnings }, ...verdictAndScore, times };
 }
 
@@ -221,11 +218,11 @@ function combineResults(
  */
 function validateResults(results: CompletedJob, summary: SuiteSummary) {
   const { checks, verdict, score } = results;
-  const { allChecks, scoredChecks } = summary;
+  const { allChecks } = summary;
   const names = checks.map(({ name }) => name).join();
   const expectedNames = allChecks.map(({ name }) => name).join();
   if (names !== expectedNames) return `The checks are ${names}, but the suite has ${expectedNames}`;
-  const verdictAndScore = scoreResults({ ...summary, checks: scoredChecks }, results);
+  const verdictAndScore = scoreResults(summary, results);
   if (verdictAndScore.verdict !== verdict || verdictAndScore.score !== score) {
     return `The checks give ${verdictAndScore.verdict}, ${verdictAndScore.score}, but the child says ${verdict}, ${score}`;
   }
