@@ -1,5 +1,5 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
-import { faultsOfLink, longestDelayMs, NO_FAULTS, PROFILES } from "./fault_profile.ts";
+import { faultsOfLink, NO_FAULTS, PROFILES } from "./fault_profile.ts";
 
 Deno.test("NO_FAULTS causes no faults, and clocks agree", () => {
   const { loss, duplication, slow, crashRate, partitionRate, pauseRate, clockJumpRate } = NO_FAULTS;
@@ -30,10 +30,4 @@ Deno.test("faultsOfLink() applies the settings of one direction of a link", () =
   equal(faultsOfLink(faults, "n1", "n2").loss, 0.9);
   deepEqual(faultsOfLink(faults, "n1", "n2").delayMs, NO_FAULTS.delayMs);
   equal(faultsOfLink(faults, "n2", "n1"), faults);
-});
-
-Deno.test("longestDelayMs() considers every link, and slow messages if there are any", () => {
-  equal(longestDelayMs({ ...NO_FAULTS, delayMs: [1, 30] }), 30);
-  equal(longestDelayMs({ ...NO_FAULTS, delayMs: [1, 30], slow: 0.1, slowMs: [5, 50] }), 80);
-  equal(longestDelayMs({ ...NO_FAULTS, links: { "n1>n2": { delayMs: [7, 70] } } }), 70);
 });
