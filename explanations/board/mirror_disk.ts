@@ -2,8 +2,8 @@
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { isContainer, isSameData, PARTS_MAX } from "@/engine/world/to_json.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import type { NodeView } from "../state/cluster_state.ts";
-import { isRecord } from "../state/format_briefly.ts";
 import type { ProgramHistory } from "../state/program_history.ts";
 import { listAllKeys, type Path, readPart, startsWith } from "../state/parts.ts";
 

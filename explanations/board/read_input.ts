@@ -4,10 +4,11 @@ import type { Data, ProvidedCode, Trace, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { isProvidedMessage, runsProgram } from "@/engine/world/provided_code.ts";
 import { CUT, listParts } from "@/engine/world/to_json.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import { nameCall } from "../calls/describe_calls.ts";
 import { toEngineName } from "../engine_names.ts";
 import { listShownFields, nameMessageType } from "../format_trace_data.ts";
-import { formatBriefly, formatInner, isRecord } from "../state/format_briefly.ts";
+import { formatBriefly, formatInner } from "../state/format_briefly.ts";
 import { isInstruction } from "../state/scripted_peers.ts";
 import { TraceValue } from "../trace_value.ts";
 

@@ -8,7 +8,8 @@ import {
   readCutCount,
   UNDEFINED_TEXT,
 } from "@/engine/world/to_json.ts";
-import { formatBriefly, isCommand, isRecord } from "../state/format_briefly.ts";
+import { isRecord } from "@/lib/is_record.ts";
+import { formatBriefly, isCommand } from "../state/format_briefly.ts";
 import { listAllKeys, type Path, readPart, startsWith } from "../state/parts.ts";
 
 export interface Column {

@@ -2,6 +2,7 @@
 import type { DataTypes } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
 import { CUT, listParts } from "@/engine/world/to_json.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import { formatData, listShownFields } from "../format_trace_data.ts";
 
 /** Matches a string that cannot be taken for a number, a constant or several values. */
@@ -71,10 +72,6 @@ export function formatInner(value: unknown, types: DataTypes | undefined): strin
   const text = formatBriefly(value, types);
   const content = isCommand(value) ? value.body : value;
   return isRecord(content) && listShownFields(content).length > 0 ? `{${text}}` : text;
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Returns whether a value has the shape of the engine's `Command`. */

@@ -1,6 +1,6 @@
 /** Finds the collection that holds a program's log, and the term and command in its items. */
 import { CUT, isContainer, listParts } from "@/engine/world/to_json.ts";
-import { isRecord } from "./format_briefly.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import { isWholeNumber, type LogEvidence, nameCommand, nameEntry } from "./log_evidence.ts";
 import { type Path, readPart } from "./parts.ts";
 

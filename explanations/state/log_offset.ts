@@ -1,6 +1,6 @@
 /** Finds the field that tells how many entries a snapshot has replaced. */
 import { CUT, UNDEFINED_TEXT } from "@/engine/world/to_json.ts";
-import { isRecord } from "./format_briefly.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import { isWholeNumber, type LogEvidence } from "./log_evidence.ts";
 import { DEPTH_MAX, groupParts } from "./log_layout.ts";
 import { type Path, readPart } from "./parts.ts";

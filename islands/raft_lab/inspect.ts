@@ -3,6 +3,7 @@ import { type Json, toJson } from "@/engine/world/to_json.ts";
 import type { PendingEvent } from "@/engine/world/world.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { toSnakeCase } from "@/languages/python/spell_data.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import type { RaftState } from "@/lib/raft_lab/raft_state.ts";
 import { findProgram } from "@/lib/scene/moves.ts";
 import type { Simulation } from "@/lib/scene/simulation.ts";
@@ -119,10 +120,6 @@ function listPythonFields(message: unknown, json: Json): Field[] {
 function formatPythonValue(value: unknown): string {
   const json = toJson(value);
   return formatData(json, RAFT_NOTATION.findTypes(value, json));
-}
-
-function isRecord(value: Json): value is Readonly<Record<string, Json>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Formats a value like JSON, but without quotes: `[{term: 1, command: A}]`. */

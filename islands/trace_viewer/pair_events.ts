@@ -2,6 +2,7 @@ import { isNumberedTimer } from "@/explanations/story/describe_event.ts";
 import { isOmitted } from "@/engine/counterexamples/abridge_events.ts";
 import { canonicalText } from "@/engine/monitors/canonical_text.ts";
 import type { Data, NodeId, TraceEffect, TraceEvent } from "@/engine/types.ts";
+import { isRecord } from "@/lib/is_record.ts";
 
 /** Indexes of matching events in two runs: the same thing happened to the same node. */
 export interface EventPair {
@@ -153,8 +154,4 @@ export function compareContent(one: unknown, other: unknown): Similarity {
   const isDifferent = !isOtherKind &&
     commonFields.some((name) => compareContent(one[name], other[name]) === "different");
   return isDifferent ? "different" : "similar";
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,9 +1,9 @@
 import type { Data, NodeId, Observation } from "@/engine/types.ts";
-import { isRecord } from "@/explanations/state/format_briefly.ts";
 import { isWholeNumber } from "@/explanations/state/log_evidence.ts";
 import { DEPTH_MAX, groupParts } from "@/explanations/state/log_layout.ts";
 import { readPart } from "@/explanations/state/parts.ts";
 import type { LogState } from "@/explanations/state/offset_clues.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import type { RaftState } from "./raft_state.ts";
 
 /** A node's part in an election. */

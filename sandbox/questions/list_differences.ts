@@ -2,6 +2,7 @@
 import { splitMessage } from "@/engine/counterexamples/message_type.ts";
 import type { TraceEffect, TraceEvent } from "@/engine/types.ts";
 import { selectTypes } from "@/engine/world/data_types.ts";
+import { isRecord } from "@/lib/is_record.ts";
 import type { Difference } from "./question.ts";
 
 type Output = Omit<Difference, "how">;
@@ -128,8 +129,4 @@ function mergeReceivers(differences: readonly Difference[]): Difference[] {
 
 function rank({ kind }: Difference): number {
   return KINDS.findIndex((each) => each === kind);
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,0 +1,4 @@
+/** Returns whether a value is an object other than an array. Its fields can have any value. */
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
