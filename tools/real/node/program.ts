@@ -30,8 +30,7 @@ export class Program {
       this.#class = this.#guest.instantiate()[className] as never;
     } catch (error) {
       if (!(error instanceof GuestError || error instanceof LimitExceededError)) throw error;
-      throw blameOldNode(error.message) ??
-        new ProgramError("not gradable", `Your ${name} does not load. ${error.message}`);
+      throw new ProgramError("not gradable", `Your ${name} does not load. ${error.message}`);
     }
   }
 
