@@ -8,7 +8,6 @@ import { homedir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { COMMANDS, INSTALLED_COMMANDS, locateSource } from "./commands.mjs";
 import { findProgram, locateBuild } from "./install/build_program.mjs";
 import { addDependencies, findExercises, listSlugs } from "./install/find_exercises.mjs";
@@ -18,7 +17,7 @@ import { selectExercises } from "./install/select_exercises.mjs";
 import { showOriginalPaths } from "./install/show_original_paths.mjs";
 import { buildGrader, getDenoOptions, openWorkspace } from "./install/workspace.mjs";
 
-const PACKAGE = dirname(dirname(fileURLToPath(import.meta.url)));
+const PACKAGE = dirname(import.meta.dirname);
 const read = (path) => JSON.parse(readFileSync(join(PACKAGE, path), "utf8"));
 const EXIT_USAGE = 64;
 
