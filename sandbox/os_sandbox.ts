@@ -74,7 +74,7 @@ export function createChildCommand(
     // compiling it only after several seconds.
     "--invocation-count-for-turbofan=1000000",
     "--invocation-count-for-osr=100000",
-    "--no-osr-from-maglev",
+    "--osr-from-maglev=0",
     // Compiling the first iteration of each loop separately costs more than it saves.
     "--no-maglev-loop-peeling",
     "--enable-experimental-regexp-engine-on-excessive-backtracks",
