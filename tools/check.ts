@@ -1,5 +1,6 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
+import { rejectDeletedFields } from "@/server/exercises/deleted_names.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { explainBuildError } from "./build/explain_build_error.ts";
 import { checkSections } from "./check/check_sections.ts";
@@ -99,6 +100,7 @@ async function importAndCheckExercise(
     import(`@/exercises/${slug}/examples.ts`),
     import(`@/graders/${slug}/grader.ts`),
   ]);
+  rejectDeletedFields(slug, grader.suite);
   const loaded = {
     slug,
     exercise: exercise.default,

@@ -59,6 +59,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "TaskText.tsx",
     "TaskVersions.tsx",
     "apply_edits.ts",
+    "deleted_names.ts",
     "exercises.ts",
     "gradebook_columns.ts",
     "hidden_program.ts",

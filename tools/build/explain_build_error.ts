@@ -1,7 +1,7 @@
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure } from "esbuild";
-import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
+import { UPGRADE_ADVICE } from "@/server/exercises/deleted_names.ts";
 import { StartError } from "@/server/start_error.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as esbuild from "esbuild";
 import { createBundleOptions } from "@/files/bundle_options.ts";
 import { ROOT } from "@/files/root.ts";
-import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
+import { UPGRADE_ADVICE } from "@/server/exercises/deleted_names.ts";
 import { describeSourceErrors } from "./explain_build_error.ts";
 
 Deno.test("an error in an exercise gets its file and line, and any other keeps its stack", async () => {

@@ -5,7 +5,7 @@ import { ENTRY_POINTS } from "@/files/entry_points.ts";
 import { HIDDEN_LINE } from "@/server/exercises/hidden_program.ts";
 import { parseStages } from "@/server/exercises/parse_stages.ts";
 import { splitHintsByStage } from "@/server/exercises/split_hints.ts";
-import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
+import { UPGRADE_ADVICE } from "@/server/exercises/deleted_names.ts";
 import { buildMutants, locateMutant } from "@/tools/mutants/build_mutants.ts";
 import { buildVariants, listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
 import { readExpectedFailure } from "@/tools/mutants/program_text.ts";

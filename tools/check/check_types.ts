@@ -1,5 +1,5 @@
 import { pathToFileURL } from "node:url";
-import { UPGRADE_ADVICE } from "@/server/exercises/upgrade_advice.ts";
+import { UPGRADE_ADVICE } from "@/server/exercises/deleted_names.ts";
 import { listSources } from "../sources/list_sources.ts";
 import type { ExerciseFolders } from "./exercise_folders.ts";
 import type { TestProgram } from "./grade_programs.ts";

@@ -1,6 +1,7 @@
 import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { Check, Suite } from "@/engine/suite.ts";
 import { importFile } from "@/files/import_file.ts";
+import { rejectDeletedFields } from "../../exercises/deleted_names.ts";
 
 /** A check as its suite defines it, as opposed to what a child process reports. */
 export type CheckDefinition = Pick<Check, "name" | "promise">;
@@ -14,6 +15,7 @@ export interface SuiteSummary extends Pick<Suite, "scoring"> {
 /** Reads the names and promises of an exercise's hidden checks. */
 export async function readSuiteSummary(root: string, slug: string): Promise<SuiteSummary> {
   const module = await importFile(`${root}/graders/${slug}/grader.ts`) as { suite: Suite };
+  rejectDeletedFields(slug, module.suite);
   const { checks, scoring } = module.suite;
   const definitions = checks.map(({ name, promise }) => ({ name, promise }));
   return { allChecks: [NO_EXCEPTION, ...definitions], scoring };
