@@ -90,6 +90,20 @@ const STEPS = {
     copyFiles([SOLUTION], own);
   },
 
+  async "check leads from a deleted file, type or field to the upgrade step"() {
+    const oldLines = [
+      'export { playStory } from "@/engine/story.ts";',
+      'export type { Trial } from "@/engine/suite.ts";',
+      "Object.assign(suite, { penalties: {} });",
+    ];
+    for (const line of oldLines) {
+      await append(GRADER, `${line}\n`);
+      const { errors } = await truthlab(`check --quick ${SLUG}`, 1);
+      assert.match(errors, /grader\.ts[^]*"Upgrade your exercises" in CHANGELOG\.md/, line);
+      copyFiles([GRADER], own);
+    }
+  },
+
   async "check reports a public script that misses its state"() {
     const examples = `exercises/${SLUG}/examples.ts`;
     const text = await Deno.readTextFile(examples);
