@@ -28,6 +28,11 @@ repairIntrinsics({
   domainTaming: "unsafe",
   reporting: "none",
 });
+// Remove methods of ArrayBuffer that allocate memory without a call that could be charged. SES adds
+// some of them itself, so this cannot happen earlier.
+for (const name of Object.getOwnPropertyNames(ArrayBuffer.prototype)) {
+  if (/^(?:resize|transfer)/.test(name)) Reflect.deleteProperty(ArrayBuffer.prototype, name);
+}
 // SES would turn these two methods into accessors, so that single objects can override them. V8
 // would then give up its fast paths for spreading and destructuring in the whole process.
 Object.defineProperty(Array.prototype, Symbol.iterator, { configurable: false });

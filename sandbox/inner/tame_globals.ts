@@ -16,10 +16,6 @@ Object.defineProperty(globalThis, "process", {
 // Remove `Array.fromAsync`. It returns promises, which would let code run after the meter was
 // switched off.
 delete (Array as { fromAsync?: unknown }).fromAsync;
-// Remove methods of ArrayBuffer that allocate memory without a call that could be charged.
-for (const name of ["resize", "transfer", "transferToFixedLength"]) {
-  delete (ArrayBuffer.prototype as unknown as Record<string, unknown>)[name];
-}
 // Remove `Iterator.zip`. Each of its steps can advance any number of iterators, free of charge.
 // Safari 17 has no `Iterator`.
 for (const name of ["zip", "zipKeyed"]) Reflect.deleteProperty(globalThis.Iterator ?? {}, name);

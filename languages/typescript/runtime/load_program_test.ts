@@ -72,7 +72,6 @@ const MEANINGS: readonly [name: string, body: string, result: unknown][] = [
     "-->",
     "import(",
   ]],
-  ["Iterator.zip", "return 'zip' in Iterator || 'zipKeyed' in Iterator;", false],
   ["a look-behind", "return 'abc'.replace(/(?<=a)b(?=c)/, 'X');", "aXc"],
   ["bigint", "return String(2n ** 70n << 3n);", "9444732965739290427392"],
   ["a catch with a pattern", "try { throw { m: 1 }; } catch ({ m, n = 2 }) { return [m, n]; }", [
@@ -412,4 +411,13 @@ Deno.test("a program's work counts its calls, its loops, and what slow built-ins
     assert.ok(measureWork(body) > base + 50, body);
     assert.equal(measureWork(body), measureWork(body));
   }
+});
+
+Deno.test("programs lack the built-ins whose work cannot be charged", () => {
+  const names = run(`export function run() {
+    return [Iterator, ArrayBuffer.prototype].flatMap(Object.getOwnPropertyNames).join();
+  }`) as string;
+
+  assert.match(names, /byteLength/);
+  assert.doesNotMatch(names, /zip|resize|transfer/);
 });
