@@ -15,8 +15,6 @@ export interface Exercise {
   readonly summary: string;
   /** Estimated time for the exercise. */
   readonly minutes: number;
-  /** @deprecated Every exercise is worth 100 points. This only weighs the JSON of the matrix. */
-  readonly points?: number;
   /** Slugs of exercises that should be done before. */
   readonly needs: readonly string[];
   /** Slug of the exercise whose program learners extend here, in place of the starter. */

@@ -9,7 +9,6 @@ export default {
   order: 5,
   summary: "Reach agreement among four generals, although one of them may be a traitor.",
   minutes: 40,
-  points: 15,
   needs: [],
   checkHints: {
     "decides": [

@@ -6,7 +6,6 @@ export default {
   order: 3,
   summary: "Deliver every post to every node, and never an answer before its question.",
   minutes: 45,
-  points: 15,
   needs: ["vector-clock"],
   checkHints: {
     "everybody-delivers": [

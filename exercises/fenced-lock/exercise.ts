@@ -11,7 +11,6 @@ export default {
   order: 4,
   summary: "Let workers share a file without losing a line, even if they pause or crash.",
   minutes: 65,
-  points: 20,
   needs: [],
   checkHints: {
     "one-holder": [

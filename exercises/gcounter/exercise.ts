@@ -7,7 +7,6 @@ export default {
   order: 1,
   summary: "Repair a replicated counter so that every click counts exactly once, on any server.",
   minutes: 15,
-  points: 10,
   needs: [],
   checkHints: {
     ...CRDT_HINTS,

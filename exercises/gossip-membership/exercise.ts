@@ -6,7 +6,6 @@ export default {
   order: 9,
   summary: "Find out which nodes have failed, without flooding the network or burying the living.",
   minutes: 90,
-  points: 25,
   needs: [],
   checkHints: {
     "probes-everyone": [

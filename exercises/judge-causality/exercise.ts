@@ -12,7 +12,6 @@ export default {
   order: 4,
   summary: "Write a monitor that reports posts which are delivered before their causes.",
   minutes: 30,
-  points: 10,
   needs: [],
   checkHints: {
     "answer-first":

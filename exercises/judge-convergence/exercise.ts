@@ -14,7 +14,6 @@ export default {
   order: 2,
   summary: "Write a monitor that reports copies of a list that differ for no good reason.",
   minutes: 20,
-  points: 5,
   needs: [],
   checkHints: {
     "other-order": [

@@ -14,7 +14,6 @@ export default {
   order: 1,
   summary: "Write a monitor that watches a Raft cluster and reports a second leader.",
   minutes: 15,
-  points: 5,
   needs: [],
   checkHints: {
     "two-leaders": [

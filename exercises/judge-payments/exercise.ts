@@ -14,7 +14,6 @@ export default {
   order: 3,
   summary: "Write a monitor that reports customers who pay twice, or not at all.",
   minutes: 20,
-  points: 5,
   needs: [],
   checkHints: {
     "charged-twice": [

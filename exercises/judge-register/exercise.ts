@@ -14,7 +14,6 @@ export default {
   order: 5,
   summary: "Write a monitor that finds out whether a replicated register is linearizable.",
   minutes: 60,
-  points: 20,
   needs: [],
   checkHints: {
     "made-up-value": [

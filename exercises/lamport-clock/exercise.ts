@@ -6,7 +6,6 @@ export default {
   order: 1,
   summary: "Put the events of many machines in one order, with every cause before its effect.",
   minutes: 25,
-  points: 10,
   needs: [],
   checkHints: {
     "one-node":

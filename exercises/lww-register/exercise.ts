@@ -7,7 +7,6 @@ export default {
   order: 3,
   summary: "Keep one value on many replicas, even if their clocks disagree.",
   minutes: 40,
-  points: 15,
   needs: ["gcounter"],
   checkHints: {
     ...CRDT_HINTS,

@@ -8,7 +8,6 @@ export default {
   summary:
     "A replicated cart: adds win over concurrent removes, and removed articles stay removed.",
   minutes: 60,
-  points: 20,
   needs: ["gcounter"],
   checkHints: {
     ...CRDT_HINTS,

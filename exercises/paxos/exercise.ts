@@ -6,7 +6,6 @@ export default {
   order: 8,
   summary: "Get a cluster to choose one value without a leader, while proposers duel and crash.",
   minutes: 95,
-  points: 20,
   needs: [],
   checkHints: {
     "message-shape": [

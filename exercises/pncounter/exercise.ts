@@ -7,7 +7,6 @@ export default {
   order: 2,
   summary: "Count up and down on all replicas at once without losing an update.",
   minutes: 30,
-  points: 10,
   needs: ["gcounter"],
   continues: "gcounter",
   checkHints: {

@@ -6,7 +6,6 @@ export default {
   order: 7,
   summary: "Keep a second copy of a store, so that a failover loses no confirmed write.",
   minutes: 80,
-  points: 20,
   needs: [],
   checkHints: {
     "acknowledges": [

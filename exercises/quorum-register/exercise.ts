@@ -6,7 +6,6 @@ export default {
   order: 2,
   summary: "Keep one value on several nodes, so that it looks like one copy and survives failures.",
   minutes: 80,
-  points: 20,
   needs: [],
   checkHints: {
     "answers": [

@@ -15,7 +15,6 @@ export default {
   order: 1,
   summary: "Elect at most one leader in each term, whatever gets lost or crashes.",
   minutes: 90,
-  points: 20,
   needs: [],
   checkHints: {
     ...ELECTION_HINTS,

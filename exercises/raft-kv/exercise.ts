@@ -6,7 +6,6 @@ export default {
   order: 6,
   summary: "Build a key-value store that survives failures and answers like a single copy.",
   minutes: 70,
-  points: 20,
   needs: [],
   checkHints: {
     "answers": [

@@ -7,7 +7,6 @@ export default {
   order: 3,
   summary: "Keep every promise after a crash, even if old messages still arrive.",
   minutes: 60,
-  points: 20,
   needs: ["raft-replication"],
   continues: "raft-replication",
   checkHints: PERSISTENCE_HINTS,

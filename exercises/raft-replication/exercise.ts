@@ -13,7 +13,6 @@ export default {
   order: 2,
   summary: "Copy a log to a majority, commit and apply it, and repair followers that differ.",
   minutes: 120,
-  points: 30,
   needs: ["raft-election"],
   continues: "raft-election",
   checkHints: {

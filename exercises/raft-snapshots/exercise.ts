@@ -13,7 +13,6 @@ export default {
   order: 4,
   summary: "Keep the log short, and bring back a follower that needs entries you have deleted.",
   minutes: 90,
-  points: 20,
   needs: ["raft-persistence"],
   continues: "raft-persistence",
   checkHints: {

@@ -6,7 +6,6 @@ export default {
   order: 1,
   summary: "Charge every order exactly once, although messages get lost and machines crash.",
   minutes: 40,
-  points: 15,
   needs: [],
   checkHints: {
     "charged": [

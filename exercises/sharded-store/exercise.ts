@@ -6,7 +6,6 @@ export default {
   order: 10,
   summary: "Move shards between groups while clients retry, and keep answering like a single copy.",
   minutes: 150,
-  points: 30,
   needs: ["raft-kv"],
   checkHints: {
     "nothing-lost":

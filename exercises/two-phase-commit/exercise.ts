@@ -6,7 +6,6 @@ export default {
   order: 3,
   summary: "Carry out a transaction on several nodes or on none, although each may crash.",
   minutes: 75,
-  points: 20,
   needs: [],
   checkHints: {
     "finishes": [

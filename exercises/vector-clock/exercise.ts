@@ -14,7 +14,6 @@ export default {
   order: 2,
   summary: "Find out which of two events came first, or that they are concurrent.",
   minutes: 20,
-  points: 10,
   needs: [],
   checkHints: {
     "knows-before": [WRONG_MERGE, CHECK_COUNTS],

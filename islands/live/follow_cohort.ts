@@ -19,7 +19,7 @@ export function followCohort(
 ): () => void {
   const cohortUrl = `/teach/cohorts/${initialView.cohortId}`;
   const { asked, page } = initialView;
-  const url = `${cohortUrl}/matrix?people=all&page=${page}&${toFilterParams(asked)}`;
+  const url = `${cohortUrl}/matrix?page=${page}&${toFilterParams(asked)}`;
   const closed = new AbortController();
   let shownRevision = initialView.revision;
   let latestRevision = shownRevision;

@@ -1,2 +1,2 @@
-/** A released URL for the table of contents. */
+/** The table of contents, at an address that bookmarks have. */
 export { default, handler } from "../chapter/index.tsx";

@@ -28,7 +28,7 @@ export async function sendAnnouncement(
   { learnerIds: chosenIds, ...announcement }: NewAnnouncement,
   actorId: string,
 ): Promise<void> {
-  const { title, audience, slug, mistake } = announcement;
+  const { title, audience } = announcement;
   await inTransaction(db, async (transaction) => {
     const id = newId();
     const learnerIds = chosenIds ?? await listMemberIds(transaction, cohortId);
@@ -53,12 +53,7 @@ export async function sendAnnouncement(
       actorId,
       action: "announcement.send",
       subject: cohortId,
-      detail: {
-        ...toLoggedTitle(announcement),
-        to: mistake ? "shared mistake" : audience,
-        exercise: slug,
-        learners: learnerIds.length,
-      },
+      detail: { ...toLoggedTitle(announcement), to: audience, learners: learnerIds.length },
     });
   });
 }

@@ -112,7 +112,7 @@ function isFullScan(node: PlanNode): boolean {
   return type === "Seq Scan" || (/^Index (?:Only )?Scan/.test(type) && !("Index Cond" in node));
 }
 
-const POINTS = { "vector-clock": 10, gcounter: 10 };
+const SLUGS = ["vector-clock", "gcounter"];
 const { cohort, learner, regrade } = FILLED_COHORT;
 const slug = "gcounter";
 const NOW: GraderVersion = { slug, graderHash: "g2", engineHash: "e" };
@@ -124,7 +124,7 @@ type RunQuery = (db: Database) => Promise<unknown>;
 
 const readMatrix = (query: string): RunQuery => (db) =>
   readMatrixView(db, cohort, {
-    exercises: Object.entries(POINTS).map(([slug, points]) => ({ slug, title: slug, points })),
+    exercises: SLUGS.map((slug) => ({ slug, title: slug })),
     params: new URLSearchParams(query),
   });
 
@@ -142,10 +142,10 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "whether something has changed": (db) => readCohortRevision(db, cohort),
   "the class": (db) => findCohort(db, cohort),
   "its members": (db) => listMembers(db, cohort),
-  "its mistakes": (db) => listClassMistakes(db, cohort, { slugs: Object.keys(POINTS), limit: 3 }),
+  "its mistakes": (db) => listClassMistakes(db, cohort, { slugs: SLUGS, limit: 3 }),
   "a verdict's mistake": (db) => refreshMistakes(db, { learnerId: learner, slug }),
   "a verdict's deep check": (db) => refreshDeepChecks(db, { learnerId: learner, slug }),
-  "its findings": (db) => countClassFindings(db, cohort, Object.keys(POINTS)),
+  "its findings": (db) => countClassFindings(db, cohort, SLUGS),
   "an exercise's findings": (db) => listClassFindings(db, cohort, slug),
   "findings that may count": (db) => countCountableFindings(db, NOW, COHORT),
   "what they would change": (db) => previewFindings(db, { id: regrade, slug }, COHORT),

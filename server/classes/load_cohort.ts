@@ -33,7 +33,6 @@ export function actorIdOf(ctx: CohortContext): string {
 
 export interface CohortExerciseEntry extends CohortExerciseTable {
   readonly title: string;
-  readonly points: number;
   readonly unit: string;
   readonly order: number;
 }
@@ -48,9 +47,9 @@ export async function listCohortExerciseEntries(
     grading.exercises(),
     listCohortExercises(db, cohortId),
   ]);
-  return exercises.flatMap(({ slug, title, points = SCORE_MAX, unit, order }) => {
+  return exercises.flatMap(({ slug, title, unit, order }) => {
     const entry = cohortExercises.find((exercise) => exercise.slug === slug);
-    return entry === undefined ? [] : [{ ...entry, title, points, unit, order }];
+    return entry === undefined ? [] : [{ ...entry, title, unit, order }];
   }).sort(compareByDueTime);
 }
 

@@ -6,7 +6,6 @@ import { listCohorts, type StoredCohort } from "@/server/classes/cohorts.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { type CohortCourse, listCourses, touchCourse } from "./courses.ts";
-import { submitGradebookForm } from "./decisions.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { LtiContext } from "./platform_context.ts";
 import { type FieldReader, readSeenValues } from "@/server/forms/posted_form.ts";
@@ -97,7 +96,7 @@ export async function moveCoursesToOtherCohort(
 const MOVED_AWAY_MESSAGE = "Nothing was changed: the course opens another class by now. " +
   "To move it from there, open that class's settings.";
 
-/** Saves the settings of a course's gradebook, or sends its failed scores again. */
+/** Saves the settings of a course's gradebook. */
 export async function changeCourseGradebook(
   ctx: LtiContext,
   cohortId: string,
@@ -105,9 +104,6 @@ export async function changeCourseGradebook(
 ): Promise<void> {
   const { db } = ctx.state.services;
   const course = await loadCourse(db, cohortId, readField("course"));
-  if (readField("deed") === "retry scores") {
-    return await submitGradebookForm(db, { course, actorId: actorIdOf(ctx), readField });
-  }
   await saveForm(db, {
     readField,
     pageUrl: `/teach/cohorts/${cohortId}/settings`,

@@ -99,7 +99,8 @@ test(["moodle"], "an assistant who becomes a student has the extension of their 
   await course.post("/people", UPDATE);
   const { id } = await db.selectFrom("roster").where("name", "=", "Tom Tutor").select("id")
     .executeTakeFirstOrThrow();
-  await course.post("/extensions", { [`learner-${id}`]: "on", days: "3", reason: "Illness" });
+  const extension = { action: "extend", deed: "save", days: "3", reason: "Illness" };
+  await course.post("/people/actions", { [`learner-${id}`]: "on", ...extension });
 
   await course.launch(tom);
   course.course.enroll(tom, "student");
@@ -155,7 +156,7 @@ test(["canvas"], "a link is chosen among the class's exercises, however long tha
   school,
   { course, eve, post },
 ) => {
-  await post("/exercises", { slug: "gcounter", deed: "remove" });
+  await post("/exercises", { "shown-gcounter": "/" });
   const browser = createBrowser(school.send);
   const page = await browser.visit(course.deepLinkingUrl(eve));
   assert.doesNotMatch(page.text, /Counters/);

@@ -12,7 +12,6 @@ import type { Cell } from "./cells.ts";
 import { type CohortCourse, reloadCourse, touchCourse } from "./courses.ts";
 import { listNotices, readReport } from "./gradebook_report.ts";
 import { listLineItems, scheduleComparison, selectLineItemIds } from "./line_items.ts";
-import type { PlannedCell } from "./plan_cells.ts";
 import { storeSentScore } from "./sent_scores.ts";
 
 interface GradebookForm {
@@ -37,10 +36,6 @@ const DEEDS: ReadonlyMap<string, Deed> = new Map<string, Deed>([
   ["keep maximum", (db, form) => acceptColumn(db, form, "maximum")],
   ["resume", resumeCourse],
   ["compare", compareNow],
-  /** @deprecated Use "compare". */
-  ["retry scores", compareNow],
-  /** @deprecated Use "keep". */
-  ["keep all", (db, form) => decideCells(db, form, "keep")],
 ]);
 
 /** @throws HttpError 409 if the form's page showed something that is no longer true. */
@@ -75,8 +70,7 @@ async function decideCells(db: Database, form: GradebookForm, decision: "keep" |
     .filter(({ cause }) => cause !== "archived").map(({ cells }) => cells);
   const choices = new Map([...groups, ...groups.flat().map((cell) => [cell])]
     .map((cells) => [nameCells(cells), cells]));
-  const chosen = findReleasedChoice(groups.flat(), form.readField) ??
-    listTicked(form.readField, "cells-").map((name) => choices.get(name) ?? []);
+  const chosen = listTicked(form.readField, "cells-").map((name) => choices.get(name) ?? []);
   if (chosen.some((cells) => cells.length === 0)) throw new HttpError(409, OUTDATED_MESSAGE);
   const chosenCells = new Set(chosen.flat());
   const cells = [...chosenCells].filter(({ column }) => column !== undefined);
@@ -88,18 +82,6 @@ async function decideCells(db: Database, form: GradebookForm, decision: "keep" |
     report.waiting.every((cell) => cell.plan !== "quiet" || chosenCells.has(cell));
   if (sendsAll && form.readField("hold") === "quiet") await resumeCourse(db, form);
   return { [decision === "keep" ? "keptGrades" : "replacedGrades"]: cells.length };
-}
-
-/** Reads the fields `difference` and `count`, with which release 1.3.0 chose cells. */
-function findReleasedChoice(cells: readonly PlannedCell[], readField: FieldReader) {
-  const differences = cells.filter(({ plan }) => plan === "differs");
-  if (readField("count")) {
-    return [differences.length === Number(readField("count")) ? differences : []];
-  }
-  const isChosen = ({ score, sent }: Cell) =>
-    [sent.line_item_id, sent.learner_id, score, sent.found_score].map(String).join(" ") ===
-      readField("difference");
-  return readField("difference") ? [differences.filter(isChosen)] : undefined;
 }
 
 function listTicked({ names }: FieldReader, prefix: string): string[] {

@@ -205,7 +205,7 @@ test(["moodle"], "lasting refusals are explained, and retried rarely or on reque
   assert.match(html, /students of the course.*?Bob Reed.*?Truthlab: 60/);
 
   moodle.unlock(moodle.readGradebook()[0], ada);
-  await course.post("/settings", { deed: "retry scores", course: courseId });
+  await course.post("/exports", { deed: "compare", course: courseId });
   await school.sendScores();
   assert.deepEqual(course.readPoints(ada), [70]);
 

@@ -123,8 +123,7 @@ test(BOTH, "an approval covers only the value that staff saw", async (school, co
   await school.sendScores(1_000);
   assert.deepEqual(course.readPoints(course.ada, "gcounter"), [60]);
 
-  // The form of release 1.3.0 still works.
-  await course.post("/exports", { course: course.courseId, deed: "keep all", count: "1" });
+  await course.decide("Gradebook: 60", "keep");
   assert.match(await course.read("/exports"), /you have kept.*Gradebook: 60/);
 });
 

@@ -6,6 +6,7 @@ import { startSite } from "@/tests/server/start_site.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { writeExerciseFolder } from "@/tools/exercise/exercise_folder.ts";
 import { startPublicChecks } from "@/tools/exercise/start_public_checks.ts";
+import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 
 const COHORT_FIELDS = {
   name: "Winter term",
@@ -225,7 +226,7 @@ Deno.test("a refusal gives its reason and the learner's name, and keeps the sign
     const { location } = await post("/teach/cohorts/new", COHORT_FIELDS, owner);
     const [cohortPath] = location.match(/\/teach\/cohorts\/[^/?]+/)!;
     const times = { opens: "2999-01-01T00:00", due: "2999-01-02T00:00" };
-    await post(`${cohortPath}/exercises`, { slug: "vector-clock", ...times }, owner);
+    await post(`${cohortPath}/exercises`, toTimeFields("vector-clock", times), owner);
     const people = await fetch(`${site.url}${cohortPath}/people`, { headers: { cookie: owner } });
     const [, code] = (await people.text()).match(/sign-up\?code=([\w-]+)/)!;
     const { cookie } = await post("/account/sign-up", { code, name: "Ada" });

@@ -41,7 +41,6 @@ export const FAKE_EXERCISE = {
   order: 2,
   summary: "Tell which of two events came first.",
   minutes: 30,
-  points: 10,
   needs: [],
 } as const;
 

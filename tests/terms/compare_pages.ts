@@ -60,7 +60,7 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
     return text;
   };
   const section = ["", "", ...SECTIONS][term.story.length % 4];
-  const matrix = JSON.parse(await read(`matrix?people=all&section=${section}`));
+  const matrix = JSON.parse(await read(`matrix?section=${section}`));
   compareMatrix(cohort, section, matrix);
   compareDrafts(term, cohort, matrix);
   const readExport = (format: string) => read(`exports/grades?format=${format}&missing=0`);

@@ -30,7 +30,9 @@ import {
   type Choose,
   type Consent,
   describePerson,
+  fillTimesForm,
   listMembers,
+  openAction,
   pathOf,
   post,
   postAndDecide,
@@ -38,7 +40,6 @@ import {
   type Step,
   type Student,
   type Term,
-  tick,
 } from "./term.ts";
 import { gradeQueue } from "./term_site.ts";
 
@@ -123,8 +124,9 @@ const extend: Step = async (term, choose) => {
   term.story.push(
     `In ${cohort.name}, ${people.map(describePerson).join(" ")} get ${JSON.stringify(extension)}.`,
   );
-  await post(term.instructor, `${pathOf(cohort)}/extensions`, {
-    ...tick(people),
+  const { path, fields } = await openAction(term, cohort, people, "extend");
+  await post(term.instructor, path, {
+    ...fields,
     slug: extension.slug ?? "",
     days: String(extension.days ?? ""),
     percent: String(extension.percent ?? ""),
@@ -166,16 +168,16 @@ export async function takeExtension(
 const moveDueTime: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const slug = choose(SLUGS);
-  const { opensMs, dueMs: before } = cohort.times[slug];
+  const before = cohort.times[slug].dueMs;
   const dueMs = choose([timeOn(3), timeOn(0, "08:30"), timeOn(1), timeOn(8, "12:00"), null]);
   const agrees = choose([true, false]);
   term.story.push(`In ${cohort.name}, ${slug} is now due ${toFieldText(dueMs) || "never"}.`);
-  const fields = { slug, opens: toFieldText(opensMs), due: toFieldText(dueMs) };
+  const { path, fields } = await fillTimesForm(term, cohort, slug, dueMs);
   if (dueMs === null && Object.values(cohort.times[slug].sections).some(Boolean)) {
-    const { status } = await send(term.instructor, `${pathOf(cohort)}/exercises`, fields);
+    const { status } = await send(term.instructor, path, fields);
     return assert.equal(status, 422, "A section has a due time, so the class needs one");
   }
-  const consent = await postAndDecide(term, `${pathOf(cohort)}/exercises`, fields, agrees);
+  const consent = await postAndDecide(term, path, fields, agrees);
   if (consent === undefined) return;
   cohort.times[slug].dueMs = dueMs;
   return { ...consent, time: (dueMs ?? Infinity) < (before ?? Infinity) };

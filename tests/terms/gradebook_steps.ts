@@ -1,6 +1,6 @@
 /** Steps after which a gradebook no longer holds what the site sent, or must no longer hold it. */
 import assert from "node:assert/strict";
-import { addDays, timeOn, toFieldText } from "./calendar.ts";
+import { addDays, timeOn } from "./calendar.ts";
 import { type Cell, isAmong, listCells, listStudents, readPage, touch } from "./cells.ts";
 import { isUntouched, listWritableCells } from "./compare_gradebooks.ts";
 import { decide, restoreEntries } from "./decision_steps.ts";
@@ -16,9 +16,9 @@ import {
 import { giveExcuse } from "./schedule_steps.ts";
 import {
   type Choose,
+  fillTimesForm,
   isSending,
   type LinkedCourse,
-  pathOf,
   post,
   type Step,
   type Student,
@@ -134,13 +134,8 @@ async function askForZeros(term: Term, { linked, slug }: Cell): Promise<void> {
   term.story.push(`Course ${linked.course.title} gets zeros, and ${slug} is due.`);
   const times = linked.cohort.times[slug];
   if (!isAfter(Date.now(), times.dueMs)) times.dueMs = timeOn(0, "08:30");
-  const [opens, due] = [times.opensMs, times.dueMs].map(toFieldText);
-  await post(term.instructor, `${pathOf(linked.cohort)}/exercises`, {
-    slug,
-    opens,
-    due,
-    lower: "yes",
-  });
+  const { path, fields } = await fillTimesForm(term, linked.cohort, slug);
+  await post(term.instructor, path, { ...fields, lower: "yes" });
   linked.sendsZeros = true;
   await saveGradebookSettings(term, linked);
 }
@@ -262,15 +257,14 @@ const dropForAnHour: Step = async (term, choose) => {
   await askForZeros(term, cell);
   await term.settle();
   term.story.push(`In ${cohort.name}, ${slug} is dropped for an hour.`);
-  const { opensMs, dueMs } = cohort.times[slug];
-  const [opens, due] = [toFieldText(opensMs), toFieldText(dueMs)];
-  const path = `${pathOf(cohort)}/exercises`;
+  const { path, fields } = await fillTimesForm(term, cohort, slug);
   const courses = term.courses.filter((each) => each.cohort === cohort);
-  await post(term.instructor, path, { [`shown-${slug}`]: `${opens}/${due}`, lower: "yes" });
+  await post(term.instructor, path, { ...fields, [`use-${slug}`]: "", lower: "yes" });
   cohort.times[slug].sections = {};
   for (const each of courses) each.droppedSlug = slug;
   await term.settle();
-  await post(term.instructor, path, { slug, opens, due, lower: "yes" });
+  const ticked = await fillTimesForm(term, cohort, slug);
+  await post(term.instructor, path, { ...ticked.fields, lower: "yes" });
   for (const each of courses) each.droppedSlug = undefined;
   return { points: true, time: true };
 };

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mergeLearners } from "@/server/accounts/merge_learners.ts";
 import { createBrowser } from "@/tests/platform/create_browser.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
-import { toFieldText, toPageText } from "./calendar.ts";
+import { toPageText } from "./calendar.ts";
 import { gradeSubmissions } from "./grade_steps.ts";
 import {
   type Cohort,
@@ -15,7 +15,16 @@ import {
   type Submission,
 } from "./model.ts";
 import { findAccount } from "./people_steps.ts";
-import { describePerson, listMembers, loadForm, pathOf, post, send, type Step } from "./term.ts";
+import {
+  describePerson,
+  fillTimesForm,
+  listMembers,
+  loadForm,
+  pathOf,
+  post,
+  send,
+  type Step,
+} from "./term.ts";
 
 function setLanguages(cohort: Cohort, rule: LanguageRule): void {
   if (rule === (cohort.onlyLanguage?.name ?? "all")) return;
@@ -95,12 +104,9 @@ const submitSignedOut: Step = async (term, choose) => {
 /** Unticks an exercise. If the instructor goes through with it, they tick it again. */
 const dropExercise: Step = async (term, choose) => {
   const [cohort, slug, agrees] = [choose(term.cohorts), choose(SLUGS), choose([true, false])];
-  const isScript = choose([false, true]);
   term.story.push(`The instructor unticks ${slug} in ${cohort.name}, and thinks better of it.`);
   const path = `${pathOf(cohort)}/exercises`;
-  const fields = isScript
-    ? { slug, deed: "remove" }
-    : { ...await loadForm(term, path, "Save all"), [`use-${slug}`]: "" };
+  const fields = { ...await loadForm(term, path, "Save all"), [`use-${slug}`]: "" };
   const count =
     listPeople(cohort).filter((person) =>
       countedSubmissionsOf(cohort, person.account, slug).length > 0 ||
@@ -113,8 +119,8 @@ const dropExercise: Step = async (term, choose) => {
     if (!agrees) return;
     await post(term.instructor, path, readFormFields(text, "Save all"));
   }
-  const [opens, due] = [cohort.times[slug].opensMs, cohort.times[slug].dueMs].map(toFieldText);
-  await post(term.instructor, path, { slug, opens, due, lower: "yes" });
+  const ticked = await fillTimesForm(term, cohort, slug);
+  await post(term.instructor, path, { ...ticked.fields, lower: "yes" });
   const hadSectionTime = Object.values(cohort.times[slug].sections).some(Boolean);
   cohort.times[slug].sections = {};
   return { time: hadSectionTime, points: hadSectionTime };

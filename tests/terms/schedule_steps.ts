@@ -1,6 +1,5 @@
 /** Steps with sections, excuses, last days and solutions. */
 import assert from "node:assert/strict";
-import { readFormFields } from "@/tests/support/read_forms.ts";
 import { timeOn, toFieldText } from "./calendar.ts";
 import { STEP_MS, submitAs } from "./grade_steps.ts";
 import {
@@ -22,24 +21,15 @@ import {
 import { pageOf } from "./people_steps.ts";
 import {
   describePerson,
-  type Fields,
   loadForm,
+  openAction,
   pathOf,
   post,
   postAndDecide,
   send,
   type Step,
   type Term,
-  tick,
 } from "./term.ts";
-
-/** Ticks people on the list, presses an action's button, and returns the form that appears. */
-async function openAction(term: Term, cohort: Cohort, people: readonly Person[], action: string) {
-  const path = `${pathOf(cohort)}/people/actions`;
-  const { text } = await send(term.instructor, path, { ...tick(people), action });
-  const fields: Fields = { ...readFormFields(text, 'value="save"'), deed: "save" };
-  return { path, fields };
-}
 
 /** Uses the list of people, or the person's own page. */
 const moveToSection: Step = async (term, choose) => {

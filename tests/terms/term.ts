@@ -19,6 +19,8 @@ import type {
 } from "@/tests/platform/create_platform.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";
+import { toTimeFields } from "@/tests/support/to_time_fields.ts";
+import { toFieldText } from "./calendar.ts";
 import { SITE_URL, type TermSite } from "./term_site.ts";
 
 /** A real person, who may have several accounts and roster entries. */
@@ -150,6 +152,31 @@ export async function postAndDecide(
 
 export async function loadForm({ instructor }: Term, path: string, text: string): Promise<Fields> {
   return readFormFields((await send(instructor, path)).text, text);
+}
+
+/** Opens the page "Exercises", ticks an exercise, and enters its times. */
+export async function fillTimesForm(
+  term: Term,
+  cohort: Cohort,
+  slug: Slug,
+  dueMs = cohort.times[slug].dueMs,
+): Promise<{ path: string; fields: Fields }> {
+  const path = `${pathOf(cohort)}/exercises`;
+  const times = { opens: toFieldText(cohort.times[slug].opensMs), due: toFieldText(dueMs) };
+  const fields = { ...await loadForm(term, path, "Save all"), ...toTimeFields(slug, times) };
+  return { path, fields };
+}
+
+/** Ticks people on the list, presses an action's button, and returns the form that appears. */
+export async function openAction(
+  term: Term,
+  cohort: Cohort,
+  people: readonly Person[],
+  action: string,
+): Promise<{ path: string; fields: Fields }> {
+  const path = `${pathOf(cohort)}/people/actions`;
+  const { text } = await send(term.instructor, path, { ...tick(people), action });
+  return { path, fields: { ...readFormFields(text, 'value="save"'), deed: "save" } };
 }
 
 export function tick(people: readonly Person[]): Fields {

@@ -65,7 +65,6 @@ Deno.test("checkExerciseDeclarations() requires a unique name for each plan", ()
     order: 1,
     summary: "One.",
     minutes: 1,
-    points: 1,
     needs: [],
   };
   const checkPlansNamed = (names: readonly string[]): string[] => {

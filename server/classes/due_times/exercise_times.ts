@@ -47,19 +47,6 @@ export function readChangedTimes(
   return submittedTimes;
 }
 
-/**
- * Reads the form for a single exercise, with the fields `slug`, `opens` and `due`, and `deed` to
- * remove it. The site's own page no longer has such forms, but older pages and scripts send them.
- */
-export function readSingleExerciseTimes(
-  readField: FieldReader,
-  slug: string,
-): Map<string, ExerciseTimes> {
-  const isRemoved = readField("deed") === "remove";
-  const [opens, due] = [readField("opens"), readField("due")];
-  return new Map([[slug, { opens, due, sections: readSectionFields(readField, slug), isRemoved }]]);
-}
-
 /** Reads the posted fields `section-INDEX-SLUG`. The field `section-INDEX` names their section. */
 function readSectionFields(readField: FieldReader, slug: string): Map<string, string> {
   const times = new Map<string, string>();

@@ -1,4 +1,3 @@
-import { HttpError } from "fresh";
 import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
 import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
@@ -10,7 +9,6 @@ import {
   type ExerciseTimes,
   formatExerciseTimes,
   readChangedTimes,
-  readSingleExerciseTimes,
   readStoredTimes,
   toSeenTimes,
 } from "./exercise_times.ts";
@@ -36,7 +34,7 @@ export async function saveExercisesForm(
 ): Promise<UnsavedExercises | undefined> {
   const { db, grading } = ctx.state.services;
   const titles = new Map((await grading.exercises()).map(({ slug, title }) => [slug, title]));
-  const posted = readSubmittedTimes(readField, [...titles.keys()]);
+  const posted = readChangedTimes(readField, [...titles.keys()]);
   return await saveForm(db, {
     readField,
     pageUrl: `/teach/cohorts/${cohortId}/exercises`,
@@ -66,16 +64,6 @@ export async function saveExercisesForm(
       return lowered && { unsavedTimes, seen, lowered };
     },
   });
-}
-
-function readSubmittedTimes(
-  readField: FieldReader,
-  slugs: readonly string[],
-): ReadonlyMap<string, ExerciseTimes> {
-  const slug = readField("slug");
-  if (slug === "") return readChangedTimes(readField, slugs);
-  if (!slugs.includes(slug)) throw new HttpError(404, "There is no such exercise.");
-  return readSingleExerciseTimes(readField, slug);
 }
 
 /** Reads the stored times, and adds to the posted ones those of sections that the form lacks. */

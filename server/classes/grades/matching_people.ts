@@ -36,7 +36,7 @@ export interface ListedPerson extends Person {
   readonly urgentSlug?: string;
 }
 
-export interface ListedExercise extends Pick<CohortExerciseEntry, "slug" | "title" | "points"> {
+export interface ListedExercise extends Pick<CohortExerciseEntry, "slug" | "title"> {
   readonly unit?: string;
 }
 

@@ -11,12 +11,12 @@ import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
 import { joinCohort } from "../roster/members.ts";
 import { importRoster } from "../roster/roster.ts";
 
-const POINTS = { gcounter: 10, lamport: 20 };
+const SLUGS = ["gcounter", "lamport"];
 const EXTENSION = { slug: "gcounter", days: null, percent: null, due_at: null, reason: "Ill" };
 
-function readView(db: Database, id: string, query: Record<string, string>, isMembersOnly = false) {
-  const exercises = Object.entries(POINTS).map(([slug, points]) => ({ slug, title: slug, points }));
-  return readMatrixView(db, id, { exercises, params: new URLSearchParams(query), isMembersOnly });
+function readView(db: Database, id: string, query: Record<string, string>) {
+  const exercises = SLUGS.map((slug) => ({ slug, title: slug }));
+  return readMatrixView(db, id, { exercises, params: new URLSearchParams(query) });
 }
 
 /**
@@ -35,7 +35,7 @@ async function inMatrix(
       ...{ name: "A", timeZone: "UTC", lateRule: "mark", latePercent: 10 } as const,
       ...{ hiddenNames: "all", solutionsOpen: "passed" } as const,
     };
-    const id = await createCohort(db, settings, { actorId: "t", slugs: Object.keys(POINTS) });
+    const id = await createCohort(db, settings, { actorId: "t", slugs: SLUGS });
     const { join_code } = (await findCohort(db, id))!;
     for (const name of ["Ada", "bob", "Cyd"]) {
       await insertLearnerIfMissing(db, { id: name, name, createdAt: "2026" });
@@ -48,7 +48,9 @@ async function inMatrix(
     ]).execute();
     const read = async (query: Record<string, string>) => {
       const { rows, total } = await readView(db, id, query);
-      return `${rows.map(({ name, points }) => `${name} ${points}`).join(", ")} of ${total}`;
+      return `${
+        rows.map(({ name, totalScore }) => `${name} ${totalScore}`).join(", ")
+      } of ${total}`;
     };
     await body(read, db, id);
   });
@@ -84,16 +86,16 @@ function createStanding(
 
 Deno.test("the matrix sorts by any column, with learners who never started last", () =>
   inMatrix(async (read) => {
-    assert.equal(await read({}), "Ada 28, bob 3, Cyd 0 of 3");
-    assert.equal(await read({ sort: "points" }), "Cyd 0, bob 3, Ada 28 of 3");
+    assert.equal(await read({}), "Ada 190, bob 30, Cyd 0 of 3");
+    assert.equal(await read({ sort: "points" }), "Cyd 0, bob 30, Ada 190 of 3");
     for (const sort of ["points", "passed", "attempts", "activity", "gcounter", "lamport"]) {
       const rows = await read({ sort, order: "desc" });
-      assert.equal(rows, "Ada 28, bob 3, Cyd 0 of 3", sort);
+      assert.equal(rows, "Ada 190, bob 30, Cyd 0 of 3", sort);
     }
     assert.equal(await read({ page: "2" }), await read({}));
   }));
 
-Deno.test("the matrix sorts by the sum of the scores, whatever the exercises' weights", () =>
+Deno.test("the matrix sorts by the sum of the scores", () =>
   inMatrix(async (_, db, id) => {
     await db.insertInto("standings").values([
       createStanding(id, "Cyd", "lamport", { score: 20 }),
@@ -101,19 +103,19 @@ Deno.test("the matrix sorts by the sum of the scores, whatever the exercises' we
 
     const { rows } = await readView(db, id, { sort: "points" });
 
-    const totals = rows.map(({ name, totalScore, points }) => [name, totalScore, points]);
-    assert.deepEqual(totals, [["Cyd", 20, 4], ["bob", 30, 3], ["Ada", 190, 28]]);
+    const totals = rows.map(({ name, totalScore }) => [name, totalScore]);
+    assert.deepEqual(totals, [["Cyd", 20], ["bob", 30], ["Ada", 190]]);
   }));
 
 Deno.test("the matrix filters by name and by progress", () =>
   inMatrix(async (read) => {
-    assert.equal(await read({ q: "B" }), "bob 3 of 1");
+    assert.equal(await read({ q: "B" }), "bob 30 of 1");
     assert.equal(await read({ exercise: "gcounter", mistake: "gone" }), " of 0");
-    assert.equal(await read({ progress: "passed" }), "Ada 28 of 1");
-    assert.equal(await read({ progress: "stuck", exercise: "gcounter" }), "bob 3 of 1");
+    assert.equal(await read({ progress: "passed" }), "Ada 190 of 1");
+    assert.equal(await read({ progress: "stuck", exercise: "gcounter" }), "bob 30 of 1");
     assert.equal(await read({ progress: "stuck", exercise: "lamport" }), " of 0");
     assert.equal(await read({ progress: "working" }), " of 0");
-    assert.equal(await read({ progress: "not begun" }), "bob 3, Cyd 0 of 2");
+    assert.equal(await read({ progress: "not begun" }), "bob 30, Cyd 0 of 2");
     assert.equal(await read({ progress: "not begun", exercise: "gcounter" }), "Cyd 0 of 1");
   }));
 
@@ -122,9 +124,9 @@ Deno.test("the matrix shows and finds members by their name on the roster, and b
     await importRoster(db, id, [{ name: "Jörg Weiß", email: null }], "t");
     await db.updateTable("roster").set({ learner_id: "bob" }).execute();
 
-    assert.equal(await read({}), "Ada 28, Cyd 0, Jörg Weiß 3 of 3");
+    assert.equal(await read({}), "Ada 190, Cyd 0, Jörg Weiß 30 of 3");
     for (const name of ["weiss", "WEISS", "Weiß", "bob"]) {
-      assert.equal(await read({ q: name }), "Jörg Weiß 3 of 1", name);
+      assert.equal(await read({ q: name }), "Jörg Weiß 30 of 1", name);
     }
   }));
 
@@ -142,12 +144,12 @@ Deno.test("the matrix sorts and finds names the same way in both databases", () 
       }
     ))).execute();
 
-    assert.equal(await read({}), "emil Ångström 3, Émile Zola 28, Eve Bach 0 of 3");
+    assert.equal(await read({}), "emil Ångström 30, Émile Zola 190, Eve Bach 0 of 3");
     assert.equal(
       await read({ sort: "last_name" }),
-      "emil Ångström 3, Eve Bach 0, Émile Zola 28 of 3",
+      "emil Ångström 30, Eve Bach 0, Émile Zola 190 of 3",
     );
-    assert.equal(await read({ q: "angstrom EMIL" }), "emil Ångström 3 of 1");
+    assert.equal(await read({ q: "angstrom EMIL" }), "emil Ångström 30 of 1");
     assert.equal(await read({ q: "0702" }), "Eve Bach 0 of 1");
   }));
 
@@ -156,8 +158,8 @@ Deno.test("the matrix lists those who are behind, the most recent first", () =>
     await db.updateTable("cohort_exercises").set({ due_at: "2026-01-05T00:00:00.000Z" }).execute();
     await giveExtension(db, id, { ...EXTENSION, days: 3, learnerIds: ["Cyd"] }, { actorId: "t" });
 
-    assert.equal(await read({ progress: "behind" }), "Cyd 0, bob 3 of 2");
-    assert.equal(await read({ progress: "behind", exercise: "lamport" }), "bob 3, Cyd 0 of 2");
+    assert.equal(await read({ progress: "behind" }), "Cyd 0, bob 30 of 2");
+    assert.equal(await read({ progress: "behind", exercise: "lamport" }), "bob 30, Cyd 0 of 2");
     assert.equal(await read({ progress: "working" }), " of 0");
     const { rows } = await readView(db, id, { progress: "extended" });
     assert.deepEqual(rows.map((row) => row.ownDueTexts), [{ gcounter: "8 Jan, 00:00" }]);
@@ -195,13 +197,13 @@ Deno.test("an excuse counts in no state, total or column, and changes the revisi
     for (const progress of ["passed", "not passed", "not begun", "stuck"]) {
       assert.equal(await read({ progress, exercise: "gcounter" }), " of 0", progress);
     }
-    assert.equal(await read({ progress: "excused" }), "Ada 18, bob 0, Cyd 0 of 3");
+    assert.equal(await read({ progress: "excused" }), "Ada 90, bob 0, Cyd 0 of 3");
     const { rows, exercises, revision } = await readView(db, id, {});
     assert.deepEqual([rows[0].totalScore, exercises[0].passed], [90, 0]);
     assert.notEqual(revision, before);
   }));
 
-Deno.test("the matrix follows the roster and sections, but its released JSON has only members", () =>
+Deno.test("the matrix follows the roster and sections", () =>
   inMatrix(async (read, db, id) => {
     const revisions = new Set([await readCohortRevision(db, id)]);
     await importRoster(db, id, [{ name: "Dan", email: null, section: "A" }], "t");
@@ -211,8 +213,8 @@ Deno.test("the matrix follows the roster and sections, but its released JSON has
     assert.equal(await read({ section: "A" }), "Cyd 0, Dan 0 of 2");
     assert.equal(await read({ section: "A", progress: "not begun" }), "Cyd 0 of 1");
     assert.equal(await read({ progress: "not joined" }), "Dan 0 of 1");
-    const { total, exercises, revision } = await readView(db, id, { section: "A" }, true);
-    assert.deepEqual([total, exercises[0].passed, exercises[0].stuck], [1, 0, 0]);
+    const { total, exercises, revision } = await readView(db, id, { section: "A" });
+    assert.deepEqual([total, exercises[0].passed, exercises[0].stuck], [2, 0, 0]);
     assert.equal(revisions.add(revision).size, 3);
   }));
 

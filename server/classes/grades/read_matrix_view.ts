@@ -24,30 +24,27 @@ import { countStandings, readCohortRevision, readStandings } from "./matrix.ts";
 import { listUnsubmittedDrafts } from "./unsubmitted_drafts.ts";
 
 const PAGE_SIZE = 50;
-const PAGE_NUMBER_MAX = 1_000_000;
 
 export interface MatrixQuery {
   readonly exercises: readonly ListedExercise[];
   /** The filter, and `page` or the key of the person who was just `saved`. */
   readonly params: URLSearchParams;
-  /** For the released JSON, which lists only members, and is empty after its last page. */
-  readonly isMembersOnly?: boolean;
 }
 
 /** Loads one page of a cohort's matrix: people, with their results in each exercise. */
 export async function readMatrixView(
   db: Database,
   cohortId: string,
-  { exercises, params, isMembersOnly = false }: MatrixQuery,
+  { exercises, params }: MatrixQuery,
 ): Promise<MatrixView> {
   // Read the revision before the rows. If a result changes in between, the page then loads it once
   // more instead of missing it.
   const revision = await readCohortRevision(db, cohortId);
   const list = await readPeopleList(db, cohortId, exercises);
   const asked = readMatrixFilter(params, list.slugs);
-  const people = (await applyFilter(list, asked)).filter(({ member }) => member || !isMembersOnly);
+  const people = await applyFilter(list, asked);
   const pages = Math.max(1, Math.ceil(people.length / PAGE_SIZE));
-  const page = Math.min(readPageNumber(params, people), isMembersOnly ? PAGE_NUMBER_MAX : pages);
+  const page = Math.min(readPageNumber(params, people), pages);
   const shown = people.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE);
   const sections = new Set(list.everybody.flatMap(({ section }) => section ?? []));
   const members = list.everybody.filter(({ member }) => member !== null).length;
@@ -56,7 +53,7 @@ export async function readMatrixView(
     revision,
     exercises: await readColumns(list, exercises, asked.section || undefined),
     sections: [...sections].toSorted(compareSections),
-    rows: await readRows(list, shown, exercises, asked.exercise),
+    rows: await readRows(list, shown, asked.exercise),
     total: people.length,
     members,
     notJoined: list.everybody.length - members,
@@ -90,7 +87,6 @@ async function readColumns(
 async function readRows(
   list: PeopleList,
   people: readonly ListedPerson[],
-  exercises: MatrixQuery["exercises"],
   chosenSlug: string,
 ): Promise<MatrixRow[]> {
   const { db, cohortId, slugs, schedule, help } = list;
@@ -98,7 +94,6 @@ async function readRows(
   const standingsById = await readStandings(list, learnerIds);
   const checkoffs = await readCheckoffStates(db, cohortId, { schedule, learnerIds });
   const drafts = await listUnsubmittedDrafts(db, cohortId, { schedule, slugs, learnerIds });
-  const weights = new Map(exercises.map(({ slug, points }) => [slug, points]));
   const timeFormat = createTimeFormat(schedule.timeZone);
   const formatTime = (time: string | null) => time ? timeFormat.format(new Date(time)) : "";
   return people.map((person) => {
@@ -115,7 +110,6 @@ async function readRows(
       );
     const needsHelp = describeReasons("stuck");
     const cells = standings.map((each) => toCell(each, each.slug in needsHelp));
-    const weighted = cells.reduce((sum, { slug, score }) => sum + score * weights.get(slug)!, 0);
     const formatDueTime = (slug: string) => formatTime(schedule.dueTimeOf(id, slug));
     const extendedSlugs = slugs.filter((slug) => hasOwnDueTime(schedule, id, slug));
     return {
@@ -126,13 +120,11 @@ async function readRows(
       details: listDetails(person, formatTime),
       section,
       totalScore: cells.reduce((sum, { score }) => sum + Math.round(score * 100), 0) / 100,
-      points: Math.round(weighted / 100),
       passed: cells.filter(({ state }) => state === "passed").length,
       attempts: cells.reduce((sum, { attempts }) => sum + attempts, 0),
       lastText: formatTime(standings.map(({ last_at }) => last_at).sort().at(-1) ?? null),
       needsHelp,
       overdue: describeReasons("behind", Object.keys(draftTexts)),
-      behind: describeReasons("behind"),
       draftTexts,
       urgentSlug: person.urgentSlug,
       excused: slugs.filter((slug) => schedule.isExcused(id, slug)),

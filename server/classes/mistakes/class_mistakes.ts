@@ -54,7 +54,7 @@ const MISTAKE_KEY = sql<string>`coalesce(${NAME_KEY},
 /** Prefix of the key for all programs with a symptom and no name, waiting or not. */
 const JOINED_PREFIX = "any.";
 const JOINED_KEY = sql<string>`coalesce(${NAME_KEY}, ${sql.lit(JOINED_PREFIX)} || ${SYMPTOM_KEY})`;
-/** @deprecated Only saved links use this key, for all programs that load and have no name. */
+/** Key in bookmarks with `?mistake=unnamed`, for all programs that load and have no name. */
 const UNNAMED_KEY = "unnamed";
 
 /** Returns the SQL that gives rows keys of the same kind as this one. */

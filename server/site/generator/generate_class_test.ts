@@ -23,11 +23,12 @@ Deno.test("generateClass() creates the given number of learners, and the same on
     await withDatabase(async (db) => {
       const id = await generateClass(db, { ...OPTIONS, seed });
 
-      const query = { exercises: [], params: new URLSearchParams(), isMembersOnly: true };
-      const { rows, total } = await readMatrixView(db, id, query);
+      const query = { exercises: [], params: new URLSearchParams() };
+      const { rows, members } = await readMatrixView(db, id, query);
+      const joined = rows.filter(({ hasJoined }) => hasJoined);
       const { attempts } = await db.selectFrom("standings")
         .select((each) => each.fn.sum("attempts").as("attempts")).executeTakeFirstOrThrow();
-      assert.deepEqual([total, rows.length, Number(attempts)], [12, 12, 600]);
+      assert.deepEqual([members, joined.length, Number(attempts)], [12, 12, 600]);
       dataHashes.push(await hashData(db));
     });
   }
@@ -63,8 +64,8 @@ Deno.test("generateClass() adds the learners of the same seed to a second cohort
     ids.push(await generateClass(db, { ...OPTIONS, seed: 1 }));
 
     for (const id of ids) {
-      const query = { exercises: [], params: new URLSearchParams(), isMembersOnly: true };
-      assert.equal((await readMatrixView(db, id, query)).total, 12);
+      const query = { exercises: [], params: new URLSearchParams() };
+      assert.equal((await readMatrixView(db, id, query)).members, 12);
     }
   }));
 
@@ -92,7 +93,7 @@ Deno.test("generateClass() creates a class in mid-term, without work in the futu
       assert.ok(isCurrent ? passes > 10 && passes < 35 : passes > 45, `${passes} passed ${slug}`);
     }
     const params = new URLSearchParams({ progress: "only draft" });
-    const exercises = [{ slug: "raft-election", title: "", points: 100 }];
+    const exercises = [{ slug: "raft-election", title: "" }];
     assert.ok((await readMatrixView(db, id, { exercises, params })).total > 0);
     const roster = await db.selectFrom("roster").select("learner_id").execute();
     assert.equal(roster.filter(({ learner_id }) => learner_id === null).length, 2);

@@ -57,7 +57,7 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
   try {
     const { page } = teacher;
     const { home, code } = await makeCohort(page);
-    await page.goto(`${home}/learners`);
+    await page.goto(`${home}/people`);
     await page.getByText(`/account/sign-up?code=${code}`).waitFor();
     await page.getByText("Updates automatically when somebody does").waitFor();
     await join(learner.page, code);
@@ -83,7 +83,7 @@ Deno.test("an instructor sees a learner's verdict immediately, and comments on i
     await page.getByRole("heading", { name: /^This program / }).waitFor();
     assert.doesNotMatch(await page.locator("main").innerText(), /Ada/);
 
-    await page.goto(`${home}/learners`);
+    await page.goto(`${home}/people`);
     await cell.click();
     await page.getByRole("heading", { name: "Ada Lovelace" }).waitFor();
     await page.getByText("Set grade manually").click();

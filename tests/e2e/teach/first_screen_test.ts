@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { startSite } from "@/tests/server/start_site.ts";
+import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
 
@@ -58,7 +59,7 @@ for (const viewport of [LAPTOP, { width: 390, height: 650 }]) {
       await post(`${site.url}/teach/open`, { token: site.token });
       const created = await post(`${site.url}/teach/cohorts/new`, { name: "Fall", preset: "all" });
       const classUrl = created.url().replace(/\/people$/, "");
-      await post(`${classUrl}/exercises`, { slug: "gcounter", due: "2020-01-20T12:00" });
+      await post(`${classUrl}/exercises`, toTimeFields("gcounter", { due: "2020-01-20T12:00" }));
       await post(`${classUrl}/people/import`, { text: "name\nAda Birch", deed: "import" });
 
       for (const [path, fields, button, answer] of UNSAVED_FORMS) {

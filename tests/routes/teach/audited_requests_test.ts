@@ -17,6 +17,7 @@ import { listRoutes } from "@/server/site/route_methods.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
+import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 
 const { slug } = FAKE_EXERCISE;
 const COHORT = {
@@ -45,12 +46,16 @@ const REQUESTS: readonly AuditedRequest[] = [
   ["/teach/cohorts/:id/settings", { deed: "revoke invitation" }, "invitation.revoke"],
   ["/teach/cohorts/:id/settings", { deed: "archive" }, "cohort.archive"],
   ["/teach/cohorts/:id/settings", { deed: "unarchive" }, "cohort.unarchive"],
-  ["/teach/cohorts/:id/exercises", { slug, due: "2027-01-31T23:59" }, "cohort.exercise"],
+  [
+    "/teach/cohorts/:id/exercises",
+    toTimeFields(slug, { due: "2027-01-31T23:59" }),
+    "cohort.exercise",
+  ],
   ["/teach/cohorts/:id/announcements", { title: "A", text: "B" }, "announcement.send"],
   ["/teach/cohorts/:id/announcements", { remove: ":announcement" }, "announcement.remove"],
   [
-    "/teach/cohorts/:id/extensions",
-    { "learner-ada": "on", slug, days: "2", reason: "Ill" },
+    "/teach/cohorts/:id/people/actions",
+    { "learner-ada": "on", action: "extend", slug, days: "2", reason: "Ill", deed: "save" },
     "extension.give",
   ],
   ["/teach/cohorts/:id/extensions", { remove: ":extension" }, "extension.remove"],

@@ -18,6 +18,8 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { recordOpenedHint } from "@/server/exercises/hints.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { createVisitorHeaders } from "@/tests/server/visitors.ts";
+import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 
 /** A site with one cohort, and functions that send requests as its instructor. */
 interface Class extends FakeSite {
@@ -75,14 +77,9 @@ async function submit(
   await storeVerdict(db, id, "worker", { verdict, score, json: "{}", createdAt, failures });
 }
 
-/** Returns the fields of an exercise's times. */
-function timesOf(slug: string, { opens, due }: { opens: string; due: string }) {
-  return { [`use-${slug}`]: "on", [`opens-${slug}`]: opens, [`due-${slug}`]: due };
-}
-
 /** Returns the names in the matrix in order. */
 async function namesIn({ read, id }: Class, query: string): Promise<string[]> {
-  const html = await read(`/teach/cohorts/${id}/learners${query}`);
+  const html = await read(`/teach/cohorts/${id}/people${query}`);
   return [...html.matchAll(/<th scope="row".*?<a[^>]*>(.*?)<\/a>/g)].map(([, name]) => name);
 }
 
@@ -116,12 +113,26 @@ Deno.test("the matrix is sorted, filtered and searched by its URL", () =>
     assert.equal(await order("?progress=not begun"), "Dan &lt;i>");
     assert.equal(await order("?q=nobody"), "");
     assert.match(
-      await site.read(`/teach/cohorts/${site.id}/learners`),
+      await site.read(`/teach/cohorts/${site.id}/people`),
       /needs help: 3 attempts without progress, fails first at order/,
     );
     for (const page of ["0", "-1", "x", "1e18", "1e300", "Infinity"]) {
-      await site.read(`/teach/cohorts/${site.id}?page=${page}`);
+      await site.read(`/teach/cohorts/${site.id}/people?page=${page}`);
     }
+  }));
+
+Deno.test("bookmarks of the matrix's former addresses lead to it, with their filter", () =>
+  inClass(async (site) => {
+    const home = `/teach/cohorts/${site.id}`;
+    const headers = await createVisitorHeaders(site, "assistant");
+
+    for (const path of [home, `${home}/learners`]) {
+      for (const query of ["q=", "sort=points&order=desc", "progress=stuck", "page=1"]) {
+        const response = await site.get(`${path}?${query}`, { headers });
+        assert.equal(response.headers.get("location"), `${home}/people?${query}`);
+      }
+    }
+    assert.match(await site.read(`${home}?section=A`), /Import a roster/);
   }));
 
 Deno.test("the matrix's revision changes with each verdict", () =>
@@ -134,7 +145,7 @@ Deno.test("the matrix's revision changes with each verdict", () =>
 
     const after = await revision();
     assert.notEqual(after.revision, before.revision);
-    assert.deepEqual([before.rows[0].points, after.rows[0].points], [0, FAKE_EXERCISE.points]);
+    assert.deepEqual([before.rows[0].totalScore, after.rows[0].totalScore], [0, 100]);
   }));
 
 Deno.test("a cohort's form shows all errors, and keeps what was entered", () =>
@@ -154,7 +165,7 @@ Deno.test("times are in the cohort's time zone, and a time that the clocks skip 
   inClass(async ({ send, read, id }) => {
     const path = `/teach/cohorts/${id}/exercises`;
     const set = (opens: string, due: string) =>
-      send(path, timesOf(FAKE_EXERCISE.slug, { opens, due }));
+      send(path, toTimeFields(FAKE_EXERCISE.slug, { opens, due }));
 
     const skipped = await set("", "2026-03-29T02:30");
     assert.equal(skipped.status, 422);
@@ -235,7 +246,7 @@ Deno.test("a manual grade is shown with its reason until it is withdrawn", () =>
     assert.equal((await send(path, { ...grade, score: "101" })).status, 422);
     assert.equal((await send(path, grade)).status, 303);
     assert.match(
-      await read(`/teach/cohorts/${id}/learners`),
+      await read(`/teach/cohorts/${id}/people`),
       /passed, 80 of 100, 1 attempt, set by hand/,
     );
     assert.match(await read(path), /Oral &lt;exam>/);
@@ -248,13 +259,13 @@ Deno.test("a manual grade is shown with its reason until it is withdrawn", () =>
     assert.match(await read(path), /Hint 1<[^]*opened/);
     await submit(site, "Ada", 60);
     assert.match(
-      await read(`/teach/cohorts/${id}/learners`),
+      await read(`/teach/cohorts/${id}/people`),
       /passed, 80 of 100, 2 attempts, set by hand/,
     );
 
     await send(path, { exercise: FAKE_EXERCISE.slug, deed: "withdraw" });
     assert.match(
-      await read(`/teach/cohorts/${id}/learners`),
+      await read(`/teach/cohorts/${id}/people`),
       /failed, 60 of 100, 2 attempts, needs help: stopped/,
     );
     assert.match(await read(path), /withdrawn[^<]*<span[^>]*>Oral &lt;exam>/);
@@ -302,7 +313,7 @@ Deno.test("a learner sees when an exercise is due, and how late work is scored",
     await send(`/teach/cohorts/${id}/settings`, { ...lateSettings, deed: "change" });
     await submit(site, learner.id, 100, "s1");
 
-    const times = timesOf(FAKE_EXERCISE.slug, { opens: "", due: "2026-11-24T09:00" });
+    const times = toTimeFields(FAKE_EXERCISE.slug, { opens: "", due: "2026-11-24T09:00" });
     const dueFields = { ...times, lower: "yes" };
     await send(`/teach/cohorts/${id}/exercises`, dueFields);
 

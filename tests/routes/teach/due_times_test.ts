@@ -91,19 +91,6 @@ Deno.test("a cohort uses the exercises that are ticked when its instructor saves
     assert.equal((await listCohortExercises(db, id)).length, 1);
   }));
 
-Deno.test("a form for a single exercise changes only that one", () =>
-  inCohort(async ({ db, id, send }) => {
-    await send("exercises", { slug: SLUG, opens: "", due: "2027-01-01T10:00" });
-    assert.equal((await listCohortExercises(db, id))[0].due_at, "2027-01-01T09:00:00.000Z");
-
-    assert.equal((await send("exercises", { slug: "nothing" })).status, 404);
-    await send("exercises", { slug: SLUG, deed: "remove" });
-    assert.deepEqual(await listCohortExercises(db, id), []);
-
-    await send("exercises", { slug: SLUG });
-    assert.equal((await listCohortExercises(db, id)).length, 1);
-  }));
-
 Deno.test("changing the time zone shows the effect on the due times", () =>
   inCohort(async ({ db, id, send, read }) => {
     const due = { cohort_id: id, slug: SLUG, opens_at: null, due_at: "2026-11-29T22:59:00.000Z" };

@@ -29,7 +29,10 @@ Deno.test("an instructor gives a learner more time, and the learner sees it with
     await joinCohort(db, (await findCohort(db, id))!.join_code, ada.learner.id);
     const page = `/teach/cohorts/${id}/extensions`;
     const send = (fields: Record<string, string>) =>
-      site.post(page, { headers: { cookie }, body: new URLSearchParams(fields) });
+      site.post(`/teach/cohorts/${id}/people/actions`, {
+        headers: { cookie },
+        body: new URLSearchParams({ action: "extend", deed: "save", ...fields }),
+      });
     const read = async (path: string, headers: HeadersInit = { cookie }) =>
       await (await site.get(path, { headers })).text();
 
@@ -38,8 +41,8 @@ Deno.test("an instructor gives a learner more time, and the learner sees it with
     assert.equal(refused.status, 422);
     assert.match(await refused.text(), /Fill in one of these.*Give a reason/s);
     assert.match(await (await send({ days: "2" })).text(), /Choose at least one learner/);
-    const oldLink = await site.get(`${page}?learner=${ada.learner.id}`, { headers: { cookie } });
-    assert.match(await read(oldLink.headers.get("location")!), /1 person.*Ada.*Give more time/s);
+    const bookmark = await site.get(`${page}?learner=${ada.learner.id}`, { headers: { cookie } });
+    assert.match(await read(bookmark.headers.get("location")!), /1 person.*Ada.*Give more time/s);
 
     assert.equal((await send(fields)).status, 303);
 

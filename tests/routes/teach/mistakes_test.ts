@@ -9,6 +9,7 @@ import { findSubmission } from "@/server/submissions/submissions.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 
 const { slug } = FAKE_EXERCISE;
 const DOES = "forgets its own count";
@@ -77,9 +78,10 @@ function findLink(html: string, text: string): string {
   return html.match(new RegExp(`href="([^"]+)"[^>]*>${text}<`))![1].replaceAll("&amp;", "&");
 }
 
-function readHiddenFields(html: string): Record<string, string> {
-  const fields = html.matchAll(/type="hidden" name="(to|listHash)" value="([^"]+)"/g);
-  return Object.fromEntries(fields.map(([, name, value]) => [name, value]));
+/** Returns the form to which a bookmark with `announcements?to=` leads. */
+async function openBookmark({ path, teacher }: Class, to: string): Promise<string> {
+  const response = await teacher.open(`${path}/announcements?to=${to}`);
+  return await teacher.read(response.headers.get("location")!);
 }
 
 async function listRecipients({ db }: FakeSite): Promise<string[]> {
@@ -152,24 +154,31 @@ Deno.test("a program that waits for a name is not among those without a known ca
     assert.match(text, /waiting to be analyzed\)Cyd.*Cause not identified.*1 program .*”Bob/);
   }));
 
-Deno.test("an announcement about a mistake reaches the learners that the form named, or asks again", () =>
+Deno.test("a bookmark for writing about a mistake reaches the learners that its form names", () =>
   inClass(async (site) => {
     const { path, teacher, ada, fail } = site;
     await fail(ada.id, "count");
     await fail("Bob", "order");
-    const link = `${path}/announcements?to=${slug}/check.order`;
-    const form = readHiddenFields(await teacher.read(link));
+    const form = readFormFields(await openBookmark(site, `${slug}/check.order`), 'name="title"');
     await fail("Cyd", "order");
 
-    const refused = await (await teacher.send(link, { ...form, ...MESSAGE })).text();
-    assert.match(refused, /Bob; Cyd.*Come at ten.*have changed since/s);
-    assert.deepEqual(await listRecipients(site), []);
+    await teacher.send(`${path}/people/actions`, { ...form, ...MESSAGE, deed: "save" });
 
-    await teacher.send(link, { ...readHiddenFields(refused), ...MESSAGE });
-    assert.deepEqual(await listRecipients(site), ["Bob", "Cyd"]);
+    assert.deepEqual(await listRecipients(site), ["Bob"]);
+  }));
+
+Deno.test("stored announcements to those who needed help still name their group", () =>
+  inClass(async ({ db, path, teacher }) => {
+    const row = { cohort_id: path.split("/").at(-1)!, author_id: "", created_at: "2026-01-01" };
+    await db.insertInto("announcements").values(
+      [{ slug: null }, { slug }, { slug, mistake: "throws" }].map((group, index) => (
+        { ...row, ...group, id: `a${index}`, audience: "stuck", title: "A", text: "B" }
+      )),
+    ).execute();
+
     assert.match(
       await teacher.read(`${path}/announcements`),
-      /whose program for “Vector clocks” breaks the promise “It keeps order.”.*Read by 0 of 2/,
+      /program for “Vector clocks” throws.*Needs help with “Vector clocks”.*who needs help/s,
     );
   }));
 
@@ -190,26 +199,24 @@ Deno.test("a section's counts and rows lead to its people, without the excused",
     }
   }));
 
-Deno.test("a link to a mistake without learners selects no recipients", () =>
-  inClass(async ({ path, teacher }) => {
-    const to = `${slug}/like.gone`;
+Deno.test("a bookmark for a mistake or an exercise that is gone selects no recipients", () =>
+  inClass(async (site) => {
+    const { path, teacher } = site;
+    const to = "dropped/check.order";
 
+    assert.match(await openBookmark(site, `${slug}/like.gone`), /Nobody is in this group/);
     assert.match(await teacher.read(`${path}/announcements?to=${to}`), /selected>Nobody is in/);
     assert.equal((await teacher.send(`${path}/announcements`, { to, ...MESSAGE })).status, 422);
   }));
 
-Deno.test("an announcement reaches those who need help, with an exercise or with any", () =>
+Deno.test("a bookmark selects those who need help, with an exercise or with any", () =>
   inClass(async (site) => {
-    const { path, teacher, fail } = site;
-    for (let count = 0; count < 5; count++) await fail("Bob", "order");
-    await fail("Cyd", "order");
+    for (let count = 0; count < 5; count++) await site.fail("Bob", "order");
+    await site.fail("Cyd", "order");
 
     for (const to of ["needs-help", "stuck", slug]) {
-      const html = await teacher.read(`${path}/announcements?to=${to}`);
-      assert.match(html, /selected>[^<]*eeds help[^<]*\(1\)/);
-      await teacher.send(`${path}/announcements`, { to, ...MESSAGE });
+      assert.deepEqual((await openBookmark(site, to)).match(/learner-\w+/g), ["learner-Bob"], to);
     }
-    assert.deepEqual(await listRecipients(site), ["Bob", "Bob", "Bob"]);
   }));
 
 Deno.test("a learner gets the sentence only by opening it, which staff then see", () =>

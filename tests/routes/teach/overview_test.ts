@@ -92,7 +92,7 @@ Deno.test("every staff page shows a member with only a draft as working", () =>
       assert.doesNotMatch(text, /not begun(?!0)/i, page);
     }
     const [fay] = (await readMatrix("q=Fay")).rows;
-    assert.deepEqual(fay.behind, { [slug]: "not begun, 2 days overdue" });
+    assert.deepEqual(fay.overdue, { [slug]: "nothing submitted, 2 days overdue" });
   }));
 
 Deno.test("every count leads to a list of that many people, also within a section", () =>
@@ -203,15 +203,4 @@ Deno.test("only instructors are offered what only they can do", () =>
     const page = await (await signIn(site, "assistant")).read(home);
     assert.match(page, /Show one/);
     assert.doesNotMatch(page, /not joined|Write to them/);
-  }));
-
-Deno.test("a saved link to the matrix still shows it", () =>
-  withFakeSite(async (site) => {
-    const home = await makeClass(site);
-    const { read } = await signIn(site, "assistant");
-
-    assert.doesNotMatch(await read(home), /Learners and exercises/);
-    for (const query of ["q=", "sort=points", "progress=stuck", "page=1"]) {
-      assert.match(await read(`${home}?${query}`), /Learners and exercises/, query);
-    }
   }));

@@ -127,8 +127,9 @@ Deno.test("setting a section asks before it lowers a score or replaces a colleag
 Deno.test("one action's extensions are removed together, after asking about scores", () =>
   inClass(async ({ db, ask, passOn }) => {
     await db.updateTable("cohorts").set({ late_rule: "percent", late_percent: 10 }).execute();
-    await ask("/extensions", { ...ADA, days: "1", reason: "Ill" });
-    await ask("/extensions", { everybody: "on", days: "5", reason: "Oops" });
+    await ask(ACTIONS, { ...ADA, action: "extend", days: "1", reason: "Ill" });
+    const everybody = readFormFields((await ask(`${ACTIONS}?action=extend&all=on`)).html, "days");
+    await ask(ACTIONS, { ...everybody, deed: "save", days: "5", reason: "Oops" });
     await passOn(22);
     const [kept, { id: remove }] = await listExtensions(db, {});
     const form = readFormFields((await ask("/extensions")).html, "Remove all 2 extensions");
@@ -137,6 +138,7 @@ Deno.test("one action's extensions are removed together, after asking about scor
     await ask("/extensions", readFormFields(html, "90 instead of 100"));
 
     assert.deepEqual(await listExtensions(db, {}), [kept]);
+    assert.equal((await ask("/extensions", {})).status, 400);
   }));
 
 Deno.test("a learner's page folds repeated attempts, but not across the due time", () =>

@@ -16,6 +16,7 @@ import {
   withFakeSite,
 } from "@/tests/server/with_fake_site.ts";
 import { createReadMethods } from "@/server/submissions/grading_service.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 
 const PEOPLE = [
   { id: "zoe", nickname: "nick-one", name: "Zoë Adams", email: "za@uni.example", number: "007001" },
@@ -35,6 +36,8 @@ interface StaffSite {
   readonly cohortPath: string;
   readonly get: (path: string) => Promise<Response>;
   readonly send: (path: string, fields: Record<string, string>) => Promise<Response>;
+  /** Gives more time to everybody whom a search finds. */
+  readonly extendAll: (search: string, fields: Record<string, string>) => Promise<void>;
 }
 
 /** Provides a class in which both learners need help, and have an extension. */
@@ -55,10 +58,15 @@ function inClass(body: (site: StaffSite) => Promise<void>): Promise<void> {
     const [{ id }] = await listCohorts(site.db);
     for (const person of PEOPLE) await addLearner(site, id, person);
     const cohortPath = `/teach/cohorts/${id}`;
-    const extension = { everybody: "on", days: "2", reason: "Outage" };
-    assert.equal((await send(`${cohortPath}/extensions`, extension)).status, 303);
+    const extendAll: StaffSite["extendAll"] = async (q, fields) => {
+      const path = `${cohortPath}/people/actions`;
+      const html = await (await get(`${path}?action=extend&all=on&q=${q}`)).text();
+      const form = { ...readFormFields(html, 'value="save"'), ...fields, deed: "save" };
+      assert.equal((await send(path, form)).status, 303);
+    };
+    await extendAll("", { days: "2", reason: "Outage" });
     await addRegrade(site, id);
-    await body({ site, cohortPath, get, send });
+    await body({ site, cohortPath, get, send, extendAll });
   });
 }
 
@@ -153,7 +161,7 @@ Deno.test("every long list of people is searched by name, address and student nu
       await send(`${cohortPath}/learners/${id}`, grade);
     }
     const lists = [
-      ...["learners", "people", "extensions"].map((path) => `${cohortPath}/${path}?q=`),
+      ...["people", "extensions"].map((path) => `${cohortPath}/${path}?q=`),
       ...["submissions?q=", "people?q=", "regrade/r?q=", "audit?person="]
         .map((path) => `/teach/${path}`),
     ];
@@ -170,20 +178,18 @@ Deno.test("every long list of people is searched by name, address and student nu
     assert.match(await (await get("/teach/similar?q=7003")).text(), /finds 0 pairs/);
   }));
 
-Deno.test("the matrix and the roster are sorted by first or by last name", () =>
+Deno.test("the list of people is sorted by first or by last name", () =>
   inClass(async ({ cohortPath, get }) => {
-    for (const list of [`${cohortPath}/learners`, `${cohortPath}/people`]) {
-      const readFirst = async (url: string) =>
-        (await (await get(url)).text()).match(/Zoë|José/)![0];
+    const readFirst = async (query: string) =>
+      (await (await get(`${cohortPath}/people${query}`)).text()).match(/Zoë|José/)![0];
 
-      assert.equal(await readFirst(list), "José");
-      assert.equal(await readFirst(`${list}?sort=last_name`), "Zoë");
-    }
+    assert.equal(await readFirst(""), "José");
+    assert.equal(await readFirst("?sort=last_name"), "Zoë");
   }));
 
 Deno.test("an extension for everybody in a searched list goes only to those who match", () =>
-  inClass(async ({ cohortPath, get, send }) => {
-    await send(`${cohortPath}/extensions?q=jose`, { everybody: "on", days: "5", reason: "Flu" });
+  inClass(async ({ cohortPath, get, extendAll }) => {
+    await extendAll("jose", { days: "5", reason: "Flu" });
 
     assert.match(await (await get(`${cohortPath}/extensions?q=jose`)).text(), /Flu/);
     assert.doesNotMatch(await (await get(`${cohortPath}/extensions?q=zoe`)).text(), /Flu/);

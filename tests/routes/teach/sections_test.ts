@@ -58,16 +58,16 @@ testInClass("a section's due time asks before it lowers a score, and notifies", 
 testInClass(
   "a section's due time is checked, moved and dropped with the class's",
   async (pages) => {
-    const { db, id, read, send, saveTimes } = pages;
+    const { db, id, read, saveTimes } = pages;
     const stalePage = await read("exercises");
     await saveTimes({ [LAB_TIME]: LATER });
     assert.match(
       await saveTimes({ [`use-${slug}`]: "" }, stalePage),
       /Saved now.*Lab T: 2090-01-02/s,
     );
-    assert.match(await send("exercises", { slug, due: "" }), /the class needs one too/);
-    const postponed = { slug, opens: LATER, due: "2091-01-01T10:00" };
-    assert.match(await send("exercises", postponed), /due before it opens/);
+    assert.match(await saveTimes({ [`due-${slug}`]: "" }), /the class needs one too/);
+    const postponed = { [`opens-${slug}`]: LATER, [`due-${slug}`]: "2091-01-01T10:00" };
+    assert.match(await saveTimes(postponed), /due before it opens/);
     await saveTimes({}, await read(`exercises?from=${id}&days=7`));
     assert.equal((await readSchedule(db, id)).dueTimeOf("ada", slug), "2090-01-09T10:00:00.000Z");
     await saveTimes({ [`use-${slug}`]: "", lower: "yes" });
@@ -92,8 +92,8 @@ for (
   ] as const
 ) {
   testInClass(`${page} asks before a new section lowers a score`, async (pages) => {
-    const { db, id, read, send, readScore } = pages;
-    await send("exercises", { slug, due: DUE, "section-0": "Early", [LAB_TIME]: PAST });
+    const { db, id, read, send, saveTimes, readScore } = pages;
+    await saveTimes({ "section-0": "Early", [LAB_TIME]: PAST });
     assert.match(await read("exercises"), /Empty sections with due times: &quot;Early&quot;/);
     const question = await send(page, move);
     assert.equal(await readScore(), 100);

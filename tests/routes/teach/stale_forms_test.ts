@@ -324,10 +324,10 @@ Deno.test("dropping an exercise with results asks first, and notices a change ma
   withColleagues(async ({ db, id, me, colleague }) => {
     const route = `${CLASS}/exercises`;
     await me.send(`${CLASS}/checkoffs/:slug/:learner`, { mark: "partly" });
-    assert.match((await me.send(route, { slug, deed: "remove" })).html, /clocks: 1 checkoff</);
-    await me.send(`${CLASS}/learners/:learner`, GRADE);
     const loaded = readFormFields(await me.read(route), "Save all");
     const unticked = { ...loaded, [`use-${slug}`]: "" };
+    assert.match((await me.send(route, unticked)).html, /clocks: 1 checkoff</);
+    await me.send(`${CLASS}/learners/:learner`, GRADE);
 
     const otherAnswer = await me.send(route, { ...unticked, lower: "yes", asked: "drop:gcounter" });
     const { html } = await me.send(route, unticked);
@@ -336,7 +336,7 @@ Deno.test("dropping an exercise with results asks first, and notices a change ma
     assert.match(toText(html), /Drop 1 exercise\?.*Vector clocks: 1 grade and 1 checkoff/s);
     assert.equal((await listCohortExercises(db, id)).length, 1);
 
-    await colleague.send(route, { slug, due: "2030-01-05T10:00" });
+    await colleague.send(route, { ...loaded, [`due-${slug}`]: "2030-01-05T10:00" });
     const refused = await me.send(route, readFormFields(html, "Save all"));
     assert.equal(refused.status, 409);
     assert.equal((await me.send(route, readFormFields(refused.html, "anyway"))).status, 303);

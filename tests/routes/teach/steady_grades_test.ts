@@ -7,6 +7,7 @@ import { listGrades } from "@/server/classes/grades/grades.ts";
 import { readSectionTimes } from "@/server/classes/sections/sections.ts";
 import { FAKE_EXERCISE } from "@/tests/server/with_fake_site.ts";
 import { stopClock } from "@/tests/support/stop_clock.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 import { inClass } from "./in_class.ts";
 
 const { slug } = FAKE_EXERCISE;
@@ -95,8 +96,14 @@ Deno.test("an assistant removes no instructor's extension, and extends no group 
   inClass(async ({ db, id, ask, signIn, unread }) => {
     const assist = await signIn("assistant");
     await storeAssistant(db, id, "assistant");
-    const form = { everybody: "on", days: "5", reason: "Outage" };
-    await ask("/extensions", form);
+    const extendAll = async (send: typeof ask) => {
+      const form = readFormFields(
+        (await send("/people/actions?action=extend&all=on")).html,
+        "days",
+      );
+      await send("/people/actions", { ...form, deed: "save", days: "5", reason: "Outage" });
+    };
+    await extendAll(ask);
     const given = await listExtensions(db, {});
 
     for (const together of ["", "yes"]) {
@@ -107,6 +114,6 @@ Deno.test("an assistant removes no instructor's extension, and extends no group 
 
     await db.insertInto("cohort_instructors")
       .values({ cohort_id: id, learner_id: "owner", added_at: "" }).execute();
-    await assist("/extensions", form);
+    await extendAll(assist);
     assert.equal(await unread("owner"), "An assistant gave 2 people more time");
   }));

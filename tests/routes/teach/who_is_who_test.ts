@@ -14,6 +14,7 @@ import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_
 import { readFormFields } from "@/tests/support/read_forms.ts";
 import { stopClock } from "@/tests/support/stop_clock.ts";
 import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
+import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 
 const SLUG = FAKE_EXERCISE.slug;
 const ADA = "ada@uni.example";
@@ -26,6 +27,7 @@ const SETTINGS = {
   hiddenNames: "all",
   solutionsOpen: "due",
 } as const;
+const EXTEND = { action: "extend", deed: "save", reason: "Ill" };
 const COPIED = { state: "failed", score: 0, reason: "Copied", actorId: "eve" } as const;
 
 /** Returns noon of a day in January 2020. The exercise is due on the tenth. */
@@ -74,7 +76,7 @@ class Course {
 
   async extend(days: number, ...ids: string[]): Promise<void> {
     const people = Object.fromEntries(ids.map((id) => [`learner-${id}`, "on"]));
-    const { status } = await this.send("extensions", { ...people, days: `${days}`, reason: "Ill" });
+    const { status } = await this.send("people/actions", { ...people, ...EXTEND, days: `${days}` });
     assert.equal(status, 303);
   }
 
@@ -198,8 +200,7 @@ Deno.test("the list of duplicates merges nobody whose score would fall", () =>
 Deno.test("work from before the opening time does not count through a second account", () =>
   inCourse(async (course) => {
     using clock = stopClock(Date.now());
-    const times = { slug: SLUG, opens: "2999-01-01T12:00", due: "" };
-    await course.send("exercises", times);
+    await course.send("exercises", toTimeFields(SLUG, { opens: "2999-01-01T12:00" }));
     const first = await course.join("Ada");
     await course.pass(first.id, new Date(clock.nowMs += 1_000).toISOString());
     clock.nowMs += 1_000;
@@ -208,7 +209,7 @@ Deno.test("work from before the opening time does not count through a second acc
     await course.send(`people/${first.id}`, { action: "merge", other: second.id });
     assert.deepEqual(await course.grades(), [["Ada again", 0, null]]);
 
-    await course.send("exercises", { ...times, opens: "" });
+    await course.send("exercises", toTimeFields(SLUG, {}));
     assert.deepEqual(await course.grades(), [["Ada again", 100, null]]);
   }));
 
@@ -252,7 +253,7 @@ Deno.test("an extension for both an entry and an account counts once, and both k
     const entryId = await course.list("Ada King", ADA);
     const bob = await course.join("Bob");
     const merge = () => course.send(`people/${entryId}`, { action: "merge", other: bob.id });
-    await course.send("extensions", { everybody: "on", days: "2", reason: "Outage" });
+    await course.extend(2, entryId, bob.id);
 
     await merge();
     assert.deepEqual(await course.grades(), [["Bob", 0, on(12)]]);
@@ -285,8 +286,8 @@ Deno.test("a gradebook has no 0 for a person who has not joined and still has ti
   inCourse(async (course) => {
     const entryId = await course.list("Ada King", ADA);
     await course.list("Bob", null);
-    const fields = { slug: SLUG, due: "2999-01-01T12:00", reason: "Ill" };
-    await course.send("extensions", { [`learner-${entryId}`]: "on", ...fields });
+    const fields = { ...EXTEND, slug: SLUG, due: "2999-01-01T12:00" };
+    await course.send("people/actions", { [`learner-${entryId}`]: "on", ...fields });
 
     const table = await course.read("exports/grades?format=table&missing=0");
 
@@ -303,7 +304,7 @@ Deno.test("staff do not join by code, and members who become staff leave all lis
     await storeAssistant(course.site.db, course.id, ada.id);
 
     assert.deepEqual([await course.people(), await course.grades()], [[], []]);
-    assert.doesNotMatch(await course.read(`/teach/cohorts/${course.id}/learners`), /Ada King/);
+    assert.doesNotMatch(await course.read("people"), /Ada King/);
     assert.equal((await findCohort(course.site.db, course.id))!.members, 0);
   }));
 

@@ -1,4 +1,5 @@
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 import { type Benchmark, measureMs } from "../benchmark.ts";
 import { EXTENDED_CLASS_TEXT, withExtendedClass } from "../extended_class.ts";
 import { signIn } from "../sign_in.ts";
@@ -35,6 +36,8 @@ async function measurePages(
     await response.text();
     if (response.status !== status) throw new Error(`${path} has status ${response.status}`);
   };
+  const path = `/teach/cohorts/${cohortId}/people/actions`;
+  const fields = readFormFields(await (await send(`${path}?action=extend&all=on`)).text(), "days");
   const openPage = () => load("/exercises", 200);
   for (let request = 0; request < WARM_UP_REQUESTS; request++) await openPage();
 
@@ -43,8 +46,8 @@ async function measurePages(
   const openPages = async () => {
     while (!isDone) times.push(await measureMs(openPage));
   };
-  const form = new URLSearchParams({ everybody: "on", slug: "", days: "1", reason: "Outage" });
-  const extend = () => load(`/teach/cohorts/${cohortId}/extensions`, 303, form);
+  const form = new URLSearchParams({ ...fields, deed: "save", days: "1", reason: "Outage" });
+  const extend = () => load(path, 303, form);
   const [extensionMs] = await Promise.all([
     measureMs(extend).finally(() => isDone = true),
     openPages(),

@@ -1,14 +1,14 @@
 import { type Context, HttpError, page } from "fresh";
-import { formatCount } from "@/lib/format_count.ts";
 import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { LinkedText } from "@/components/LinkedText.tsx";
 import { Page } from "@/components/Page.tsx";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
+import { writeToAllUrl } from "@/server/classes/actions/action_url.ts";
 import {
   countRecipients,
-  findRecipients,
-  type Recipients,
+  findBookmarkedGroup,
+  readSectionMembers,
   SECTION_PREFIX,
   TO_EVERYBODY,
   toAudience,
@@ -43,18 +43,19 @@ import { define } from "@/server/site/define.ts";
 
 interface AnnouncementDraft extends MessageDraft {
   readonly to: string;
-  /** `listHash` of the recipients that the form named, if it did. */
-  readonly listHash?: string;
 }
 
 export const handler = define.handlers({
-  /** Shows the announcements. `?to=` selects the recipients: see `findRecipients`. */
+  /** Shows the announcements. `?section=` or `?to=` selects the recipients. */
   async GET(ctx) {
     const { searchParams } = ctx.url;
     const section = searchParams.get("section");
     const to = searchParams.get("to") ?? (section ? SECTION_PREFIX + section : TO_EVERYBODY);
     const draft = { to, title: "", text: "" };
-    return page(await loadAnnouncementsPage(ctx, draft, searchParams.has("sent")));
+    const data = await loadAnnouncementsPage(ctx, draft, searchParams.has("sent"));
+    const group = findBookmarkedGroup(to, data.exercises.map(({ slug }) => slug));
+    if (group && ctx.state.mayAssist) return ctx.redirect(writeToAllUrl(data.cohort.id, group));
+    return page(data);
   },
 
   /** Sends an announcement, or deletes one. */
@@ -74,11 +75,7 @@ export const handler = define.handlers({
       await removeAnnouncement(db, id, readField("remove"), actorIdOf(ctx));
       return ctx.redirect(pageUrl, 303);
     }
-    const draft = {
-      to: readField("to"),
-      listHash: readField("listHash"),
-      ...readMessageDraft(readField),
-    };
+    const draft = { to: readField("to"), ...readMessageDraft(readField) };
     const announcementOrError = await readAnnouncement(ctx, id, draft);
     if (typeof announcementOrError === "string") {
       return page(await loadAnnouncementsPage(ctx, { ...draft, error: announcementOrError }), {
@@ -98,20 +95,16 @@ export const handler = define.handlers({
 async function readAnnouncement(
   ctx: Context<State>,
   cohortId: string,
-  { to, listHash, title, text }: AnnouncementDraft,
+  { to, title, text }: AnnouncementDraft,
 ): Promise<NewAnnouncement | string> {
   const error = findMessageError({ title, text });
   if (error !== undefined) return error;
-  const recipients = await findRecipients(ctx.state.services.db, cohortId, to);
-  const { audience, learnerIds } = recipients;
+  const announcement = { ...toAudience(to), title, text };
   // An announcement to everybody may have no recipients yet: learners who join later get it, too.
-  if (learnerIds?.length === 0) {
-    return "Nobody is in this group right now, so nobody would get it: choose other learners.";
-  }
-  if (listHash && listHash !== recipients.listHash) {
-    return "The learners with this mistake have changed since you opened the page. Check the names above, and send it again.";
-  }
-  return { ...audience, learnerIds, title, text };
+  if (to === TO_EVERYBODY) return announcement;
+  const learnerIds = (await readSectionMembers(ctx.state.services.db, cohortId)).get(to) ?? [];
+  if (learnerIds.length > 0) return { ...announcement, learnerIds };
+  return "Nobody is in this group right now, so nobody would get it: choose other learners.";
 }
 
 async function loadAnnouncementsPage(
@@ -123,15 +116,11 @@ async function loadAnnouncementsPage(
   const cohort = await loadCohort(ctx);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
   const counts = await countRecipients(db, cohort.id);
-  const recipients = await findRecipients(db, cohort.id, draft.to);
-  // A saved link may ask for a group that the form does not offer.
-  if (recipients.learnerIds?.length) counts.set(draft.to, recipients.learnerIds.length);
   const announcements = await listAnnouncements(db, cohort.id);
   return {
     cohort,
     exercises,
     counts,
-    recipients,
     announcements,
     draft,
     isSent,
@@ -163,7 +152,7 @@ export default define.page<typeof handler>(({ data, state }) => {
               </a>.
             </p>
             <form method="post" class="mt-5 grid grid-cols-1 gap-5">
-              <RecipientsField {...data} />
+              <RecipientsField to={data.draft.to} counts={data.counts} />
               <AnnouncementFields {...data} />
             </form>
           </section>
@@ -193,44 +182,22 @@ function mayRemove(state: State, { author_id }: StoredAnnouncement): boolean {
   return state.isInstructor || (state.mayAssist && author_id === state.learner!.id);
 }
 
-/** Names the learners who share a mistake, or otherwise offers the cohort and its sections. */
-function RecipientsField({ cohort, recipients, counts, exercises }: {
-  cohort: { readonly id: string };
-  recipients: Recipients;
-  counts: ReadonlyMap<string, number>;
-  exercises: readonly CohortExerciseEntry[];
-}) {
-  const { to, audience, names, listHash } = recipients;
-  if (names === undefined) {
-    return (
-      <SelectField label="To" name="to">
-        {/* A link to a group that is gone must not select everybody. */}
-        {!counts.has(to) && <option value={to} selected>Nobody is in this group now (0)</option>}
-        {[...counts].map(([value, count]) => (
-          <option key={value} value={value} selected={value === to}>
-            {`${describeAudience(toAudience(value), exercises)} (${count})`}
-          </option>
-        ))}
-      </SelectField>
-    );
-  }
+/** Offers the cohort and its sections. */
+function RecipientsField({ to, counts }: { to: string; counts: ReadonlyMap<string, number> }) {
   return (
-    <div class="text-[0.9375rem]">
-      <input type="hidden" name="to" value={to} />
-      <input type="hidden" name="listHash" value={listHash} />
-      <p class="text-sm font-semibold">{`To ${formatCount(names.length, "learner")}`}</p>
-      <p class="mt-1.5 break-words">{describeAudience(audience, exercises)}</p>
-      <p class="mt-1 break-words text-sm text-muted">{abridgeNames(names, Infinity)}</p>
-      <a
-        href={`/teach/cohorts/${cohort.id}/announcements`}
-        class="touch mt-1 text-sm font-medium text-accent hover:underline"
-      >
-        Choose other learners
-      </a>
-    </div>
+    <SelectField label="To" name="to">
+      {/* A link to a group that is gone must not select everybody. */}
+      {!counts.has(to) && <option value={to} selected>Nobody is in this group now (0)</option>}
+      {[...counts].map(([value, count]) => (
+        <option key={value} value={value} selected={value === to}>
+          {`${describeAudience(toAudience(value), [])} (${count})`}
+        </option>
+      ))}
+    </SelectField>
   );
 }
 
+/** Only stored announcements have the audience "stuck". */
 function describeAudience(
   { audience, slug, mistake, section }: AnnouncementAudience,
   exercises: readonly CohortExerciseEntry[],

@@ -3,10 +3,7 @@ import type { JSX } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
-import { findTicked, NOBODY_CHOSEN, readTicks } from "@/server/classes/actions/action_request.ts";
 import { actionUrl, learnerUrl } from "@/server/classes/actions/action_url.ts";
-import { runExtendAction } from "@/server/classes/actions/ExtendAction.tsx";
-import { PersonChoice } from "@/server/classes/actions/PersonChoice.tsx";
 import { ExtensionList } from "@/server/classes/due_times/ExtensionList.tsx";
 import {
   findExtension,
@@ -51,11 +48,12 @@ export const handler = define.handlers({
   /** Removes an extension or an excuse. */
   async POST(ctx) {
     const readField = await createFieldReader(ctx.req);
-    return await (readField("remove") === "" ? give : remove)(ctx, readField);
+    if (readField("remove") !== "") return await remove(ctx, readField);
+    throw new HttpError(400, "The form is incomplete: reload the page and try again.");
   },
 });
 
-/** @deprecated `?learner=ID&exercise=SLUG` is an old link: use `actionUrl`. */
+/** Returns the form that a bookmark with `?learner=ID&exercise=SLUG` stands for. */
 function toActionUrl({ url: { searchParams }, params }: Context<State>): string {
   const ticks = searchParams.getAll("learner").map((id) => [`learner-${id}`, "on"]);
   return actionUrl(params.id, "extend", Object.fromEntries([...searchParams, ...ticks]));
@@ -99,25 +97,6 @@ async function remove(ctx: Context<State>, readField: FieldReader) {
   return page({ ...data, question });
 }
 
-/** @deprecated Post the action "extend" to `people/actions`. */
-async function give(ctx: Context<State>, readField: FieldReader) {
-  const data = await loadList(ctx);
-  const { people } = data;
-  const chosen = readField("everybody") === "" ? findTicked(people, readTicks(readField)) : people;
-  if (chosen.length === 0) throw new HttpError(422, NOBODY_CHOSEN);
-  const request = { ...data, ctx, readField, chosen, others: [], returnUrl: findReturnUrl(ctx) };
-  const step = readField("deed") === "preview" ? "check" : "save";
-  const outcome = await runExtendAction({ ...request, step });
-  if (typeof outcome === "number") return ctx.redirect(findReturnUrl(ctx, "yes"), 303);
-  const question = (
-    <form method="post" class="mt-6 grid max-w-2xl grid-cols-1 gap-5">
-      <PersonChoice {...request} error={undefined} />
-      {outcome.fields}
-    </form>
-  );
-  return page({ ...data, question }, { status: outcome.hasErrors ? 422 : 200 });
-}
-
 async function loadList(ctx: Context<State>) {
   const { db } = ctx.state.services;
   const { searchParams } = ctx.url;
@@ -131,7 +110,7 @@ async function loadList(ctx: Context<State>) {
   const schedule = await readSchedule(db, cohort.id);
   const isSaved = ctx.req.method === "GET" && searchParams.has("saved");
   const question = null as JSX.Element | null;
-  return { cohort, exercises, search, filter, people, question, list, schedule, isSaved };
+  return { cohort, exercises, search, filter, question, list, schedule, isSaved };
 }
 
 export default define.page<typeof handler>(({ data, state }) => {

@@ -3,16 +3,12 @@ import { define } from "@/server/site/define.ts";
 import { readMatrixView } from "@/server/classes/grades/read_matrix_view.ts";
 
 export const handler = define.handlers({
-  /**
-   * Returns the matrix as JSON, for live updates of the list of people. With `people=all`, it includes
-   * those who have not joined.
-   */
+  /** Returns the matrix as JSON, for live updates of the list of people. */
   async GET(ctx) {
     const { id } = await loadCohort(ctx);
     const view = await readMatrixView(ctx.state.services.db, id, {
       exercises: await listCohortExerciseEntries(ctx, id),
       params: ctx.url.searchParams,
-      isMembersOnly: ctx.url.searchParams.get("people") !== "all",
     });
     return ctx.json(view, { headers: { "Cache-Control": "no-store" } });
   },

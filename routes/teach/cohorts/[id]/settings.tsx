@@ -114,10 +114,6 @@ export const handler = define.handlers({
       case "gradebook":
         await changeCourseGradebook(ctx, cohort.id, readField);
         break;
-        /** @deprecated Post "compare" to the page of exports. */
-      case "retry scores":
-        await changeCourseGradebook(ctx, cohort.id, readField);
-        return ctx.redirect(`/teach/cohorts/${cohort.id}/exports`, 303);
       case "move course":
         return ctx.redirect(
           await moveCoursesToOtherCohort(ctx, cohort.id, readField),
