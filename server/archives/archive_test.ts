@@ -24,6 +24,7 @@ import { deleteLearner, deleteLearnerRows } from "@/server/accounts/learner_reco
 import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { separateAccount } from "@/server/classes/roster/roster_entries.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
+import releases from "@/tools/pack/releases.json" with { type: "json" };
 import { type ArchiveImports, openArchiveServices } from "./archive_imports.ts";
 import { listUnfinishedImports } from "./imported_cohorts.ts";
 import { readCohortArchive } from "./read_cohort_archive.ts";
@@ -278,17 +279,16 @@ Deno.test("an archive keeps the grade of a learner who deleted their data, and s
   }));
 
 /** The code of each release wrote its file in `released/`, from a cohort like that of `makeCohort`. */
-const RELEASES = [
-  { version: "1.0.0", score: 50, grade: 80, extensions: [] },
-  { version: "1.1.0", score: 70, grade: 80, extensions: [["=ada", "=ada"]] },
-  { version: "1.2.0", score: 70, grade: 80, extensions: [["=ada", null]] },
-  { version: "1.3.0", score: 70, grade: 87.35, extensions: [["=ada", null]] },
-  { version: "1.4.0", score: 40, grade: 87.35, extensions: [["=ada", null]] },
-  { version: "1.5.0", score: 40, grade: 87.35, extensions: [["=ada", null]] },
-  { version: "1.6.0", score: 40, grade: 87.35, extensions: [["=ada", null]] },
-];
+const CONTENTS = {
+  "1.0.0": { score: 50, grade: 80, extensions: [] },
+  "1.1.0": { score: 70, grade: 80, extensions: [["=ada", "=ada"]] },
+  "1.2.0": { score: 70, grade: 80, extensions: [["=ada", null]] },
+  "1.3.0": { score: 70, grade: 87.35, extensions: [["=ada", null]] },
+  later: { score: 40, grade: 87.35, extensions: [["=ada", null]] },
+};
 
-for (const { version, score, grade, extensions } of RELEASES) {
+for (const version of Object.keys(releases)) {
+  const { score, grade, extensions } = CONTENTS[version] ?? CONTENTS.later;
   Deno.test(`an archive of Truthlab ${version} is imported`, () =>
     withDatabase(async (db, scratch) => {
       const bytes = await Deno.readFile(`server/archives/released/${version}.truthlab.gz`);
@@ -300,6 +300,9 @@ for (const { version, score, grade, extensions } of RELEASES) {
         ["=bob", "y", grade],
       ]);
       assert.deepEqual(await listExtensionOwners(db, id), extensions);
+      const listKinds = async (file: Blob) =>
+        (await Array.fromAsync(readCohortArchive(file.stream()))).map(({ kind }) => kind).sort();
+      assert.deepEqual(await listKinds(await archive(db, id)), await listKinds(new Blob([bytes])));
     }));
 }
 

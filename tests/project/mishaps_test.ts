@@ -7,11 +7,9 @@ import { LANGUAGES } from "@/languages/languages.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 import { openProject, readSolutions } from "./run_project.ts";
 
-/** Programs and data of 1.6.0's project, killed after it had added 1 to 14 to the key `sum`. */
-const OLD_PROJECTS = "tests/releases/1.6.0.project.tar.gz";
-
-async function copyOldProject(language, cwd) {
-  const archive = await Deno.open(OLD_PROJECTS);
+/** Copies the programs and data of a release's project, killed after it had added 1 to 14 to `sum`. */
+async function copyOldProject(version, language, cwd) {
+  const archive = await Deno.open(`tests/releases/${version}.project.tar.gz`);
   const entries = await unpackTar(archive.readable.pipeThrough(new DecompressionStream("gzip")));
   await Deno.mkdir(`${cwd}/data`);
   for (const { header: { name }, data } of entries) {
@@ -47,9 +45,18 @@ function frame(bytes) {
 }
 
 for (const language of LANGUAGES) {
+  Deno.test(`${language.title} opens 1.7's data, which has checksums`, async () => {
+    await using project = await openProject(readSolutions(language));
+    await copyOldProject("1.7.0", language.name, project.cwd);
+    await startNodes(project, ["n1", "n2", "n3"]);
+    for (const node of ["n1", "n2", "n3"]) {
+      assert.equal((await ask(project, node, "sum")).value, 105);
+    }
+  });
+
   Deno.test(`${language.title} opens 1.6's data, and stops at a damaged file`, async () => {
     await using project = await openProject(readSolutions(language));
-    await copyOldProject(language.name, project.cwd);
+    await copyOldProject("1.6.0", language.name, project.cwd);
     let stop = await startNodes(project, ["n1", "n2", "n3"]);
     assert.equal((await ask(project, "n1", "sum")).value, 105);
     await waitUntil("n1 saves", async () => (await project.request("n1", "")).entries > 15);

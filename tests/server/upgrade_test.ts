@@ -3,10 +3,12 @@
  * vector clock. From 1.1.0 on, she also has a draft, and `generate` has added a class. From 1.2.0 on,
  * she has a submission and a draft in Python. From 1.4.0 on, the class has sections and excuses.
  * From 1.5.0 on, Ada is in a second class, which was archived before she passed. She then became its
- * instructor. Her failing grade there must stay. From 1.6.0 on, her account has progress.
+ * instructor. Her failing grade there must stay. From 1.6.0 on, her account has progress. From
+ * 1.7.0 on, she has solved a warm-up, and shared a failing run of `retry-once`.
  */
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
+import { decodeSharedRun } from "@/lib/share_link.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { unpackBackup } from "@/tools/backup/unpack_backup.ts";
@@ -19,6 +21,12 @@ const ACCOUNT = { email: "ada@example.org", password: "a few plain words" };
 
 /** Tables whose rows expire, or are computed again. */
 const TRANSIENT_TABLE = /^(?:kysely_.*|heartbeats|limits|sessions)$/;
+
+const VERSIONS = Object.keys(releases);
+
+function isSince(first: string, version: string): boolean {
+  return VERSIONS.indexOf(version) >= VERSIONS.indexOf(first);
+}
 
 async function restore(version: string, folder: string): Promise<string> {
   const packed = (await Deno.open(`tests/releases/${version}.backup.tar.gz`)).readable;
@@ -55,7 +63,7 @@ async function assertLearnerWork(url: string, version: string): Promise<void> {
   const attempts = JSON.parse(await read("/api/exercises/vector-clock/attempts"));
   const readDraft = async (language: string) =>
     JSON.parse(await read(`/api/exercises/gcounter/draft?language=${language}`)).source;
-  const [hasDraft, hasPython] = [version !== "1.0.0", !["1.0.0", "1.1.0"].includes(version)];
+  const [hasDraft, hasPython] = [isSince("1.1.0", version), isSince("1.2.0", version)];
 
   assert.deepEqual(attempts.map(({ verdict }) => verdict).sort((a, b) => a.score - b.score), [
     { verdict: "failed", score: version === "1.0.0" ? 42 : 0 },
@@ -65,8 +73,19 @@ async function assertLearnerWork(url: string, version: string): Promise<void> {
   assert.match(await read(`/submissions/${attempts[0].id}`), /Vector clocks/i);
   assert.equal(await readDraft("typescript"), hasDraft ? "// A draft\n" : "");
   assert.equal(await readDraft("python"), hasPython ? "# A draft\n" : "");
-  const stage = JSON.parse(await read("/api/progress"))["stages|fenced-lock|typescript|bestCount"];
-  assert.deepEqual(stage, /^1\.[0-5]\./.test(version) ? undefined : [0, 5, "5"]);
+  const progress = JSON.parse(await read("/api/progress"));
+  const stage = progress["stages|fenced-lock|typescript|bestCount"];
+  assert.deepEqual(stage, isSince("1.6.0", version) ? [0, 5, "5"] : undefined);
+  if (isSince("1.7.0", version)) assert.match(progress["warm-ups|majority"][2], /Ada's warm-up/);
+}
+
+async function assertSharedRun(url: string, dataDir: string): Promise<void> {
+  const [{ id }] = query(dataDir, "select id from shares");
+  const html = await (await fetch(`${url}/t/${id}`)).text();
+  // The page hands the run to its script as one long text in base64url.
+  const run = await decodeSharedRun(html.match(/[\w-]{500,}/)![0]);
+  assert.match(run.message, /n2 told a customer that order A1 is paid/);
+  assert.match(run.counterexample.program, /export class/);
 }
 
 /** Lists the stored grades, in the shape of the export. */
@@ -120,7 +139,7 @@ async function assertClasses(url: string, dataDir: string, released: string[]): 
   assert.deepEqual(exportedGrades.sort(), released);
 }
 
-for (const version of Object.keys(releases)) {
+for (const version of VERSIONS) {
   Deno.test(`the backup of ${version} opens with all its rows, accounts and grades`, async () => {
     const folder = await Deno.makeTempDir();
     const dataDir = await restore(version, folder);
@@ -137,6 +156,7 @@ for (const version of Object.keys(releases)) {
     const site = await startSite(dataDir, { GRADERS: "0" });
     try {
       await assertLearnerWork(site.url, version);
+      if (isSince("1.7.0", version)) await assertSharedRun(site.url, dataDir);
       await assertClasses(site.url, dataDir, applyExcuses(original, grades));
     } finally {
       assert.equal(await site.stop(), 0);

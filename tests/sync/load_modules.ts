@@ -8,7 +8,10 @@ export type Scripts = (path: string) => string;
 
 export const TODAY: Scripts = (path) => Deno.readTextFileSync(path);
 
-/** The files of c311bf95 that `CoursePage.tsx` loads, by path. */
+/**
+ * The files of c311bf95 that `CoursePage.tsx` loads, by path. They fill a browser's storage as 1.6
+ * did, and their known faults show that the laws can fail.
+ */
 const RELEASED_SOURCES = JSON.parse(
   strFromU8(gunzipSync(Deno.readFileSync("tests/releases/1.6.0.scripts.json.gz"))),
 );
