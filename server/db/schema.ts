@@ -575,7 +575,7 @@ export interface FailedCheckTable {
   place: number;
   slug: string;
   learner_id: string;
-  /** Unused, and empty in new rows. Earlier releases need it in their graders and in archives. */
+  /** Unused, and empty in new rows. Stored rows and the format of class archives have it. */
   shape: string;
   /** Creation time of the submission. */
   created_at: string;

@@ -39,7 +39,7 @@ export const reportPageOwner: Middleware<State> = async (ctx) => {
 
 /**
  * Rejects requests from a page that was loaded for another account than the one signed in now.
- * Accepts requests without a page owner, which programs and older pages send.
+ * Accepts requests without a page owner, which programs send.
  */
 export const rejectPagesOfOtherAccounts: Middleware<State> = async (ctx) => {
   const { req, url, state, route } = ctx;

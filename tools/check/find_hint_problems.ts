@@ -30,13 +30,9 @@ const IMPLIED_FACTS: ReadonlyMap<string, RunFact> = new Map([
   ["repeated", "retries"],
 ]);
 
-/**
- * Checks an exercise's lists of hints, and returns each problem with its fix. A check with a single
- * string is exempt, since older exercises have long ones.
- */
+/** Checks an exercise's hints, and returns each problem with its fix. */
 export function findHintProblems(checkHints: CheckHints): string[] {
-  const names = Object.keys(checkHints).filter((name) => typeof checkHints[name] !== "string");
-  return names.flatMap((name) =>
+  return Object.keys(checkHints).flatMap((name) =>
     listCheckHints(checkHints, name).flatMap((hint, index, hints) =>
       [...findTextProblems(hint.text), ...findConditionProblems(hint, hints.slice(0, index))]
         .map((problem) => `hint ${index + 1} of ${name} ${problem}`)

@@ -25,13 +25,14 @@ for (const [mistake, hints, problem] of MISTAKES) {
   });
 }
 
-Deno.test("findHintProblems() accepts special cases first, and an older exercise's long string", () => {
+Deno.test("findHintProblems() accepts special cases first, and a single string", () => {
   const problems = findHintProblems({
     a: [{ when: ["loss"], unless: ["stall"], text }, { when: ["loss"], text }, text],
-    b: "One idea. Another one. ".repeat(9),
+    b: text,
   });
 
   assert.deepEqual(problems, []);
+  assert.match(findHintProblems({ b: "One idea. Another one. ".repeat(9) })[0], /hint 1 of b/);
 });
 
 Deno.test("findUnknownRuns() reports a hint for a plan that does not exist", () => {

@@ -55,7 +55,7 @@ export async function findExerciseFolder(slug: string, cwd: string): Promise<str
   let parent: string | undefined;
   for (let folder = cwd; folder !== dirname(folder); folder = dirname(folder)) {
     const record = await readRecord(folder);
-    // Earlier versions wrote no record.
+    // A learner's folder from an earlier version has no record.
     const isOwn = record === undefined
       ? basename(folder) === slug && existsSync(join(folder, "api.ts"))
       : record.slug === slug;

@@ -30,10 +30,11 @@ Deno.test("an early failure and its verdict share the 60 lines, and tell one run
   const site = {
     server: "https://truthlab.example",
     token: "",
-    // An older site replays the run instead of asking a debugger.
     fetch: (url: unknown) =>
       Promise.resolve(
-        String(url).endsWith("/plays") ? Response.json({ kind: "played" }) : response,
+        String(url).endsWith("/plays")
+          ? Response.json({ kind: "debugged", reply: null })
+          : response,
       ),
   };
   const lines: string[] = [];

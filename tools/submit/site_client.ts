@@ -26,7 +26,7 @@ const TOKEN_REQUEST_MS_MAX = 60_000;
  * Asks the site in whose name the token submits. Call it before `sendProgram`: if it fails, the
  * learner can be sure that nothing was submitted.
  *
- * @returns undefined if the site does not say, as older versions do.
+ * @returns undefined if the site does not say. A busy site may still accept the program.
  * @throws SubmitError
  */
 export async function fetchTokenOwner(site: SiteLogin): Promise<TokenOwner | undefined> {
@@ -155,7 +155,7 @@ export async function awaitVerdict(
 /** A verdict should not wait longer for its values. */
 const DEBUG_REQUEST_MS_MAX = 30_000;
 
-/** Asks the site's debugger about a submission. Returns undefined if the site is busy, or has none. */
+/** Asks the site's debugger about a submission. Returns undefined if the site is busy. */
 export async function fetchDebugReply(
   site: SiteLogin,
   id: string,

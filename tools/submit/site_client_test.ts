@@ -168,8 +168,8 @@ Deno.test("fetchTokenOwner() says that nothing was submitted if the site is down
   }
 });
 
-Deno.test("fetchTokenOwner() accepts an older site, which does not name the owner", async () => {
-  const { site } = createSite(error(403, "Tokens only work for exercises."));
+Deno.test("fetchTokenOwner() lets a submission go on if the site is too busy to name the owner", async () => {
+  const { site } = createSite(error(429, "Too many requests."));
 
   assert.equal(await fetchTokenOwner(site), undefined);
 });

@@ -5,8 +5,8 @@ const PLAIN_ALIAS = /^(?=[A-Z][a-z]\w* = (?![\w.]+\())/gm;
 
 /**
  * Turns the API's plain aliases into `type` statements, if the program reads an alias's `__value__`.
- * The APIs of release 1.2 had such statements, and `isinstance(message, Message.__value__)` was the
- * way to use them.
+ * Stored drafts and submissions need this: the APIs of release 1.2 had such statements, and
+ * `isinstance(message, Message.__value__)` was the way to use them.
  */
 export function restoreAliases(program: Program): Program {
   if (!program.source.includes("__value__")) return program;

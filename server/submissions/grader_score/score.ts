@@ -67,16 +67,7 @@ export async function readGraderScores(
   language: Language = DEFAULT_LANGUAGE,
 ): Promise<GraderScore[]> {
   try {
-    const scores: GraderScore[] = JSON.parse(
-      await Deno.readTextFile(`${root}/${locateScores(language)}`),
-    );
-    // Earlier releases did not count points or failed checks, or name their version.
-    return scores.map((score) => ({
-      ...score,
-      version: score.version ?? "1.2.0 or earlier",
-      points: score.points ?? { count: 0, of: 0 },
-      failedChecks: score.failedChecks ?? { count: 0, of: 0 },
-    }));
+    return JSON.parse(await Deno.readTextFile(`${root}/${locateScores(language)}`));
   } catch (error) {
     if (error instanceof Deno.errors.NotFound) return [];
     throw error;
