@@ -38,10 +38,10 @@ async function actIn(site: FakeSite, tick: () => string) {
   const headers = { cookie: signedIn.headers.get("set-cookie")!.split(";")[0] };
   const teach = (path: string, fields: Record<string, string>) =>
     post(`/teach/cohorts/${path}`, { headers, body: new URLSearchParams(fields) });
-  const { lateDaysMax: _, ...oldForm } = { ...DEFAULT_COHORT_DRAFT.values, ...RULES, name: "A" };
+  const form = { ...DEFAULT_COHORT_DRAFT.values, ...RULES, name: "A" };
   return {
     ...{ site, db, id, learnerId, teach },
-    set: (fields = {}) => teach(`${id}/settings`, { ...oldForm, deed: "change", ...fields }),
+    set: (fields = {}) => teach(`${id}/settings`, { ...form, deed: "change", ...fields }),
     read: async (path: string) => (await get(path, { headers: { cookie } })).text(),
     confirm: () => post(SOLUTION, { headers: { cookie } }),
     score: async (cohortId = id) => (await listGrades(db, cohortId))[0].score,
@@ -62,14 +62,13 @@ async function actIn(site: FakeSite, tick: () => string) {
   };
 }
 
-Deno.test("a last day spares earlier work, survives an old form, and moves with an extension", () =>
+Deno.test("a last day spares earlier work, and moves with an extension", () =>
   whenLate(async ({ db, learnerId, set, read, give, submit, score }) => {
     await submit(40);
     for (const lateDaysMax of ["0", "366", "1.5"]) {
       assert.equal((await set({ lateDaysMax })).status, 422);
     }
     await set({ lateDaysMax: "2" });
-    await set();
     await submit(60);
 
     assert.equal(await score(), 40);

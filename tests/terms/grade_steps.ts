@@ -25,13 +25,13 @@ import {
   type Submission,
 } from "./model.ts";
 import { findAccount } from "./people_steps.ts";
-import { toSettingsForm } from "./start_term.ts";
 import {
   type Choose,
   type Consent,
   describePerson,
   fillTimesForm,
   listMembers,
+  loadForm,
   openAction,
   pathOf,
   post,
@@ -189,8 +189,10 @@ const changeLateRule: Step = async (term, choose) => {
   const lateRule = choose(rules);
   const agrees = choose([true, false]);
   term.story.push(`The late rule of ${cohort.name} is now "${lateRule}".`);
-  const fields = toSettingsForm(cohort.name, { ...cohort, lateRule });
-  const consent = await postAndDecide(term, `${pathOf(cohort)}/settings`, fields, agrees);
+  const path = `${pathOf(cohort)}/settings`;
+  const edits = { deed: "change", confirmed: "refuse", lateRule };
+  const form = await loadForm(term, path, "timeZone");
+  const consent = await postAndDecide(term, path, { ...form, ...edits }, agrees);
   if (consent === undefined) return;
   const accepted = { untilMs: Date.now(), rule: cohort.lateRule };
   Object.assign(cohort, { lateRule, accepted: lateRule === "refuse" ? accepted : undefined });

@@ -92,6 +92,7 @@ export function toSettingsForm(
     latePercent: String(LATE_PERCENT),
     ...rules.lateDays && { lateDaysMax: String(rules.lateDays) },
     hiddenNames: "all",
+    languages: "all",
     solutionsOpen: rules.solutionRule,
   };
 }

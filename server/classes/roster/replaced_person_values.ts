@@ -55,9 +55,7 @@ export async function listReplacedPersonValues(
       log: name === "section" ? moves : log,
     }));
   if (action === "change") {
-    // Forms from before sections lack that field.
-    return fields.filter(({ name }) => name !== "section" || readField.names.includes(name))
-      .map((field) => ({ ...field, typed: readField(field.name) }));
+    return fields.map((field) => ({ ...field, typed: readField(field.name) }));
   }
   const account: ReplacedValue = {
     name: "account",

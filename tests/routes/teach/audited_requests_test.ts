@@ -22,7 +22,7 @@ import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 const { slug } = FAKE_EXERCISE;
 const COHORT = {
   ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: "10" },
-  ...{ hiddenNames: "all", solutionsOpen: "passed" },
+  ...{ hiddenNames: "all", solutionsOpen: "passed", languages: "all" },
 };
 const GRADE = { exercise: slug, state: "passed", score: "80", reason: "Shown in class" };
 

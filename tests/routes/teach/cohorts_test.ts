@@ -30,7 +30,7 @@ interface Class extends FakeSite {
 
 const SETTINGS = {
   ...{ name: "Autumn <b>", timeZone: "Europe/Berlin", lateRule: "mark", latePercent: "10" },
-  ...{ hiddenNames: "all", solutionsOpen: "passed" },
+  ...{ hiddenNames: "all", solutionsOpen: "passed", languages: "all" },
 };
 
 async function inClass(body: (site: Class) => Promise<void>): Promise<void> {

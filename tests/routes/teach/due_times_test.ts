@@ -20,7 +20,7 @@ import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_
 const SLUG = FAKE_EXERCISE.slug;
 const SETTINGS: Omit<CohortSettings, "latePercent"> = {
   ...{ name: "Autumn", timeZone: "Europe/Berlin", lateRule: "mark" },
-  ...{ hiddenNames: "all", solutionsOpen: "passed" },
+  ...{ hiddenNames: "all", solutionsOpen: "passed", languages: "all" },
 };
 
 /** A site with one cohort and exercise, and functions that send requests as its instructor. */

@@ -100,9 +100,9 @@ for (
     await send(page, { ...move, ...readFormFields(question, "Lower 1 score?") });
     assert.equal(await readScore(), 0);
 
-    await send("people/ada", { action: "change", name: "Ada" });
+    await send("people/ada", { action: "change", name: "Ada", section: "Early" });
     await send("people/import", { deed: "import", text: "name\nAda" });
-    assert.equal(await readScore(), 0, "a form or file without sections moves nobody");
+    assert.equal(await readScore(), 0, "a file without sections moves nobody");
     await send("people/ada", { action: "separate" });
     assert.equal(await readScore(), 100);
     assert.equal((await listPeople(db, id)).find(({ entryId }) => entryId)?.section, "Early");
