@@ -1,4 +1,5 @@
 import process from "node:process";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { TOKEN_PREFIX } from "@/server/accounts/new_token.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "./submit_error.ts";
 
@@ -68,18 +69,13 @@ async function readPrivateFile(path: string): Promise<string | undefined> {
         `Other users can read ${path}: run chmod 600 ${path}, and create a new token if they have read it`,
       );
     }
-    return decodeText(await new Response(file.readable).bytes());
+    // Follows a byte-order mark: Windows PowerShell's `>` writes UTF-16.
+    return legacyHookDecode(await new Response(file.readable).bytes());
   } catch (error) {
     if (error instanceof Deno.errors.NotFound) return undefined;
     if (error instanceof SubmitError) throw error;
     throw createTokenError(`Cannot read ${path}: ${(error as Error).message}`);
   }
-}
-
-/** Decodes UTF-8, or the UTF-16 that Windows PowerShell's `>` writes. Drops a byte-order mark. */
-function decodeText(bytes: Uint8Array): string {
-  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return new TextDecoder(isUtf16 ? "utf-16le" : "utf-8").decode(bytes);
 }
 
 function createTokenError(message: string): SubmitError {

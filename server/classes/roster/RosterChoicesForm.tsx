@@ -22,15 +22,17 @@ const FIELDS = Object.keys(FIELD_LABELS) as RosterField[];
 
 /** Reads the instructor's choices. They are empty before the first preview. */
 export function readRosterChoices(readField: (name: string) => string): RosterChoices {
-  if (readField("titleLine") === "") return {};
+  const encoding = Object.keys(ROSTER_ENCODINGS).find((key) => key === readField("encoding"));
+  if (readField("titleLine") === "") return { encoding };
   const sheet = readField("sheet") === "" ? undefined : Number(readField("sheet"));
-  // The titles and columns in the form belong to the sheet that the preview showed.
+  // The titles and columns in the form belong to the sheet or encoding that the preview showed.
   if (readField("sheet") !== readField("shownSheet")) return { sheet };
+  if (readField("encoding") !== readField("shownEncoding")) return { encoding };
   const columns = FIELDS.filter((name) => /^\d{1,5}$/.test(readField(name)))
     .map((name) => [name, Number(readField(name))]);
   return {
     sheet,
-    encoding: readField("encoding"),
+    encoding,
     titleLine: Number(readField("titleLine")),
     columns: Object.fromEntries(columns) as RosterColumns,
   };
@@ -38,11 +40,10 @@ export function readRosterChoices(readField: (name: string) => string): RosterCh
 
 /** Shows how the site has interpreted a roster file, and lets the instructor correct it. */
 export function RosterChoicesForm({ roster }: { roster: RosterFile }) {
-  const { columns, isEncodingGuess, sample, titleLine, entries, warnings } = roster;
+  const { columns, sample, titleLine, entries, warnings } = roster;
   const titles = sample.find(({ line }) => line === titleLine);
   const example = findFullestRow(sample.filter(({ line }) => line > titleLine));
   const columnCount = Math.max(0, ...sample.map(({ cells }) => cells.length));
-  const accentedPerson = entries.find(({ name }) => /[^\p{ASCII}]/u.test(name));
   const hasNameColumn = [columns.name, columns.firstName, columns.lastName].some((each) =>
     each !== undefined
   );
@@ -60,8 +61,6 @@ export function RosterChoicesForm({ roster }: { roster: RosterFile }) {
         {recognizedFields.length > 0 && !hasNameColumn &&
           "No column of names was recognized: choose it below. "}
         {titleLine === 0 && "The file has no row of titles, so check the columns. "}
-        {isEncodingGuess && accentedPerson !== undefined &&
-          `The file does not say how its letters are encoded: check that "${accentedPerson.name}" is right.`}
       </p>
       {warnings.map((warning) => (
         <p key={warning} class="mt-2 max-w-[70ch] break-words text-[0.9375rem] font-medium">
@@ -106,13 +105,17 @@ export function RosterChoicesForm({ roster }: { roster: RosterFile }) {
 function SourceField({ roster: { encoding, sheet, sheetNames } }: { roster: RosterFile }) {
   if (encoding !== undefined) {
     return (
-      <SelectField label="Encoding" name="encoding">
-        {Object.entries(ROSTER_ENCODINGS).map(([key, label]) => (
-          <option key={key} value={key} selected={key === encoding}>{label}</option>
-        ))}
-      </SelectField>
+      <>
+        <input type="hidden" name="shownEncoding" value={encoding} />
+        <SelectField label="Encoding" name="encoding">
+          {Object.entries(ROSTER_ENCODINGS).map(([key, label]) => (
+            <option key={key} value={key} selected={key === encoding}>{label}</option>
+          ))}
+        </SelectField>
+      </>
     );
   }
+  if (sheetNames.length === 0) return null;
   return (
     <>
       <input type="hidden" name="shownSheet" value={sheet} />

@@ -65,14 +65,16 @@ const TEXT_KINDS: readonly (readonly [RegExp, string])[] = [
 
 const SAMPLE_LENGTH = 4096;
 
-/** @throws UnreadableFileError if decoded text is binary data or markup. */
-export function assertPlainText(text: string): void {
+/** @throws UnreadableFileError if decoded text is markup, such as HTML. */
+export function assertNoMarkup(text: string): void {
   const sample = text.slice(0, SAMPLE_LENGTH);
   const kind = TEXT_KINDS.find(([pattern]) => pattern.test(sample))?.[1];
   if (kind !== undefined) throw createWrongKindError(kind);
-  // A few control characters only mean that the text is damaged.
+}
+
+/** Returns true for many control characters. A few only mean that the text is damaged. */
+export function isBinary(text: string): boolean {
+  const sample = text.slice(0, SAMPLE_LENGTH);
   const controlCount = sample.match(/[^\P{Cc}\s]/gu)?.length ?? 0;
-  if (controlCount > 4 && controlCount * 20 > sample.length) {
-    throw createWrongKindError("binary data of an unknown kind");
-  }
+  return controlCount > 4 && controlCount * 20 > sample.length;
 }

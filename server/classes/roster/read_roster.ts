@@ -1,11 +1,14 @@
-import { decodeRosterText } from "./decode_text.ts";
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
+import { decodeRosterText, DEFAULT_ENCODING } from "./decode_text.ts";
+import { throwDecodingError } from "./encoding_error.ts";
 import type { RosterSheet } from "./file_rows.ts";
-import { assertPlainText, detectWorkbook } from "./file_kinds.ts";
+import { assertNoMarkup, detectWorkbook } from "./file_kinds.ts";
 import { parseRosterText } from "./parse_rows.ts";
 import { readSheet, type SheetLayout, type SheetReading } from "./read_sheet.ts";
 
 /** The instructor's corrections of the detected format. */
 export interface RosterChoices extends Partial<SheetLayout> {
+  /** A key of `ROSTER_ENCODINGS` in `decode_text.ts`. Default: UTF-8. */
   readonly encoding?: string;
   /** Index of a workbook's sheet. */
   readonly sheet?: number;
@@ -13,9 +16,8 @@ export interface RosterChoices extends Partial<SheetLayout> {
 
 /** The students in a roster file, and how the file was interpreted. */
 export interface RosterFile extends SheetReading {
-  /** A key of `ROSTER_ENCODINGS` in `decode_text.ts`, such as `utf-8`. Workbooks have none. */
+  /** Missing if there is nothing to choose: for a workbook, or text with a byte-order mark. */
   readonly encoding?: string;
-  readonly isEncodingGuess: boolean;
   /** Names of a workbook's sheets, without the empty ones. Text files have none. */
   readonly sheetNames: readonly string[];
   /** Index of the sheet that was read. */
@@ -25,10 +27,11 @@ export interface RosterFile extends SheetReading {
 }
 
 /**
- * Reads a roster from a workbook, a text file or pasted text. Detects encoding, separator, sheet,
- * titles and columns. `match_people.ts` then matches the people with those on the roster.
+ * Reads a roster from a workbook, a text file or pasted text. Detects separator, sheet, titles and
+ * columns. `match_people.ts` then matches the people with those on the roster.
  *
  * @throws UnreadableFileError if the file is of another kind, damaged or too large.
+ * @throws EncodingError if it needs another encoding.
  */
 export async function readRoster(
   bytes: Uint8Array,
@@ -36,14 +39,12 @@ export async function readRoster(
 ): Promise<RosterFile> {
   const container = detectWorkbook(bytes);
   if (container === undefined) {
-    const { text, encoding, isGuess } = decodeRosterText(bytes, choices.encoding);
-    // A wrong choice of encoding must leave the instructor a way back.
-    if (choices.encoding === undefined) assertPlainText(text);
-    const reading = readSheet(await parseRosterText(text), choices);
+    const { encoding = DEFAULT_ENCODING } = choices;
+    const text = decodeRosterText(bytes, encoding) ?? await throwDecodingError(bytes, encoding);
+    assertNoMarkup(text);
     return {
-      ...reading,
-      encoding,
-      isEncodingGuess: isGuess,
+      ...readSheet(await parseRosterText(text), choices),
+      encoding: getBOMEncoding(bytes) === null ? encoding : undefined,
       sheetNames: [],
       sheet: 0,
       warnings: [],
@@ -59,7 +60,6 @@ export async function readRoster(
     "You can choose another one below, and import one after the other.";
   return {
     ...readSheet(sheets[sheet], choices),
-    isEncodingGuess: false,
     sheetNames,
     sheet,
     warnings: sheets.length > 1 ? [sheetWarning, ...warnings] : warnings,

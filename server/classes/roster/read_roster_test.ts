@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
+import { EncodingError } from "./encoding_error.ts";
 import { readRoster } from "./read_roster.ts";
 
 const JOERG = { name: "Jörg Weiß", email: "jweiss@uni.example", studentNumber: null };
@@ -8,21 +10,53 @@ const encode = (text: string) => new TextEncoder().encode(text);
 const read = (text: string) => readRoster(encode(text));
 /** Encodes text whose characters all have codes below 256. */
 const latin1 = (text: string) => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
-const utf16 = (text: string) =>
-  new Uint8Array(Uint16Array.from(text, (c) => c.charCodeAt(0)).buffer);
+const utf16 = (text: string) => Buffer.from(text, "utf16le");
 
-Deno.test("readRoster() reads Excel's CSV in Windows-1252 and its Unicode text", async () => {
-  const lines = [JOERG, SIOBHAN].map(({ name, email }) => `${name};${email}\r\n`);
-  const csv = `Name;E-Mail\r\n${lines.join("")}`;
-  const unicode = csv.replaceAll(";", "\t");
+const CSV = `Name;E-Mail\r\n${JOERG.name};${JOERG.email}\r\n${SIOBHAN.name};${SIOBHAN.email}\r\n`;
 
-  for (const bytes of [latin1(csv), encode(csv), utf16(`\ufeff${unicode}`), utf16(unicode)]) {
-    const { entries, errors, encoding } = await readRoster(bytes);
-    assert.deepEqual(entries, [JOERG, SIOBHAN], encoding!);
-    assert.deepEqual(errors, []);
+/** Returns the message of a file that needs another encoding, and its cells in each of them. */
+async function askForEncoding(bytes: Uint8Array, encoding?: string) {
+  const error = await readRoster(bytes, { encoding }).catch((error) => error);
+  assert.ok(error instanceof EncodingError);
+  const previews = new Map(error.previews.map(({ encoding, cells }) => [encoding, cells]));
+  return { message: error.message, previews };
+}
+
+Deno.test("readRoster() reads UTF-8, and follows a byte-order mark whatever was chosen", async () => {
+  const marked = `\ufeff${CSV.replaceAll(";", "\t")}`;
+
+  assert.deepEqual((await read(CSV)).entries, [JOERG, SIOBHAN]);
+  for (const bytes of [encode(marked), utf16(marked), utf16(marked).swap16()]) {
+    for (const encoding of [undefined, "windows-1252"]) {
+      assert.deepEqual((await readRoster(bytes, { encoding })).entries, [JOERG, SIOBHAN]);
+    }
   }
-  assert.equal((await readRoster(latin1(csv))).isEncodingGuess, true);
-  assert.equal((await readRoster(latin1(csv), { encoding: "macintosh" })).isEncodingGuess, false);
+});
+
+Deno.test("readRoster() guesses no encoding, and previews those that fit", async () => {
+  const { message, previews } = await askForEncoding(latin1(CSV));
+
+  assert.equal(message, "Line 2 of this file is not valid text in UTF-8.");
+  assert.deepEqual(previews.get("windows-1252"), [JOERG.name, SIOBHAN.name]);
+  assert.deepEqual(previews.get("windows-1251"), ["Jцrg WeiЯ", "Siobhбn O'Neill"]);
+  assert.ok(!previews.has("utf-8") && !previews.has("windows-1255"));
+  const { entries } = await readRoster(latin1(CSV), { encoding: "windows-1252" });
+  assert.deepEqual(entries, [JOERG, SIOBHAN]);
+  assert.match((await askForEncoding(latin1(CSV), "windows-1255")).message, /in Windows-1255/);
+});
+
+Deno.test("readRoster() does not take UTF-16 without a mark for UTF-8", async () => {
+  // Both are valid UTF-8, and the second has only one NUL.
+  for (
+    const [text, cells] of [["Ada\nBob", ["Ada", "Bob"]], ["山田\n山本", ["山田", "山本"]]] as const
+  ) {
+    const { previews } = await askForEncoding(utf16(text));
+
+    assert.deepEqual([...previews.keys()], ["utf-16le", "utf-16be"]);
+    assert.deepEqual(previews.get("utf-16le"), cells);
+    const { entries } = await readRoster(utf16(text), { encoding: "utf-16le" });
+    assert.deepEqual(entries.map(({ name }) => name), cells);
+  }
 });
 
 Deno.test("readRoster() finds only the students in a Canvas gradebook", async () => {
@@ -116,14 +150,17 @@ Deno.test("readRoster() reads cells in the notations of spreadsheet programs", a
   assert.match(errors[0].message, /A spreadsheet has rounded the student number to 1,23E\+11/);
 });
 
+Deno.test("readRoster() names the line with invalid bytes in a file that has a mark", async () => {
+  const bytes = Buffer.concat([encode(`\ufeff${CSV}`), latin1("Zoé Ray;\n")]);
+
+  await assert.rejects(readRoster(bytes), /Line 4 .* in UTF-8. Correct that line/);
+});
+
 Deno.test("readRoster() reads the rest of a file with damaged letters", async () => {
-  const bytes = encode("Name;E-Mail\nJörg Weiß;jweiss@uni.example\nBob Ray;\nCy\0 Young;\n");
-  bytes[bytes.indexOf(0x42)] = 0xe9;
+  const { entries, errors } = await read(`${CSV}Zo\ufffd Ray;\nCy\x01 Young;\n`);
 
-  const { entries, errors } = await readRoster(bytes);
-
-  assert.deepEqual(entries, [JOERG]);
-  assert.deepEqual(errors.map(({ line }) => line), [3, 4]);
+  assert.deepEqual(entries, [JOERG, SIOBHAN]);
+  assert.deepEqual(errors.map(({ line }) => line), [4, 5]);
 });
 
 Deno.test("readRoster() reports the line of each mistake, and reads the other lines", async () => {

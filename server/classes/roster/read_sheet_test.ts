@@ -314,12 +314,3 @@ Deno.test("readRoster() stops reading a wrong file after 10,000 lines", async ()
   assert.equal(errors.length, 10_001);
   assert.match(errors.at(-1)!.message, /at most 10,000 lines/);
 });
-
-Deno.test("readRoster() recognizes an encoding by the titles", async () => {
-  const windows1251 = Uint8Array.from(
-    "Фамилия;Имя\nПетрова;Анна",
-    (letter) => letter < "А" ? letter.charCodeAt(0) : letter.charCodeAt(0) - 0x350,
-  );
-
-  assert.equal((await readRoster(windows1251)).entries[0].name, "Анна Петрова");
-});

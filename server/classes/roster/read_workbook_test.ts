@@ -125,6 +125,7 @@ Deno.test("readRoster() names the files that it cannot read", async () => {
     [zip({ "META-INF/manifest.xml": "<manifest:encryption-data/>" }), /is encrypted/],
     [zip({ "roster.csv": "Ada" }), /is a ZIP archive/],
     [latin1("<html><table>"), /is a web page/],
+    [latin1("<html><table>Jörg"), /is a web page/],
     [Uint8Array.from({ length: 256 }, (_, index) => index), /is binary data/],
     [(await readFixture("moodle_grades.xlsx")).subarray(0, 4_000), /it is damaged/],
     [createOds(""), /is empty/],

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import { startSite } from "@/tests/server/start_site.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 import { openSharedBrowser } from "../shared_site.ts";
@@ -86,3 +87,35 @@ for (const viewport of [LAPTOP, { width: 390, height: 650 }]) {
     }
   });
 }
+
+Deno.test("an instructor chooses a roster's encoding by keyboard, on the first screen", async () => {
+  const { page, close } = await visit(browser);
+  try {
+    await page.setViewportSize(LAPTOP);
+    const post = (url: string, form: Record<string, string>) => page.request.post(url, { form });
+    await post(`${site.url}/teach/open`, { token: site.token });
+    const created = await post(`${site.url}/teach/cohorts/new`, { name: "Fall", preset: "all" });
+    await page.goto(`${created.url()}/import`);
+    const buffer = Buffer.from("Name\nJörg Weiß\n", "latin1");
+    await page.locator("[type=file]").setInputFiles({
+      name: "a.csv",
+      mimeType: "text/csv",
+      buffer,
+    });
+    await page.getByRole("button", { name: "Preview" }).press("Enter");
+
+    await page.locator("[role=alert]:focus", { hasText: "Line 2" }).waitFor();
+    const first = page.getByRole("button", { name: /^Windows-1252 .* Jörg Weiß$/ });
+    const { y, height } = (await first.boundingBox())!;
+    assert.ok(y + height <= LAPTOP.height, `the first choice needs ${y + height} pixels`);
+    await assertAccessible(page);
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page.getByRole("button", { name: "Add 1 person" }).press("Enter");
+
+    await page.waitForURL(/added=1/);
+    await page.locator("tbody", { hasText: "Jörg Weiß" }).waitFor();
+  } finally {
+    await close();
+  }
+});

@@ -100,3 +100,24 @@ Deno.test("the import page says what kind of file it cannot read", () =>
     assert.equal(status, 422);
     assert.match(html, /role="alert"[^>]*>This file is a PDF document/);
   }));
+
+Deno.test("a file in another encoding is imported after one choice, without a second upload", () =>
+  withRoster([], async ({ send, listStored }) => {
+    const windows1251 = Uint8Array.from(
+      "Фамилия;Имя\nПетрова;Анна",
+      (letter) => letter < "А" ? letter.charCodeAt(0) : letter.charCodeAt(0) - 0x350,
+    );
+    const [status, html] = await send({ file: new Blob([windows1251]), deed: "import" });
+    const packed = /name="packed" value="([^"]+)"/.exec(html)![1];
+
+    assert.equal(status, 422);
+    assert.match(html, /Line 1 of this file is not valid text in UTF-8/);
+    assert.match(html, /value="windows-1251"(?:(?!<button).)*Фамилия, Имя, Петрова, Анна/);
+    assert.deepEqual(await listStored(), []);
+    assert.match((await send({ packed, encoding: "windows-1251" }))[1], /Анна Петрова/);
+
+    // The columns that were found in a wrong encoding do not count.
+    const wrongPreview = { titleLine: "0", name: "0", shownEncoding: "windows-1252" };
+    await send({ packed, ...wrongPreview, encoding: "windows-1251", deed: "import" });
+    assert.deepEqual(await listStored(), ["Анна Петрова|null|null"]);
+  }));

@@ -20,6 +20,8 @@ import {
 import { runCohortChange } from "@/server/classes/run_cohort_change.ts";
 import { actorIdOf, listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
+import { EncodingChoices } from "@/server/classes/roster/EncodingChoices.tsx";
+import { EncodingError } from "@/server/classes/roster/encoding_error.ts";
 import { type LineNote, UnreadableFileError } from "@/server/classes/roster/file_rows.ts";
 import type { RosterFile } from "@/server/classes/roster/read_roster.ts";
 import {
@@ -41,7 +43,7 @@ const LINES_SHOWN_MAX = 200;
 
 export const handler = define.handlers({
   async GET(ctx) {
-    return page({ cohort: await loadCohort(ctx), preview: undefined, error: undefined });
+    return page<PageData>({ cohort: await loadCohort(ctx) });
   },
 
   /** Shows a preview of the people in a file. Imports them after the instructor has confirmed. */
@@ -50,7 +52,7 @@ export const handler = define.handlers({
     const cohort = await loadCohort(ctx);
     const form = await readForm(ctx.req, ROSTER_BYTES_MAX);
     const bytes = await readUploadedFile(form);
-    const refuse = (error: string) => page({ cohort, preview: undefined, error }, { status: 422 });
+    const refuse = (error: string) => page<PageData>({ cohort, error }, { status: 422 });
     if (bytes.length === 0) {
       return refuse("The file is empty. Choose another one, or paste its lines.");
     }
@@ -58,6 +60,10 @@ export const handler = define.handlers({
     try {
       roster = await readRoster(bytes, readRosterChoices((name) => decodeUtf8(form.get(name))));
     } catch (error) {
+      if (error instanceof EncodingError) {
+        const undecoded = { error, packed: await encodeFileAsText(bytes) };
+        return page<PageData>({ cohort, undecoded }, { status: 422 });
+      }
       if (error instanceof UnreadableFileError) return refuse(error.message);
       throw error;
     }
@@ -93,7 +99,7 @@ export const handler = define.handlers({
       lowered,
       packed: await encodeFileAsText(bytes),
     };
-    return page({ cohort, preview, error: undefined });
+    return page<PageData>({ cohort, preview });
   },
 });
 
@@ -102,6 +108,14 @@ async function readUploadedFile(form: Awaited<ReturnType<typeof readForm>>) {
   if (packedFile !== "") return await decodeFileFromText(packedFile);
   const file = form.get("file");
   return (file?.length ? file : form.get("text")) ?? new Uint8Array();
+}
+
+interface PageData {
+  readonly cohort: Awaited<ReturnType<typeof loadCohort>>;
+  readonly preview?: Preview;
+  /** A file that needs another encoding. */
+  readonly undecoded?: { readonly error: EncodingError; readonly packed: Preview["packed"] };
+  readonly error?: string;
 }
 
 interface Preview {
@@ -117,22 +131,34 @@ interface Preview {
   readonly packed: string;
 }
 
-export default define.page<typeof handler>(({ data: { cohort, preview, error }, state }) => (
-  <Page title={`Import a roster: ${cohort.name}`}>
+export default define.page<typeof handler>(({ data, state }) => (
+  <Page title={`Import a roster: ${data.cohort.name}`}>
     <CohortHeader
-      cohort={cohort}
+      cohort={data.cohort}
       title="Import a roster"
       currentTab="/people"
       role={state.learner!.role}
       otherInstructorNames={state.otherInstructorNames}
     />
     <div class="mt-8 max-w-4xl">
-      {preview === undefined
-        ? <ChooseFile error={error} />
-        : <ImportPreview preview={preview} id={cohort.id} />}
+      <ImportStep {...data} />
     </div>
   </Page>
 ));
+
+function ImportStep({ cohort: { id }, preview, undecoded, error }: PageData) {
+  if (preview !== undefined) return <ImportPreview preview={preview} id={id} />;
+  if (undecoded === undefined) return <ChooseFile error={error} />;
+  return (
+    <form method="post" enctype="multipart/form-data">
+      <input type="hidden" name="packed" value={undecoded.packed} />
+      <EncodingChoices error={undecoded.error} />
+      <ButtonLink href={`/teach/cohorts/${id}/people/import`} kind="secondary" class="mt-6">
+        Choose another file
+      </ButtonLink>
+    </form>
+  );
+}
 
 function ChooseFile({ error }: { error: string | undefined }) {
   return (
