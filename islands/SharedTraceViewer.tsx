@@ -1,6 +1,7 @@
 import { useEffect, useErrorBoundary, useState } from "preact/hooks";
 import { ButtonLink } from "@/components/Button.tsx";
-import { decodeSharedRun, removeProgram, type SharedRun } from "@/lib/share_link.ts";
+import { decodeSharedRun } from "@/lib/decode_shared_run.ts";
+import { removeProgram, type SharedRun } from "@/lib/share_link.ts";
 import { SharedProgram } from "./trace_viewer/use_replayer.ts";
 import TraceViewer from "./TraceViewer.tsx";
 

@@ -3,7 +3,8 @@ import * as fc from "fast-check";
 import { TRACE_VERSION } from "@/engine/types.ts";
 import { check, CheckError } from "@/engine/mod.ts";
 import { Starter } from "@/tests/support/check_in_both_modes.ts";
-import { decodeSharedRun, encodeSharedRun } from "./share_link.ts";
+import { decodeSharedRun } from "./decode_shared_run.ts";
+import { encodeSharedRun } from "./share_link.ts";
 import {
   createTestCounterexample,
   createTestEvent,
@@ -53,7 +54,7 @@ Deno.test("decodeSharedRun() rejects a run in which any text or number is a reco
     firstNaN: { step: 1, node: "n1", place: "field", path: "term" },
     operations: [{ node: "n1", label: "get", calledStep: 1, answeredStep: 1, retryStep: 1 }],
     start: [{ node: "n1", timers: [{ name: "beat", atMs: 5 }] }],
-    stall: { lastStep: 9, requestStep: 1, repeats: [], nodes: [] },
+    stall: { lastStep: 9, endMs: 9, requestStep: 1, repeats: [], nodes: [] },
   };
   const json = JSON.stringify({ ...SHARED, counterexample });
   const decode = async (text) => await decodeSharedRun(await encodeSharedRun(JSON.parse(text)));
@@ -69,6 +70,14 @@ Deno.test("decodeSharedRun() rejects a run in which any text or number is a reco
   assert.ok(await decode(json));
   // A link never contains the program.
   assert.deepEqual(accepted, ["program"]);
+});
+
+Deno.test("decodeSharedRun() opens a run that breaks only the schema's finer rules", async () => {
+  const nodes = Array.from({ length: 10 }, (_, index) => "n".repeat(index));
+  const trace = { ...COUNTEREXAMPLE.trace, nodes, unknownField: 1 };
+  const counterexample = { ...COUNTEREXAMPLE, seed: -0.5, trace };
+
+  assert.ok(await decodeSharedRun(await encodeSharedRun({ ...SHARED, counterexample })));
 });
 
 Deno.test("decodeSharedRun() rejects incomplete or invalid text", async () => {

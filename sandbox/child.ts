@@ -11,7 +11,7 @@ import {
 import type { ChildJob, ChildMessage } from "./protocol.ts";
 import { parseChildMessage } from "./parse_child_message.ts";
 import { probeTool } from "./probe_os_sandbox.ts";
-import { ShapeError, TooLongError } from "./shapes.ts";
+import { ShapeError, TooLongError } from "./parse_shape.ts";
 import { createLowerPriorityCommand } from "./wrap_command.ts";
 
 /** Outcome of a child process's job: its result, or the reason why there is none. */

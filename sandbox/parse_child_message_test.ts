@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { parseChildMessage } from "./parse_child_message.ts";
-import { ShapeError } from "./shapes.ts";
+import { ShapeError, TooLongError } from "./parse_shape.ts";
 
 const EVENT = {
   step: 1,
@@ -149,4 +149,41 @@ Deno.test("parseChildMessage() rejects invalid fields, and names them", () => {
     () => read({ kind: "done", verdict: "passed", checks: [], score: 1e3 }),
     ShapeError,
   );
+});
+
+Deno.test("parseChildMessage() drops a counterexample's unknown fields, and keeps the order", () => {
+  const types = { parts: { constructor: { kind: "tuple" } }, name: "A" };
+  const { step, ...rest } = EVENT;
+  const event = { types, ...rest, step };
+  const path = "counterexample.trace.events.0";
+
+  assert.equal(
+    JSON.stringify(read({ kind: "check", check: changed(path, { secret: 1, ...event }) })),
+    JSON.stringify({ nonce: "n", kind: "check", check: changed(path, event) }),
+  );
+});
+
+Deno.test("parseChildMessage() tells what is too long from what is invalid, and quotes neither", () => {
+  const deepTypes = Array.from({ length: 41 }).reduce((items) => ({ items }), {});
+  const cases: [string, unknown, boolean][] = [
+    ["counterexample.plan", "secret".repeat(4_000), true],
+    ["counterexample.sentence.2.text", "secret".repeat(4_000), true],
+    ["counterexample.trace.nodes", Array(1_001).fill("secret"), true],
+    ["counterexample.slice", Array(50_001).fill(1), true],
+    ["counterexample.culprit", 10_000_001, false],
+    ["counterexample.trace.roles", { secret: 1 }, false],
+    ["counterexample.trace.events.0.kind", "secret", false],
+    ["counterexample.trace.events.0.types", deepTypes, false],
+    ["counterexample.start", [{ node: "n1", fields: {}, timers: ["secret"] }], false],
+  ];
+  for (const [path, value, isTooLong] of cases) {
+    assert.throws(
+      () => read({ kind: "check", check: changed(path, value) }),
+      (error) =>
+        error instanceof ShapeError && error instanceof TooLongError === isTooLong &&
+        !error.message.includes("secret"),
+      path,
+    );
+  }
+  assert.ok(read({ kind: "check", check: changed("counterexample.slice", Array(50_000).fill(1)) }));
 });

@@ -40,6 +40,8 @@ Deno.test("readFrameAnswer() refuses everything else", () => {
     withCall({ effects: [{ kind: "setTimer", name: "a", delayMs: Infinity }] }),
     // This field would replace a method of the node on the page.
     withCall({ state: { ...STATE, onMessage: 1 } }),
+    withCall({ state: { ...STATE, toString: 1 } }),
+    withCall({ state: { ...STATE, ...JSON.parse('{"__proto__": {}}') } }),
     withCall({ state: { ...STATE, role: "king" } }),
     withCall({ state: { ...STATE, log: [null] } }),
     { kind: "shortened", id: 1, atMs: 4, actions: [{ atMs: 3, action: { kind: "explode" } }] },

@@ -13,7 +13,8 @@ import type { Counterexample } from "@/engine/types.ts";
 import { Random } from "@/engine/world/random.ts";
 import { listKeys } from "@/engine/world/to_json.ts";
 import { formatSentence } from "@/explanations/sentence.ts";
-import { readDebugReply } from "@/sandbox/debug_readers.ts";
+import { DEBUG_REPLY } from "@/sandbox/debug_shapes.ts";
+import { parseShape } from "@/sandbox/parse_shape.ts";
 import { drawCollectionReads } from "./collection_reads.ts";
 import { LinkReader } from "./link_phrases.ts";
 import { type DebugOptions, type Turn, Witness } from "./witness_run.ts";
@@ -195,7 +196,7 @@ class Interview {
     )!;
     const copy = (value: unknown) => JSON.parse(JSON.stringify(value));
     this.#expect(
-      isDeepStrictEqual(copy(readDebugReply(copy(reply), "reply")), copy(reply)),
+      isDeepStrictEqual(copy(parseShape(DEBUG_REPLY, copy(reply))), copy(reply)),
       "the server's reader changes the reply",
     );
     if (reply.notice !== undefined) {

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
 import { encodeBase64Url } from "hono/utils/encode";
-import { decodeSharedRun, encodeSharedRun, type SharedRun } from "@/lib/share_link.ts";
+import { decodeSharedRun } from "@/lib/decode_shared_run.ts";
+import { encodeSharedRun, type SharedRun } from "@/lib/share_link.ts";
 import { findShare, SHARE_LENGTH_MAX } from "@/server/submissions/shares/shares.ts";
 import { removeIslandProps } from "@/tests/support/remove_island_props.ts";
 import {

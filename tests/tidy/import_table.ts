@@ -154,7 +154,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   files: { may: [], packages: [], because: "every command finds its files with it" },
   lib: {
     may: ["engine", "languages/languages.ts", "lib/search"],
-    packages: ["preact"],
+    packages: ["preact", "valibot"],
     because: "the server and the browser share it",
   },
   "lib/raft_lab": {

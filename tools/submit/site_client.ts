@@ -1,5 +1,6 @@
 import type { DebugReply, DebugRequest } from "@/debugger/protocol.ts";
-import { readDebugReply } from "@/sandbox/debug_readers.ts";
+import { DEBUG_REPLY } from "@/sandbox/debug_shapes.ts";
+import { parseShape } from "@/sandbox/parse_shape.ts";
 import type { TokenOwner } from "@/server/accounts/token_owner.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import type { GradingStatus } from "@/islands/live/follow_submission.ts";
@@ -168,7 +169,7 @@ export async function fetchDebugReply(
       headers: { "Content-Type": "application/json" },
       signal: AbortSignal.timeout(DEBUG_REQUEST_MS_MAX),
     });
-    return readDebugReply((await readJson(response)).reply, "");
+    return parseShape(DEBUG_REPLY, (await readJson(response)).reply);
   } catch {
     return undefined;
   }

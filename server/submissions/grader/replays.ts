@@ -1,3 +1,4 @@
+import * as v from "valibot";
 import type { DebugReply } from "@/debugger/protocol.ts";
 import type { CounterexampleRef } from "@/engine/counterexamples/find_plan.ts";
 import type { ReplayResult } from "@/engine/counterexamples/replay_request.ts";
@@ -6,19 +7,12 @@ import { redactPrivateState } from "@/engine/counterexamples/redact_private_stat
 import type { TraceEvent } from "@/engine/types.ts";
 import { sha256 } from "@/files/hash_files.ts";
 import { getLanguage, locateFiles } from "@/languages/languages.ts";
+import { list, text } from "@/lib/shapes.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
-import { readDebugQuestion } from "@/sandbox/debug_readers.ts";
-import { readAction } from "@/sandbox/parse_child_message.ts";
+import { DEBUG_QUESTION } from "@/sandbox/debug_shapes.ts";
+import { parseShape, ShapeError } from "@/sandbox/parse_shape.ts";
 import type { ProgramQuestion } from "@/sandbox/questions/question.ts";
-import {
-  choiceReader,
-  integerReader,
-  listReader,
-  objectReader,
-  optionalField,
-  ShapeError,
-  textReader,
-} from "@/sandbox/shapes.ts";
+import { ACTION, PROGRAM, STEP } from "@/sandbox/trace_limits.ts";
 import type { Submission } from "../grading_service.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { decodeSource } from "../decode_source.ts";
@@ -32,7 +26,6 @@ import { type Asker, createReplayError, createReplayQueue } from "./replay_queue
 export const REPLAY_REQUEST_BYTES_MAX = 1024 * 1024;
 /** Maximum length of a schedule: longer than any counterexample, with room for branches. */
 const ACTIONS_MAX = 2 * EVENTS_MAX;
-const STEP_NUMBER_MAX = 10_000_000;
 
 /** Result of replaying a counterexample of a submission. */
 export type ReplayAnswer =
@@ -176,29 +169,27 @@ function findCounterexampleRef(submission: ReplayedSubmission, name: string) {
 
 // ---- Request ----------------------------------------------------------------------------------
 
-const readStep = integerReader(0, STEP_NUMBER_MAX);
-const readFlag = choiceReader(true, false);
-const BRANCH_POINT_FIELDS = { step: readStep, isInstead: readFlag };
+const BRANCH_POINT_FIELDS = { step: STEP, isInstead: v.boolean() };
 
-const parseReplayRequest = objectReader({
-  check: textReader(200),
-  source: optionalField(textReader(1_000_000)),
-  language: optionalField(readLanguage),
-  schedule: optionalField(listReader(readAction, ACTIONS_MAX)),
-  turn: optionalField(objectReader(BRANCH_POINT_FIELDS)),
-  branching: optionalField(objectReader({
+const REPLAY_REQUEST = v.object({
+  check: text(200),
+  source: v.optional(PROGRAM),
+  language: v.optional(v.pipe(v.unknown(), v.transform(readLanguage))),
+  schedule: v.optional(list(ACTION, ACTIONS_MAX)),
+  turn: v.optional(v.object(BRANCH_POINT_FIELDS)),
+  branching: v.optional(v.object({
     ...BRANCH_POINT_FIELDS,
-    choice: readAction,
-    then: choiceReader("rest", "calm", "nothing"),
+    choice: ACTION,
+    then: v.picklist(["rest", "calm", "nothing"]),
   })),
-  tellsLogs: optionalField(readFlag),
-  tellsLines: optionalField(readFlag),
-  debug: optionalField(objectReader({ stepCount: readStep, question: readDebugQuestion })),
+  tellsLogs: v.optional(v.boolean()),
+  tellsLines: v.optional(v.boolean()),
+  debug: v.optional(v.object({ stepCount: STEP, question: DEBUG_QUESTION })),
 });
 
-function readReplayRequest(value: unknown): ReturnType<typeof parseReplayRequest> {
+function readReplayRequest(value: unknown): v.InferOutput<typeof REPLAY_REQUEST> {
   try {
-    return parseReplayRequest(value, "");
+    return parseShape(REPLAY_REQUEST, value);
   } catch (error) {
     if (!(error instanceof ShapeError)) throw error;
     throw new RequestError(

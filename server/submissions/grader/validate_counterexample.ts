@@ -1,13 +1,12 @@
 import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
+import * as v from "valibot";
 import schema from "@/engine/counterexamples/trace.schema.json" with { type: "json" };
-import { jsonReader, ShapeError } from "@/sandbox/shapes.ts";
+import { DATA, DATA_DEPTH_MAX } from "@/lib/shapes.ts";
 
 /** Maximum length of a name: matching a long one against a pattern is slow. */
 const TRACE_NAME_LENGTH_MAX = 200;
 /** Maximum length of a list: longer than in any trace. */
 const LIST_LENGTH_MAX = 50_000;
-/** Maximum nesting depth of payloads, since all code that displays them is recursive. */
-const DEPTH_MAX = 250;
 
 let validator: ValidateFunction | undefined;
 
@@ -22,12 +21,7 @@ function getValidator(): ValidateFunction {
  * Returns an error message, or undefined if valid.
  */
 export function validateCounterexample(data: unknown): string | undefined {
-  try {
-    jsonReader(DEPTH_MAX)(data, "");
-  } catch (error) {
-    if (!(error instanceof ShapeError)) throw error;
-    return `it is nested more than ${DEPTH_MAX} levels deep`;
-  }
+  if (!v.is(DATA, data)) return `it is nested more than ${DATA_DEPTH_MAX} levels deep`;
   const validate = getValidator();
   return validate(data) ? undefined : describeError(findDeepestError(validate.errors ?? []));
 }

@@ -1,7 +1,9 @@
+import * as v from "valibot";
 import type { Counterexample } from "@/engine/types.ts";
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage } from "@/languages/languages.ts";
 import { translateResult } from "@/languages/translate_result.ts";
+import { DATA, list, type Shape, text, wholeNumber } from "@/lib/shapes.ts";
 import { SHORT_CPU_LIMITS } from "@/sandbox/limits.ts";
 import {
   createChildCommand,
@@ -9,19 +11,9 @@ import {
   detectOsSandbox,
   requireOsSandbox,
 } from "@/sandbox/os_sandbox.ts";
+import { parseShape } from "@/sandbox/parse_shape.ts";
 import type { MadeQuestions, ProgramQuestion, QuestionJob } from "@/sandbox/questions/question.ts";
-import {
-  choiceReader,
-  integerReader,
-  jsonReader,
-  listReader,
-  objectReader,
-  optionalField,
-  readDataTypes,
-  type Reader,
-  ShapeError,
-  textReader,
-} from "@/sandbox/shapes.ts";
+import { DATA_TYPES } from "@/sandbox/trace_limits.ts";
 import { concatBytes } from "../../concat_bytes.ts";
 import type { GraderOptions } from "../grader/grader.ts";
 import { readApis } from "../grader/hash_graders.ts";
@@ -80,7 +72,7 @@ export function openQuestionMaker(
       ReadableStream.from([lengths, json, image]).pipeTo(child.stdin).catch(() => {}),
     ]);
     if (code !== 0) throw new Error(`Exit code ${code}: ${errors.slice(0, 400)}`);
-    return translateResult(readMadeQuestions(JSON.parse(output), ""), language, api);
+    return translateResult(parseShape(MADE_QUESTIONS, JSON.parse(output)), language, api);
   };
 }
 
@@ -97,54 +89,50 @@ async function readUpTo(stream: ReadableStream<Uint8Array>, bytesMax: number): P
 
 // A child process is not trusted: the program may have taken it over.
 
-const readText = textReader(10_000);
-const readNumber = integerReader(0, 1_000_000);
-const readData = optionalField(jsonReader(250));
+const TEXT = text(10_000);
+const NUMBER = wholeNumber(1_000_000);
 
-const readRun: Reader<Counterexample> = (value, path) => {
-  const complaint = validateCounterexample(value);
-  if (complaint !== undefined) throw new ShapeError(`${path}: ${complaint}`);
-  return value as Counterexample;
-};
+const RUN = v.custom<Counterexample>(
+  (value) => validateCounterexample(value) === undefined,
+  ({ input }) => `is invalid: ${validateCounterexample(input)}`,
+);
 
-const readDifference = objectReader({
-  kind: choiceReader("send", "reply", "apply", "note", "fire"),
-  name: readText,
-  to: listReader(readText, 100),
-  how: choiceReader("missing", "added", "altered"),
-  payload: readData,
-  types: optionalField(readDataTypes),
+const DIFFERENCE = v.object({
+  kind: v.picklist(["send", "reply", "apply", "note", "fire"]),
+  name: TEXT,
+  to: list(TEXT, 100),
+  how: v.picklist(["missing", "added", "altered"]),
+  payload: v.optional(DATA),
+  types: v.optional(DATA_TYPES),
 });
 
-const readOutcome = objectReader({
-  change: objectReader({
-    line: readNumber,
-    lastLine: readNumber,
-    replacement: optionalField(textReader(100_000)),
-    statementLine: readNumber,
+const OUTCOME = v.object({
+  change: v.object({
+    line: NUMBER,
+    lastLine: NUMBER,
+    replacement: v.optional(text(100_000)),
+    statementLine: NUMBER,
   }),
-  step: readNumber,
-  differences: listReader(readDifference, 10),
+  step: NUMBER,
+  differences: list(DIFFERENCE, 10),
 });
 
-const readQuestionFields = objectReader({
-  run: readRun,
-  options: listReader(readOutcome, 10),
-  answer: readNumber,
-  changedRun: readRun,
-  promise: optionalField(readText),
+const QUESTION: Shape<ProgramQuestion> = v.object({
+  run: RUN,
+  options: list(OUTCOME, 10),
+  answer: NUMBER,
+  changedRun: RUN,
+  promise: v.optional(TEXT),
 });
 
-const readQuestion: Reader<ProgramQuestion> = (value, path) => {
-  const question = readQuestionFields(value, path);
-  const { run, options, answer } = question;
-  if (answer >= options.length || options.some(({ step }) => !run.trace.events[step - 1])) {
-    throw new ShapeError(`${path}: it names an option or a step that it lacks`);
-  }
-  return question;
-};
+function hasWhatItNames({ run, options, answer }: ProgramQuestion): boolean {
+  return answer < options.length && options.every(({ step }) => run.trace.events[step - 1]);
+}
 
-const readMadeQuestions = objectReader({
-  questions: listReader(readQuestion, 100),
-  cpuMs: readNumber,
+const MADE_QUESTIONS = v.object({
+  questions: list(
+    v.pipe(QUESTION, v.check(hasWhatItNames, "names an option or a step that it lacks")),
+    100,
+  ),
+  cpuMs: NUMBER,
 });

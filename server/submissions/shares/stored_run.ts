@@ -1,5 +1,6 @@
 import { HttpError } from "fresh";
-import { decodeSharedRun, removeProgram, type SharedRun } from "@/lib/share_link.ts";
+import { decodeSharedRun } from "@/lib/decode_shared_run.ts";
+import { removeProgram, type SharedRun } from "@/lib/share_link.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { GradingService, Submission } from "../grading_service.ts";
 import type { StoredShare } from "./shares.ts";
