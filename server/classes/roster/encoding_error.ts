@@ -1,5 +1,6 @@
 /** Explains why a roster is not text, and lists the encodings in which it would be. */
 import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
+import { findControlCharacter } from "@/server/learners/learner_name.ts";
 import { decodeRosterText, ROSTER_ENCODINGS } from "./decode_text.ts";
 import { assertNoMarkup, createWrongKindError, isBinary } from "./file_kinds.ts";
 import { pause, UnreadableFileError } from "./file_rows.ts";
@@ -23,12 +24,20 @@ export async function throwDecodingError(bytes: Uint8Array, chosen: string): Pro
   const encoding = getBOMEncoding(bytes) ?? chosen;
   const text = new TextDecoder(encoding).decode(bytes);
   assertNoMarkup(text);
-  const line = text.slice(0, text.search(/[\0\ufffd]|[^\P{Cc}\s]/u)).split(/\r\n?|\n/).length;
-  const reason = `Line ${line} of this file is not valid text in ${ROSTER_ENCODINGS[encoding]}.`;
+  const reason = describeFirstError(text, encoding);
   const previews = await previewEncodings(bytes);
   if (previews.length > 0) throw new EncodingError(reason, previews);
   if (isBinary(text)) throw createWrongKindError("binary data of an unknown kind");
   throw new UnreadableFileError(`${reason} Correct that line, and save the file as "CSV UTF-8".`);
+}
+
+/** @param text has U+FFFD in place of invalid bytes. */
+function describeFirstError(text: string, encoding: string): string {
+  const index = text.search(/\ufffd|[^\P{Cc}\s]/u);
+  const line = text.slice(0, index).split(/\r\n?|\n/).length;
+  const character = findControlCharacter(text.charAt(index));
+  const detail = character === undefined ? "" : `: it contains a control character (${character})`;
+  return `Line ${line} of this file is not valid text in ${ROSTER_ENCODINGS[encoding]}${detail}.`;
 }
 
 async function previewEncodings(bytes: Uint8Array): Promise<EncodingPreview[]> {

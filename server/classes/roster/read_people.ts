@@ -151,6 +151,13 @@ function parseRow(
   if (otherAddress !== undefined) doubts.push(`The address ${otherAddress} is not used.`);
   // Programs that take a student number for a quantity add a fraction.
   const studentNumber = stripNumberSign(cell("studentNumber")).replace(/^(\d{4,})[.,]0+$/, "$1");
+  // They may also add thousands separators, but some countries write their numbers that way.
+  if (/^\d{1,3}(?:[ .,'’]\d{3})+$/.test(studentNumber)) {
+    doubts.push(
+      `The student number "${studentNumber}" is stored with its separators. If a spreadsheet ` +
+        "added them, format that column as text, and save the file again.",
+    );
+  }
   const section = readSection(cell("section"), doubts);
   const entry = { name, email, studentNumber: studentNumber || null, ...section && { section } };
   const hasFullName = cell("name").includes(" ") ||

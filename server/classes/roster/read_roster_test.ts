@@ -50,8 +50,9 @@ Deno.test("readRoster() does not take UTF-16 without a mark for UTF-8", async ()
   for (
     const [text, cells] of [["Ada\nBob", ["Ada", "Bob"]], ["山田\n山本", ["山田", "山本"]]] as const
   ) {
-    const { previews } = await askForEncoding(utf16(text));
+    const { message, previews } = await askForEncoding(utf16(text));
 
+    assert.match(message, /control character \(U\+0000\)/);
     assert.deepEqual([...previews.keys()], ["utf-16le", "utf-16be"]);
     assert.deepEqual(previews.get("utf-16le"), cells);
     const { entries } = await readRoster(utf16(text), { encoding: "utf-16le" });

@@ -275,6 +275,11 @@ const CASES: Readonly<Record<string, Case>> = {
     people: ["Holm, Mira|mira.holm@uni.example", "kb@uni.example|kb@uni.example", TOM],
     doubts: [1],
   },
+  "student numbers with thousands separators": {
+    lines: ["Name;Student ID", "Mira Holm;700\u00a0101", "Tom Okafor;700.103", "Lena Roth;70-104"],
+    people: ["Mira Holm|700 101", "Tom Okafor|700.103", "Lena Roth|70-104"],
+    doubts: [2, 3],
+  },
   "two people with one number": {
     lines: ["Name,Email,Student ID", "Mira Holm,MIRA@,700101", "Tom Okafor,TOM@,700101"],
     people: [`${MIRA}|700101`, `${TOM}|700101`],
