@@ -4,7 +4,7 @@ const FILE_MANAGER_FILE = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|.*:Zone\
 /** Returns the SHA-256 hash of a text, in lowercase hexadecimal. */
 export async function sha256(text: string): Promise<string> {
   const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(text));
-  return Array.from(new Uint8Array(digest), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return new Uint8Array(digest).toHex();
 }
 
 /** Lists the entries of a folder in no particular order, without those of file managers. */

@@ -30,6 +30,7 @@ export async function packSharedRun(shared: SharedRun): Promise<string> {
     new TextEncoder().encode(JSON.stringify(shared)),
     new CompressionStream("deflate-raw"),
   );
+  // `toBase64` needs newer browsers than the site does.
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))
     .replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
 }
@@ -52,7 +53,7 @@ async function transformBytes(
   bytes: Uint8Array<ArrayBuffer>,
   transform: CompressionStream | DecompressionStream,
 ): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
   let length = 0;
   // Before version 27, Safari cannot read a stream with `for await`.
   const reader = new Blob([bytes]).stream().pipeThrough(transform).getReader();
@@ -66,11 +67,5 @@ async function transformBytes(
     }
     chunks.push(chunk);
   }
-  const result = new Uint8Array(length);
-  let offset = 0;
-  for (const chunk of chunks) {
-    result.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return result;
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }

@@ -25,8 +25,7 @@ export function createIdGenerator(now: () => number = Date.now): () => string {
  * random bits, so that nobody can guess links that contain ids.
  */
 export function formatId(ms: number, place: number): string {
-  const random = crypto.getRandomValues(new Uint8Array(10));
-  const randomPart = Array.from(random, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  const randomPart = crypto.getRandomValues(new Uint8Array(10)).toHex();
   return ms.toString(36).padStart(9, "0") + place.toString(36).padStart(5, "0") + randomPart;
 }
 

@@ -1,4 +1,3 @@
-import { encodeBase64Url } from "hono/utils/encode";
 import { sha256 } from "@/files/hash_files.ts";
 import { createSecretFile } from "@/server/http/secret_file.ts";
 
@@ -30,7 +29,7 @@ export async function createFirstInstructorToken(dataDir: string): Promise<strin
 }
 
 function generateToken(): string {
-  return `teach-${encodeBase64Url(crypto.getRandomValues(new Uint8Array(24)).buffer)}`;
+  return `teach-${crypto.getRandomValues(new Uint8Array(24)).toBase64({ alphabet: "base64url" })}`;
 }
 
 /** Returns the hash of the current instructor token, or undefined if there is none yet. */

@@ -1,5 +1,3 @@
-import { encodeBase64Url } from "hono/utils/encode";
-
 /** Prefix of access tokens, by which secret scanners can recognize them. */
 export const TOKEN_PREFIX = "truthlab_";
 
@@ -9,7 +7,7 @@ export const TOKEN_PREFIX = "truthlab_";
  */
 export function createAccessToken(): string {
   const random = crypto.getRandomValues(new Uint8Array(32));
-  return TOKEN_PREFIX + encodeBase64Url(random.buffer).replace(/=+$/, "");
+  return TOKEN_PREFIX + random.toBase64({ alphabet: "base64url", omitPadding: true });
 }
 
 /** Matches the hash of an access token. */

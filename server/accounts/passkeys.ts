@@ -1,5 +1,4 @@
 import type * as WebAuthn from "@simplewebauthn/server";
-import { decodeBase64Url, encodeBase64Url } from "hono/utils/encode";
 import {
   findLearner,
   insertLearnerIfMissing,
@@ -99,7 +98,7 @@ export function createPasskeyService(db: Database, now: () => number = Date.now)
       if (!verification?.verified || credential === undefined) return REJECTED_PASSKEY_ERROR;
       const { id, counter } = credential;
       if (id.length > CREDENTIAL_ID_LENGTH_MAX) return REJECTED_PASSKEY_ERROR;
-      const public_key = encodeBase64Url(credential.publicKey.buffer as ArrayBuffer);
+      const public_key = credential.publicKey.toBase64({ alphabet: "base64url" });
       const times = { created_at: nowIso(), used_at: null };
       const passkey = { id, learner_id: learner.id, name: browser, public_key, counter, ...times };
       return await inTransaction(db, async (transaction) => {
@@ -125,7 +124,7 @@ export function createPasskeyService(db: Database, now: () => number = Date.now)
         expectedRPID: site.domain,
         credential: {
           id: passkey.id,
-          publicKey: new Uint8Array(decodeBase64Url(passkey.public_key)),
+          publicKey: Uint8Array.fromBase64(passkey.public_key, { alphabet: "base64url" }),
           counter: Number(passkey.counter),
         },
       }));

@@ -1,4 +1,3 @@
-import { Buffer } from "node:buffer";
 import crypto, { randomBytes, type ScryptOptions, timingSafeEqual } from "node:crypto";
 import { promisify } from "node:util";
 
@@ -14,7 +13,7 @@ export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(SALT_BYTES);
   const key = await computeKey(password, salt, SCRYPT_COST);
   const { N, r, p } = SCRYPT_COST;
-  return ["scrypt", N, r, p, toBase64(salt), toBase64(key)].join("$");
+  return ["scrypt", N, r, p, salt.toBase64(), key.toBase64()].join("$");
 }
 
 /**
@@ -32,11 +31,16 @@ export async function verifyPassword(
   password: string,
   hash: string | undefined,
 ): Promise<{ readonly isCorrect: boolean; readonly isStale: boolean }> {
-  const dummy = await (dummyHash ??= hashPassword(toBase64(randomBytes(KEY_BYTES))));
+  const dummy = await (dummyHash ??= hashPassword(randomBytes(KEY_BYTES).toBase64()));
   const [, N, r, p, salt, key] = (hash ?? dummy).split("$");
   const cost = { N: Number(N), r: Number(r), p: Number(p) };
-  const storedKey = fromBase64(key);
-  const computedKey = await computeKey(password, fromBase64(salt), cost, storedKey.length);
+  const storedKey = Uint8Array.fromBase64(key);
+  const computedKey = await computeKey(
+    password,
+    Uint8Array.fromBase64(salt),
+    cost,
+    storedKey.length,
+  );
   const isCorrect = timingSafeEqual(computedKey, storedKey) && hash !== undefined;
   const isStale = cost.N !== SCRYPT_COST.N || cost.r !== SCRYPT_COST.r || cost.p !== SCRYPT_COST.p;
   return { isCorrect, isStale };
@@ -66,12 +70,4 @@ async function computeKey(
     if (startNext === undefined) runningHashCount--;
     else startNext();
   }
-}
-
-function toBase64(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString("base64");
-}
-
-function fromBase64(text: string): Uint8Array {
-  return Buffer.from(text, "base64");
 }

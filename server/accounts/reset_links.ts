@@ -1,4 +1,3 @@
-import { encodeBase64Url } from "hono/utils/encode";
 import { sha256 } from "@/files/hash_files.ts";
 import { isAtLeast, type Role } from "../roles.ts";
 import { setPassword } from "./credentials.ts";
@@ -135,7 +134,7 @@ async function createResetLink(
   { learnerId, actorId, nowMs }: { learnerId: string; actorId: string; nowMs: number },
 ): Promise<string | undefined> {
   const random = crypto.getRandomValues(new Uint8Array(SECRET_BYTES));
-  const secret = encodeBase64Url(random.buffer);
+  const secret = random.toBase64({ alphabet: "base64url" });
   const expiresAt = new Date(nowMs + RESET_LINK_HOURS * 3_600_000).toISOString();
   const times = { created_at: new Date(nowMs).toISOString(), expires_at: expiresAt };
   const link = { learner_id: learnerId, hash: await sha256(secret), author_id: actorId, ...times };

@@ -1,4 +1,3 @@
-import { encodeBase64Url } from "hono/utils/encode";
 import { sha256 } from "@/files/hash_files.ts";
 import { isAtLeast, type Role } from "../roles.ts";
 import { findOwnerWithoutCredentials } from "./account_queries.ts";
@@ -183,7 +182,10 @@ function toLearner({ id, name, role, account_since }: StoredLearner): Learner {
 
 /** Returns a random id. None starts with "-", which a spreadsheet would read as a formula. */
 function createLearnerId(): string {
-  return encodeBase64Url(crypto.getRandomValues(new Uint8Array(15)).buffer).replace(/^-/, "_");
+  return crypto.getRandomValues(new Uint8Array(15)).toBase64({ alphabet: "base64url" }).replace(
+    /^-/,
+    "_",
+  );
 }
 
 async function createAnonymousLearner(
@@ -215,7 +217,9 @@ async function signIn(
   const { db, cookies, now } = services;
   const { learnerId, role, means, tokenHash = null } = newSession;
   const previousSession = cookies.readWithAnyPrefix(request, SESSION_COOKIE);
-  const secret = encodeBase64Url(crypto.getRandomValues(new Uint8Array(SESSION_ID_BYTES)).buffer);
+  const secret = crypto.getRandomValues(new Uint8Array(SESSION_ID_BYTES)).toBase64({
+    alphabet: "base64url",
+  });
   const lifetimeSeconds = isAtLeast(role, "assistant")
     ? STAFF_SESSION_SECONDS
     : LEARNER_COOKIE_SECONDS;

@@ -1,6 +1,6 @@
+import { Buffer } from "node:buffer";
 import { createHash } from "node:crypto";
 import { RequestError } from "@/server/http/request_error.ts";
-import { concatBytes } from "../concat_bytes.ts";
 import { ARCHIVE_HEAD_BYTES, assertArchiveHead } from "./read_cohort_archive.ts";
 
 /** Maximum size of an uploaded archive. */
@@ -55,7 +55,7 @@ async function* checkHead(upload: AsyncIterable<Uint8Array>): AsyncGenerator<Uin
   let head = new Uint8Array();
   for await (const chunk of upload) {
     if (head.length < ARCHIVE_HEAD_BYTES) {
-      head = concatBytes([head, chunk.subarray(0, ARCHIVE_HEAD_BYTES - head.length)]);
+      head = Buffer.concat([head, chunk.subarray(0, ARCHIVE_HEAD_BYTES - head.length)]);
       if (head.length === ARCHIVE_HEAD_BYTES) assertArchiveHead(head);
     }
     yield chunk;

@@ -1,7 +1,7 @@
+import { Buffer } from "node:buffer";
 import { createHash } from "node:crypto";
 import { constants, gunzipSync } from "node:zlib";
 import { RequestError } from "@/server/http/request_error.ts";
-import { concatBytes } from "../concat_bytes.ts";
 import {
   type ArchiveLine,
   COHORT_ARCHIVE_FORMAT,
@@ -159,10 +159,10 @@ async function* splitLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
         throw new RequestError(422, "bad-archive", "A line of the archive is too long.");
       }
       if (end < 0) break;
-      yield parts.length === 1 ? part : concatBytes(parts);
+      yield parts.length === 1 ? part : Buffer.concat(parts);
       [parts, lineLength] = [[], 0];
       start = end + 1;
     }
   }
-  if (lineLength > 0) yield concatBytes(parts);
+  if (lineLength > 0) yield Buffer.concat(parts);
 }

@@ -1,3 +1,4 @@
+import { parseAccept } from "hono/utils/accept";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import type { Middleware } from "fresh";
@@ -81,9 +82,8 @@ function isCompressible(contentType: string): boolean {
 }
 
 function acceptsGzip(request: Request): boolean {
-  return /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/.test(
-    request.headers.get("accept-encoding") ?? "",
-  );
+  return parseAccept(request.headers.get("accept-encoding") ?? "")
+    .some(({ type, q }) => type === "gzip" && q > 0);
 }
 
 function matchesEtag(ifNoneMatch: string | null, hash: string): boolean {

@@ -1,5 +1,4 @@
 /** Links that make people assistants of a cohort. A cohort has at most one at a time. */
-import { encodeBase64Url } from "hono/utils/encode";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -37,7 +36,7 @@ export async function createInvitation(
   await inTransaction(db, async (transaction) => {
     if (await findInvitation(transaction, "cohort_id", cohortId) !== undefined) return;
     const link = {
-      code: encodeBase64Url(crypto.getRandomValues(new Uint8Array(18)).buffer),
+      code: crypto.getRandomValues(new Uint8Array(18)).toBase64({ alphabet: "base64url" }),
       expires_at: new Date(Date.now() + INVITATION_DAYS * 24 * 3_600_000).toISOString(),
     };
     await transaction.insertInto("staff_invitations").values({ cohort_id: cohortId, ...link })

@@ -1,6 +1,6 @@
+import { Buffer } from "node:buffer";
 import { HttpError } from "fresh";
 import { make } from "multipasta";
-import { concatBytes } from "../concat_bytes.ts";
 
 /** Receives the content of a field in pieces, which are views of the parsed chunks. */
 export type FieldReceiver = (piece: Uint8Array<ArrayBuffer>) => void;
@@ -72,7 +72,7 @@ export async function* keepBoundariesWhole(
 ): AsyncGenerator<Uint8Array<ArrayBuffer>> {
   let rest = new Uint8Array();
   for await (const chunk of chunks) {
-    rest = concatBytes([rest, chunk]);
+    rest = Buffer.concat([rest, chunk]);
     if (rest.length < 2 * FRAME_BYTES) continue;
     yield rest.subarray(0, -FRAME_BYTES);
     rest = rest.subarray(-FRAME_BYTES);

@@ -1,6 +1,5 @@
 import { HttpError } from "fresh";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
-import { concatBytes } from "../concat_bytes.ts";
 import { createMultipartParser, keepBoundariesWhole } from "./multipart.ts";
 
 /**
@@ -28,7 +27,7 @@ export async function readBody(
   bytesMax = BODY_BYTES_MAX,
   timeoutMs = bytesMax === BODY_BYTES_MAX ? BODY_TIMEOUT_MS : LARGE_BODY_TIMEOUT_MS,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  return concatBytes(await Array.fromAsync(streamBody(request, bytesMax, timeoutMs)));
+  return await new Blob(await Array.fromAsync(streamBody(request, bytesMax, timeoutMs))).bytes();
 }
 
 /** Yields the chunks of a request's body. Fails if it is too long, or arrives too slowly. */
@@ -36,7 +35,7 @@ async function* streamBody(
   request: Request,
   bytesMax: number,
   timeoutMs: number,
-): AsyncGenerator<Uint8Array> {
+): AsyncGenerator<Uint8Array<ArrayBuffer>> {
   assertSize(Number(request.headers.get("content-length")), bytesMax);
   if (request.body === null) return;
   let length = 0;

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { HttpError } from "fresh";
-import { concatBytes } from "../concat_bytes.ts";
 import { readBody, readForm, streamUploadedFile } from "./read_body.ts";
 
 const post = (body: BodyInit, type = "text/plain") =>
@@ -95,7 +94,7 @@ Deno.test("streamUploadedFile() yields the file, wherever the body is split", as
 
     const pieces = await Array.fromAsync(streamUploadedFile(request, "archive", file.length));
 
-    assert.deepEqual(concatBytes(pieces), file);
+    assert.deepEqual(await new Blob(pieces).bytes(), file);
   }
   const tooLarge = streamUploadedFile(post(bytes, type), "archive", file.length - 1);
   await assert.rejects(Array.fromAsync(tooLarge), { status: 413 });

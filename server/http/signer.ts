@@ -1,5 +1,4 @@
 import { createHmac } from "node:crypto";
-import { decodeBase64Url, encodeBase64Url } from "hono/utils/encode";
 import { StartError } from "../start_error.ts";
 import { openSecretFile } from "./secret_file.ts";
 
@@ -46,14 +45,14 @@ export async function createSigner(secret: Uint8Array<ArrayBuffer>): Promise<Sig
   return {
     async sign(text) {
       const mac = await crypto.subtle.sign(HMAC_ALGORITHM, key, encoder.encode(text));
-      return `${text}.${encodeBase64Url(mac)}`;
+      return `${text}.${new Uint8Array(mac).toBase64({ alphabet: "base64url" })}`;
     },
     async verify(signed) {
       const dotIndex = signed.lastIndexOf(".");
       if (dotIndex < 0) return undefined;
       const text = signed.slice(0, dotIndex);
       try {
-        const mac = decodeBase64Url(signed.slice(dotIndex + 1));
+        const mac = Uint8Array.fromBase64(signed.slice(dotIndex + 1), { alphabet: "base64url" });
         // Compares in constant time.
         const isValid = await crypto.subtle.verify(HMAC_ALGORITHM, key, mac, encoder.encode(text));
         return isValid ? text : undefined;

@@ -1,4 +1,3 @@
-import { decodeBase64Url, encodeBase64Url } from "hono/utils/encode";
 import type { Database, UsedTicketTable } from "@/server/db/schema.ts";
 import { newId } from "../new_id.ts";
 import { createCookieJar } from "./cookies.ts";
@@ -72,7 +71,9 @@ export async function createTicketService({ db, dataDir, isSecure, now = Date.no
       fields,
     };
     // Encode as UTF-8: names may contain any character.
-    const text = encodeBase64Url(new TextEncoder().encode(JSON.stringify(ticket)).buffer);
+    const text = new TextEncoder().encode(JSON.stringify(ticket)).toBase64({
+      alphabet: "base64url",
+    });
     return await signer.sign(text);
   };
   return {
@@ -95,7 +96,9 @@ export async function createTicketService({ db, dataDir, isSecure, now = Date.no
 
 function parseTicket(text: string): TicketContent | undefined {
   try {
-    return JSON.parse(new TextDecoder().decode(decodeBase64Url(text)));
+    return JSON.parse(
+      new TextDecoder().decode(Uint8Array.fromBase64(text, { alphabet: "base64url" })),
+    );
   } catch {
     return undefined;
   }

@@ -31,7 +31,7 @@ export async function listOutputs(
 /** Returns the first 16 hexadecimal digits of the content's SHA-256 hash. */
 export async function hashBytes(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-  return Array.from(digest.slice(0, 8), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return digest.slice(0, 8).toHex();
 }
 
 export function getContentType(path: string): string {

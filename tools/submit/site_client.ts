@@ -1,3 +1,4 @@
+import { type EventSourceMessage, EventSourceParserStream } from "eventsource-parser/stream";
 import type { DebugReply, DebugRequest } from "@/debugger/protocol.ts";
 import { DEBUG_REPLY } from "@/sandbox/debug_shapes.ts";
 import { parseShape } from "@/sandbox/parse_shape.ts";
@@ -175,31 +176,22 @@ export async function fetchDebugReply(
   }
 }
 
-/** A server-sent event: https://html.spec.whatwg.org/multipage/server-sent-events.html */
-export interface ServerSentEvent {
-  readonly event: string;
-  readonly data: string;
-}
-
 /** Maximum length of an event, more than the longest verdict needs. The server is not trusted. */
 const EVENT_LENGTH_MAX = 64 * 1024 * 1024;
 
-/**
- * Yields the events of a stream as they arrive. Calls `onData` for any data, including heartbeats.
- */
-export async function* readEvents(
+/** Returns the server-sent events of a body. Calls `onData` for any data, including heartbeats. */
+export function readEvents(
   body: ReadableStream<Uint8Array<ArrayBuffer>>,
-  onData: () => void = () => {},
-): AsyncGenerator<ServerSentEvent> {
-  let text = "";
-  for await (const part of body.pipeThrough(new TextDecoderStream())) {
-    onData();
-    text += part;
-    if (text.length > EVENT_LENGTH_MAX) throw new RangeError("The event is too long");
-    const blocks = text.split("\n\n");
-    text = blocks.pop()!;
-    for (const block of blocks) yield parseEvent(block);
-  }
+  onData: () => void,
+): ReadableStream<EventSourceMessage> {
+  const watcher = new TransformStream<string, string>({
+    transform(text, controller) {
+      onData();
+      controller.enqueue(text);
+    },
+  });
+  return body.pipeThrough(new TextDecoderStream()).pipeThrough(watcher)
+    .pipeThrough(new EventSourceParserStream({ maxBufferSize: EVENT_LENGTH_MAX }));
 }
 
 /** Returns the verdict, or undefined if the stream ends before there is one. */
@@ -326,14 +318,4 @@ function createLostAnswerError({ server }: SiteLogin, slug: string): SubmitError
 
 function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
-function parseEvent(block: string): ServerSentEvent {
-  const readFieldValues = (name: string) =>
-    block.split("\n").filter((line) => line.startsWith(`${name}:`))
-      .map((line) => line.slice(name.length + 1).replace(/^ /, ""));
-  return {
-    event: readFieldValues("event")[0] ?? "message",
-    data: readFieldValues("data").join("\n"),
-  };
 }

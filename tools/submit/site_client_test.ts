@@ -127,7 +127,7 @@ Deno.test("awaitVerdict() gives up with the address of the stored submission", a
 
 Deno.test("readEvents() handles events that arrive in pieces", async () => {
   const bytes = new TextEncoder().encode(
-    `retry: 1000\n\n${standing}event: ü\ndata: ö\n\nevent: cut`,
+    `retry: 1000\n\n${standing}event: ü\r\ndata: ö\r\n\r\nevent: cut`,
   );
   for (const size of [1, 2, 7, bytes.length]) {
     const parts = Array.from(
@@ -138,8 +138,8 @@ Deno.test("readEvents() handles events that arrive in pieces", async () => {
 
     const events = await Array.fromAsync(readEvents(ReadableStream.from(parts), () => dataCount++));
 
-    assert.deepEqual(events.map(({ event }) => event), ["message", "standing", "ü"]);
-    assert.equal(events[2].data, "ö");
+    assert.deepEqual(events.map(({ event }) => event), ["standing", "ü"]);
+    assert.equal(events[1].data, "ö");
     assert(dataCount > 0);
   }
 });

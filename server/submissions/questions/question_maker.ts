@@ -1,3 +1,4 @@
+import { Buffer } from "node:buffer";
 import * as v from "valibot";
 import type { Counterexample } from "@/engine/types.ts";
 import { locateImage } from "@/languages/images.ts";
@@ -14,7 +15,6 @@ import {
 import { parseShape } from "@/sandbox/parse_shape.ts";
 import type { MadeQuestions, ProgramQuestion, QuestionJob } from "@/sandbox/questions/question.ts";
 import { DATA_TYPES } from "@/sandbox/trace_limits.ts";
-import { concatBytes } from "../../concat_bytes.ts";
 import type { GraderOptions } from "../grader/grader.ts";
 import { readApis } from "../grader/hash_graders.ts";
 import { validateCounterexample } from "../grader/validate_counterexample.ts";
@@ -84,7 +84,7 @@ async function readUpTo(stream: ReadableStream<Uint8Array>, bytesMax: number): P
     if ((bytes += chunk.length) > bytesMax) break;
     chunks.push(chunk);
   }
-  return new TextDecoder().decode(concatBytes(chunks));
+  return Buffer.concat(chunks).toString();
 }
 
 // A child process is not trusted: the program may have taken it over.

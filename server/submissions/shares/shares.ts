@@ -1,4 +1,3 @@
-import { encodeBase64Url } from "hono/utils/encode";
 import type { Insertable, Selectable } from "kysely";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
@@ -182,5 +181,5 @@ function describeSharingLimit(seconds: number): string {
 /** Returns 64 random bits: short, but impossible to guess. */
 function newShareId(): string {
   const random = crypto.getRandomValues(new Uint8Array(8));
-  return encodeBase64Url(random.buffer).replace(/=+$/, "");
+  return random.toBase64({ alphabet: "base64url", omitPadding: true });
 }

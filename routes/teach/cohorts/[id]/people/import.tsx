@@ -1,5 +1,4 @@
 import { HttpError, page } from "fresh";
-import { Buffer } from "node:buffer";
 import { Alert, FormError } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -364,7 +363,7 @@ function describeChange(planned: PlannedRosterEntry): string {
  */
 async function encodeFileAsText(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream("gzip"));
-  return Buffer.from(await new Response(packed).arrayBuffer()).toString("base64");
+  return (await new Response(packed).bytes()).toBase64();
 }
 
 /**
@@ -376,7 +375,7 @@ async function decodeFileFromText(text: string): Promise<Uint8Array<ArrayBuffer>
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   let length = 0;
   try {
-    const packed = new Blob([Buffer.from(text, "base64")]).stream();
+    const packed = new Blob([Uint8Array.fromBase64(text)]).stream();
     for await (const chunk of packed.pipeThrough(new DecompressionStream("gzip"))) {
       length += chunk.length;
       if (length > ROSTER_BYTES_MAX) break;
@@ -388,5 +387,5 @@ async function decodeFileFromText(text: string): Promise<Uint8Array<ArrayBuffer>
   if (length > ROSTER_BYTES_MAX) {
     throw new HttpError(413, "The roster is too large: the limit is 16 MiB.");
   }
-  return new Uint8Array(await new Blob(chunks).arrayBuffer());
+  return await new Blob(chunks).bytes();
 }
