@@ -28,10 +28,12 @@ repairIntrinsics({
   domainTaming: "unsafe",
   reporting: "none",
 });
-// Remove methods of ArrayBuffer that allocate memory without a call that could be charged. SES adds
-// some of them itself, so this cannot happen earlier.
+// Remove methods of ArrayBuffer that allocate memory without a call that could be charged. SES would
+// add its own `transfer` if this happened earlier.
 for (const name of Object.getOwnPropertyNames(ArrayBuffer.prototype)) {
-  if (/^(?:resize|transfer)/.test(name)) Reflect.deleteProperty(ArrayBuffer.prototype, name);
+  if (/^(?:resize|transfer|sliceTo)/.test(name)) {
+    Reflect.deleteProperty(ArrayBuffer.prototype, name);
+  }
 }
 // SES would turn these two methods into accessors, so that single objects can override them. V8
 // would then give up its fast paths for spreading and destructuring in the whole process.

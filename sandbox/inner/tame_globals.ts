@@ -16,6 +16,9 @@ Object.defineProperty(globalThis, "process", {
 // Remove `Array.fromAsync`. It returns promises, which would let code run after the meter was
 // switched off.
 delete (Array as { fromAsync?: unknown }).fromAsync;
+// Unless SES finds this name, it emulates immutable buffers, with methods that `lockdown.ts` could
+// not remove.
+Object.assign(ArrayBuffer.prototype, { sliceToImmutable: undefined });
 // Remove `Iterator.zip`. Each of its steps can advance any number of iterators, free of charge.
 // Safari 17 has no `Iterator`.
 for (const name of ["zip", "zipKeyed"]) Reflect.deleteProperty(globalThis.Iterator ?? {}, name);

@@ -419,5 +419,5 @@ Deno.test("programs lack the built-ins whose work cannot be charged", () => {
   }`) as string;
 
   assert.match(names, /byteLength/);
-  assert.doesNotMatch(names, /zip|resize|transfer/);
+  assert.doesNotMatch(names, /zip|resize|transfer|sliceTo/);
 });
