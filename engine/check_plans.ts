@@ -8,7 +8,7 @@ export function listPlans(checks: readonly Pick<Check, "plans">[]): Plan[] {
 
 /** Lists a check's plans, each with the monitor that watches it. */
 export function listMonitoredPlans({ plans, monitor }: Check): MonitoredPlan[] {
-  return plans.map((entry) => "plan" in entry ? entry : { plan: entry, monitor });
+  return plans.map((entry) => isPlan(entry) ? { plan: entry, monitor } : entry);
 }
 
 /** Lists the checks that have a plan. The `monitor` of each is the one that watches this plan. */
@@ -16,7 +16,7 @@ export function listChecksOf(checks: readonly Check[], plan: Plan): Check[] {
   return checks.flatMap((check) => {
     const entry = check.plans.find((each) => planOf(each) === plan);
     if (entry === undefined) return [];
-    return "plan" in entry ? { ...check, monitor: entry.monitor } : check;
+    return isPlan(entry) ? check : { ...check, monitor: entry.monitor };
   });
 }
 
@@ -26,5 +26,9 @@ export function filterPlans(check: Check, isKept: (plan: Plan) => boolean): Chec
 }
 
 function planOf(entry: Plan | MonitoredPlan): Plan {
-  return "plan" in entry ? entry.plan : entry;
+  return isPlan(entry) ? entry : entry.plan;
+}
+
+function isPlan(entry: Plan | MonitoredPlan): entry is Plan {
+  return "scenario" in entry;
 }
