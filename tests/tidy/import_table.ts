@@ -158,7 +158,13 @@ const RULES: Readonly<Record<string, Rule>> = {
     because: "the server and the browser share it",
   },
   "lib/raft_lab": {
-    may: ["engine", "explanations/state", "lib/scene", "type exercises/raft-replication/api.ts"],
+    may: [
+      "engine",
+      "explanations/state",
+      "lib/is_record.ts",
+      "lib/scene",
+      "type exercises/raft-replication/api.ts",
+    ],
     packages: [],
     because: "the server judges a game with the code that plays it in the browser",
   },
