@@ -54,12 +54,9 @@ function listRestyled(program: TestProgram, style: Style) {
 async function assertVerdict(program: TestProgram) {
   const { suite, runContext } = await load(program);
   const { kind, path } = program;
+  const plans = sortPlansByCost(listPlans(suite.checks));
   if (kind === "wrong") assert.ok(findCatchingPlan(suite, runContext, program), path);
-  else {assert.equal(
-      findFailure(suite, sortPlansByCost(listPlans(suite.checks)), runContext)?.plan.name,
-      undefined,
-      path,
-    );}
+  else assert.equal(findFailure(suite, plans, runContext)?.plan.name, undefined, path);
 }
 
 async function assertFoundBySearch(program: TestProgram) {
