@@ -8,7 +8,7 @@
  */
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
-import { decodeSharedRun } from "@/lib/share_link.ts";
+import { decodeSharedRun } from "@/lib/decode_shared_run.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { unpackBackup } from "@/tools/backup/unpack_backup.ts";
