@@ -16,31 +16,26 @@ export function toFieldReader(form: ReadonlyMap<string, Uint8Array>): FieldReade
 /** Texts by name. A missing name stands for "". */
 export type FormValues = Readonly<Record<string, string>>;
 
-/**
- * The field with the values that were stored when the form's page was loaded. A script that omits
- * it skips the check for conflicting edits.
- */
+/** The field with the values that were stored when the form's page was loaded. */
 export const SEEN_FIELD = "seen";
 /** The field with the names of the values that the sender leaves as a colleague saved them. */
 export const KEEP_FIELD = "keep";
 
 /**
- * Returns the values that the form's page showed; undefined if the form does not say, like one from
- * a script.
+ * Returns the values that the form's page showed.
  *
- * @throws HttpError 400 if the field is damaged.
+ * @throws HttpError 400 if the field is missing or damaged.
  */
-export function readSeenValues(readField: FieldReader): FormValues | undefined {
+export function readSeenValues(readField: FieldReader): FormValues {
   return readValues(readField(SEEN_FIELD));
 }
 
 /** Returns the names of the values that the sender chose not to replace. */
 export function readKeptNames(readField: FieldReader): ReadonlySet<string> {
-  return new Set(Object.keys(readValues(readField(KEEP_FIELD)) ?? {}));
+  return new Set(Object.keys(readValues(readField(KEEP_FIELD) || "{}")));
 }
 
-function readValues(json: string): FormValues | undefined {
-  if (json === "") return undefined;
+function readValues(json: string): FormValues {
   const values = parseJson(json);
   const isValid = typeof values === "object" && values !== null && !Array.isArray(values) &&
     Object.values(values).every((value) => typeof value === "string");

@@ -43,8 +43,8 @@ interface PostedForm {
 
 /** The values that the sender of a change knew about. */
 interface Knowledge {
-  /** Values that their page showed; undefined to replace whatever is stored. */
-  readonly seen: FormValues | undefined;
+  /** Values that their page showed. */
+  readonly seen: FormValues;
   /** Names of the values that they chose not to replace. Default: none. */
   readonly keptNames?: ReadonlySet<string>;
 }
@@ -81,11 +81,12 @@ export const CONFLICTS_SHOWN_MAX = 30;
 
 /**
  * Saves a form unless it would replace a value that has changed since its page was loaded. Checks
- * and saves in one transaction. A form that does not say what its page showed is always saved.
+ * and saves in one transaction.
  *
  * @returns the result of `save`; undefined if the same change was made in the meantime, as after a
  *   double click.
  * @throws FormConflictError, which the site shows as a `ConflictPage`.
+ * @throws HttpError 400 if the form has no `SeenField`.
  */
 export async function saveForm<Result>(
   db: Database,
@@ -112,10 +113,9 @@ export function saveUnlessStale<Result>(
   db: Database,
   { seen, keptNames, savesEditsOnly, list, save }: Knowledge & Change<Result>,
 ): Promise<Outcome<Result>> {
-  const isStale = ({ name, stored }: ReplacedValue): boolean =>
-    seen !== undefined && (seen[name] ?? "") !== stored;
+  const isStale = ({ name, stored }: ReplacedValue): boolean => (seen[name] ?? "") !== stored;
   const isEdited = ({ name, typed }: ReplacedValue): boolean =>
-    !savesEditsOnly || seen === undefined ||
+    !savesEditsOnly ||
     (!keptNames?.has(name) && (seen[name] ?? "") !== typed);
   return inTransaction(db, async (transaction) => {
     const listed = await list(transaction);

@@ -52,7 +52,7 @@ export async function moveCoursesToOtherCohort(
   const { db } = ctx.state.services;
   const newCohortId = readField("cohort");
   const cohorts = await listCohorts(db);
-  const seenIds = Object.keys(readSeenValues(readField) ?? {});
+  const seenIds = Object.keys(readSeenValues(readField));
   const allowedCohorts = await listOtherCohorts(ctx, cohortId, cohorts);
   if (!allowedCohorts.some(({ id }) => id === newCohortId)) {
     throw new HttpError(409, "Choose a class that you are an instructor of.");
@@ -65,9 +65,7 @@ export async function moveCoursesToOtherCohort(
       const knownIds = [...courses, ...await listCourses(transaction, newCohortId)].map(({ id }) =>
         id
       );
-      const isGone = seenIds.length === 0
-        ? courses.length === 0
-        : seenIds.some((id) => !knownIds.includes(id));
+      const isGone = seenIds.some((id) => !knownIds.includes(id));
       if (isGone) throw new HttpError(409, MOVED_AWAY_MESSAGE);
       return courses.map(({ id, title }): ReplacedValue => ({
         name: id,

@@ -156,7 +156,7 @@ test(["canvas"], "a link is chosen among the class's exercises, however long tha
   school,
   { course, eve, post },
 ) => {
-  await post("/exercises", { "shown-gcounter": "/" });
+  await post("/exercises", { "use-gcounter": "" });
   const browser = createBrowser(school.send);
   const page = await browser.visit(course.deepLinkingUrl(eve));
   assert.doesNotMatch(page.text, /Counters/);

@@ -112,7 +112,7 @@ test(["moodle"], "the settings turn columns off and zeros on", async (school, co
   await school.sendScores(2 * HOUR_MS);
   assert.deepEqual(readPoints(ada), [null]);
 
-  await course.post("/settings", { deed: "gradebook", course: courseId, zeros: "on" });
+  await course.post("/settings", { deed: "gradebook", course: courseId, columns: "", zeros: "on" });
   await course.grade(ada, 70, "gcounter");
   await school.sendScores();
   assert.deepEqual([readPoints(ada), readPoints(ada, "gcounter")], [[0], []]);

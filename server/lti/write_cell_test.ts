@@ -480,7 +480,7 @@ const ENDS_OF_ZEROS: Record<
       "teacher",
     ),
   "zeros are turned off": (_, { post, courseId }) =>
-    post("/settings", { deed: "gradebook", course: courseId }),
+    post("/settings", { deed: "gradebook", course: courseId, columns: "", zeros: "" }),
   "its students are removed": async ({ db }, { cohortId }) => {
     const members = await db.selectFrom("memberships").select("learner_id as learnerId").execute();
     for (const { learnerId } of members) await removeMember(db, { cohortId, learnerId }, "teacher");

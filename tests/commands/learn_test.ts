@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { unpackTar } from "modern-tar";
 import { startSite } from "@/tests/server/start_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { writeExerciseFolder } from "@/tools/exercise/exercise_folder.ts";
 import { startPublicChecks } from "@/tools/exercise/start_public_checks.ts";
@@ -92,7 +93,7 @@ async function run(home: string, words: string[], { cwd, token = "", cookie }: R
 }
 
 async function post(path: string, fields: Record<string, string>, cookie = "") {
-  const body = new URLSearchParams(fields);
+  const body = await fillForm(fetch, site.url + path, fields, { cookie });
   const init = { method: "POST", body, headers: { cookie }, redirect: "manual" } as const;
   const response = await fetch(site.url + path, init);
   const cookies = response.headers.getSetCookie().map((each) => each.split(";")[0]);

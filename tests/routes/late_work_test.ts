@@ -9,6 +9,7 @@ import { listGrades } from "@/server/classes/grades/grades.ts";
 import { findHelpGroups } from "@/server/classes/needs_help/find_help_needs.ts";
 import { newId } from "@/server/new_id.ts";
 import * as queue from "@/server/submissions/queue/queue.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { createVisitorHeaders } from "../server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
@@ -36,8 +37,10 @@ async function actIn(site: FakeSite, tick: () => string) {
   const token = await createInstructorToken(site.dataDir);
   const signedIn = await post("/teach/open", { body: new URLSearchParams({ token }) });
   const headers = { cookie: signedIn.headers.get("set-cookie")!.split(";")[0] };
-  const teach = (path: string, fields: Record<string, string>) =>
-    post(`/teach/cohorts/${path}`, { headers, body: new URLSearchParams(fields) });
+  const teach = async (path: string, fields: Record<string, string>) => {
+    const url = `/teach/cohorts/${path}`;
+    return await post(url, { headers, body: await fillForm(site.get, url, fields, headers) });
+  };
   const form = { ...DEFAULT_COHORT_DRAFT.values, ...RULES, name: "A" };
   return {
     ...{ site, db, id, learnerId, teach },

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import type { Role } from "@/server/roles.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
 const AT = "2026-11-25T00:00:00.000Z";
@@ -20,7 +21,7 @@ async function account({ db, sessions }: FakeSite, id: string, role: Role, hasPa
 }
 
 async function changeRole(site: FakeSite, headers: HeadersInit, id: string, role: string) {
-  const body = new URLSearchParams({ id, role });
+  const body = await fillForm(site.get, "/teach/people", { id, role }, headers);
   const response = await site.post("/teach/people", { headers, body });
   return { status: response.status, text: await response.text() };
 }

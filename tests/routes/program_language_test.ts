@@ -5,6 +5,7 @@ import { listAudit } from "@/server/audit/audit.ts";
 import { DEFAULT_COHORT_DRAFT } from "@/server/classes/CohortForm.tsx";
 import { listCohorts } from "@/server/classes/cohorts.ts";
 import { findShare } from "@/server/submissions/shares/shares.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
@@ -103,9 +104,10 @@ Deno.test("an instructor limits a cohort's languages, and the audit log says so"
     const token = await createInstructorToken(site.dataDir);
     const opened = await site.post("/teach/open", { body: new URLSearchParams({ token }) });
     const cookie = readCookie(opened);
-    const save = (path: string, languages: string) => {
+    const save = async (path: string, languages: string) => {
       const fields = { ...DEFAULT_COHORT_DRAFT.values, name: "Autumn", deed: "change", languages };
-      return site.post(path, { body: new URLSearchParams(fields), headers: { cookie } });
+      const body = await fillForm(site.get, path, fields, { cookie });
+      return await site.post(path, { body, headers: { cookie } });
     };
     await save("/teach/cohorts/new", "all");
     const path = `/teach/cohorts/${(await listCohorts(site.db))[0].id}/settings`;

@@ -5,6 +5,7 @@ import { joinCohort } from "@/server/classes/roster/members.ts";
 import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { type Role, ROLES } from "@/server/roles.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 
 const AT = "2026-11-25T00:00:00.000Z";
@@ -38,7 +39,8 @@ async function send(
   fields: Record<string, string>,
   headers: HeadersInit = {},
 ): Promise<Response & { html: string }> {
-  const response = await site.post(path, { headers, body: new URLSearchParams(fields) });
+  const body = await fillForm(site.get, path, fields, headers);
+  const response = await site.post(path, { headers, body });
   return Object.assign(response, { html: await response.text() });
 }
 
@@ -293,7 +295,12 @@ Deno.test("an anonymous learner gets no reset link, and staff can revoke their s
 
     assert.match(page, /No account: only a cookie/);
     assert.doesNotMatch(page, /Create reset link/);
-    const forced = await send(site, "/teach/people/cookie", { deed: "make link" }, owner);
+    const forced = await send(
+      site,
+      "/teach/people/cookie",
+      { deed: "make link", seen: "{}" },
+      owner,
+    );
     assert.equal(forced.status, 409);
     const unknownAction = await send(site, "/teach/people/cookie", { deed: "crown" }, owner);
     assert.equal(unknownAction.status, 400);

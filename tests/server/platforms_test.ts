@@ -4,6 +4,7 @@ import { type Browser, createBrowser } from "@/tests/platform/create_browser.ts"
 import type { LaunchOptions, Person } from "@/tests/platform/create_platform.ts";
 import { LTI_CLAIM } from "@/tests/platform/lti_names.ts";
 import { startPlatform } from "@/tests/platform/start_platform.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { startSite } from "./start_site.ts";
 
@@ -44,9 +45,10 @@ async function open(person: Person, link = exercise, options?: LaunchOptions) {
 }
 
 /** Posts a form of the site. */
-function post(browser: Browser, path: string, fields: Record<string, string>) {
-  const body = new URLSearchParams(fields);
-  return browser.fetch(new URL(path, site.url).href, { method: "POST", body });
+async function post(browser: Browser, path: string, fields: Record<string, string>) {
+  const url = new URL(path, site.url).href;
+  const body = await fillForm(browser.fetch, url, fields);
+  return await browser.fetch(url, { method: "POST", body });
 }
 
 /** Returns the account page of a browser, or undefined if nobody is signed in. */

@@ -8,7 +8,9 @@ export interface PageForm {
 /** Reads the forms of a page that the site has rendered. */
 export function readForms(page: string): PageForm[] {
   return [...page.matchAll(/<form[^>]* method="post".*?<\/form>/gs)].map(([html]) => {
-    const inputs = [...html.matchAll(/<input[^>]*>/g)].map(([tag]) => readAttributes(tag))
+    const inputs = [...html.matchAll(/<input(?:[^>"]|"[^"]*")*>/g)].map(([tag]) =>
+      readAttributes(tag)
+    )
       .filter((input) => !["checkbox", "radio"].includes(input.type) || "checked" in input)
       .map(({ name, type, value }) => [name, value ?? (type === "checkbox" ? "on" : "")]);
     const selects = [...html.matchAll(/(<select[^>]*>)(.*?)<\/select>/gs)].map(([, tag, body]) => {
@@ -27,7 +29,8 @@ export function readFormFields(page: string, text: string): PageForm["fields"] {
   return form.fields;
 }
 
-function readAttributes(tag: string): Record<string, string> {
+/** Returns the attributes of an opening tag, by name. */
+export function readAttributes(tag: string): Record<string, string> {
   const unescape = (text: string): string =>
     text.replaceAll("&quot;", '"').replaceAll("&lt;", "<").replaceAll("&amp;", "&");
   const attributes = [...tag.matchAll(/ ([\w-]+)(?:="([^"]*)")?/g)];

@@ -19,7 +19,7 @@ import {
   fillTimesForm,
   isSending,
   type LinkedCourse,
-  post,
+  postAndDecide,
   type Step,
   type Student,
   type Term,
@@ -135,7 +135,7 @@ async function askForZeros(term: Term, { linked, slug }: Cell): Promise<void> {
   const times = linked.cohort.times[slug];
   if (!isAfter(Date.now(), times.dueMs)) times.dueMs = timeOn(0, "08:30");
   const { path, fields } = await fillTimesForm(term, linked.cohort, slug);
-  await post(term.instructor, path, { ...fields, lower: "yes" });
+  await postAndDecide(term, path, fields, true);
   linked.sendsZeros = true;
   await saveGradebookSettings(term, linked);
 }
@@ -259,12 +259,12 @@ const dropForAnHour: Step = async (term, choose) => {
   term.story.push(`In ${cohort.name}, ${slug} is dropped for an hour.`);
   const { path, fields } = await fillTimesForm(term, cohort, slug);
   const courses = term.courses.filter((each) => each.cohort === cohort);
-  await post(term.instructor, path, { ...fields, [`use-${slug}`]: "", lower: "yes" });
+  await postAndDecide(term, path, { ...fields, [`use-${slug}`]: "" }, true);
   cohort.times[slug].sections = {};
   for (const each of courses) each.droppedSlug = slug;
   await term.settle();
   const ticked = await fillTimesForm(term, cohort, slug);
-  await post(term.instructor, path, { ...ticked.fields, lower: "yes" });
+  await postAndDecide(term, path, ticked.fields, true);
   for (const each of courses) each.droppedSlug = undefined;
   return { points: true, time: true };
 };

@@ -1,5 +1,6 @@
 /** Steps that change who is who. */
 import assert from "node:assert/strict";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { forgetCells } from "./cells.ts";
 import { compareOwnExport } from "./compare_pages.ts";
@@ -49,8 +50,10 @@ const importRoster: Step = async (term, choose) => {
   const form = new FormData();
   const header = "name,email,student number,section";
   form.set("file", new Blob([[header, ...lines].join("\n")]), "list.csv");
-  form.set("deed", "import");
-  const consent = await postAndDecide(term, `${pathOf(cohort)}/people/import`, form, agrees);
+  const path = `${pathOf(cohort)}/people/import`;
+  const preview = await send(term.instructor, path, form);
+  const fields = { ...readFormFields(preview.text, "packed"), deed: "import" };
+  const consent = await postAndDecide(term, path, fields, agrees);
   if (consent !== undefined) roster.importList(cohort, list);
   return consent;
 };

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { mergeLearners } from "@/server/accounts/merge_learners.ts";
 import { createBrowser } from "@/tests/platform/create_browser.ts";
+import { agreeToLosses } from "@/tests/support/fill_form.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
 import { toPageText } from "./calendar.ts";
 import { gradeSubmissions } from "./grade_steps.ts";
@@ -22,6 +23,7 @@ import {
   loadForm,
   pathOf,
   post,
+  postAndDecide,
   send,
   type Step,
 } from "./term.ts";
@@ -117,10 +119,10 @@ const dropExercise: Step = async (term, choose) => {
   if (count > 0) {
     assert(text.includes(`: ${count} grade`), `The question does not count ${count} grades`);
     if (!agrees) return;
-    await post(term.instructor, path, readFormFields(text, "Save all"));
+    await post(term.instructor, path, agreeToLosses(text));
   }
   const ticked = await fillTimesForm(term, cohort, slug);
-  await post(term.instructor, path, { ...ticked.fields, lower: "yes" });
+  await postAndDecide(term, path, ticked.fields, true);
   const hadSectionTime = Object.values(cohort.times[slug].sections).some(Boolean);
   cohort.times[slug].sections = {};
   return { time: hadSectionTime, points: hadSectionTime };

@@ -119,7 +119,7 @@ async function planCohort(term: Term, path: string, name: string, setup: Setup):
   };
   const slugs = term.site.services.grading.currentGraders().map(({ slug }) => slug);
   await post(term.instructor, `${pathOf(cohort)}/exercises`, {
-    ...Object.fromEntries(slugs.map((slug) => [`shown-${slug}`, "/"])),
+    ...Object.fromEntries(slugs.map((slug) => [`use-${slug}`, ""])),
     ...{ "section-0": early, "section-0-gcounter": toFieldText(sections[early]) },
     ...{ "section-1": late, "section-1-gcounter": toFieldText(sections[late]) },
     ...Object.fromEntries(SLUGS.flatMap((slug) => [

@@ -1,5 +1,6 @@
 /** A term in progress: the site, the people with their browsers, the model, and what has happened. */
 import assert from "node:assert/strict";
+import { agreeToLosses, fillForm } from "@/tests/support/fill_form.ts";
 import {
   type Account,
   type Cohort,
@@ -109,8 +110,11 @@ export async function send(
   path: string,
   fields?: Fields | FormData,
 ): Promise<Answer> {
-  const body = fields instanceof FormData ? fields : new URLSearchParams(fields);
-  const response = await browser.fetch(SITE_URL + path, fields && { method: "POST", body });
+  const url = SITE_URL + path;
+  const body = fields instanceof FormData
+    ? fields
+    : fields && await fillForm(browser.fetch, url, fields);
+  const response = await browser.fetch(url, body && { method: "POST", body });
   const { status, headers } = response;
   return { status, location: headers.get("location") ?? "", text: await response.text() };
 }
@@ -134,19 +138,17 @@ export async function post(
 export async function postAndDecide(
   { instructor, story }: Term,
   path: string,
-  fields: Fields | FormData,
+  fields: Fields,
   agrees: boolean,
 ): Promise<Consent | undefined> {
   const { status, text } = await send(instructor, path, fields);
   if (status === 303) return { points: false };
-  assert.match(text, /name="lower"/, `${path} answered ${status}: ${toText(text)}`);
+  assert.match(text, /name="asked"/, `${path} answered ${status}: ${toText(text)}`);
   story.push(
     `  The site warns that scores fall. The instructor ${agrees ? "agrees" : "declines"}.`,
   );
   if (!agrees) return undefined;
-  if (fields instanceof FormData) fields.set("lower", "yes");
-  else fields = { ...fields, lower: "yes" };
-  await post(instructor, path, fields);
+  await post(instructor, path, agreeToLosses(text));
   return { points: true };
 }
 

@@ -16,7 +16,9 @@ export async function runExtendAction(request: ActionRequest): Promise<ActionOut
     await saveExtensionForm(request, extension);
     return chosen.length;
   }
-  const seen = readSeenValues(readField) ?? await readSeenExtensions(db, cohort.id);
+  const seen = step === "show"
+    ? await readSeenExtensions(db, cohort.id)
+    : readSeenValues(readField);
   const schedule = await readSchedule(db, cohort.id);
   const firstDraft = { values: { ...draft.values, slug: readField("exercise") }, errors: {} };
   const fields = (

@@ -22,8 +22,9 @@ export async function runSectionAction(request: ActionRequest): Promise<ActionOu
   const isSaving = step === "save" && error === undefined;
   const lowered = isSaving && await tryCohortChange(() => saveSection(request, section));
   if (isSaving && !lowered) return chosen.length;
-  const seen = readSeenValues(readField) ??
-    toStoredValues(await listReplaced(db, request, section));
+  const seen = step === "show"
+    ? toStoredValues(await listReplaced(db, request, section))
+    : readSeenValues(readField);
   const sections = await listSections(db, cohort.id);
   const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
   const fields = (

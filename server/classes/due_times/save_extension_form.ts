@@ -54,8 +54,7 @@ async function listUnseenExtensions(
   extension: ExplainedExtension,
 ): Promise<ReplacedValue[]> {
   const { cohort: { id: cohortId }, chosen, readField } = form;
-  const newest = readSeenValues(readField)?.newest;
-  if (newest === undefined) return [];
+  const { newest = "" } = readSeenValues(readField);
   const chosenIds = new Set(chosen.map(({ id }) => id));
   const rows = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
     .where("created_at", ">", newest).where("is_excuse", "=", 0)

@@ -30,13 +30,12 @@ export async function tryCohortChange(
 
 /**
  * Reads which losses the instructor has confirmed. The form can still be edited below the question,
- * so the answer covers only the listed ones. A script's `lower` without such a list covers all.
+ * so the answer covers only the listed ones.
  */
 export function readConsent(
   readField: (name: string) => string,
 ): Omit<CohortChangeOptions, "actorId"> {
-  if (readField("lower") === "") return { mayLowerScores: false };
-  return { mayLowerScores: readField("asked") === "", agreedLosses: readField("asked").split(" ") };
+  return { mayLowerScores: false, agreedLosses: readField("asked").split(" ") };
 }
 
 /** Asks before a change lowers or drops scores. Part of the form that makes the change. */
@@ -63,7 +62,6 @@ export function ConfirmLoweredScores({ scores, titles, cancelUrl, action }: {
     >
       {dropped.length > 0 && <DroppedList exercises={dropped} titles={titles} />}
       {lowered.length > 0 && <LoweredList scores={lowered} titles={titles} />}
-      <input type="hidden" name="lower" value="yes" />
       <input type="hidden" name="asked" value={[...new Set(scores.map(nameLoss))].join(" ")} />
     </ConfirmChange>
   );

@@ -72,7 +72,7 @@ export async function listReplacedPersonValues(
   if (other === undefined) return [];
   return [
     account,
-    ...await listEditedRow(db, cohortId, other, readSeenValues(readField)?.loadedAt),
+    ...await listEditedRow(db, cohortId, other, readSeenValues(readField).loadedAt ?? ""),
   ];
 }
 
@@ -81,11 +81,11 @@ async function listEditedRow(
   db: Database,
   cohortId: string,
   row: Person,
-  loadedAt: string | undefined,
+  loadedAt: string,
 ): Promise<ReplacedValue[]> {
   const log = searchChanges(cohortId, row);
   const lastChange = await findNewestAudit(db, log);
-  if (loadedAt === undefined || (lastChange?.createdAt ?? "") <= loadedAt) return [];
+  if ((lastChange?.createdAt ?? "") <= loadedAt) return [];
   const stored = [row.name, row.email, row.studentNumber].filter(Boolean).join(", ");
   return [{ name: "other", label: "The other row", stored, typed: "Merged into this row", log }];
 }
@@ -110,9 +110,9 @@ export async function hasJustEndedRow(
   readField: FieldReader,
   { key, actorId }: { readonly key: string; readonly actorId: string },
 ): Promise<boolean> {
-  const loadedAt = readSeenValues(readField)?.loadedAt;
+  const { loadedAt = "" } = readSeenValues(readField);
   const actions = ROW_ENDING_ACTIONS.get(readField("action"));
-  if (loadedAt === undefined || actions === undefined) return false;
+  if (actions === undefined) return false;
   const entries = await db.selectFrom("audit")
     .where("actor_id", "=", actorId)
     .where("action", "in", actions)

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { startSite } from "@/tests/server/start_site.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
@@ -60,8 +61,16 @@ for (const viewport of [LAPTOP, { width: 390, height: 650 }]) {
       await post(`${site.url}/teach/open`, { token: site.token });
       const created = await post(`${site.url}/teach/cohorts/new`, { name: "Fall", preset: "all" });
       const classUrl = created.url().replace(/\/people$/, "");
-      await post(`${classUrl}/exercises`, toTimeFields("gcounter", { due: "2020-01-20T12:00" }));
-      await post(`${classUrl}/people/import`, { text: "name\nAda Birch", deed: "import" });
+      const exercises = await page.request.get(`${classUrl}/exercises`);
+      await post(`${classUrl}/exercises`, {
+        ...readFormFields(await exercises.text(), "Save all"),
+        ...toTimeFields("gcounter", { due: "2020-01-20T12:00" }),
+      });
+      const preview = await post(`${classUrl}/people/import`, { text: "name\nAda Birch" });
+      await post(`${classUrl}/people/import`, {
+        ...readFormFields(await preview.text(), "packed"),
+        deed: "import",
+      });
 
       for (const [path, fields, button, answer] of UNSAVED_FORMS) {
         await page.goto(`${classUrl}/${path}`);

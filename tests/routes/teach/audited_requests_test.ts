@@ -15,6 +15,7 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { listRoutes } from "@/server/site/route_methods.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { listSources, readSource } from "@/tools/sources/list_sources.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
@@ -188,10 +189,11 @@ Deno.test("all changes by instructors are logged with their author", () =>
         ":announcement": announcement?.id,
       };
       const formFields = Object.entries(fields).map(([name, value]) => [name, ids[value] ?? value]);
+      const body = await fillForm(site.get, path, Object.fromEntries(formFields), headers);
       const count = async () => (await listAudit(site.db, { action, limit: 99 })).length;
       const before = await count();
 
-      const response = await site.post(path, { headers, body: new URLSearchParams(formFields) });
+      const response = await site.post(path, { headers, body });
 
       const text = await response.text();
       // The response itself shows the reset link, which is shown only once.

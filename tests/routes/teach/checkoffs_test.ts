@@ -15,6 +15,7 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 
 const { slug } = FAKE_EXERCISE;
@@ -27,8 +28,8 @@ async function signIn(site: FakeSite, role: "learner" | "assistant" | "owner") {
   return {
     get,
     read: async (path: string) => await (await get(path)).text(),
-    send: (path: string, fields: Record<string, string>) =>
-      site.post(path, { headers, body: new URLSearchParams(fields) }),
+    send: async (path: string, fields: Record<string, string>) =>
+      site.post(path, { headers, body: await fillForm(site.get, path, fields, headers) }),
   };
 }
 

@@ -19,6 +19,7 @@ import {
 import { recordOpenedHint } from "@/server/exercises/hints.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
+import { agreeToLosses, fillForm } from "@/tests/support/fill_form.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 
 /** A site with one cohort, and functions that send requests as its instructor. */
@@ -44,8 +45,8 @@ async function inClass(body: (site: Class) => Promise<void>): Promise<void> {
       assert.equal(response.status, 200, path);
       return await response.text();
     };
-    const send = (path: string, fields: Record<string, string>) =>
-      site.post(path, { headers, body: new URLSearchParams(fields) });
+    const send = async (path: string, fields: Record<string, string>) =>
+      site.post(path, { headers, body: await fillForm(site.get, path, fields, headers) });
     assert.equal((await send("/teach/cohorts/new", SETTINGS)).status, 303);
     const [{ id }] = await listCohorts(site.db);
     await body({ ...site, id, read, send });
@@ -210,7 +211,7 @@ Deno.test("every change of a cohort is logged with its author", () =>
     await send(`${home}/settings`, { deed: "archive" });
     await send(`${home}/people`, { deed: "code" });
     await send(`${home}/people`, { deed: "remove", learner: "ada" });
-    await send(`${home}/exercises`, { [`shown-${FAKE_EXERCISE.slug}`]: "/" });
+    await send(`${home}/exercises`, { [`use-${FAKE_EXERCISE.slug}`]: "" });
 
     const lines = await listAudit(db, { limit: 9 });
     const loggedActions = lines.map(({ action }) => action).filter((action) =>
@@ -314,8 +315,8 @@ Deno.test("a learner sees when an exercise is due, and how late work is scored",
     await submit(site, learner.id, 100, "s1");
 
     const times = toTimeFields(FAKE_EXERCISE.slug, { opens: "", due: "2026-11-24T09:00" });
-    const dueFields = { ...times, lower: "yes" };
-    await send(`/teach/cohorts/${id}/exercises`, dueFields);
+    const question = await send(`/teach/cohorts/${id}/exercises`, times);
+    await send(`/teach/cohorts/${id}/exercises`, agreeToLosses(await question.text()));
 
     const headers = { cookie: cookie.split(";")[0] };
     const html = await (await get(`/exercises/${FAKE_EXERCISE.slug}`, { headers })).text();

@@ -16,6 +16,8 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { agreeToLosses, fillForm } from "@/tests/support/fill_form.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 
 const SLUG = FAKE_EXERCISE.slug;
 const SETTINGS: Omit<CohortSettings, "latePercent"> = {
@@ -42,16 +44,23 @@ async function inCohort(body: (pages: CohortPages) => Promise<void>): Promise<vo
     await body({
       ...site,
       id,
-      send: (name, fields) =>
-        site.post(`/teach/cohorts/${id}/${name}`, { headers, body: new URLSearchParams(fields) }),
+      async send(name, fields) {
+        const url = `/teach/cohorts/${id}/${name}`;
+        return await site.post(url, {
+          headers,
+          body: await fillForm(site.get, url, fields, headers),
+        });
+      },
       read: async (address) => await (await site.get(address, { headers })).text(),
     });
   });
 }
 
 Deno.test("saving stores the times of all exercises, or none if one is invalid", () =>
-  inCohort(async ({ db, id, send }) => {
-    const [use, opens, due] = [`use-${SLUG}`, `opens-${SLUG}`, `due-${SLUG}`];
+  inCohort(async ({ db, id, send, read }) => {
+    const [use, due] = [`use-${SLUG}`, `due-${SLUG}`];
+    await send("exercises", { [due]: "2027-01-01T10:00" });
+    const unchanged = readFormFields(await read(`/teach/cohorts/${id}/exercises`), "Save all");
 
     const refused = await send("exercises", { [use]: "on", [due]: "2027-03-28T02:30" });
     assert.equal(refused.status, 422);
@@ -66,9 +75,7 @@ Deno.test("saving stores the times of all exercises, or none if one is invalid",
     assert.equal(due_at, "2027-03-28T01:30:00.000Z");
 
     // Somebody else has changed the due time after this page was opened.
-    const shownFields = { [`shown-${SLUG}`]: "/2027-01-01T10:00" };
-    const unchanged = { ...shownFields, [use]: "on", [opens]: "", [due]: "2027-01-01T10:00" };
-    await send("exercises", unchanged);
+    assert.equal((await send("exercises", unchanged)).status, 303);
     assert.equal((await listCohortExercises(db, id))[0].due_at, due_at);
   }));
 
@@ -81,13 +88,14 @@ Deno.test("a cohort uses the exercises that are ticked when its instructor saves
         .includes("checked");
     assert.equal(await isTicked(), true);
 
-    await send("exercises", { [`shown-${SLUG}`]: "/" });
+    await send("exercises", { [`use-${SLUG}`]: "" });
     assert.deepEqual(await listCohortExercises(db, id), []);
     assert.equal(await isTicked(), false);
 
     // Another instructor ticks it while this page shows it without a tick.
+    const unticked = readFormFields(await read(`/teach/cohorts/${id}/exercises`), "Save all");
     await send("exercises", { [`use-${SLUG}`]: "on" });
-    await send("exercises", { [`shown-${SLUG}`]: "" });
+    assert.equal((await send("exercises", unticked)).status, 303);
     assert.equal((await listCohortExercises(db, id)).length, 1);
   }));
 
@@ -151,13 +159,17 @@ Deno.test("a late rule or an earlier due time lowers scores only after confirmat
     assert.match(html, /value="2026-11-24T08:00"/);
     assert.equal((await listCohortExercises(db, id))[0].due_at, null);
     assert.equal(await score(), 100);
-    assert.equal((await send("exercises", { ...earlierDue, lower: "yes" })).status, 303);
+    const unlisted = await send("exercises", { ...earlierDue, lower: "yes" });
+    assert.match(await unlisted.text(), /Lower 1 score\?/, "Only listed losses can be agreed to");
+    assert.equal(await score(), 100);
+    assert.equal((await send("exercises", agreeToLosses(html))).status, 303);
     assert.equal(await score(), 70);
 
     const higherPercent = { ...percent, latePercent: "50" };
-    assert.match(await (await send("settings", higherPercent)).text(), /50 instead of 70/);
+    const question = await (await send("settings", higherPercent)).text();
+    assert.match(question, /50 instead of 70/);
     assert.equal(await score(), 70);
-    assert.equal((await send("settings", { ...higherPercent, lower: "yes" })).status, 303);
+    assert.equal((await send("settings", agreeToLosses(question))).status, 303);
     assert.equal(await score(), 50);
   }));
 
@@ -175,10 +187,7 @@ Deno.test("times are copied from another cohort with a shift, and saved only aft
     assert.match(html, /value="2026-10-26T23:59"/);
     const readDueTime = async () => (await listCohortExercises(db, id))[0].due_at;
     assert.equal(await readDueTime(), null);
-    await send("exercises", {
-      ...{ [`use-${SLUG}`]: "on", [`shown-${SLUG}`]: "/", [`opens-${SLUG}`]: "2026-10-19T08:00" },
-      [`due-${SLUG}`]: "2026-10-26T23:59",
-    });
+    await send("exercises", readFormFields(html, "Save all"));
     assert.equal(await readDueTime(), "2026-10-26T22:59:00.000Z");
 
     // The exercises that the other cohort does not use are unticked.

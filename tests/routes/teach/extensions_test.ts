@@ -5,6 +5,7 @@ import { joinCohort } from "@/server/classes/roster/members.ts";
 import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { FAKE_EXERCISE, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 
 const SLUG = FAKE_EXERCISE.slug;
 
@@ -28,11 +29,14 @@ Deno.test("an instructor gives a learner more time, and the learner sees it with
     await insertLearnerIfMissing(db, { id: ada.learner.id, name: "Ada", createdAt: "2026" });
     await joinCohort(db, (await findCohort(db, id))!.join_code, ada.learner.id);
     const page = `/teach/cohorts/${id}/extensions`;
-    const send = (fields: Record<string, string>) =>
-      site.post(`/teach/cohorts/${id}/people/actions`, {
-        headers: { cookie },
-        body: new URLSearchParams({ action: "extend", deed: "save", ...fields }),
+    const send = async (fields: Record<string, string>) => {
+      const [path, headers] = [`/teach/cohorts/${id}/people/actions`, { cookie }];
+      const changes = { action: "extend", deed: "save", ...fields };
+      return await site.post(path, {
+        headers,
+        body: await fillForm(site.get, path, changes, headers),
       });
+    };
     const read = async (path: string, headers: HeadersInit = { cookie }) =>
       await (await site.get(path, { headers })).text();
 

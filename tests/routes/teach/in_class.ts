@@ -10,6 +10,7 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 
 const { slug } = FAKE_EXERCISE;
@@ -26,7 +27,8 @@ async function open(site: FakeSite) {
   const signIn = async (role: "owner" | "assistant") => {
     const headers = await createVisitorHeaders(site, role);
     return async (path: string, fields?: Record<string, string>) => {
-      const [url, body] = [`/teach/cohorts/${id}${path}`, new URLSearchParams(fields)];
+      const url = `/teach/cohorts/${id}${path}`;
+      const body = fields && await fillForm(site.get, url, fields, headers);
       const response =
         await (fields ? site.post(url, { headers, body }) : site.get(url, { headers }));
       return {

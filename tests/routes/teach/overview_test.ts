@@ -5,6 +5,7 @@ import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { saveDraft } from "@/server/submissions/drafts.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 
@@ -39,8 +40,8 @@ async function signIn(site: FakeSite, role: "assistant" | "owner") {
       const part = new RegExp(`<section aria-label="${label}.*?</section>`, "s");
       return (await read(path)).match(part)![0].replace(/<[^>]+>/g, " ").replace(/\s+/g, " ");
     },
-    send: (path: string, fields: Record<string, string>) =>
-      site.post(path, { headers, body: new URLSearchParams(fields) }),
+    send: async (path: string, fields: Record<string, string>) =>
+      site.post(path, { headers, body: await fillForm(site.get, path, fields, headers) }),
   };
 }
 

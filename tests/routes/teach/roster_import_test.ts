@@ -4,6 +4,7 @@ import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { listCohorts } from "@/server/classes/cohorts.ts";
 import { importRoster, listRoster, type RosterEntry } from "@/server/classes/roster/roster.ts";
 import { withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 
 interface ImportPage {
   /** Sends the form of the import page, and returns the status and the HTML. */
@@ -49,8 +50,9 @@ Deno.test("a newer list replaces a known person's address, and the preview shows
   withRoster([ANN], async ({ send, listStored }) => {
     const text = "name,email,student number\nAnn Roth,new@uni.example,0700101";
 
-    assert.match((await send({ text }))[1], /changes from old@uni.example to new@uni.example/);
-    await send({ text, deed: "import" });
+    const [, preview] = await send({ text });
+    assert.match(preview, /changes from old@uni.example to new@uni.example/);
+    await send({ ...readFormFields(preview, "packed"), deed: "import" });
 
     assert.deepEqual(await listStored(), ["Ann Roth|new@uni.example|0700101"]);
   }));
@@ -67,11 +69,12 @@ Deno.test("another person with a known number is added, and the preview says so"
   withRoster([ANN], async ({ send, listStored }) => {
     const text = "name,student number\nLena Berg,700101";
 
+    const [, preview] = await send({ text });
     assert.match(
-      (await send({ text }))[1],
+      preview,
       /Line 2: .*Ann Roth on the roster has the same student/,
     );
-    await send({ text, deed: "import" });
+    await send({ ...readFormFields(preview, "packed"), deed: "import" });
 
     assert.equal((await listStored()).length, 2);
   }));
@@ -85,10 +88,9 @@ Deno.test("choosing another sheet discards the columns of the sheet before", () 
       ],
     });
     const [, html] = await send({ file: new Blob([new Uint8Array(bytes)]) });
-    const packed = /name="packed" value="([^"]+)"/.exec(html)![1];
 
     const choices = { titleLine: "1", name: "0", email: "1", shownSheet: "0", sheet: "1" };
-    await send({ packed, ...choices, deed: "import" });
+    await send({ ...readFormFields(html, "packed"), ...choices, deed: "import" });
 
     assert.deepEqual(await listStored(), ["Bob|bob@uni.example|null"]);
   }));
@@ -114,10 +116,16 @@ Deno.test("a file in another encoding is imported after one choice, without a se
     assert.match(html, /Line 1 of this file is not valid text in UTF-8/);
     assert.match(html, /value="windows-1251"(?:(?!<button).)*Фамилия, Имя, Петрова, Анна/);
     assert.deepEqual(await listStored(), []);
-    assert.match((await send({ packed, encoding: "windows-1251" }))[1], /Анна Петрова/);
+    const [, preview] = await send({ packed, encoding: "windows-1251" });
+    assert.match(preview, /Анна Петрова/);
 
     // The columns that were found in a wrong encoding do not count.
     const wrongPreview = { titleLine: "0", name: "0", shownEncoding: "windows-1252" };
-    await send({ packed, ...wrongPreview, encoding: "windows-1251", deed: "import" });
+    await send({
+      ...readFormFields(preview, "packed"),
+      ...wrongPreview,
+      encoding: "windows-1251",
+      deed: "import",
+    });
     assert.deepEqual(await listStored(), ["Анна Петрова|null|null"]);
   }));

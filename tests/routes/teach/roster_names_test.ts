@@ -16,6 +16,7 @@ import {
   withFakeSite,
 } from "@/tests/server/with_fake_site.ts";
 import { createReadMethods } from "@/server/submissions/grading_service.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
 
 const PEOPLE = [
@@ -49,8 +50,11 @@ function inClass(body: (site: StaffSite) => Promise<void>): Promise<void> {
     const signedIn = await site.post("/teach/open", { body: new URLSearchParams({ token }) });
     const cookie = signedIn.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
     const get = (path: string) => site.get(path, { headers: { cookie } });
-    const send: StaffSite["send"] = (path, fields) =>
-      site.post(path, { headers: { cookie }, body: new URLSearchParams(fields) });
+    const send: StaffSite["send"] = async (path, fields) =>
+      site.post(path, {
+        headers: { cookie },
+        body: await fillForm(site.get, path, fields, { cookie }),
+      });
     await send("/teach/cohorts/new", {
       ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: "10" },
       ...{ hiddenNames: "all", solutionsOpen: "passed" },

@@ -7,13 +7,17 @@ import { setPassword } from "@/server/accounts/credentials.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 
 /** The roster pages of a cohort, with functions that send requests as its instructor. */
 interface RosterPages extends FakeSite {
   /** Path of the roster. */
   readonly people: string;
   readonly read: (path: string) => Promise<string>;
-  readonly send: (path: string, fields: Record<string, string | Blob>) => Promise<Response>;
+  readonly send: (path: string, fields: Record<string, string>) => Promise<Response>;
+  /** Sends a file to the import page. */
+  readonly upload: (file: Blob) => Promise<Response>;
   readonly join: (...names: string[]) => Promise<void>;
 }
 
@@ -35,10 +39,12 @@ async function inCohort(body: (pages: RosterPages) => Promise<void>): Promise<vo
       ...site,
       people: `/teach/cohorts/${id}/people`,
       read: async (path) => await (await site.get(path, { headers })).text(),
-      send(path, fields) {
+      send: async (path, fields) =>
+        site.post(path, { headers, body: await fillForm(site.get, path, fields, headers) }),
+      upload(file) {
         const form = new FormData();
-        for (const [name, value] of Object.entries(fields)) form.set(name, value);
-        return site.post(path, { headers, body: form });
+        form.set("file", file);
+        return site.post(`/teach/cohorts/${id}/people/import`, { headers, body: form });
       },
       async join(...names) {
         const { join_code } = (await findCohort(site.db, id))!;
@@ -52,11 +58,11 @@ async function inCohort(body: (pages: RosterPages) => Promise<void>): Promise<vo
 }
 
 /** Uploads a file, and confirms the preview. */
-async function importFile({ send, people }: RosterPages, file: Blob): Promise<void> {
-  const preview = await send(`${people}/import`, { file });
+async function importFile({ send, upload, people }: RosterPages, file: Blob): Promise<void> {
+  const preview = await upload(file);
   assert.equal(preview.status, 200);
-  const packed = /name="packed" value="([^"]+)"/.exec(await preview.text())?.[1] ?? "";
-  const imported = await send(`${people}/import`, { packed, deed: "import" });
+  const fields = readFormFields(await preview.text(), "packed");
+  const imported = await send(`${people}/import`, { ...fields, deed: "import" });
   assert.equal(imported.status, 303);
 }
 
@@ -68,9 +74,10 @@ async function exportRoster({ read, people }: RosterPages): Promise<string[]> {
 
 Deno.test("the file from the preview is imported unchanged", () =>
   inCohort(async (pages) => {
-    const text = "Name;E-Mail\r\nJörg Weiß;jweiss@uni.example\r\n";
+    const text = "\uFEFFName;E-Mail\r\nJörg Weiß;jweiss@uni.example\r\n";
+    const utf16 = Uint16Array.from(text, (letter) => letter.charCodeAt(0));
 
-    await importFile(pages, new Blob([Uint8Array.from(text, (letter) => letter.charCodeAt(0))]));
+    await importFile(pages, new Blob([utf16]));
 
     assert.deepEqual(await exportRoster(pages), ["Jörg Weiß,jweiss@uni.example,,,"]);
   }));
@@ -95,13 +102,13 @@ Deno.test("learners who joined before the roster was imported are recognized, an
   }));
 
 Deno.test("a roster can have 16 MiB, and a larger one is rejected with the limit", () =>
-  inCohort(async ({ send, people }) => {
+  inCohort(async ({ upload }) => {
     const line = (index: number) => `Ada ${index},${"8.00,".repeat(2_000)}\n`;
     const megabyte = Array.from({ length: 100 }, (_, index) => line(index)).join("");
     const tooLarge = new Blob([new Uint8Array(16 * 1024 * 1024)]);
 
-    const read = await send(`${people}/import`, { file: new Blob(["name\n", megabyte]) });
-    const refused = await send(`${people}/import`, { file: tooLarge });
+    const read = await upload(new Blob(["name\n", megabyte]));
+    const refused = await upload(tooLarge);
 
     assert.match(await read.text(), /100 new people/);
     assert.equal(refused.status, 413);
@@ -109,10 +116,10 @@ Deno.test("a roster can have 16 MiB, and a larger one is rejected with the limit
   }));
 
 Deno.test("the preview shows how columns were understood, and applies corrections", () =>
-  inCohort(async ({ send, people }) => {
+  inCohort(async ({ send, upload, people }) => {
     const file = new Blob(["Who,Pseudonym\nAda Byron,Countess\n"]);
 
-    const preview = await (await send(`${people}/import`, { file })).text();
+    const preview = await (await upload(file)).text();
     const packed = /name="packed" value="([^"]+)"/.exec(preview)![1];
     const changedPreview = await send(`${people}/import`, { packed, titleLine: "1", name: "1" });
 
@@ -221,7 +228,7 @@ Deno.test("an instructor can remove every person of a roster, and learners keep 
     for (const name of ["Ann", "Bob", "Cyd"]) {
       const address = await findPerson(pages, name);
       assert.equal((await send(address, { action: "remove" })).status, 303);
-      assert.equal((await send(address, { action: "remove" })).status, 404);
+      assert.match(await pages.read(address), /not on the roster any more/);
     }
 
     assert.deepEqual(await exportRoster(pages), []);

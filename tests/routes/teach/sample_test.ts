@@ -11,6 +11,7 @@ import { countStaleVerdicts } from "@/server/submissions/regrades/stale_verdicts
 import { createVisitorHeaders, makeCohort, type Visitor } from "@/tests/server/visitors.ts";
 import { type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { listFinalPrograms } from "@/server/submissions/similarity/final_programs.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { stopClock } from "@/tests/support/stop_clock.ts";
 
 const slug = "vector-clock";
@@ -21,7 +22,8 @@ async function signIn(site: FakeSite, visitor: Visitor) {
   site.grading.currentGraders = () => [{ slug, graderHash: "", engineHash: "" }];
   const headers = await createVisitorHeaders(site, visitor);
   const send = async (path: string, fields?: Record<string, string>) => {
-    const form = fields && { method: "POST", body: new URLSearchParams(fields) };
+    const form = fields &&
+      { method: "POST", body: await fillForm(site.get, path, fields, headers) };
     return (await site.get(path, { headers, ...form })).status;
   };
   const open = async () => {

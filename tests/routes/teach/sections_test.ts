@@ -5,6 +5,7 @@ import { setSection } from "@/server/classes/sections/change_sections.ts";
 import { readSectionTimes } from "@/server/classes/sections/sections.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { agreeToLosses, fillForm } from "@/tests/support/fill_form.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
@@ -26,8 +27,9 @@ async function openClass(site: FakeSite) {
   const read = async (page: string) =>
     await (await site.get(`/teach/cohorts/${id}/${page}`, { headers })).text();
   const send = async (page: string, fields: Fields) => {
-    const body = new URLSearchParams(fields);
-    return await (await site.post(`/teach/cohorts/${id}/${page}`, { headers, body })).text();
+    const url = `/teach/cohorts/${id}/${page}`;
+    const body = await fillForm(site.get, url, fields, headers);
+    return await (await site.post(url, { headers, body })).text();
   };
   const saveTimes = async (edits: Fields, html?: string) =>
     send("exercises", { ...readFormFields(html ?? await read("exercises"), "Save all"), ...edits });
@@ -70,7 +72,7 @@ testInClass(
     assert.match(await saveTimes(postponed), /due before it opens/);
     await saveTimes({}, await read(`exercises?from=${id}&days=7`));
     assert.equal((await readSchedule(db, id)).dueTimeOf("ada", slug), "2090-01-09T10:00:00.000Z");
-    await saveTimes({ [`use-${slug}`]: "", lower: "yes" });
+    await saveTimes({}, await saveTimes({ [`use-${slug}`]: "" }));
     assert.deepEqual(await readSectionTimes(db, id), []);
   },
 );
@@ -96,8 +98,9 @@ for (
     await saveTimes({ "section-0": "Early", [LAB_TIME]: PAST });
     assert.match(await read("exercises"), /Empty sections with due times: &quot;Early&quot;/);
     const question = await send(page, move);
+    assert.match(question, /Lower 1 score\?/);
     assert.equal(await readScore(), 100);
-    await send(page, { ...move, ...readFormFields(question, "Lower 1 score?") });
+    await send(page, agreeToLosses(question));
     assert.equal(await readScore(), 0);
 
     await send("people/ada", { action: "change", name: "Ada", section: "Early" });

@@ -10,6 +10,7 @@ import { promoteToAccount } from "@/server/learners/learners.ts";
 import { listRoutes } from "@/server/site/route_methods.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { readFormFields, readForms } from "@/tests/support/read_forms.ts";
 import { stopClock } from "@/tests/support/stop_clock.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
@@ -138,10 +139,13 @@ async function open(site: FakeSite) {
     return {
       read: async (route: string) => await (await site.get(toPath(route), { headers })).text(),
       async send(route: string, fields: Fields) {
-        const body = new URLSearchParams(fields);
+        const body = await fillForm(site.get, toPath(route), fields, headers);
         const response = await site.post(toPath(route), { headers, body });
         return { status: response.status, html: await response.text() };
       },
+      /** Posts exactly these fields. */
+      post: (route: string, fields: Fields) =>
+        site.post(toPath(route), { headers, body: new URLSearchParams(fields) }),
     };
   };
   const [me, colleague] = [await signIn("owner"), await signIn("instructor")];
@@ -160,8 +164,7 @@ for (const { route, form, theirs, mine, shows } of CLASHES) {
   Deno.test(`the form "${form}" of ${route} replaces a colleague's change only on purpose`, () =>
     withColleagues(async ({ me, colleague, countChanges }) => {
       const loaded = readFormFields(await me.read(route), form);
-      const { seen: _, ...scripted } = loaded;
-      assert.ok((await colleague.send(route, { ...scripted, ...theirs })).status < 400);
+      assert.ok((await colleague.send(route, { ...loaded, ...theirs })).status < 400);
       const countBefore = await countChanges();
 
       const refused = await me.send(route, { ...loaded, ...mine });
@@ -176,6 +179,20 @@ for (const { route, form, theirs, mine, shows } of CLASHES) {
       assert.ok(countAfter > countBefore);
       assert.equal((await me.send(route, confirmed)).status, 303, "A double click is refused");
       assert.equal(await countChanges(), countAfter, "A double click is saved twice");
+    }));
+
+  Deno.test(`the form "${form}" of ${route} is refused unless it says what its page showed`, () =>
+    withColleagues(async ({ me, countChanges }) => {
+      const { seen, ...fields } = { ...readFormFields(await me.read(route), form), ...theirs };
+      const countBefore = await countChanges();
+
+      const refused = await me.post(route, fields);
+
+      assert.equal(refused.status, 400);
+      assert.match(await refused.text(), /reload the page and try again/);
+      assert.equal(await countChanges(), countBefore);
+      await me.post(route, { ...fields, seen });
+      assert.ok(await countChanges() > countBefore);
     }));
 }
 
@@ -329,7 +346,7 @@ Deno.test("dropping an exercise with results asks first, and notices a change ma
     assert.match((await me.send(route, unticked)).html, /clocks: 1 checkoff</);
     await me.send(`${CLASS}/learners/:learner`, GRADE);
 
-    const otherAnswer = await me.send(route, { ...unticked, lower: "yes", asked: "drop:gcounter" });
+    const otherAnswer = await me.send(route, { ...unticked, asked: "drop:gcounter" });
     const { html } = await me.send(route, unticked);
 
     assert.equal(otherAnswer.status, 200);

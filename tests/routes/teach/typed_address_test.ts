@@ -24,7 +24,12 @@ Deno.test("a member who types a classmate's address reads neither her number nor
     const form = { [`learner-${entry.id}`]: "on", deed: "save", reason: "Hospital" };
     // Only an account can get a manual grade. It stays with the entry when the account is deleted.
     await claimRosterEntriesByEmail(db, "ada", ADDRESS);
-    await ask("/learners/ada", { ...form, exercise: slug, state: "failed", score: "55" });
+    await ask("/learners/ada", {
+      exercise: slug,
+      state: "failed",
+      score: "55",
+      reason: form.reason,
+    });
     await deleteLearner(db, "ada");
     await ask("/people/actions", { ...form, action: "extend", days: "2" });
     await ask("/people/actions", { ...form, action: "excuse", [`excuse-${slug}`]: "on" });

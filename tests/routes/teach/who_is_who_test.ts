@@ -11,7 +11,7 @@ import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { insertIdentity } from "@/server/accounts/credentials.ts";
 import { findMailAddress } from "@/server/notifications/mail_queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
-import { readFormFields } from "@/tests/support/read_forms.ts";
+import { agreeToLosses, fillForm } from "@/tests/support/fill_form.ts";
 import { stopClock } from "@/tests/support/stop_clock.ts";
 import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
@@ -51,8 +51,9 @@ class Course {
   }
 
   async send(path: string, fields: Record<string, string>, cookie = this.cookie) {
-    const init = { headers: { cookie }, body: new URLSearchParams(fields) };
-    const response = await this.site.post(this.#resolve(path), init);
+    const [url, headers] = [this.#resolve(path), { cookie }];
+    const body = await fillForm(this.site.get, url, fields, headers);
+    const response = await this.site.post(url, { headers, body });
     return { status: response.status, html: await response.text(), cookie: readCookies(response) };
   }
 
@@ -175,7 +176,7 @@ Deno.test("a merge keeps the account with a password, and asks before a grade lo
     const { html } = await course.send(path, { action: "merge", other: first.id });
     assert.match(html, /30 instead of 100/);
     assert.equal((await course.people()).length, 2);
-    await course.send(path, { ...readFormFields(html, "Save and lower"), action: "merge" });
+    await course.send(path, agreeToLosses(html));
 
     assert.deepEqual(await course.grades(), [["Ada", 30, on(10)]]);
   }));
@@ -238,7 +239,7 @@ Deno.test("separating asks before it lowers a score, and the entry takes its ext
     const question = await course.send(`people/${entryId}`, { action: "separate" });
     assert.match(question.html, /70 instead of 100/);
     assert.deepEqual(await course.people(), [["Ada King", "Bob"]]);
-    await course.send(`people/${entryId}`, { action: "separate", lower: "yes" });
+    await course.send(`people/${entryId}`, agreeToLosses(question.html));
 
     await course.list("Ada King", ADA);
     await course.send("/account", { "roster-email": ADA }, bob.cookie);

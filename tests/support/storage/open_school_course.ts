@@ -12,6 +12,7 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { createBrowser } from "@/tests/platform/create_browser.ts";
 import type { Course, LaunchOptions, Person, Role } from "@/tests/platform/create_platform.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 import { readForms } from "../read_forms.ts";
 import { SITE_URL, type TestSchool } from "./open_test_school.ts";
 
@@ -60,7 +61,7 @@ export async function openSchoolCourse(school: TestSchool, title = "Systems", te
 function actAsTeacher(browser: ReturnType<typeof createBrowser>, cohortUrl: string) {
   const read = async (path: string) => (await browser.visit(cohortUrl + path)).text;
   const post = async (path: string, fields: Record<string, string>) => {
-    const body = new URLSearchParams(fields);
+    const body = await fillForm(browser.fetch, cohortUrl + path, fields);
     const response = await browser.fetch(cohortUrl + path, { method: "POST", body });
     assert.equal(response.status, 303, await response.text());
   };

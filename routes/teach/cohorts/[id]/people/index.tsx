@@ -82,14 +82,14 @@ async function saveJoinCodeForm(
   readField: FieldReader,
 ): Promise<void> {
   const log = { actions: ["cohort.code"], subject: cohortId } as const;
-  const seenCode = readSeenValues(readField)?.code;
+  const seenCode = readSeenValues(readField).code;
   await saveForm(ctx.state.services.db, {
     readField,
     pageUrl: `/teach/cohorts/${cohortId}/people`,
     async list(db) {
       const stored = (await loadCohort(ctx, db)).join_code;
       // After a double click, the sender has already replaced the code that they saw.
-      const isDone = seenCode !== undefined && seenCode !== stored &&
+      const isDone = seenCode !== stored &&
         (await findNewestAudit(db, log))?.actorId === actorIdOf(ctx);
       const typed = isDone ? stored : "Another new code";
       return [{ name: "code", label: "Join code", stored, typed, log }];
