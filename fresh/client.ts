@@ -57,9 +57,7 @@ function fragmentBetween(start: Comment, end: Comment): Element {
   };
   return {
     nodeType: 1,
-    parentNode: parent,
     namespaceURI: parent.namespaceURI,
-    nextSibling: null,
     get firstChild() {
       return listNodes()[0] ?? null;
     },
@@ -67,7 +65,5 @@ function fragmentBetween(start: Comment, end: Comment): Element {
       return listNodes();
     },
     insertBefore: (node: Node, before: Node | null) => parent.insertBefore(node, before ?? end),
-    appendChild: (node: Node) => parent.insertBefore(node, end),
-    removeChild: (node: Node) => parent.removeChild(node),
   } as unknown as Element;
 }

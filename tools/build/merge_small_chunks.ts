@@ -6,7 +6,7 @@
 import type { Metafile, Plugin } from "esbuild";
 
 /** Size up to which a chunk costs less than the request for it. */
-const SMALL_BYTES_MAX = 2_500;
+const SMALL_BYTES_MAX = 3_000;
 
 /** Modules that go into one chunk, and the entry points that load it. */
 export interface ChunkGroup {
