@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { startPlatform } from "@/tests/platform/start_platform.ts";
 import { startSite } from "@/tests/server/start_site.ts";
+import { readFormFields } from "@/tests/support/read_forms.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { connectPlatform, showInFrame } from "./connect_platform.ts";
 import { openSharedBrowser } from "../shared_site.ts";
@@ -91,8 +92,10 @@ Deno.test("an instructor keeps a gradebook's grade, and puts it back when it is 
     await tab.waitForURL(/\/teach\/cohorts\//);
     const matrix = await page.request.get(tab.url().replace(/exercises.*/, "matrix?q=Lovelace"));
     const [{ id }] = (await matrix.json()).rows;
-    const form = { exercise: "vector-clock", state: "passed", score: "70", reason: "Oral exam" };
-    await page.request.post(tab.url().replace(/exercises.*/, `learners/${id}`), { form });
+    const learnerUrl = tab.url().replace(/exercises.*/, `learners/${id}?exercise=vector-clock`);
+    const loaded = readFormFields(await (await page.request.get(learnerUrl)).text(), "Set grade");
+    const form = { ...loaded, state: "passed", score: "70", reason: "Oral exam" };
+    await page.request.post(learnerUrl, { form });
     await page.goto(tab.url().replace(/exercises.*/, "exports"));
     await page.getByRole("button", { name: "Compare now" }).click();
     await reloadUntil("Gradebook: 80. Truthlab: 70.");
