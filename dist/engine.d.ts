@@ -1230,6 +1230,32 @@ export declare class GuestExceptionError extends Error {
  * @throws GuestExceptionError if the function threw, LimitExceededError if it exceeded a limit.
  */
 export declare function callGuest<Result = Data>(guest: Guest, body: () => Result): Result;
+/** A possible future event: a message in flight, a timer, or a planned change. */
+export interface PendingEvent {
+	/** Virtual time at which the event should happen. A scheduler may postpone it. */
+	atMs: number;
+	/** Virtual time at which the event was due before anything postponed it. */
+	readonly dueMs: number;
+	/** Decides between items that are due at the same time: the lower number comes first. */
+	order: number;
+	readonly kind: "message" | "timer" | "command" | "restart" | "resume" | "heal";
+	/** Index of the affected node; for a message, the receiver. */
+	readonly node: number;
+	/** For a message, index of the sender. */
+	readonly from: number;
+	/** For a message, its position on the link, from 1. */
+	readonly ordinal: number;
+	/** Name of a timer. */
+	readonly name: string;
+	/** Payload of a message, or a command. For `heal`, the links to heal. */
+	payload: Data;
+	/** The step that caused the event; 0 if it was the start of the nodes. */
+	readonly causeStep: number;
+	/** True if the event has happened, or was canceled, replaced or lost. */
+	isGone: boolean;
+	/** False once a scheduler has taken the event from the queue, for example to hold it back. */
+	isQueued?: boolean;
+}
 /**
  * The engine's only source of random numbers: xoroshiro128+ (Blackman and Vigna, 2018, by
  * pure-rand), seeded through splitmix32 so that neighboring seeds give unrelated streams.
@@ -1294,44 +1320,6 @@ export declare class Process {
 	/** Makes all earlier writes durable. */
 	private flush;
 }
-interface RecorderOptions {
-	/**
-	 * Maximum number of events to describe in the trace (describing is ten times as slow as running).
-	 * Default: all. The schedule is always complete.
-	 */
-	readonly eventsMax?: number;
-}
-declare class Recorder {
-	#private;
-	readonly schedule: Action[];
-	/** Step number of each action of the schedule. */
-	readonly steps: number[];
-	readonly events: TraceEvent[];
-	constructor(guest: Guest, { eventsMax }?: RecorderOptions);
-	/** Returns the run so far as a trace. */
-	trace(slug: string, seed: number, world: World): Trace;
-	/**
-	 * Called at the start of a node's step. `previousStep`, the node's last step, becomes a cause of
-	 * the new one.
-	 */
-	beginStep(_world: World, previousStep: number): void;
-	deliver(world: World, message: PendingEvent, torn: number | undefined): void;
-	drop(world: World, message: PendingEvent): void;
-	duplicate(world: World, message: PendingEvent): void;
-	fire(world: World, timer: PendingEvent, torn: number | undefined): void;
-	command(world: World, index: number, command: Command, torn: number | undefined): void;
-	crash(world: World, index: number, losesUnsynced: boolean): void;
-	changeNode(world: World, kind: "restart" | "pause" | "resume", index: number): void;
-	changeLinks(world: World, kind: "cut" | "heal", from: readonly number[], to: readonly number[]): void;
-	skew(world: World, index: number, byMs: number): void;
-	settle(world: World, forMs: number): void;
-	effect(world: World, effect: Effect, sent: PendingEvent | undefined): void;
-	/** Called when a node crashes inside a handler, with the effects that do not happen. */
-	tear(world: World, effects: readonly Effect[], torn: number): void;
-	threw(message: string): void;
-	/** Called after a handler. Records which of the node's fields changed. */
-	afterHandler(world: World, index: number): void;
-}
 interface WorldOptions {
 	readonly nodes: readonly NodeId[];
 	readonly guest: Guest;
@@ -1342,7 +1330,7 @@ interface WorldOptions {
 	readonly monitors?: readonly Monitor[];
 	/** Sees all observations, but judges nothing. For schedulers that react to the run. */
 	readonly observer?: Pick<Monitor, "observe">;
-	readonly recorder?: Recorder;
+	readonly recorder?: WorldRecorder;
 	/** Called with each monitor that reports a violation. */
 	readonly onViolation?: (monitor: Monitor) => void;
 	/**
@@ -1351,31 +1339,22 @@ interface WorldOptions {
 	 */
 	readonly settleStepsMax?: number;
 }
-/** A possible future event: a message in flight, a timer, or a planned change. */
-export interface PendingEvent {
-	/** Virtual time at which the event should happen. A scheduler may postpone it. */
-	atMs: number;
-	/** Virtual time at which the event was due before anything postponed it. */
-	readonly dueMs: number;
-	/** Decides between items that are due at the same time: the lower number comes first. */
-	order: number;
-	readonly kind: "message" | "timer" | "command" | "restart" | "resume" | "heal";
-	/** Index of the affected node; for a message, the receiver. */
-	readonly node: number;
-	/** For a message, index of the sender. */
-	readonly from: number;
-	/** For a message, its position on the link, from 1. */
-	readonly ordinal: number;
-	/** Name of a timer. */
-	readonly name: string;
-	/** Payload of a message, or a command. For `heal`, the links to heal. */
-	payload: Data;
-	/** The step that caused the event; 0 if it was the start of the nodes. */
-	readonly causeStep: number;
-	/** True if the event has happened, or was canceled, replaced or lost. */
-	isGone: boolean;
-	/** False once a scheduler has taken the event from the queue, for example to hold it back. */
-	isQueued?: boolean;
+interface WorldRecorder {
+	beginStep(world: World, previousStep: number): void;
+	deliver(world: World, message: PendingEvent, torn: number | undefined): void;
+	drop(world: World, message: PendingEvent): void;
+	duplicate(world: World, message: PendingEvent): void;
+	fire(world: World, timer: PendingEvent, torn: number | undefined): void;
+	command(world: World, node: number, command: Command, torn: number | undefined): void;
+	crash(world: World, node: number, losesUnsynced: boolean): void;
+	changeNode(world: World, kind: "restart" | "pause" | "resume", node: number): void;
+	changeLinks(world: World, kind: "cut" | "heal", from: readonly number[], to: readonly number[]): void;
+	skew(world: World, node: number, byMs: number): void;
+	settle(world: World, forMs: number): void;
+	effect(world: World, effect: Effect, sent: PendingEvent | undefined): void;
+	tear(world: World, effects: readonly Effect[], torn: number): void;
+	threw(message: string): void;
+	afterHandler(world: World, node: number): void;
 }
 type CrashChooser = (effects: readonly Effect[]) => number | undefined;
 interface NodeState {
@@ -1505,32 +1484,43 @@ export interface PlannedCommand {
 	readonly node?: NodeId;
 	readonly command: Command;
 }
-interface SearchBounds {
-	/** Maximum number of timer firings. Infinity: unlimited and not counted. */
-	readonly timeouts: number;
-	/** Maximum number of crashes. Each node that is down may restart. */
-	readonly crashes?: number;
-	/** Maximum number of duplicated messages. */
-	readonly duplicates?: number;
-	/** True: a node may also crash inside a handler, between any two of its effects. */
-	readonly isTorn?: boolean;
-	/** Returns false for messages outside the search bounds, such as those of a third term. */
-	readonly isWithin?: (message: Data) => boolean;
+interface RecorderOptions {
+	/**
+	 * Maximum number of events to describe in the trace (describing is ten times as slow as running).
+	 * Default: all. The schedule is always complete.
+	 */
+	readonly eventsMax?: number;
 }
-interface SearchStartOptions {
-	readonly runContext: RunContext;
-	readonly scenario: Scenario;
-	/** Actions before the search. Empty: the nodes have just started. */
-	readonly schedule: Schedule;
-	/** Monitors for the search. They also see the events before it. */
-	readonly monitors: readonly Monitor[];
-	readonly bounds: SearchBounds;
-	readonly commands?: readonly PlannedCommand[];
-	readonly symmetricNodes?: readonly NodeId[];
-	readonly symmetry?: "exact" | "sorted";
-	/** Constant result of `random()` during the search. Default: 0.5. */
-	readonly dice?: number;
-	readonly seed?: number;
+declare class Recorder implements WorldRecorder {
+	#private;
+	readonly schedule: Action[];
+	/** Step number of each action of the schedule. */
+	readonly steps: number[];
+	readonly events: TraceEvent[];
+	constructor(guest: Guest, { eventsMax }?: RecorderOptions);
+	/** Returns the run so far as a trace. */
+	trace(slug: string, seed: number, world: World): Trace;
+	/**
+	 * Called at the start of a node's step. `previousStep`, the node's last step, becomes a cause of
+	 * the new one.
+	 */
+	beginStep(_world: World, previousStep: number): void;
+	deliver(world: World, message: PendingEvent, torn: number | undefined): void;
+	drop(world: World, message: PendingEvent): void;
+	duplicate(world: World, message: PendingEvent): void;
+	fire(world: World, timer: PendingEvent, torn: number | undefined): void;
+	command(world: World, index: number, command: Command, torn: number | undefined): void;
+	crash(world: World, index: number, losesUnsynced: boolean): void;
+	changeNode(world: World, kind: "restart" | "pause" | "resume", index: number): void;
+	changeLinks(world: World, kind: "cut" | "heal", from: readonly number[], to: readonly number[]): void;
+	skew(world: World, index: number, byMs: number): void;
+	settle(world: World, forMs: number): void;
+	effect(world: World, effect: Effect, sent: PendingEvent | undefined): void;
+	/** Called when a node crashes inside a handler, with the effects that do not happen. */
+	tear(world: World, effects: readonly Effect[], torn: number): void;
+	threw(message: string): void;
+	/** Called after a handler. Records which of the node's fields changed. */
+	afterHandler(world: World, index: number): void;
 }
 /** A list of named checks over one program: an exercise's public examples, or its hidden grader. */
 export interface Suite {
@@ -1540,13 +1530,6 @@ export interface Suite {
 	readonly checks: readonly Check[];
 	/** The basic work and main safety rules. Without them, the score is the share of passed checks. */
 	readonly scoring?: Scoring;
-	/** @deprecated Use `scoring`. Names of the checks that the starter passes, for no points. */
-	readonly passedByStarter?: readonly string[];
-	/**
-	 * @deprecated Use `scoring`. By name of a check: the share of its points that a program loses if
-	 * it does not pass the check. Such a check earns no points, whatever its weight.
-	 */
-	readonly penalties?: Readonly<Record<string, number>>;
 	/** The exercise's limits and faults. "What if" offers only these faults. Default: all. */
 	readonly world?: DeclaredWorld;
 	/** Runs to watch after a program has passed. */
@@ -1567,7 +1550,8 @@ export interface Probe {
 	 */
 	run(runContext: RunContext): string;
 }
-interface Scoring {
+/** The part of the rule for points that depends on the exercise: see `awardPoints`. */
+export interface Scoring {
 	/**
 	 * The simplest runs, by name of a check: the name of one of its plans. A program gets no points
 	 * until it gets through all of them. The starter must fail one, and so must a program that does
@@ -1594,8 +1578,6 @@ export interface Check {
 	readonly name: string;
 	/** The property as a sentence: "Merging is commutative." */
 	readonly promise: string;
-	/** @deprecated Use the suite's `scoring`. Weight in the score of a suite without it. Default: 1. */
-	readonly weight?: number;
 	/**
 	 * Creates a monitor for one run of a plan. The monitor may call the program with `callGuest`, and
 	 * decides what an exception there means; only a `LimitExceededError` ends the run.
@@ -1603,9 +1585,14 @@ export interface Check {
 	readonly monitor: (runContext: RunContext, scenario: Scenario) => Monitor;
 	/**
 	 * Plans whose runs check the property. They run in order of cost: see `sortPlansByCost`. Checks
-	 * that share a plan object share its runs.
+	 * that share a plan object share its runs. Read them with `listPlans`.
 	 */
-	readonly plans: readonly Plan[];
+	readonly plans: readonly (Plan | MonitoredPlan)[];
+}
+/** A check's plan with a monitor of its own, which takes the place of the check's in these runs. */
+export interface MonitoredPlan {
+	readonly plan: Plan;
+	readonly monitor: MonitorFactory;
 }
 /** A cluster with its workload and its faults. Together with a seed, it determines a run. */
 export interface Scenario {
@@ -1641,15 +1628,24 @@ export interface Plan {
 	readonly scenario: Scenario;
 	/** Returns the scenario of one run, if it differs between runs. Read it with `scenarioOfRun`. */
 	readonly scenarioOf?: (seed: number) => Scenario;
+	/** True if `withPublicPlans` has copied the plan into a hidden suite. */
+	readonly isPublic?: boolean;
 	/** The world of a swarm. It may have fewer faults than the suite's. */
 	readonly world?: DeclaredWorld;
 	/**
 	 * Returns true if a search proves that a failure is inevitable. It is a field, so that only plans
 	 * that need the search import its code.
 	 */
-	readonly isInevitable?: (options: () => SearchStartOptions) => boolean;
+	readonly isInevitable?: (run: RunPrefix) => boolean;
 	/** Runs the scenario with all these monitors. */
 	run(runContext: RunContext, monitors: readonly MonitorFactory[]): PlanResult;
+}
+interface RunPrefix {
+	readonly runContext: RunContext;
+	readonly scenario: Scenario;
+	readonly seed: number;
+	readonly schedule: Schedule;
+	readonly monitor: MonitorFactory;
 }
 /** A plan with one run. */
 export interface ScriptedPlan extends Plan {
@@ -1764,7 +1760,8 @@ declare const FACT_PREFIXES: readonly [
 ];
 type FactPrefix = typeof FACT_PREFIXES[number];
 type RunFact = typeof PLAIN_FACTS[number] | `${FactPrefix}: ${string}`;
-interface Hint {
+/** One idea, for the runs that it fits. */
+export interface Hint {
 	/** Facts that must all be true of the run. */
 	readonly when?: readonly RunFact[];
 	/** Facts that must all be false. */
@@ -1776,7 +1773,18 @@ interface Hint {
 	/** One or two short sentences. Text between backticks is code. */
 	readonly text: string;
 }
-type CheckHints = Readonly<Record<string, string | readonly (Hint | string)[]>>;
+/**
+ * Hints by the name of a check. Learners see the first one that fits the failing run, and a plain
+ * string fits every run.
+ *
+ * Those for "no-exception" apply if a value is missing, and those for "no-exception: A|B" if the
+ * exception's text contains A or B.
+ */
+export type CheckHints = Readonly<Record<string, string | readonly (Hint | string)[]>>;
+/** For a stall with an idle timer. The run cannot tell a wrong name from a wrong condition. */
+export declare const MISSPELLED_TIMER: Hint;
+/** Returns an exercise's hints for a check, in order. A check need not have any. */
+export declare function listCheckHints(hints: CheckHints | undefined, name: string): Hint[];
 /** The groups of exercises, in the order of their columns in exported gradebooks. */
 export declare const UNITS: readonly [
 	"Clocks",
@@ -1796,8 +1804,6 @@ export interface Exercise {
 	readonly summary: string;
 	/** Estimated time for the exercise. */
 	readonly minutes: number;
-	/** @deprecated Every exercise is worth 100 points. This only weighs the JSON of the matrix. */
-	readonly points?: number;
 	/** Slugs of exercises that should be done before. */
 	readonly needs: readonly string[];
 	/** Slug of the exercise whose program learners extend here, in place of the starter. */
@@ -1834,6 +1840,41 @@ export interface Variant {
 }
 /** Default export of `solutions/<slug>/variants.ts`: variants by name. */
 export type Variants = Readonly<Record<string, Variant>>;
+/**
+ * Default export of `exercises/<slug>/<language>/wording.ts`: the places where an exercise's texts
+ * differ in that language by more than the spelling of names, which is translated anyway.
+ */
+export interface Wording {
+	/** Replacements in README.md. Each search text must occur exactly once. */
+	readonly task?: readonly Edit[];
+	/** Replacements in the prose of hints.md. They ignore its code blocks. */
+	readonly hints?: readonly Edit[];
+	/** Replaces these `checkHints` of `exercise.ts`, by name of the check. */
+	readonly checkHints?: CheckHints;
+}
+interface Family {
+	/**
+	 * Completes "Your program fails like one that …", without a final period. It must be true of all
+	 * these mutants, and hold in every language.
+	 */
+	readonly does: string;
+	/** Names in the exercise's `mutants.ts`. */
+	readonly mutants: readonly string[];
+}
+/** Default export of `solutions/<slug>/families.ts`: families by id. The site stores the ids. */
+export type Families = Readonly<Record<string, Family>>;
+interface SurvivorGroup {
+	/** Why these mutants still keep every rule of the README. */
+	readonly why: string;
+	/** Names of the mutants, as `deno task hunt` prints them. */
+	readonly mutants: readonly string[];
+}
+/** Default export of `solutions/<slug>/survivors.ts`. */
+export type Survivors = readonly SurvivorGroup[];
+/** Lists the plans of some checks, in their order. A plan that they share appears once. */
+export declare function listPlans(checks: readonly Pick<Check, "plans">[]): Plan[];
+/** Returns a check with only some of its plans, which keep their monitors. */
+export declare function filterPlans(check: Check, isKept: (plan: Plan) => boolean): Check;
 interface SuiteOptions {
 	readonly seed: number;
 	/** Names of the checks to run. Default: all. */
@@ -1897,6 +1938,14 @@ export declare function runSuite(suite: Suite, guest: Guest, options: SuiteOptio
  * the public one also fails for mistakes that belong to other checks.
  */
 export declare function withPublicPlans(hidden: Suite, examples: Suite, ownMonitors?: readonly string[]): Suite;
+/**
+ * Returns a scenario in which some nodes don't run the learner's program.
+ *
+ * @param nodes their ids, or a function that recognizes them in a cluster of any size.
+ * @param spawnStandIn creates such a node, for example a `ScriptedPeer`. Default: a silent node.
+ * Unlike a crashed one, it stays silent when the run settles.
+ */
+export declare function withStandIns<Cluster extends Pick<Scenario, "spawn">>(scenario: Cluster, nodes: readonly NodeId[] | ((id: NodeId) => boolean), spawnStandIn?: Scenario["spawn"]): Cluster;
 /**
  * Returns an object of the program if it has all the methods that will be called. Without this
  * check, the learner would see an error from the engine's code.
@@ -2028,6 +2077,18 @@ interface PctOptions {
  * has a lower bound.
  */
 export declare function planPct(name: string, scenario: Scenario, options: PctOptions): Plan;
+interface SearchBounds {
+	/** Maximum number of timer firings. Infinity: unlimited and not counted. */
+	readonly timeouts: number;
+	/** Maximum number of crashes. Each node that is down may restart. */
+	readonly crashes?: number;
+	/** Maximum number of duplicated messages. */
+	readonly duplicates?: number;
+	/** True: a node may also crash inside a handler, between any two of its effects. */
+	readonly isTorn?: boolean;
+	/** Returns false for messages outside the search bounds, such as those of a third term. */
+	readonly isWithin?: (message: Data) => boolean;
+}
 interface SearchLimits {
 	/** Maximum number of distinct states. */
 	readonly statesMax: number;

@@ -1416,7 +1416,7 @@ function nameInput({ kind, name, payload }) {
   return `the ${kind} ${JSON.stringify(text.slice(0, NAME_CHARS_MAX))}`;
 }
 function groupBusyInputs(inputs) {
-  return [...groupBy_(inputs, nameInput).values()].sort((one, other) => other.length - one.length).filter(({ length }, rank) => rank === 0 || length >= BUSY_SHARE_MIN * inputs.length);
+  return [...Map.groupBy(inputs, nameInput).values()].sort((one, other) => other.length - one.length).filter(({ length }, rank) => rank === 0 || length >= BUSY_SHARE_MIN * inputs.length);
 }
 function describeInputs(inputs, nodes) {
   const clauses = groupBusyInputs(inputs).slice(0, KINDS_MAX).map((group) => {
@@ -2831,7 +2831,7 @@ function listUnusualSteps(run) {
     ({ kind, step }) => kind === "drop" || kind === "duplicate" || lateSteps.has(step)
   );
   return [
-    ...[...groupBy_(faults, describeSort).values()].flatMap((group) => group.length > SIMILAR_FAULTS_MAX ? [group[0], group.at(-1)] : group),
+    ...[...Map.groupBy(faults, describeSort).values()].flatMap((group) => group.length > SIMILAR_FAULTS_MAX ? [group[0], group.at(-1)] : group),
     ...listLastChange(run)
   ].map(({ step }) => step);
 }
@@ -2842,7 +2842,7 @@ function listLastChange({ trace: { events, provided = {} }, culprit }) {
   const deliveries = events.slice(command.step, culprit).filter(
     ({ kind, node, from }) => kind === "deliver" && node !== from && isOwn(node) && isOwn(from)
   );
-  const groups = [...groupBy_(deliveries, describeSort).values()];
+  const groups = [...Map.groupBy(deliveries, describeSort).values()];
   return [command, ...new Set(groups.flatMap((group) => [group[0], group.at(-1)]))];
 }
 function describeSort({ kind, payload }) {
@@ -3678,7 +3678,7 @@ function untangleRounds(failing) {
 }
 function listRounds(entries) {
   const causes = /* @__PURE__ */ new Map();
-  const rounds = groupBy_(entries, ({ number, source }) => {
+  const rounds = Map.groupBy(entries, ({ number, source }) => {
     const cause = (source && causes.get(source.actionNumber)) ?? number;
     causes.set(number, cause);
     return cause;
@@ -3687,7 +3687,7 @@ function listRounds(entries) {
 }
 function repeatUsualRounds(rounds, keptCause, firstFreeNumber) {
   const shapeOf = (round) => round.map(({ action }) => createActionKey(action)).join();
-  const groups = [...groupBy_(rounds, shapeOf).values()].sort((one, other) => one.length * one[0].length - other.length * other[0].length);
+  const groups = [...Map.groupBy(rounds, shapeOf).values()].sort((one, other) => one.length * one[0].length - other.length * other[0].length);
   const usualGroups = new Map(groups.map((group) => [shapeOf(group[0].slice(0, 1)), group]));
   const usualRounds = new Set([...usualGroups.values()].flat());
   let freeNumber = firstFreeNumber;
@@ -3731,7 +3731,7 @@ function bisectSizes(failing, shareMin = 0) {
 }
 function groupIntoLists(entries) {
   let waitName = "wait";
-  const waits = groupBy_(entries, ({ number, action }) => {
+  const waits = Map.groupBy(entries, ({ number, action }) => {
     if (action.kind !== "fire" && !("message" in action)) waitName = `wait after ${number}`;
     return waitName;
   });
@@ -3765,7 +3765,7 @@ function removeFaults(failing) {
   for (const kind of FAULT_KINDS) failing.tryRemoving(({ action }) => action.kind === kind);
 }
 function removeSimilarActions(failing) {
-  const groups = groupBy_(failing.entries, ({ action }) => createActionKey(action));
+  const groups = Map.groupBy(failing.entries, ({ action }) => createActionKey(action));
   for (const [key] of [...groups].sort(([, one], [, other]) => other.length - one.length)) {
     if (failing.length <= SHORT_LENGTH_MAX) return;
     failing.tryRemoving(({ action }) => createActionKey(action) === key);
@@ -5139,8 +5139,8 @@ function createLink(run, message) {
   const json = JSON.stringify({ promise: `Property: ${run.check}`, message, counterexample });
   const bytes = new TextEncoder().encode(json);
   if (bytes.length > SHARED_RUN_BYTES_MAX) return;
-  const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));
-  return `${VIEWER_URL}#${base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")}`;
+  const fragment = deflateSync(bytes).toBase64({ alphabet: "base64url", omitPadding: true });
+  return `${VIEWER_URL}#${fragment}`;
 }
 function describeLink(link) {
   const start = "To step through this run, start a Truthlab site and open";
@@ -8223,6 +8223,16 @@ function assertAllHappened(protocol, { states, runs, incomplete }) {
   );
 }
 
+// engine/check_hints.ts
+var MISSPELLED_TIMER = {
+  when: ["idle timer", "no timer"],
+  text: "A timer fired, and `onTimer` did nothing. Step through it with the name that you gave `setTimer`: why does it find nothing to do?"
+};
+function listCheckHints(hints, name) {
+  if (hints === void 0 || !Object.hasOwn(hints, name)) return [];
+  return [hints[name]].flat().map((hint) => typeof hint === "string" ? { text: hint } : hint);
+}
+
 // engine/exercise_files.ts
 var UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"];
 
@@ -8241,6 +8251,30 @@ var OUTAGE_MS_MAX = 3e5;
 var CLOCK_DRIFT_MAX = 0.05;
 function selectTraceFields(world) {
   return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
+}
+
+// engine/check_plans.ts
+function listPlans(checks) {
+  return [...new Set(checks.flatMap(({ plans }) => plans.map(planOf)))];
+}
+function listMonitoredPlans({ plans, monitor }) {
+  return plans.map((entry) => isPlan(entry) ? { plan: entry, monitor } : entry);
+}
+function listChecksOf(checks, plan) {
+  return checks.flatMap((check2) => {
+    const entry = check2.plans.find((each) => planOf(each) === plan);
+    if (entry === void 0) return [];
+    return isPlan(entry) ? check2 : { ...check2, monitor: entry.monitor };
+  });
+}
+function filterPlans(check2, isKept) {
+  return { ...check2, plans: check2.plans.filter((entry) => isKept(planOf(entry))) };
+}
+function planOf(entry) {
+  return isPlan(entry) ? entry : entry.plan;
+}
+function isPlan(entry) {
+  return "scenario" in entry;
 }
 
 // engine/suite.ts
@@ -8466,14 +8500,8 @@ function findPointOfNoReturn(options) {
   const budget = new WorkBudget(CONTINUATION_WORK_MAX);
   while (length > 1 && alwaysFailsAfter(options, schedule.slice(0, length - 1), budget)) length--;
   if (length === schedule.length) return void 0;
-  const isProved = isInevitable !== void 0 && isInevitable(() => ({
-    runContext,
-    scenario,
-    seed,
-    schedule: schedule.slice(0, length),
-    monitors: [monitor(runContext, scenario)],
-    bounds: { timeouts: scenario.nodes.length }
-  }));
+  const prefix = { runContext, scenario, seed, monitor, schedule: schedule.slice(0, length) };
+  const isProved = isInevitable?.(prefix) ?? false;
   return { step: steps[length - 1], isProved };
 }
 function alwaysFailsAfter(options, prefix, budget) {
@@ -8755,7 +8783,7 @@ function findVaryingField(series) {
   return fields.filter(({ count }) => count > 1).sort((one, other) => other.count - one.count)[0];
 }
 function groupBy(items, findKey) {
-  return [...groupBy_(items, (item) => JSON.stringify(findKey(item))).values()];
+  return [...Map.groupBy(items, (item) => JSON.stringify(findKey(item))).values()];
 }
 function compareRanks(one, other) {
   return one.map((value, index) => value - other[index]).find((gap) => gap !== 0) ?? 0;
@@ -8820,7 +8848,7 @@ function tallyRun({ messages }, waiting, { world, culprit, events = [], requestS
 }
 function findIdleTimer({ firings }, node, fromStep) {
   const ownFirings = firings.filter((each) => each.node === node && each.step >= fromStep);
-  const idle = [...groupBy_(ownFirings, ({ name }) => name).values()].find((group) => group.length > 1 && group.every(({ isSilent }) => isSilent));
+  const idle = [...Map.groupBy(ownFirings, ({ name }) => name).values()].find((group) => group.length > 1 && group.every(({ isSilent }) => isSilent));
   return idle && { name: String(toJson(idle[0].name)), count: idle.length };
 }
 function readFinalState(node, { world, runContext: { guest } }) {
@@ -9094,7 +9122,7 @@ function buildFailureReport(options) {
   const { violation, events } = investigate(run, repeatable);
   const culprit = violation.steps.at(-1) ?? world.step;
   const { monitor, plans = [] } = check2;
-  const isInevitable = plans.find((each) => each.isInevitable !== void 0)?.isInevitable;
+  const isInevitable = listPlans([{ plans }]).find((each) => each.isInevitable)?.isInevitable;
   const pointOfNoReturn = monitor && findPointOfNoReturn({ ...repeatable, steps: run.steps, monitor, isInevitable });
   const details = readViolationDetails(violation, events.length, world.nodes);
   const namedNodes = listNamedNodes(details.sentence);
@@ -9212,7 +9240,7 @@ function extendToStall(counterexample, run) {
   return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
 }
 function findLastNews(events) {
-  const bySort = groupBy_(
+  const bySort = Map.groupBy(
     events,
     ({ node, from, kind, payload, effects }) => [node, from, kind === "fire" ? payload : findType(payload), effects.map(({ kind: kind2 }) => kind2)].join()
   );
@@ -9258,17 +9286,19 @@ function formatRandomRuns(counts) {
   return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
 }
 
-// engine/schedulers/keep_violations.ts
-function runKeepingViolations(plan, { runContext, monitors, renewGuest }) {
+// engine/run_plan.ts
+function runPlan(suite, plan, runContext, { monitorSeed, renewGuest = () => runContext.guest } = {}) {
+  const checks = listChecksOf(suite.checks, plan);
   const indexes = /* @__PURE__ */ new WeakMap();
-  const violatedIndexes = /* @__PURE__ */ new Set();
-  const onViolation = (monitor) => void violatedIndexes.add(indexes.get(monitor));
-  const watched = monitors.map((create, index) => (context, scenario) => {
-    const monitor = create(context, scenario);
+  const monitors = checks.map((check2, index) => (context, scenario) => {
+    const seeded = monitorSeed === void 0 ? context : { ...context, seed: monitorSeed };
+    const monitor = check2.monitor(seeded, scenario);
     indexes.set(monitor, index);
     return monitor;
   });
-  const result = runUntilLimit(plan, { ...runContext, onViolation }, watched);
+  const violatedIndexes = /* @__PURE__ */ new Set();
+  const onViolation = (monitor) => void violatedIndexes.add(indexes.get(monitor));
+  const result = runUntilLimit(plan, { ...runContext, onViolation }, monitors);
   let guest;
   const found = monitors.map((monitor, index) => {
     if (result.found[index] !== void 0 || !violatedIndexes.has(index)) {
@@ -9277,7 +9307,7 @@ function runKeepingViolations(plan, { runContext, monitors, renewGuest }) {
     guest ??= renewGuest();
     return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
   });
-  return { ...result, found };
+  return { ...result, checks, found };
 }
 function runUntilLimit(plan, runContext, monitors) {
   try {
@@ -9308,10 +9338,11 @@ var InputRecorder = class extends Recorder {
   }
 };
 function reportEndlessRun(options) {
-  const { runContext, plan, check: { name, promise, monitor }, reason } = options;
+  const { runContext, plan, check: check2, reason } = options;
+  const { name, promise } = check2;
   let last;
   const createRecorder = (seed2) => last = new InputRecorder(runContext.guest, seed2);
-  runUntilLimit(plan, { ...runContext, createRecorder }, [monitor]);
+  runPlan({ checks: [check2] }, plan, { ...runContext, createRecorder });
   const loop = last?.world?.cutOff === void 0 ? void 0 : findLoop(last.inputs);
   if (last === void 0 || loop === void 0) return null;
   const { seed } = last;
@@ -9363,6 +9394,12 @@ function describeLoop({ originStep, round, nextStep }, reason) {
     label: "and so on"
   };
 }
+
+// engine/no_exception.ts
+var NO_EXCEPTION = {
+  name: "no-exception",
+  promise: "The program handles whatever happens without throwing an exception."
+};
 
 // engine/scoring/award_points.ts
 var POINTS_MAX = 100;
@@ -9437,15 +9474,10 @@ function doesBasicWork(suite, guest, seed) {
   );
 }
 function passesAll(runs, runContext) {
-  try {
-    return runs.every(({ check: check2, plan }) => {
-      const { found, exception, cutOff } = plan.run(runContext, [check2.monitor]);
-      return found[0] === void 0 && exception === void 0 && cutOff === void 0;
-    });
-  } catch (error) {
-    if (error instanceof LimitExceededError) return false;
-    throw error;
-  }
+  return runs.every(({ check: check2, plan }) => {
+    const { found, exception, cutOff, limit } = runPlan({ checks: [check2] }, plan, runContext);
+    return [found[0], exception, cutOff, limit].every((setback) => setback === void 0);
+  });
 }
 function doesBasicWorkWithinLimit(suite, guest, { seed, workMax = SUITE_WORK_MAX }) {
   return doesBasicWork(suite, limitWork(guest, WORK_SHARE * workMax).guest, seed);
@@ -9453,7 +9485,7 @@ function doesBasicWorkWithinLimit(suite, guest, { seed, workMax = SUITE_WORK_MAX
 function listBasicRuns({ slug, checks, scoring }, work = scoring?.basicWork ?? {}) {
   return Object.entries(work).map(([checkName, planName]) => {
     const check2 = checks.find(({ name }) => name === checkName);
-    const plan = check2?.plans.find(({ name }) => name === planName);
+    const plan = check2 && listPlans([check2]).find(({ name }) => name === planName);
     if (check2 === void 0 || plan === void 0) {
       throw new Error(
         `${slug} has no check "${checkName}" with a plan "${planName}": fix scoring.basicWork`
@@ -9469,44 +9501,18 @@ function findWorstOutcome(results) {
   return results.some(({ verdict }) => verdict === "ran out") ? "ran out" : "passed";
 }
 
-// engine/scoring/summarize_results.ts
-function summarizeResults(checks, results, passedByStarter = [], penalties = {}) {
-  const passed = results.filter(({ verdict }) => verdict === "passed").map(({ name }) => name);
-  const scoredChecks = checks.filter(({ name }) => penalties[name] === void 0);
-  const isPassedByStarter = ({ name }) => passedByStarter.includes(name);
-  const [starterChecks, newChecks] = [
-    scoredChecks.filter(isPassedByStarter),
-    scoredChecks.filter((check2) => !isPassedByStarter(check2))
-  ];
-  const appliedPenalties = checks.filter(({ name }) => !passed.includes(name)).map(({ name }) => penalties[name] ?? 0);
-  const share = appliedPenalties.reduce(
-    (remainingShare, penalty) => remainingShare * (1 - penalty),
-    sharePassed(newChecks, passed) * sharePassed(starterChecks, passed)
-  );
-  return {
-    verdict: findWorstOutcome(results),
-    // Rounded down, so that only a perfect result gets 100. The product may be slightly too small.
-    score: checks.length === 0 ? 0 : Math.floor(100 * share + ROUNDING_ERROR_MAX)
-  };
-}
-var ROUNDING_ERROR_MAX = 1e-9;
-function sharePassed(checks, passed) {
-  const sumWeights = (some) => some.reduce((total, { weight = 1 }) => total + weight, 0);
-  const totalWeight = sumWeights(checks);
-  return totalWeight === 0 ? 1 : sumWeights(checks.filter(({ name }) => passed.includes(name))) / totalWeight;
-}
-
 // engine/scoring/score_results.ts
-function scoreResults(suite, results) {
-  const { checks, scoring, passedByStarter, penalties } = suite;
-  return scoring === void 0 ? summarizeResults(checks, results.checks, passedByStarter, penalties) : { verdict: findWorstOutcome(results.checks), ...awardPoints(scoring, results) };
+function scoreResults({ scoring }, results) {
+  const verdict = findWorstOutcome(results.checks);
+  return scoring === void 0 ? { verdict, score: computePercentPassed(results) } : { verdict, ...awardPoints(scoring, results) };
+}
+function computePercentPassed({ checks }) {
+  const own = checks.filter(({ name }) => name !== NO_EXCEPTION.name);
+  const passed = own.filter(({ verdict }) => verdict === "passed");
+  return own.length === 0 ? 0 : Math.floor(100 * passed.length / own.length);
 }
 
 // engine/run_suite.ts
-var NO_EXCEPTION = {
-  name: "no-exception",
-  promise: "The program handles whatever happens without throwing an exception."
-};
 var SAMPLE_EVENTS_MAX = 5e4;
 var FAILED_EVENTS_MAX = 5e5;
 var COUNTEREXAMPLES_BYTES_MAX = 195e4;
@@ -9527,6 +9533,8 @@ var SuiteRun = class {
   #checks;
   /** All plans, in execution order. */
   #plans;
+  /** By check: its last plan. If the check still holds after it, it passes. */
+  #lastPlans = /* @__PURE__ */ new Map();
   #results = /* @__PURE__ */ new Map();
   #coverage = /* @__PURE__ */ new Map();
   /**
@@ -9548,9 +9556,13 @@ var SuiteRun = class {
     this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
     const isWanted = (plan) => moreRuns === void 0 || isRandomPlan(plan);
     this.#checks = suite.checks.filter(
-      ({ name, plans }) => (only?.includes(name) ?? true) && (moreRuns === void 0 || plans.some(isRandomPlan))
+      (check2) => (only?.includes(check2.name) ?? true) && (moreRuns === void 0 || listPlans([check2]).some(isRandomPlan))
     );
-    this.#plans = sortPlansByCost(this.#checks.flatMap((check2) => check2.plans)).filter(isWanted);
+    this.#plans = sortPlansByCost(listPlans(this.#checks)).filter(isWanted);
+    for (const check2 of this.#checks) {
+      const plans = new Set(listPlans([check2]));
+      this.#lastPlans.set(check2.name, this.#plans.findLast((plan) => plans.has(plan)));
+    }
   }
   run() {
     this.#runContext.guest.instantiate();
@@ -9566,7 +9578,7 @@ var SuiteRun = class {
       checks,
       ...asksForBasicWork && { doesBasicWork: this.#doesBasicWork() }
     };
-    const { verdict, score } = scoreResults({ ...this.#suite, checks: this.#checks }, results);
+    const { verdict, score } = scoreResults(this.#suite, results);
     return { verdict, score, ...results, stats };
   }
   /**
@@ -9602,14 +9614,12 @@ var SuiteRun = class {
   }
   /** Runs a plan. Returns false if the program threw or exceeded a limit, which ends the suite. */
   #runPlan(plan) {
-    const checks = this.#checks.filter(
-      (check2) => this.#needsRuns(check2) && check2.plans.includes(plan)
-    );
+    const checks = listChecksOf(this.#checks, plan).filter((check2) => this.#needsRuns(check2));
     if (checks.length === 0) return true;
     this.#options.onPlan?.(this.#hasFailed());
     try {
       const result = this.#collectResult(plan, checks);
-      this.#reportPlanResult(plan, checks, result);
+      this.#reportPlanResult(plan, result);
       if (result.limit !== void 0) throw result.limit;
       return result.exception === void 0 && this.#limited.hasWorkLeft();
     } catch (error) {
@@ -9631,20 +9641,19 @@ var SuiteRun = class {
   }
   #collectResult(plan, checks) {
     const { guest, hasWorkLeft } = this.#limited;
-    const suiteContext = { ...this.#runContext, guest, hasFailed: this.#hasFailed() };
-    const runContext = { ...suiteContext, ...this.#options.moreRuns };
+    const { seed, moreRuns } = this.#options;
+    const runContext = { ...this.#runContext, guest, hasFailed: this.#hasFailed(), ...moreRuns };
     const eventsBefore = runContext.stats.events;
-    const monitors = checks.map(
-      ({ monitor }) => runContext.seed === suiteContext.seed ? monitor : (context, scenario) => monitor({ ...context, seed: suiteContext.seed }, scenario)
-    );
-    const renewGuest = () => limitWork(this.#runContext.guest, this.#workMax).guest;
-    const result = runKeepingViolations(plan, { runContext, monitors, renewGuest });
+    const result = runPlan({ checks }, plan, runContext, {
+      monitorSeed: runContext.seed === seed ? void 0 : seed,
+      renewGuest: () => limitWork(this.#runContext.guest, this.#workMax).guest
+    });
     if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
     return hasWorkLeft() || result.limit ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
   }
-  #reportPlanResult(plan, checks, result) {
+  #reportPlanResult(plan, result) {
     const isComplete = result.exception === void 0 && result.limit === void 0;
-    checks.forEach((check2, index) => {
+    result.checks.forEach((check2, index) => {
       this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
       const run = result.found[index];
       if (run === void 0 && result.cutOff !== void 0) {
@@ -9652,17 +9661,13 @@ var SuiteRun = class {
       }
       if (run !== void 0) {
         if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check2, run));
-      } else if (isComplete && this.#lastPlanOf(check2) === plan) {
+      } else if (isComplete && this.#lastPlans.get(check2.name) === plan) {
         this.#reportPassed(check2);
       }
     });
     if (result.exception !== void 0) {
       this.#report(this.#explain(plan, NO_EXCEPTION, result.exception));
     }
-  }
-  /** Returns the last plan of a check. If the check still holds after it, it passes. */
-  #lastPlanOf(check2) {
-    return this.#plans.findLast((plan) => check2.plans.includes(plan));
   }
   /** Shrinks a failing run and describes it for the learner. */
   #explain(plan, check2, run) {
@@ -9783,44 +9788,43 @@ var PUBLIC_CHECK_SEED = 1;
 
 // engine/with_public_plans.ts
 function withPublicPlans(hidden, examples, ownMonitors = []) {
-  const hiddenNames = new Set(listPlans(hidden).map(({ name }) => name));
-  const copies = new Map(listPlans(examples).map((plan) => [plan, copyPlan(plan, hiddenNames)]));
+  const hiddenNames = new Set(listPlans(hidden.checks).map(({ name }) => name));
+  const copies = new Map(
+    listPlans(examples.checks).map((plan) => [plan, copyPlan(plan, hiddenNames)])
+  );
   const checks = hidden.checks.map((check2) => {
     const example = examples.checks.find(({ name }) => name === check2.name);
     if (example === void 0) return check2;
-    const added = example.plans.filter((plan) => !check2.plans.includes(plan));
-    const monitor = (runContext, scenario) => scenario.isPublic && !ownMonitors.includes(check2.name) ? example.monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario) : check2.monitor(runContext, scenario);
-    return {
-      ...check2,
-      monitor,
-      plans: [...check2.plans, ...added.map((plan) => copies.get(plan))]
-    };
+    const ownPlans = listPlans([check2]);
+    const added = listMonitoredPlans(example).filter(({ plan }) => !ownPlans.includes(plan)).map(({ plan, monitor }) => ({
+      plan: copies.get(plan),
+      monitor: ownMonitors.includes(check2.name) ? check2.monitor : withPublicSeed(monitor)
+    }));
+    return { ...check2, plans: [...check2.plans, ...added] };
   });
   return { ...hidden, checks };
 }
-function listPlans({ checks }) {
-  return checks.flatMap(({ plans }) => plans);
-}
 function copyPlan(plan, hiddenNames) {
-  const { name, scenario, scenarioOf } = plan;
   return {
     ...plan,
     // Counterexamples refer to a plan by its name.
-    name: hiddenNames.has(name) ? `${name} (public)` : name,
-    scenario: markAsPublic(scenario),
-    scenarioOf: scenarioOf && ((seed) => markAsPublic(scenarioOf(seed))),
-    run(hiddenContext, monitors) {
-      const seed = hiddenContext.effort === void 0 ? PUBLIC_CHECK_SEED : hiddenContext.seed;
-      const runContext = { ...hiddenContext, seed };
-      const marked = monitors.map(
-        (monitor) => (context, ofRun) => monitor(context, markAsPublic(ofRun))
-      );
-      return plan.run(runContext, marked);
+    name: hiddenNames.has(plan.name) ? `${plan.name} (public)` : plan.name,
+    isPublic: true,
+    run(runContext, monitors) {
+      const seed = runContext.effort === void 0 ? PUBLIC_CHECK_SEED : runContext.seed;
+      return plan.run({ ...runContext, seed }, monitors);
     }
   };
 }
-function markAsPublic(scenario) {
-  return { ...scenario, isPublic: true };
+function withPublicSeed(monitor) {
+  return (runContext, scenario) => monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario);
+}
+
+// engine/with_stand_ins.ts
+function withStandIns(scenario, nodes, spawnStandIn = () => markProvided({})) {
+  const isStandIn = typeof nodes === "function" ? nodes : (id) => nodes.includes(id);
+  const spawn = (context, program) => isStandIn(context.id) ? spawnStandIn(context, program) : scenario.spawn(context, program);
+  return { ...scenario, spawn };
 }
 
 // engine/world/assert_methods.ts
@@ -11057,7 +11061,11 @@ function planSearch(name, scenario, plan) {
     kind: "search",
     name,
     scenario,
-    isInevitable: isViolationInevitable,
+    isInevitable: ({ monitor, ...prefix }) => isViolationInevitable(() => ({
+      ...prefix,
+      monitors: [monitor(prefix.runContext, prefix.scenario)],
+      bounds: { timeouts: prefix.scenario.nodes.length }
+    })),
     run: (runContext, monitors) => runContext.sample === void 0 ? new SearchPlanRun(scenario, plan, runContext, monitors).run() : { found: monitors.map(() => void 0), coverage: "no search in a sample" }
   };
 }
@@ -11307,7 +11315,7 @@ function drawByMagnitude(random, min, max) {
 
 // engine/schedulers/swarm/pace.ts
 var MANY_COMMANDS_MIN = 16;
-function drawPace(random, { spec, warmUpMs }) {
+function drawPace(random, spec, warmUpMs) {
   const { commandCount } = spec;
   const hasPair = spec.messageFaults !== void 0;
   const hasManyCommands = commandCount >= MANY_COMMANDS_MIN;
@@ -12016,7 +12024,7 @@ var SwarmRun = class {
     this.#network = new HostileNetwork(world, declared, mix, random);
     this.#outages = new Outages(world, mix, random, constants);
     this.#recoveryCrashes = createRecoveryCrashes(seed);
-    this.#pace = drawPace(random, options);
+    this.#pace = drawPace(random, options.spec, options.warmUpMs);
     const clientRandom = new Random(seed, "clients");
     const values = new ValueDraws(clientRandom, constants);
     const context = { random: clientRandom, values, commandCount: commandCount + steadyCount };
@@ -12495,11 +12503,11 @@ function scriptedPlan(name, scenario, script) {
     name,
     scenario,
     script,
-    run: (runContext, monitors) => runPlan({ name, scenario, script, runContext, monitors }),
+    run: (runContext, monitors) => judgeScript({ name, scenario, script, runContext, monitors }),
     record: (runContext) => recordSchedule({ name, scenario, script, runContext, monitors: [] })
   };
 }
-function runPlan(options) {
+function judgeScript(options) {
   const { name, runContext } = options;
   const { world, deviation } = runScriptOnce(options);
   runContext.stats.schedules++;
@@ -13395,6 +13403,7 @@ export {
   FAULTS_EXCEPT_CLOCKS,
   GuestExceptionError,
   MANY_COMMANDS_MIN,
+  MISSPELLED_TIMER,
   NO_FAULTS,
   OUTAGE_MS_MAX,
   PROFILES,
@@ -13426,6 +13435,7 @@ export {
   encode,
   eventually,
   exactlyOnce,
+  filterPlans,
   findType,
   formatData,
   formatMs,
@@ -13433,7 +13443,9 @@ export {
   instantiateAgain,
   keyValueModel,
   linearizable,
+  listCheckHints,
   listOperationSteps,
+  listPlans,
   markProvided,
   mentionRetry,
   monotonicReads,
@@ -13454,15 +13466,6 @@ export {
   scriptedPlan,
   selectKinds,
   trustedGuest,
-  withPublicPlans
+  withPublicPlans,
+  withStandIns
 };
-function groupBy_(items, keyOf) {
-  const groups = new Map();
-  let index = 0;
-  for (const item of items) {
-    const key = keyOf(item, index++);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key).push(item);
-  }
-  return groups;
-}
