@@ -5139,8 +5139,8 @@ function createLink(run, message) {
   const json = JSON.stringify({ promise: `Property: ${run.check}`, message, counterexample });
   const bytes = new TextEncoder().encode(json);
   if (bytes.length > SHARED_RUN_BYTES_MAX) return;
-  const fragment = deflateSync(bytes).toBase64({ alphabet: "base64url", omitPadding: true });
-  return `${VIEWER_URL}#${fragment}`;
+  const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));
+  return `${VIEWER_URL}#${base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")}`;
 }
 function describeLink(link) {
   const start = "To step through this run, start a Truthlab site and open";
@@ -8223,6 +8223,12 @@ function assertAllHappened(protocol, { states, runs, incomplete }) {
   );
 }
 
+// engine/no_exception.ts
+var NO_EXCEPTION = {
+  name: "no-exception",
+  promise: "The program handles whatever happens without throwing an exception."
+};
+
 // engine/check_hints.ts
 var MISSPELLED_TIMER = {
   when: ["idle timer", "no timer"],
@@ -9394,12 +9400,6 @@ function describeLoop({ originStep, round, nextStep }, reason) {
     label: "and so on"
   };
 }
-
-// engine/no_exception.ts
-var NO_EXCEPTION = {
-  name: "no-exception",
-  promise: "The program handles whatever happens without throwing an exception."
-};
 
 // engine/scoring/award_points.ts
 var POINTS_MAX = 100;

@@ -95,8 +95,8 @@ function createLink(run: Counterexample, message: string): string | undefined {
   const json = JSON.stringify({ promise: `Property: ${run.check}`, message, counterexample });
   const bytes = new TextEncoder().encode(json);
   if (bytes.length > SHARED_RUN_BYTES_MAX) return;
-  const fragment = deflateSync(bytes).toBase64({ alphabet: "base64url", omitPadding: true });
-  return `${VIEWER_URL}#${fragment}`;
+  const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));
+  return `${VIEWER_URL}#${base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")}`;
 }
 
 function describeLink(link: string): string {
