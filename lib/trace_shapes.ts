@@ -35,37 +35,7 @@ interface JsonSchema {
   readonly oneOf?: readonly JsonSchema[];
 }
 
-/** The published schema leaves the items of `start` open, but pages read their fields. */
-const START: JsonSchema = {
-  type: "array",
-  items: {
-    required: ["node", "fields", "timers"],
-    properties: {
-      node: { $ref: "node" },
-      fields: {},
-      fieldTypes: { $ref: "types" },
-      timers: {
-        type: "array",
-        items: {
-          required: ["name", "atMs"],
-          properties: { name: { type: "string" }, atMs: { $ref: "time" } },
-        },
-      },
-      disk: { type: "array", items: { $ref: "effect" } },
-    },
-  },
-};
-
-const { counterexample } = schema.$defs;
-const DEFINITIONS = {
-  ...schema.$defs,
-  counterexample: {
-    ...counterexample,
-    properties: { ...counterexample.properties, start: { $ref: "start" } },
-  },
-  position: counterexample.properties.position,
-  start: START,
-};
+const DEFINITIONS = { ...schema.$defs, position: schema.$defs.counterexample.properties.position };
 
 /** Maximum nesting of a definition in itself. The data of a trace is less deep: see `toJson`. */
 const RECURSION_MAX = 40;
