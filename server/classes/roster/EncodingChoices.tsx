@@ -10,7 +10,8 @@ export function EncodingChoices({ error }: { error: EncodingError }) {
         <h2 class="text-2xl font-semibold tracking-tight">Choose the file's encoding</h2>
         <p class="mt-2 max-w-[70ch]">
           {`${error.message} Choose the first row below that is spelled correctly, and check ` +
-            'all names in the preview. If no row is right, save the file as "CSV UTF-8".'}
+            "all names in the preview. If no row is right, correct that line, and save the " +
+            'file as "CSV UTF-8".'}
         </p>
       </Alert>
       <ul class="mt-4 grid gap-2">

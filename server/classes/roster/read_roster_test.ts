@@ -157,6 +157,12 @@ Deno.test("readRoster() names the line with invalid bytes in a file that has a m
   await assert.rejects(readRoster(bytes), /Line 4 .* in UTF-8. Correct that line/);
 });
 
+Deno.test("readRoster() names the line with a NUL, even if the file could be UTF-16", async () => {
+  for (const name of ["Cy\0 Young", "Cy\0 Younge"]) {
+    await assert.rejects(read(`${CSV}${name};\n`), /Line 4 .* a control character/);
+  }
+});
+
 Deno.test("readRoster() reads the rest of a file with damaged letters", async () => {
   const { entries, errors } = await read(`${CSV}Zo\ufffd Ray;\nCy\x01 Young;\n`);
 
