@@ -1,4 +1,5 @@
 /** An exercise's `checkHints`: their format, and how to read them. `docs/hints.md` defines each fact. */
+import { NO_EXCEPTION } from "./no_exception.ts";
 
 /** Facts about a failing run that a hint can depend on. */
 export const PLAIN_FACTS = [
@@ -67,9 +68,6 @@ export interface Hint {
  */
 export type CheckHints = Readonly<Record<string, string | readonly (Hint | string)[]>>;
 
-/** Name of the check that the engine adds to every exercise. */
-export const EXCEPTION_CHECK = "no-exception";
-
 /** For a stall with an idle timer. The run cannot tell a wrong name from a wrong condition. */
 export const MISSPELLED_TIMER: Hint = {
   when: ["idle timer", "no timer"],
@@ -91,6 +89,8 @@ export function findCheckHint(hints: CheckHints | undefined, name: string): stri
 /** Returns the hints for these checks, and those for exceptions. */
 export function selectCheckHints(hints: CheckHints, names: readonly string[]): CheckHints {
   return Object.fromEntries(
-    Object.entries(hints).filter(([key]) => names.includes(key) || key.startsWith(EXCEPTION_CHECK)),
+    Object.entries(hints).filter(([key]) =>
+      names.includes(key) || key.startsWith(NO_EXCEPTION.name)
+    ),
   );
 }

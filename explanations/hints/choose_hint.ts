@@ -1,12 +1,7 @@
 /** Chooses the one hint that fits a failure. */
-import {
-  type CheckHints,
-  EXCEPTION_CHECK,
-  type Hint,
-  listCheckHints,
-  type RunFact,
-} from "@/engine/check_hints.ts";
+import { type CheckHints, type Hint, listCheckHints, type RunFact } from "@/engine/check_hints.ts";
 import { RETRY_LABEL } from "@/engine/monitors/mention_retry.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { LANGUAGE_HINTS } from "@/languages/hints.ts";
 import type { LanguageHints } from "@/languages/language.ts";
@@ -52,7 +47,7 @@ export function chooseHint(
 
   // A saved test has a name of its own, but its run names the check.
   const checkName = counterexample?.stall?.underlyingCheck ?? counterexample?.check ?? name;
-  const hasThrown = checkName === EXCEPTION_CHECK || counterexample?.position !== undefined ||
+  const hasThrown = checkName === NO_EXCEPTION.name || counterexample?.position !== undefined ||
     counterexample?.exception !== undefined;
   const candidates = hasThrown
     ? listExceptionHints(hints ?? {}, counterexample?.exception?.text ?? message, exceptions)
@@ -76,14 +71,14 @@ function listExceptionHints(
   exceptionText: string,
   kinds: LanguageHints["exceptions"],
 ): Hint[] {
-  const prefix = `${EXCEPTION_CHECK}: `;
+  const prefix = `${NO_EXCEPTION.name}: `;
   const candidates = Object.keys(hints).filter((key) =>
     key.startsWith(prefix) &&
     key.slice(prefix.length).split("|").some((words) => exceptionText.includes(words))
   ).flatMap((key) => listCheckHints(hints, key));
   const builtIn = kinds.find(({ pattern }) => pattern.test(exceptionText));
   if (builtIn?.isMissingValue) {
-    candidates.push(...listCheckHints(hints, EXCEPTION_CHECK), MISSING_AFTER_CRASH);
+    candidates.push(...listCheckHints(hints, NO_EXCEPTION.name), MISSING_AFTER_CRASH);
   }
   if (builtIn !== undefined) {
     const name = builtIn.pattern.exec(exceptionText)!.slice(1).find(Boolean);

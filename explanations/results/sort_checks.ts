@@ -1,5 +1,5 @@
-import { EXCEPTION_CHECK } from "@/engine/check_hints.ts";
 import { RETRY_LABEL } from "@/engine/monitors/mention_retry.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { runsProgram } from "@/engine/world/provided_code.ts";
 import { isFault } from "../story/is_fault.ts";
@@ -40,7 +40,7 @@ function classifyResult(
 ): typeof RESULT_ORDER[number] {
   if (verdict !== "failed") return verdict;
   // A class can hide the names of checks.
-  if (name === EXCEPTION_CHECK || run?.exception || run?.position) return "exception";
+  if (name === NO_EXCEPTION.name || run?.exception || run?.position) return "exception";
   if (run === null) return "failure without a run";
   if (run.label === RETRY_LABEL) return "write missed after a retry";
   const { nodes, events, provided } = run.trace;

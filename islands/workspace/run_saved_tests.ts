@@ -1,6 +1,6 @@
-import { EXCEPTION_CHECK } from "@/engine/check_hints.ts";
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import type { CheckOutcome, ReplayedRun } from "@/engine/counterexamples/replay_request.ts";
+import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import {
   type ReplayOutcome,
   type RunCheckResult,
@@ -164,7 +164,7 @@ function findFailure(
 ): Failure | undefined {
   // If a class hides the names of checks, only the trace has the exception.
   const { step, threw = "" } = trace.events.find((event) => event.threw !== undefined) ?? {};
-  const thrown = others.find(({ name }) => name === EXCEPTION_CHECK) ??
+  const thrown = others.find(({ name }) => name === NO_EXCEPTION.name) ??
     { failedAt: step, message: threw };
   return [own, thrown].find(({ failedAt }) => failedAt !== undefined);
 }
