@@ -7,7 +7,7 @@ const anOutcome = fc.record({
   score: fc.integer({ min: 0, max: 100 }),
 });
 
-Deno.test("isApplied() removes a pass only if the policy allows it", async () => {
+Deno.test("isChangeAllowed() removes a pass only if the policy allows it", async () => {
   await fc.assert(fc.property(anOutcome, anOutcome, (before, after) => {
     const takes = REGRADE_POLICIES.filter((policy) =>
       isChangeAllowed(compareVerdicts(before, after), policy)
@@ -18,7 +18,7 @@ Deno.test("isApplied() removes a pass only if the policy allows it", async () =>
   }));
 });
 
-Deno.test("isApplied() lowers no score if the policy forbids it", async () => {
+Deno.test("isChangeAllowed() lowers no score if the policy forbids it", async () => {
   await fc.assert(fc.property(anOutcome, anOutcome, (before, after) => {
     const change = compareVerdicts(before, after);
     if (!isChangeAllowed(change, "never lower")) return;
@@ -29,7 +29,7 @@ Deno.test("isApplied() lowers no score if the policy forbids it", async () => {
   }));
 });
 
-Deno.test("isApplied() always applies improvements", () => {
+Deno.test("isChangeAllowed() always applies improvements", () => {
   for (const policy of REGRADE_POLICIES) {
     for (const change of ["gains pass", "higher", "other verdict", "same"] as const) {
       assert.equal(isChangeAllowed(change, policy), true, `${change}, ${policy}`);
@@ -37,7 +37,7 @@ Deno.test("isApplied() always applies improvements", () => {
   }
 });
 
-Deno.test("isApplied() never replaces a verdict by an error of the grader", async () => {
+Deno.test("isChangeAllowed() never replaces a verdict by an error of the grader", async () => {
   await fc.assert(fc.property(anOutcome, fc.constantFrom(...REGRADE_POLICIES), (before, policy) => {
     const change = compareVerdicts(before, { verdict: "our fault", score: 0 });
 

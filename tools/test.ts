@@ -15,7 +15,7 @@ const HELP = `Runs the quick tests: engine, figures, pages, and a submission in 
   deno task test [--essential | --slow | --changed [COMMIT] | PATH...]
 
   --essential  run the slow tests that every change must pass: sandbox, hostile programs, storage,
-               commands, earlier releases, and a few in a browser
+               commands, earlier releases' data, and a few in a browser
   --slow       run all tests but the quick ones: the essential and the nightly ones
   --changed    run the quick tests, and the changed files' own tests, even browser tests and
                nightly ones. Changes count from COMMIT, or else from the upstream branch

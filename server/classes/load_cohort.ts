@@ -5,7 +5,6 @@ import { readForm } from "@/server/http/read_body.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import { type FieldReader, toFieldReader } from "@/server/forms/posted_form.ts";
-import { SCORE_MAX } from "./grades/score_max.ts";
 
 export type CohortContext = RequestContext<{ readonly grading: ExerciseCatalog }>;
 
