@@ -9,5 +9,8 @@ Deno.test("a suite with a deleted field is rejected, instead of giving other poi
   assert.doesNotThrow(reject({}));
   assert.throws(reject({ penalties: {} }), /own\/grader\.ts: .* has penalties\. .* CHANGELOG/);
   assert.throws(reject({ checks: [{ ...check, weight: 2 }] }), /has weight\./);
-  assert.throws(reject({ checks: [{ ...check, plans: [{ survey() {} }] }] }), /has survey\./);
+  assert.throws(
+    reject({ checks: [{ ...check, plans: [{ scenario: {}, survey() {} }] }] }),
+    /has survey\./,
+  );
 });

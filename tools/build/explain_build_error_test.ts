@@ -20,19 +20,18 @@ Deno.test("an error in an exercise gets its file and line, and any other keeps i
 });
 
 Deno.test("an import of a deleted file or name leads to the changelog's upgrade step", async () => {
-  const describe = async (contents: string) => {
+  const describe = (contents: string) => {
     const stdin = { contents, sourcefile: "graders/a/grader.ts", resolveDir: ROOT };
-    const options = { ...createBundleOptions(ROOT), stdin, write: false };
-    return describeSourceErrors(await esbuild.build(options).catch((error) => error)).join("\n");
+    try {
+      esbuild.buildSync({ ...createBundleOptions(ROOT), stdin, write: false });
+    } catch (error) {
+      return describeSourceErrors(error).join("\n");
+    }
   };
-  try {
-    assert.match(await describe('import "@/engine/story.ts";'), /story\.ts.*\n.*CHANGELOG/);
-    assert.match(await describe('export { CALM } from "@/engine/mod.ts";'), /CALM.*\n.*CHANGELOG/);
-    assert.doesNotMatch(await describe('import "./typo.ts";'), /CHANGELOG/);
-  } finally {
-    await esbuild.stop();
-  }
 
+  assert.match(describe('import "@/engine/story.ts";'), /story\.ts.*\n.*CHANGELOG/);
+  assert.match(describe('export { CALM } from "@/engine/mod.ts";'), /CALM.*\n.*CHANGELOG/);
+  assert.doesNotMatch(describe('import "./typo.ts";'), /CHANGELOG/);
   const [heading] = UPGRADE_ADVICE.match(/(?<=").*(?=")/)!;
   assert.ok((await Deno.readTextFile("CHANGELOG.md")).includes(`# ${heading}\n`));
 });

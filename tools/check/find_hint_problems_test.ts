@@ -40,7 +40,9 @@ Deno.test("findUnknownRuns() reports a hint for a plan that does not exist", () 
     a: [{ when: ["run: calm", "crash"], unless: ["run: clam"], text: "Look." }],
   } as const;
 
-  assert.deepEqual(findUnknownRuns(hints, [{ plans: [{ name: "calm" }] }] as never), [
+  const checks = [{ plans: [{ name: "calm", scenario: {} }] }];
+
+  assert.deepEqual(findUnknownRuns(hints, checks as never), [
     'a hint of a depends on "run: clam", which is no plan: correct its name',
   ]);
 });

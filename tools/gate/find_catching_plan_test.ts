@@ -6,6 +6,7 @@ function search(fails: string, lastPlan?: string) {
   const ran: string[] = [];
   const plan = (name: string, result: object) => ({
     name,
+    scenario: {},
     run() {
       ran.push(name);
       return { found: [], ...result };
