@@ -6,7 +6,7 @@ import { startSite } from "@/tests/server/start_site.ts";
 import { listDescendants, listProcesses } from "@/tests/support/list_processes.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
 import { STUCK_LINE } from "@/tests/support/stuck_program.ts";
-import { waitUntil } from "@/tests/support/wait_until.ts";
+import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 
 const SOLUTION = await Deno.readTextFile("solutions/gcounter/solution.ts");
 
@@ -28,7 +28,9 @@ Deno.test("gradings that have given way get one verdict each after a kill, and l
     });
     assert.equal(response.status, 201, await response.text());
   }
-  await waitUntil("the last program has overtaken", async () => (await listVerdicts()).length > 0);
+  // Each stuck program uses 30 seconds of CPU time before it gives way.
+  const hasVerdict = async () => (await listVerdicts()).length > 0;
+  await waitUntil("the last program has overtaken", hasVerdict, 3 * PATIENCE_MS);
   const states = (await listUngradedSubmissions(db)).map(({ state }) => state);
   assert.deepEqual(states.sort(), ["queued", "running", "running", "running"]);
   const children = await listDescendants(site.pid, grader.pid);
