@@ -20,6 +20,11 @@ export function listChecksOf(checks: readonly Check[], plan: Plan): Check[] {
   });
 }
 
+/** Returns whether a check watches a plan only as a backstop. */
+export function isBackstopOf({ plans }: Check, plan: Plan): boolean {
+  return plans.some((entry) => !isPlan(entry) && entry.plan === plan && entry.isBackstop);
+}
+
 /** Returns a check with only some of its plans, which keep their monitors. */
 export function filterPlans(check: Check, isKept: (plan: Plan) => boolean): Check {
   return { ...check, plans: check.plans.filter((entry) => isKept(planOf(entry))) };

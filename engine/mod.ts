@@ -36,7 +36,9 @@ export type { CheckOptions, FaultLimits, Nodes } from "./check/options.ts";
 // Nodes, and what monitors observe
 export type {
   AwaitedCall,
+  ClientCommand,
   ClientOperation,
+  Clients,
   Command,
   Context,
   Counterexample,
@@ -46,8 +48,11 @@ export type {
   Node,
   NodeId,
   Observation,
+  Progress,
   Violation,
 } from "./types.ts";
+export { CalmPeriod } from "./world/calm_period.ts";
+export { UndecidedError } from "./world/undecided_error.ts";
 export { selectKinds } from "./world/observed_kinds.ts";
 
 // Files of an exercise
@@ -102,13 +107,7 @@ export { planCrashPoints } from "./schedulers/plan_crash_points.ts";
 export { planLongHistory } from "./schedulers/plan_long_history.ts";
 export { planPct } from "./schedulers/plan_pct.ts";
 export { planSearch, type SearchPlan } from "./schedulers/plan_search.ts";
-export {
-  type ClientCommand,
-  type ClientContext,
-  type Clients,
-  planSwarm,
-  type SwarmSetup,
-} from "./schedulers/plan_swarm.ts";
+export { type ClientContext, planSwarm, type SwarmSetup } from "./schedulers/plan_swarm.ts";
 export { planWalks } from "./schedulers/plan_walks.ts";
 export { awaitReaction, runScript, type ScenarioScript } from "./schedulers/script.ts";
 export { scriptedPlan } from "./schedulers/scripted_plan.ts";

@@ -2,16 +2,22 @@ import { listChecksOf } from "./check_plans.ts";
 import type { Check, MonitorFactory, Plan, PlanResult, RunContext, Suite } from "./suite.ts";
 import type { Monitor } from "./types.ts";
 import { type Guest, LimitExceededError } from "./world/guest.ts";
+import type { World } from "./world/world.ts";
 
 /** The result of a plan for the checks of a suite. */
 export interface PlanOutcome extends PlanResult {
   /** The checks that watched the plan, in the order of `found`: see `listChecksOf`. */
   readonly checks: readonly Check[];
+  readonly judged: readonly boolean[];
+  /** For each monitor, why it gave up on a run, if it did. */
+  readonly undecided: readonly (string | undefined)[];
   /** The limit that the program exceeded, if that ended the plan. */
   readonly limit?: LimitExceededError;
 }
 
 export interface RunPlanOptions {
+  /** Returns whether a check of the plan watches it. Default: all do. */
+  readonly isWanted?: (check: Check) => boolean;
   /** Seed for the monitors. Default: the one that the plan gives them. */
   readonly monitorSeed?: number;
   /** Returns the program for repeating the plan, if its work may be used up. Default: the same. */
@@ -29,9 +35,10 @@ export function runPlan(
   suite: Pick<Suite, "checks">,
   plan: Plan,
   runContext: RunContext,
-  { monitorSeed, renewGuest = () => runContext.guest }: RunPlanOptions = {},
+  options: RunPlanOptions = {},
 ): PlanOutcome {
-  const checks = listChecksOf(suite.checks, plan);
+  const { isWanted = () => true, monitorSeed, renewGuest = () => runContext.guest } = options;
+  const checks = listChecksOf(suite.checks, plan).filter(isWanted);
   const indexes = new WeakMap<Monitor, number>();
   const monitors = checks.map((check, index): MonitorFactory => (context, scenario) => {
     const seeded = monitorSeed === undefined ? context : { ...context, seed: monitorSeed };
@@ -41,7 +48,18 @@ export function runPlan(
   });
   const violatedIndexes = new Set<number | undefined>();
   const onViolation = (monitor: Monitor): void => void violatedIndexes.add(indexes.get(monitor));
-  const result = runUntilLimit(plan, { ...runContext, onViolation }, monitors);
+  const judged = checks.map(() => false);
+  const undecided = checks.map((): string | undefined => undefined);
+  const onFinish = (world: World): void => {
+    for (const monitor of world.monitors) {
+      const index = indexes.get(monitor);
+      if (index === undefined) continue;
+      judged[index] ||= hasJudged(monitor, world);
+      undecided[index] ??= world.undecided.get(monitor);
+    }
+    runContext.onFinish?.(world);
+  };
+  const result = runUntilLimit(plan, { ...runContext, onViolation, onFinish }, monitors);
   let guest: Guest | undefined;
   const found = monitors.map((monitor, index) => {
     if (result.found[index] !== undefined || !violatedIndexes.has(index)) {
@@ -50,14 +68,20 @@ export function runPlan(
     guest ??= renewGuest();
     return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
   });
-  return { ...result, checks, found };
+  return { judged, ...result, checks, found, undecided };
+}
+
+function hasJudged(monitor: Monitor, world: World): boolean {
+  // A monitor with `finish` may question the program itself, which leaves no trace in the world.
+  const hasMaterial = world.hasEffects || monitor.finish !== undefined;
+  return monitor.hasJudged?.() ?? (hasMaterial && world.miss === undefined);
 }
 
 function runUntilLimit(
   plan: Plan,
   runContext: RunContext,
   monitors: readonly MonitorFactory[],
-): Omit<PlanOutcome, "checks"> {
+): PlanResult & Pick<PlanOutcome, "limit"> {
   try {
     return plan.run(runContext, monitors);
   } catch (limit) {

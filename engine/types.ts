@@ -6,6 +6,8 @@
  * (Michael et al., EuroSys 2019): a node is an object with synchronous handlers, and can only use
  * its context.
  */
+import type { CalmPeriod } from "./world/calm_period.ts";
+import type { Random } from "./world/random.ts";
 
 /** The name of a node, such as `n1`. */
 export type NodeId = string;
@@ -205,6 +207,11 @@ export interface Moment {
    * paused or the schedule did not follow time. Absent in a search.
    */
   readonly overdueMs?: number;
+  /**
+   * The latest calm period, which may be over. A new one begins where its `startStep` is this step.
+   * The object never changes, so a monitor can keep it for `finish`.
+   */
+  readonly calm: CalmPeriod;
 }
 
 /** Evidence that a property does not hold. */
@@ -336,8 +343,64 @@ export interface Monitor {
    * `moment` is reused: copy the values you need.
    */
   observe(moment: Moment, observation: Observation): Violation | undefined;
-  /** Called at the end of the run, for properties of whole runs. */
+  /**
+   * Called at the end of the run, for properties of whole runs.
+   *
+   * @throws UndecidedError if the monitor gives up.
+   */
   finish?(): Violation | undefined;
+  /**
+   * Returns whether the run had the situation that this monitor judges, such as an answer to a read. A
+   * check passes only if one of its runs had. Default, also for undefined: the nodes did something, and
+   * the run's script reached its own situation.
+   */
+  hasJudged?(): boolean | undefined;
+  /** Returns what a monitor of progress needs at the end of each run. The engine provides that. */
+  describeProgress?(): Progress | undefined;
+}
+
+/** A task's promise of progress: see `endRun`. */
+export interface Progress {
+  /** Time that the cluster gets once the faults have ended. Default: the world's longest deadline. */
+  readonly recoveryMs?: number;
+  /** Time that it gets for a new command after that. Default: it gets no new command. */
+  readonly commandMs?: number;
+  /**
+   * Creates the clients that send this command outside of a swarm. Default: the run's last command is
+   * sent again under a new id, unless the world has unique values.
+   */
+  readonly createClients?: (context: { readonly random: Random }) => Clients;
+}
+
+/** The clients of one run. They decide what to send, and the engine decides when. */
+export interface Clients {
+  /** Returns the next command, or undefined if no client has one at the moment. */
+  next(): ClientCommand | undefined;
+  /** Sees every observation of the run, such as the answers. */
+  observe?(moment: Moment, observation: Observation): void;
+  /**
+   * Returns the size of the backlog. Default: the number of commands whose ids have not been
+   * answered with `reply`.
+   */
+  countOpen?(): number;
+  /**
+   * Returns the commands to send when the cluster has recovered from all faults. Default: a few
+   * more of `next`.
+   */
+  afterRecovery?(): readonly ClientCommand[];
+  /** For a protocol in which one node leads: returns that node, if there is one at the moment. */
+  findLeader?(): NodeId | undefined;
+}
+
+/** A command that a client sends. */
+export interface ClientCommand {
+  readonly body: Data;
+  /** Default: any node that can handle it. */
+  readonly node?: NodeId;
+  /** Default: c1, c2 and so on. */
+  readonly id?: string;
+  /** Default: "client". */
+  readonly client?: string;
 }
 
 /** A set of kinds of observations, with one bit for each. */
@@ -716,6 +779,10 @@ export interface CheckResult {
   readonly counterexample: Counterexample | null;
   /** Set if the check failed, but its counterexample was left out for its size. */
   readonly isTooLongToShow?: true;
+  /** Set if the check is "not run" because none of its runs had its situation. It costs no points. */
+  readonly isUnreached?: true;
+  /** Set if the check failed only in runs that it watches as a backstop: see `MonitoredPlan`. */
+  readonly isBackstop?: true;
   /** The proved bounds, or the number of sampled runs. */
   readonly coverage: string;
   /** If the check ran out: the place at which the program exceeded the limit. */

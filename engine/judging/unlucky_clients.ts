@@ -1,5 +1,5 @@
-import type { ClientCommand, ClientContext, Clients } from "../schedulers/plan_swarm.ts";
-import type { Observation } from "../types.ts";
+import type { ClientContext } from "../schedulers/plan_swarm.ts";
+import type { ClientCommand, Clients, Observation } from "../types.ts";
 import { REPORT_LABEL } from "./watch_run.ts";
 
 /** A command of a swarm's run, before it is drawn. */

@@ -4,11 +4,12 @@ import type {
   Monitor,
   NodeId,
   Observation,
+  Progress,
   Violation,
 } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { assertCallbacks, assertDuration } from "./assert_options.ts";
 import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
-import type { SettleMonitor } from "./needs_settle.ts";
 
 /** Something that the nodes had to do and have not done. */
 export interface OpenTask {
@@ -35,62 +36,16 @@ export interface TaskLog {
   findOpenTask(): OpenTask | undefined;
   /** Returns the time that `allDoneWithin` adds for the current backlog. Default: 0. */
   countExtraMs?(): number;
-  /**
-   * True if a task keeps its deadline while further commands arrive. Default: each command starts
-   * the time of all open tasks again.
-   */
+  /** Creates the clients that send a new command at the end of a run: see `Progress`. */
+  readonly createClients?: Progress["createClients"];
+  /** Has no effect: a task always keeps its deadline while further commands arrive. */
   readonly keepsDeadlines?: boolean;
 }
 
 /**
- * Checks that everything is done at the end of a run, if its last part was fair (see
- * `World.settle`). `condition` says what was fair about it. Default: "there were no faults".
- */
-export function allDone(log: TaskLog, condition = "there were no faults"): Monitor {
-  return new AllDone(log, condition);
-}
-
-class AllDone implements SettleMonitor {
-  readonly needsSettle = true;
-  /** The step at which the last fair part of the run began; -1 if there was none. */
-  settledStep = -1;
-  fairFromMs = 0;
-  fairUntilMs = -1;
-
-  constructor(readonly log: TaskLog, readonly condition: string) {}
-
-  observe(moment: Moment, observation: Observation): undefined {
-    if (observation.kind === "crash") {
-      this.settledStep = -1;
-      this.fairUntilMs = -1;
-    } else if (observation.kind === "settle") {
-      // A client's command splits a fair part in two, which count as one.
-      if (moment.timeMs !== this.fairUntilMs) {
-        this.settledStep = moment.step;
-        this.fairFromMs = moment.timeMs;
-      }
-      this.fairUntilMs = moment.timeMs + observation.forMs;
-    }
-    this.log.observe(moment, observation);
-  }
-
-  finish(): Violation | undefined {
-    const openTask = this.settledStep < 0 ? undefined : this.log.findOpenTask();
-    if (openTask === undefined) return;
-    const { words, step } = openTask;
-    return {
-      message: `${words}, although ${this.condition} for ` +
-        `${this.fairUntilMs - this.fairFromMs} ms after step ${this.settledStep}.`,
-      steps: [step, this.settledStep],
-      ...readDetails(openTask),
-    };
-  }
-}
-
-/**
  * Checks that each task is done `withinMs` after the faults have ended, or after its command if that
- * came later. Further commands postpone the deadline, unless the log has `keepsDeadlines`. Unlike
- * `allDone`, it gives a slow program no extra time in a longer run.
+ * came later. Further commands don't postpone that deadline. `condition` says what was fair about the
+ * time that the nodes had.
  */
 export function allDoneWithin(
   log: TaskLog,
@@ -110,51 +65,58 @@ interface Countdown {
   extraMs: number;
 }
 
-class AllDoneWithin implements SettleMonitor {
-  readonly needsSettle = true;
+class AllDoneWithin implements Monitor {
   readonly cluster = new Set<NodeId>();
   countdowns: Countdown[] = [];
   /** The earliest deadline of the countdowns. */
   deadlineMs = Infinity;
-  fairUntilMs = -1;
+  calm = CalmPeriod.NONE;
   hasNewCommand = false;
+  hasHadTask = false;
+  hasMetDeadline = false;
 
   constructor(readonly log: TaskLog, readonly withinMs: number, readonly condition: string) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { timeMs } = moment;
     const { kind } = observation;
-    const interrupts = kind === "command" || kind === "crash";
+    const isNewCalm = moment.calm.startStep !== this.calm.startStep;
+    const interrupts = kind === "command" || kind === "crash" || isNewCalm;
     while (timeMs > this.deadlineMs || (interrupts && timeMs === this.deadlineMs)) {
       const violation = this.endCountdown();
       if (violation !== undefined) return violation;
     }
-    if (kind === "settle") this.settle(moment, observation.forMs);
+    if (kind === "settle") this.settle(moment, isNewCalm);
     else if (kind === "start") this.cluster.add(moment.node);
-    else if (kind === "command" && this.log.keepsDeadlines) this.hasNewCommand = true;
-    else if (interrupts) {
-      this.setCountdowns([]);
-      this.fairUntilMs = -1;
-    }
+    else if (kind === "command") this.hasNewCommand = true;
+    else if (kind === "crash") this.setCountdowns([]);
     this.log.observe(moment, observation);
+    this.hasHadTask ||= this.log.findOpenTask() !== undefined;
   }
 
   finish(): Violation | undefined {
-    while (this.deadlineMs <= this.fairUntilMs) {
+    while (this.deadlineMs <= this.calm.endMs) {
       const violation = this.endCountdown();
       if (violation !== undefined) return violation;
     }
   }
 
-  private settle({ step, timeMs }: Moment, forMs: number): void {
-    // Time between two settles is not fair. Shrinking leaves such gaps when it removes one.
-    const continues = timeMs === this.fairUntilMs;
-    this.fairUntilMs = timeMs + forMs;
-    if (continues && !this.hasNewCommand) return;
+  hasJudged(): boolean {
+    return this.hasHadTask && this.hasMetDeadline;
+  }
+
+  describeProgress(): Progress {
+    const { withinMs, log } = this;
+    return { recoveryMs: withinMs, commandMs: withinMs, createClients: log.createClients };
+  }
+
+  private settle({ step, timeMs, calm }: Moment, isNewCalm: boolean): void {
+    this.calm = calm;
+    if (!isNewCalm && !this.hasNewCommand) return;
     this.hasNewCommand = false;
     const extraMs = this.log.countExtraMs?.() ?? 0;
     assertDuration("allDoneWithin", "the result of countExtraMs", extraMs);
-    const running = continues ? this.countdowns : [];
+    const running = isNewCalm ? [] : this.countdowns;
     for (const countdown of running) countdown.extraMs = Math.max(countdown.extraMs, extraMs);
     this.setCountdowns([...running, { step, fromMs: timeMs, extraMs }]);
   }
@@ -164,8 +126,12 @@ class AllDoneWithin implements SettleMonitor {
     const { countdowns, deadlineMs } = this;
     const ended = countdowns.find((countdown) => this.findDeadlineMs(countdown) === deadlineMs)!;
     this.setCountdowns(countdowns.filter((countdown) => countdown !== ended));
-    const openTask = this.fairUntilMs < deadlineMs ? undefined : this.log.findOpenTask();
-    if (openTask === undefined || (this.log.keepsDeadlines && openTask.step > ended.step)) return;
+    if (this.calm.endMs < deadlineMs) return;
+    const openTask = this.log.findOpenTask();
+    if (openTask === undefined || openTask.step > ended.step) {
+      this.hasMetDeadline = true;
+      return;
+    }
     const violation = {
       message: `${openTask.words}, although ${this.condition} for ` +
         `${this.withinMs + ended.extraMs} ms after step ${ended.step}.`,

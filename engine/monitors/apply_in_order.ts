@@ -21,12 +21,14 @@ class ApplyInOrder implements Monitor {
   readonly observedKinds = selectKinds("start", "apply");
   /** By node: the steps at which it applied the entries, in order. */
   readonly appliedSteps = new Map<string, number[]>();
+  hasSeenEntry = false;
 
   constructor(readonly isDurable: boolean) {}
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "start" && !this.isDurable) this.appliedSteps.delete(node);
     if (observation.kind !== "apply") return;
+    this.hasSeenEntry = true;
     const { index } = observation;
     let steps = this.appliedSteps.get(node);
     if (steps === undefined) this.appliedSteps.set(node, steps = []);
@@ -53,5 +55,9 @@ class ApplyInOrder implements Monitor {
       steps: [step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenEntry;
   }
 }

@@ -21,7 +21,7 @@ export function assertDuration(monitor: string, name: string, value: number): vo
   throw createOptionError(monitor, { name, value, expected: "a number of milliseconds" });
 }
 
-export function createOptionError(
+function createOptionError(
   monitor: string,
   { name, value, expected }: { name: string; value: unknown; expected: string },
 ): TypeError {

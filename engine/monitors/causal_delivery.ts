@@ -70,6 +70,12 @@ class CausalDelivery implements Monitor {
     known.add(event.id);
   }
 
+  hasJudged(): boolean {
+    const isFromOther = (id: string, node: string): boolean =>
+      (this.broadcasts.get(id)?.node ?? node) !== node;
+    return [...this.seenIds].some(([node, ids]) => [...ids].some((id) => isFromOther(id, node)));
+  }
+
   private checkDelivery(
     { node, step }: Moment,
     id: string,

@@ -1,5 +1,5 @@
 import type { MonitorFactory } from "../suite.ts";
-import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import type { Moment, Monitor, Observation, Progress, Violation } from "../types.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
 
 /** Combines several monitors into one, which reports their first violation. */
@@ -26,4 +26,29 @@ class CombinedMonitor implements Monitor {
       if (violation !== undefined) return violation;
     }
   }
+
+  hasJudged(): boolean | undefined {
+    const answers = this.monitors.map((monitor) => monitor.hasJudged?.());
+    if (answers.includes(true)) return true;
+    return answers.includes(undefined) ? undefined : false;
+  }
+
+  describeProgress(): Progress | undefined {
+    return combineProgress(this.monitors);
+  }
+}
+
+/** Returns the progress that gives each of these monitors its time, if any checks progress. */
+export function combineProgress(monitors: readonly Monitor[]): Progress | undefined {
+  const all = monitors.flatMap((monitor) => monitor.describeProgress?.() ?? []);
+  if (all.length === 0) return undefined;
+  const findLongest = (field: "recoveryMs" | "commandMs"): number | undefined => {
+    const times = all.flatMap((progress) => progress[field] ?? []);
+    return times.length === 0 ? undefined : Math.max(...times);
+  };
+  return {
+    recoveryMs: findLongest("recoveryMs"),
+    commandMs: findLongest("commandMs"),
+    createClients: all.find(({ createClients }) => createClients)?.createClients,
+  };
 }

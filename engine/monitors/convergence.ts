@@ -1,7 +1,6 @@
-import type { Data, Moment, Monitor, Observation, Violation } from "../types.ts";
+import type { Data, Moment, Monitor, Observation, Progress, Violation } from "../types.ts";
 import { assertCallbacks } from "./assert_options.ts";
 import { canonicalText, formatValue } from "./canonical_text.ts";
-import type { SettleMonitor } from "./needs_settle.ts";
 
 export interface ConvergenceOptions {
   /** Returns the node's value if the observation shows it, and undefined otherwise. */
@@ -13,16 +12,13 @@ export interface ConvergenceOptions {
  * (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types", SSS 2011).
  * Compares the last value of each node at the end of a run that settled, when every update has
  * reached every replica. `read` must return equal data for values that mean the same.
- *
- * Kept for exercises by other authors. The project's own exercises use `strongConvergence`.
  */
 export function convergence(options: ConvergenceOptions): Monitor {
   assertCallbacks("convergence", options, ["read"]);
   return new Convergence(options);
 }
 
-class Convergence implements SettleMonitor {
-  readonly needsSettle = true;
+class Convergence implements Monitor {
   /** By node: its last value, and the step at which it first showed that value. */
   readonly values = new Map<string, { value: string; step: number }>();
   hasSettled = false;
@@ -51,5 +47,13 @@ class Convergence implements SettleMonitor {
       steps: [one[1].step, other[1].step],
       nodes: [one[0], other[0]],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSettled && this.values.size > 1;
+  }
+
+  describeProgress(): Progress {
+    return {};
   }
 }

@@ -1,6 +1,5 @@
-import type { Moment, Monitor, Observation, Violation } from "../types.ts";
+import type { Moment, Monitor, Observation, Progress, Violation } from "../types.ts";
 import { assertCallbacks } from "./assert_options.ts";
-import type { SettleMonitor } from "./needs_settle.ts";
 
 export interface DurabilityOptions {
   /** Returns the operation's id if the observation is a reply that confirms the operation. */
@@ -21,8 +20,7 @@ export function durability(options: DurabilityOptions): Monitor {
   return new Durability(options);
 }
 
-class Durability implements SettleMonitor {
-  readonly needsSettle = true;
+class Durability implements Monitor {
   /** By operation: the node that confirmed it, and the step. */
   readonly acknowledgments = new Map<string, { node: string; step: number }>();
   /** By node: the operations that have taken effect since it started. */
@@ -55,5 +53,13 @@ class Durability implements SettleMonitor {
         nodes: [node],
       };
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSettled && this.acknowledgments.size > 0;
+  }
+
+  describeProgress(): Progress {
+    return {};
   }
 }

@@ -4,12 +4,13 @@ import type {
   Monitor,
   NodeId,
   Observation,
+  Progress,
   Violation,
 } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { assertCallbacks, assertDuration } from "./assert_options.ts";
 import { formatMs } from "./format_ms.ts";
 import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
-import type { SettleMonitor } from "./needs_settle.ts";
 
 export interface EventuallyOptions {
   /** The expected event, as the end of a sentence: "a command is applied". */
@@ -32,8 +33,7 @@ export interface EventuallyOptions {
 
 /**
  * Progress: after all faults have ended and the network is fair, the expected event happens within
- * the deadline. No protocol can promise this any earlier (Fischer, Lynch and Paterson, JACM 1985),
- * so runs that never settle are not checked.
+ * the deadline. No protocol can promise this any earlier (Fischer, Lynch and Paterson, JACM 1985).
  */
 export function eventually(options: EventuallyOptions): Monitor {
   assertCallbacks("eventually", options, ["isGood"]);
@@ -41,26 +41,27 @@ export function eventually(options: EventuallyOptions): Monitor {
   return new Eventually(options);
 }
 
-class Eventually implements SettleMonitor {
-  readonly needsSettle = true;
+class Eventually implements Monitor {
   readonly cluster = new Set<NodeId>();
-  /** The step at which the fair part of the run began; -1 before. */
-  settledStep = -1;
-  /** Virtual time at which the fair part of the run ends. */
-  fairUntilMs = -1;
+  calm = CalmPeriod.NONE;
   waitingSinceMs = -1;
   waitingSinceStep = -1;
   /** The node at which the waiting began; "" if it began with the end of the faults. */
   askedNode: NodeId = "";
-  /** Virtual time that passed until the expected event; -1 before it. */
-  tookMs = -1;
+  hasHappened = false;
 
   constructor(readonly options: EventuallyOptions) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    if (observation.kind === "settle") this.settle(moment, observation.forMs);
-    else if (observation.kind === "start") this.cluster.add(moment.node);
-    if (this.settledStep < 0 || this.tookMs >= 0) return;
+    if (observation.kind === "start") this.cluster.add(moment.node);
+    if (this.hasHappened) return;
+    if (moment.calm.startStep !== this.calm.startStep) {
+      const violation = this.finish();
+      if (violation !== undefined) return violation;
+      this.waitingSinceMs = -1;
+    }
+    this.calm = moment.calm;
+    if (moment.timeMs > this.calm.endMs) return;
     const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
@@ -69,31 +70,34 @@ class Eventually implements SettleMonitor {
     }
     if (this.waitingSinceMs < 0) return;
     if (moment.timeMs - this.waitingSinceMs > withinMs) return this.reportMissingEvent();
-    if (isGood(observation, moment)) this.tookMs = moment.timeMs - this.waitingSinceMs;
+    this.hasHappened = isGood(observation, moment);
   }
 
   finish(): Violation | undefined {
-    if (this.waitingSinceMs < 0 || this.tookMs >= 0) return;
-    if (this.fairUntilMs - this.waitingSinceMs >= this.options.withinMs) {
+    if (this.waitingSinceMs < 0 || this.hasHappened) return;
+    if (this.calm.countMs(this.waitingSinceMs) >= this.options.withinMs) {
       return this.reportMissingEvent();
     }
   }
 
-  private settle(moment: Moment, forMs: number): void {
-    this.fairUntilMs = moment.timeMs + forMs;
-    if (this.settledStep >= 0) return;
-    this.settledStep = moment.step;
+  hasJudged(): boolean {
+    return this.hasHappened;
+  }
+
+  describeProgress(): Progress {
+    const { withinMs, isAsked } = this.options;
+    return { recoveryMs: withinMs, commandMs: isAsked && withinMs };
   }
 
   private reportMissingEvent(): Violation {
     const { what, withinMs, withinWords, awaited } = this.options;
     const violation = {
       message:
-        `There were no faults after step ${this.settledStep}, but in the next ${
+        `There were no faults after step ${this.calm.startStep}, but in the next ${
           formatMs(withinMs)
         } ` +
         `(${withinWords}) it never happened that ${what}.`,
-      steps: [this.settledStep],
+      steps: [this.calm.startStep],
       ...awaited && { awaited: { nodes: [], sinceStep: this.waitingSinceStep, ...awaited } },
     };
     return nameAwaitedNodes(violation, this.cluster, this.askedNode);

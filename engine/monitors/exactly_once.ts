@@ -24,6 +24,7 @@ export function exactlyOnce(options: ExactlyOnceOptions): Monitor {
 class ExactlyOnce implements Monitor {
   /** By node: the step at which each operation took effect. */
   readonly effectSteps = new Map<string, Map<string, number>>();
+  hasSeenEffect = false;
 
   constructor(readonly options: ExactlyOnceOptions) {}
 
@@ -36,6 +37,7 @@ class ExactlyOnce implements Monitor {
       const expected = "a string or undefined";
       return reportUnreadable({ node, step }, { callback: "read", value: id, expected });
     }
+    this.hasSeenEffect = true;
     let steps = this.effectSteps.get(node);
     if (steps === undefined) this.effectSteps.set(node, steps = new Map());
     const earlierStep = steps.get(id);
@@ -49,5 +51,9 @@ class ExactlyOnce implements Monitor {
         nodes: [node],
       };
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenEffect;
   }
 }

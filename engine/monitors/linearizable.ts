@@ -7,7 +7,8 @@ import { describeOperation, listOperationSteps } from "../linearizability/client
 import type { ClientOperation, Command, Data, Moment, Monitor, NodeId } from "../types.ts";
 import type { Observation, Violation } from "../types.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
-import { assertCallbacks, createOptionError } from "./assert_options.ts";
+import { UndecidedError } from "../world/undecided_error.ts";
+import { assertCallbacks } from "./assert_options.ts";
 import { canonicalText, formatValue } from "./canonical_text.ts";
 import { reportUnreadable } from "./report_unreadable.ts";
 
@@ -28,11 +29,6 @@ export interface LinearizableOptions<State, Input, Output> {
   readonly describe?: (input: Input, output: Output | undefined) => string;
   /** Returns undefined if the reply leaves open whether the operation takes effect. */
   readonly readAnswer: (result: Data, input: Input) => Answer<Output> | undefined;
-  /**
-   * Limits the search of a run, which counts as linearizable if the steps run out. Default:
-   * `LINEARIZABILITY_STEPS_MAX` for all operations together.
-   */
-  readonly stepsPerOperationMax?: number;
 }
 
 /**
@@ -45,15 +41,11 @@ export function linearizable<State, Input, Output>(
   options: LinearizableOptions<State, Input, Output>,
 ): Monitor {
   assertCallbacks("linearizable", options, ["readCommand", "readAnswer"]);
-  const { model, stepsPerOperationMax: stepsMax } = options;
+  const { model } = options;
   if (typeof model?.apply !== "function" || typeof model.allows !== "function") {
     throw new TypeError(
       "The suite cannot use linearizable: model is not a model, such as registerModel() returns",
     );
-  }
-  if (stepsMax !== undefined && !(stepsMax > 0)) {
-    const option = { name: "stepsPerOperationMax", value: stepsMax, expected: "a positive number" };
-    throw createOptionError("linearizable", option);
   }
   return new Linearizable(options);
 }
@@ -104,12 +96,20 @@ class Linearizable<State, Input, Output> implements Monitor {
       calledAt: call.calledAt,
       returnedAt: call.returnedAt,
     }));
-    const { model, stepsPerOperationMax } = this.options;
-    const stepsMax = stepsPerOperationMax && stepsPerOperationMax * operations.length;
-    const result = checkLinearizability(model, operations, stepsMax);
+    const result = checkLinearizability(this.options.model, operations);
+    if (result.verdict === "unknown") {
+      throw new UndecidedError(
+        `The checker gave up on a run with ${operations.length} operations: too many of them were ` +
+          "open at once, and it found no order that explains their answers.",
+      );
+    }
     return result.verdict === "illegal"
       ? this.explain(result.operations, result.context, operations)
       : undefined;
+  }
+
+  hasJudged(): boolean {
+    return [...this.calls.values()].some(({ returnedAt }) => returnedAt !== Infinity);
   }
 
   private explain(

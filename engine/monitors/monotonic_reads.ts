@@ -49,6 +49,10 @@ class MonotonicReads implements Monitor {
     }
     this.seen.set(key, { version: currentRead.version, node, step });
   }
+
+  hasJudged(): boolean {
+    return this.seen.size > 0;
+  }
 }
 
 /** Returns false for a version that is never less than another one, such as undefined or NaN. */

@@ -27,7 +27,6 @@ import {
   scriptedPlan,
   trustedGuest,
 } from "../mod.ts";
-import { needsSettle } from "./needs_settle.ts";
 
 /** A register that breaks every property: it saves nothing, and never retries or deduplicates. */
 class CarelessRegister {
@@ -146,7 +145,7 @@ function runCheck(monitor: () => Monitor, plan: Plan | string) {
 
 for (const [name, [monitor, script]] of Object.entries(MONITORS)) {
   Deno.test(`${name}() explains a failure as \`truthlab check\` demands, also in a search`, () => {
-    for (const plan of needsSettle(monitor()) ? [script] : [script, SEARCH]) {
+    for (const plan of monitor().describeProgress?.() ? [script] : [script, SEARCH]) {
       const result = runCheck(monitor, plan);
 
       assert.equal(result.verdict, "failed");

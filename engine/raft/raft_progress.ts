@@ -55,7 +55,7 @@ interface Problem extends Pick<Violation, "label" | "idleNodes" | "awaited" | "s
 }
 
 /** A command that arrived after the recovery, and what happened to it before its deadline. */
-interface LateCommand extends Moment {
+interface LateCommand extends Pick<Moment, "node" | "step" | "timeMs"> {
   readonly id: string;
   readonly isAtLeader: boolean;
   /** Nodes that have applied it, or another command with the same body. */

@@ -1,11 +1,7 @@
 import type { DeclaredWorld } from "../declared_world.ts";
-import {
-  type ClientContext,
-  type Clients,
-  planSwarm,
-  type SwarmSetup,
-} from "../schedulers/plan_swarm.ts";
+import { type ClientContext, planSwarm, type SwarmSetup } from "../schedulers/plan_swarm.ts";
 import type { Plan } from "../suite.ts";
+import type { Clients } from "../types.ts";
 import type { DataType, ReplicaCommand } from "./data_type.ts";
 import { createReceiverDrawer } from "./receiver_drawer.ts";
 import { replicasOf } from "./replica.ts";

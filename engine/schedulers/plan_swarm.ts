@@ -12,13 +12,13 @@ import type {
   RunContext,
   Scenario,
 } from "../suite.ts";
-import type { NodeId } from "../types.ts";
+import type { Clients, NodeId } from "../types.ts";
 import type { FaultProfile } from "../world/fault_profile.ts";
 import { LimitExceededError } from "../world/guest.ts";
 import { deriveSeed, Random } from "../world/random.ts";
 import { Recorder } from "../world/recorder.ts";
 import { createWorld } from "./run_scenario.ts";
-import type { ClientContext, Clients } from "./swarm/clients.ts";
+import type { ClientContext } from "./swarm/clients.ts";
 import { drawFaultPair } from "./swarm/message_faults.ts";
 import { addTimerDelays, readProgramConstants } from "./swarm/program_constants.ts";
 import {
@@ -32,7 +32,7 @@ import {
 import { type Recovery, SwarmRun, type SwarmRunOptions } from "./swarm/swarm_run.ts";
 import type { SwarmRunSpec } from "./swarm/swarm_run_spec.ts";
 
-export type { ClientCommand, ClientContext, Clients } from "./swarm/clients.ts";
+export type { ClientContext } from "./swarm/clients.ts";
 
 /** The cluster of one run. `faults` can set message delays and clocks, and nothing else. */
 export type SwarmSetup = Pick<Scenario, "nodes" | "spawn" | "faults">;
@@ -171,11 +171,11 @@ class SwarmRuns<Setup extends SwarmSetup> {
   }
 
   run(): PlanResult {
-    const { work, monitors, runContext: { hasFailed, sample, effort = 1, stats } } = this.#options;
+    const { work, monitors, runContext: { isSettled, sample, effort = 1, stats } } = this.#options;
     const found: (FailingRun | undefined)[] = monitors.map(() => undefined);
     // Each run depends on those before it, so a sample repeats the first ones.
     const runsMax = sample?.runs ?? Infinity;
-    let workMax = effort * (hasFailed || sample !== undefined ? work / 4 : work);
+    const workMax = effort * (isSettled || sample !== undefined ? work / 4 : work);
     let [runCount, eventCount] = [0, 0];
     let end: Pick<PlanResult, "exception" | "cutOff"> | undefined;
     while (runCount < runsMax && !end && found.includes(undefined)) {
@@ -192,8 +192,6 @@ class SwarmRuns<Setup extends SwarmSetup> {
       eventCount += step;
       watching.forEach((monitor, place) => {
         if (violations[place] === undefined) return;
-        // Further mistakes show early or not at all.
-        workMax = Math.min(workMax, Math.max(this.#work, effort * work / 4));
         const index = monitors.findIndex((each, at) => each === monitor && !found[at]);
         found[index] = this.#recordSmallest(spec, run.world.work, monitor);
       });

@@ -100,6 +100,7 @@ export function createWorld(options: RunOptions): World {
     observer,
     settleStepsMax,
     onViolation: options.runContext.onViolation,
+    onFinish: options.runContext.onFinish,
   });
 }
 

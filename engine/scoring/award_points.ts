@@ -9,6 +9,12 @@ const BASIC_POINTS = 40;
 /** Number of failed checks after which further ones cost nothing. */
 const COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
 
+const NO_BASIC_WORK = {
+  score: 0,
+  scoreReason: "The program does not get through the simplest runs yet. " +
+    "Points begin with this basic work.",
+} as const;
+
 /** The results on which a score depends. */
 export interface ScoredResults {
   readonly checks: readonly ScoredCheck[];
@@ -16,14 +22,15 @@ export interface ScoredResults {
   readonly doesBasicWork?: boolean;
 }
 
-interface ScoredCheck extends Pick<CheckResult, "name" | "verdict"> {
+interface ScoredCheck extends Pick<CheckResult, "name" | "verdict" | "isUnreached" | "isBackstop"> {
   readonly counterexample: Pick<Counterexample, "schedule"> | null;
 }
 
 /**
  * Applies the rule for points. A program gets 0 until it does the basic work. Then it gets 100, less
  * 20 for each check that fails or runs out, but at least 40. It keeps half if it breaks a main safety
- * rule. While one is undecided, it gets 20: the least that an unsafe program gets.
+ * rule. While one is undecided, it gets 20: the least that an unsafe program gets. A check that never
+ * had its situation costs nothing, and failed backstops count only if no other check has failed.
  *
  * The reason names no check, since a class may hide their names.
  */
@@ -31,19 +38,17 @@ export function awardPoints(
   scoring: Pick<Scoring, "safetyRules">,
   { checks, doesBasicWork = false }: ScoredResults,
 ): { readonly score: number; readonly scoreReason: string } {
-  const open = checks.filter(({ verdict }) => verdict !== "passed");
-  if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const hasPassedAll = checks.every(({ verdict }) => verdict === "passed");
+  if (hasPassedAll) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const open = checks.filter(({ verdict, isUnreached }) => verdict !== "passed" && !isUnreached);
+  if (open.length === 0) {
+    return doesBasicWork ? { score: POINTS_MAX, scoreReason: "No check failed." } : NO_BASIC_WORK;
+  }
   const openRules = open.filter((check) => isSafetyRule(scoring, check));
   const costly = open.filter(({ verdict }) => verdict !== "not run");
   // If every failure on display needs a fault, the learner could not tell why basic work is missing.
   const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
-  if (!doesBasicWork && !failsOnlyAfterFaults) {
-    return {
-      score: 0,
-      scoreReason: "The program does not get through the simplest runs yet. " +
-        "Points begin with this basic work.",
-    };
-  }
+  if (!doesBasicWork && !failsOnlyAfterFaults) return NO_BASIC_WORK;
   const failures = open.filter(({ verdict }) => verdict === "failed");
   const isSettled = arePointsSettled(scoring, { checks: failures, doesBasicWork });
   // This also holds if another rule is broken. Otherwise, fixing that one would cost points.
@@ -54,7 +59,11 @@ export function awardPoints(
         `judge all main safety rules, which halves that to ${BASIC_POINTS / 2}.`,
     };
   }
-  const { points, calculation } = deductPoints(Math.max(1, costly.length));
+  const count = Math.max(1, countCostly(costly));
+  const { points, calculation: deduction } = deductPoints(count);
+  const calculation = count < costly.length
+    ? `Some of these failures often come from one mistake, and count together. ${deduction}`
+    : deduction;
   if (openRules.length > 0) {
     const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
     return { score: points / 2, scoreReason };
@@ -75,8 +84,12 @@ export function arePointsSettled(
   const failures = checks.filter(({ verdict }) => verdict === "failed");
   const isUnsafe = rules.length > 0;
   return doesBasicWork
-    ? isUnsafe && failures.length >= COSTLY_CHECKS_MAX
+    ? isUnsafe && countCostly(failures) >= COSTLY_CHECKS_MAX
     : isUnsafe || !failures.every(needsFault);
+}
+
+function countCostly(checks: readonly ScoredCheck[]): number {
+  return checks.filter(({ isBackstop }) => !isBackstop).length;
 }
 
 function isSafetyRule(

@@ -16,14 +16,18 @@ export function doesBasicWork(suite: Suite, guest: Guest, seed: number): boolean
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed, slug: suite.slug, stats };
   return [basicWork, otherBasicWork].some((work) =>
-    work !== undefined && passesAll(listBasicRuns(suite, work), runContext)
+    work !== undefined && passesAll(suite, work, runContext)
   );
 }
 
-function passesAll(runs: ReturnType<typeof listBasicRuns>, runContext: RunContext): boolean {
-  return runs.every(({ check, plan }) => {
-    const { found, exception, cutOff, limit } = runPlan({ checks: [check] }, plan, runContext);
-    return [found[0], exception, cutOff, limit].every((setback) => setback === undefined);
+function passesAll(suite: Suite, work: Scoring["basicWork"], runContext: RunContext): boolean {
+  return listBasicRuns(suite, work).every(({ check, plan }) => {
+    const result = runPlan(suite, plan, runContext, {
+      isWanted: ({ name }) => name === check.name,
+    });
+    const { found: [run], judged: [hasJudged], undecided: [doubt], exception, cutOff, limit } =
+      result;
+    return hasJudged && [run, doubt, exception, cutOff, limit].every((each) => each === undefined);
   });
 }
 

@@ -12,20 +12,27 @@ export interface ScoredVerdict {
   readonly scoreReason?: string;
 }
 
-/** Computes verdict and score from the results of a suite's checks. */
+/**
+ * Computes verdict and score from the results of a suite's checks. A right design may avoid a check's
+ * situation, but not all of them, and not the basic work. A program that does has run out of checks
+ * that could judge it.
+ */
 export function scoreResults(
   { scoring }: Pick<Suite, "scoring">,
   results: ScoredResults,
 ): ScoredVerdict {
-  const verdict = findWorstOutcome(results.checks);
-  return scoring === undefined
-    ? { verdict, score: computePercentPassed(results) }
-    : { verdict, ...awardPoints(scoring, results) };
+  const { checks } = results;
+  const points = scoring === undefined
+    ? { score: computePercentPassed(results) }
+    : awardPoints(scoring, results);
+  const worst = findWorstOutcome(checks);
+  const isUnjudged = points.score === 0 && checks.some(({ isUnreached }) => isUnreached);
+  return { verdict: worst === "passed" && isUnjudged ? "ran out" : worst, ...points };
 }
 
 /** Counts only the suite's own checks. Rounds down, so that only a perfect result gets 100. */
 function computePercentPassed({ checks }: ScoredResults): number {
-  const own = checks.filter(({ name }) => name !== NO_EXCEPTION.name);
+  const own = checks.filter(({ name, isUnreached }) => name !== NO_EXCEPTION.name && !isUnreached);
   const passed = own.filter(({ verdict }) => verdict === "passed");
   return own.length === 0 ? 0 : Math.floor(100 * passed.length / own.length);
 }

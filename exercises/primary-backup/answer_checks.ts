@@ -46,7 +46,6 @@ export const noStaleAnswers: MonitorFactory = (_, { nodes }) =>
 export function linearizableStore(): Monitor {
   return linearizable<string, Command, Data>({
     model: STORE_MODEL,
-    stepsPerOperationMax: 500,
     readCommand: ({ body }) => body,
     readAnswer: (output) => ({ kind: "done", output }),
     describe: describeResult,

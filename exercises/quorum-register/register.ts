@@ -258,7 +258,6 @@ function quote(value: Data): string {
 export function linearizableRegister(): Monitor {
   return linearizable<Data, CellInput, Data>({
     model: registerModel(null),
-    stepsPerOperationMax: 500,
     readCommand: ({ body }: Command) => {
       const request = body as Request;
       return request.op === "read" ? { kind: "read" } : { kind: "write", value: request.value };

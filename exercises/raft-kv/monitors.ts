@@ -258,7 +258,6 @@ export function linearizableStore(): Monitor {
 class LinearizableStore implements Monitor {
   readonly linearizability = linearizable<number, Command, Data>({
     model: storeModel,
-    stepsPerOperationMax: 500,
     readCommand: ({ body }) => body as Command,
     readAnswer: (output) => ({ kind: "done", output }),
     describe: labelOperation,

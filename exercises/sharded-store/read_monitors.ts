@@ -202,7 +202,6 @@ class LinearizableStore implements Monitor {
   readonly observedKinds = selectKinds("command", "reply");
   readonly linearizability = linearizable<number, Command, Data>({
     model: STORE_MODEL,
-    stepsPerOperationMax: 500,
     readCommand: ({ body }) => body as Command,
     readAnswer: (output) => ({ kind: "done", output }),
     describe: labelOperation,

@@ -17,7 +17,7 @@ export function findMissedStates(suite: Suite, solution: Guest, seed: number): s
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest: solution, seed, slug, stats };
   const plans = listPlans(checks) as ScriptedPlan[];
-  return plans.filter(({ script }) => script?.includes("@expect")).flatMap((plan) => {
+  return plans.filter(({ script }) => script !== undefined).flatMap((plan) => {
     const problem = findMissedState(plan, runContext);
     if (problem === undefined) return [];
     return [`with the solution, the script "${plan.name}" ${problem}. Fix the script`];

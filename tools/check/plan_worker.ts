@@ -8,7 +8,7 @@ import type { Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
-import { findMissedStates } from "./find_missed_states.ts";
+import { findBlindSpots } from "./find_blind_spots.ts";
 import { findSearchProblems } from "./find_search_problems.ts";
 import type { TestProgram } from "./grade_programs.ts";
 
@@ -24,9 +24,9 @@ workerScope.onmessage = async ({ data: { slug, source, path } }) => {
     const solution = createGuest(source, suite.exports);
     workerScope.postMessage([
       ...findSearchProblems(suite, solution, HIDDEN_SUITE_SEED),
-      ...findMissedStates(suite, solution, HIDDEN_SUITE_SEED)
+      ...findBlindSpots(suite, solution, HIDDEN_SUITE_SEED)
         .map((problem) => `graders/${slug}: ${problem}`),
-      ...findMissedStates(examples.suite, solution, PUBLIC_CHECK_SEED)
+      ...findBlindSpots(examples.suite, solution, PUBLIC_CHECK_SEED)
         .map((problem) => `exercises/${slug}: ${problem}`),
     ]);
   } catch (error) {

@@ -45,6 +45,11 @@ export class MonitorStates {
     this.#intern(monitors.map(() => 0));
   }
 
+  /** Returns for each monitor whether it has seen its situation. */
+  listJudged(): boolean[] {
+    return this.#monitors.map(({ hasJudged }) => hasJudged);
+  }
+
   /** Passes one of the `batches` to all monitors that have not failed. */
   observe(id: number, batch: Batch): MonitorStep {
     return this.#combinedStates[id].steps.get(batch.id) ?? this.#addStep(id, batch);

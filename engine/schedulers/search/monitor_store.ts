@@ -1,4 +1,5 @@
 import type { Monitor, Violation } from "../../types.ts";
+import { CalmPeriod } from "../../world/calm_period.ts";
 import { LimitExceededError } from "../../world/guest.ts";
 import type { Batch } from "./batch_store.ts";
 import { cloneGraph, Cloner, encodeGraph } from "./graph.ts";
@@ -44,7 +45,7 @@ export function observeBatch(
   { node, seen }: Omit<Batch, "id">,
 ): Violation | undefined {
   // Many paths share a state, so the step number is unknown here; replaying the path fills it in.
-  const moment = { node, step: 0, timeMs: 0 };
+  const moment = { node, step: 0, timeMs: 0, calm: CalmPeriod.NONE };
   for (const observation of seen) {
     const violation = monitor.observe(moment, observation);
     if (violation !== undefined) return violation;
@@ -144,6 +145,13 @@ export class MonitorStore {
     this.#hasOrder = hasOrder;
     this.#functions = listFunctions(monitor);
     this.#intern(monitor, undefined);
+  }
+
+  /** True if the monitor has seen its situation on some path: see `Monitor.hasJudged`. */
+  get hasJudged(): boolean {
+    return this.#states.some(({ original, next }) =>
+      original.monitor.hasJudged?.() ?? next.size > 0
+    );
   }
 
   /**

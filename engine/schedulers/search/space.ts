@@ -257,6 +257,11 @@ export class Space {
     return true;
   }
 
+  /** Returns for each monitor whether it has seen its situation in the steps so far. */
+  listJudged(): boolean[] {
+    return this.#monitors.listJudged();
+  }
+
   /** Returns the name of the timer in an action. */
   timerName(argument: number): string {
     return this.#moves.timerName(argument);

@@ -1,36 +1,7 @@
-import type { Command, Data, Moment, NodeId, Observation } from "../../types.ts";
+import type { ClientCommand, Clients, Command, Moment, NodeId, Observation } from "../../types.ts";
 import type { Random } from "../../world/random.ts";
 import type { World } from "../../world/world.ts";
 import type { ValueDraws } from "./value_draws.ts";
-
-/** The clients of one run of the swarm. They decide what to send, and the swarm decides when. */
-export interface Clients {
-  /** Returns the next command, or undefined if no client has one at the moment. */
-  next(): ClientCommand | undefined;
-  /** Sees every observation of the run, such as the answers. */
-  observe?(moment: Moment, observation: Observation): void;
-  /**
-   * Returns the size of the backlog. Default: the number of commands whose ids have not been
-   * answered with `reply`.
-   */
-  countOpen?(): number;
-  /**
-   * Returns the commands to send when the cluster has recovered from all faults. Default: a few
-   * more of `next`, after every long fault and in half of the other runs.
-   */
-  afterRecovery?(): readonly ClientCommand[];
-}
-
-/** A command that a swarm's client sends. */
-export interface ClientCommand {
-  readonly body: Data;
-  /** Default: `pickNode()`. */
-  readonly node?: NodeId;
-  /** Default: c1, c2 and so on. */
-  readonly id?: string;
-  /** Default: "client". */
-  readonly client?: string;
-}
 
 /** The means by which clients draw their commands. */
 export interface ClientContext<Setup> {
