@@ -105,6 +105,12 @@ export function selectTraceFields(world?: DeclaredWorld): Pick<Trace, "roles" | 
   return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
 }
 
+/** Returns undefined if the world has no deadlines. */
+export function findLongestDeadlineMs(world?: DeclaredWorld): number | undefined {
+  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
+  return times.length === 0 ? undefined : Math.max(...times);
+}
+
 /** Returns whether the world has the fault that an action causes. Other actions are always allowed. */
 export function allowsAction({ faults }: DeclaredWorld, action: Action): boolean {
   if ("torn" in action && action.torn !== undefined) return faults.includes("torn crash");

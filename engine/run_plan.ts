@@ -1,4 +1,5 @@
 import { listChecksOf } from "./check_plans.ts";
+import { findEnding } from "./schedulers/find_ending.ts";
 import type { Check, MonitorFactory, Plan, PlanResult, RunContext, Suite } from "./suite.ts";
 import type { Monitor } from "./types.ts";
 import { type Guest, LimitExceededError } from "./world/guest.ts";
@@ -32,11 +33,12 @@ export interface RunPlanOptions {
  * violation is missing: with only that monitor, the run ends at the violation.
  */
 export function runPlan(
-  suite: Pick<Suite, "checks">,
+  suite: Omit<Suite, "slug" | "exports">,
   plan: Plan,
-  runContext: RunContext,
+  suiteContext: RunContext,
   options: RunPlanOptions = {},
 ): PlanOutcome {
+  const runContext = { ...suiteContext, ending: findEnding(suite, plan, suiteContext) };
   const { isWanted = () => true, monitorSeed, renewGuest = () => runContext.guest } = options;
   const checks = listChecksOf(suite.checks, plan).filter(isWanted);
   const indexes = new WeakMap<Monitor, number>();

@@ -1,6 +1,10 @@
 import type { Scenario } from "./suite.ts";
 import type { NodeId } from "./types.ts";
 import { markProvided } from "./world/provided_code.ts";
+import { ScriptedPeer } from "./world/scripted_peer.ts";
+import type { World } from "./world/world.ts";
+
+const standIns = new WeakSet<object>();
 
 /**
  * Returns a scenario in which some nodes don't run the learner's program.
@@ -14,8 +18,20 @@ export function withStandIns<Cluster extends Pick<Scenario, "spawn">>(
   nodes: readonly NodeId[] | ((id: NodeId) => boolean),
   spawnStandIn: Scenario["spawn"] = () => markProvided({}),
 ): Cluster {
-  const isStandIn = typeof nodes === "function" ? nodes : (id: NodeId) => nodes.includes(id);
-  const spawn: Scenario["spawn"] = (context, program) =>
-    isStandIn(context.id) ? spawnStandIn(context, program) : scenario.spawn(context, program);
+  const isChosen = typeof nodes === "function" ? nodes : (id: NodeId) => nodes.includes(id);
+  const spawn: Scenario["spawn"] = (context, program) => {
+    if (!isChosen(context.id)) return scenario.spawn(context, program);
+    const standIn = spawnStandIn(context, program);
+    standIns.add(standIn);
+    return standIn;
+  };
   return { ...scenario, spawn };
+}
+
+/** Returns whether a running node is a stand-in or a scripted peer. */
+export function isStandIn(world: World, index: number): boolean {
+  const { provided, process: { node } } = world.states[index];
+  // The learner's node may be a proxy, so `instanceof` could run its code.
+  if (node === undefined) return false;
+  return standIns.has(node) || (provided !== undefined && node instanceof ScriptedPeer);
 }

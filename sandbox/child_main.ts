@@ -6,6 +6,7 @@ import { runSuite } from "@/engine/run_suite.ts";
 import { doesBasicWorkWithinLimit } from "@/engine/scoring/does_basic_work.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
+import { withPublicPlans } from "@/engine/with_public_plans.ts";
 import { createLineGuest } from "@/languages/create_line_guest.ts";
 import type { CreateGuest, OpenRuntime, Program } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
@@ -30,7 +31,7 @@ const QUICK_VERDICT_MS = 250;
 
 /** Graders by slug, loaded only when needed. */
 export type Graders = Readonly<
-  Record<string, () => Promise<{ suite: Suite; examples: { suite: Suite } }>>
+  Record<string, () => Promise<{ suite: Suite; examples?: { suite: Suite } }>>
 >;
 
 type AnswerFields<Kind extends ChildMessage["kind"]> = Omit<
@@ -57,12 +58,13 @@ export async function serveOneJob(graders: Graders): Promise<void> {
   try {
     const loadGrader = graders[job.slug];
     if (loadGrader === undefined) throw new Error(`No grader for ${job.slug}`);
-    const suites = await loadGrader();
-    const suite = job.play?.isPublic ? suites.examples.suite : suites.suite;
+    const { suite: hidden, examples } = await loadGrader();
+    const isPublic = job.play?.isPublic || job.stages !== undefined;
+    const suite = isPublic ? examples!.suite : withPublicPlans(hidden, examples?.suite);
     const openRuntime = await RUNTIME_LOADERS[job.language ?? DEFAULT_LANGUAGE.name]();
     const loadedJob = { ...job, openRuntime };
     if (job.wantsSignature) signatureJob(suite, loadedJob, send);
-    else if (job.stages) stageJob(suites.examples.suite, loadedJob, send);
+    else if (job.stages) stageJob(suite, loadedJob, send);
     else if (job.play?.debug) (await loadDebugJob())(suite, loadedJob, send);
     else if (job.play !== undefined) replayJob(suite, loadedJob, send);
     else gradeJob(suite, loadedJob, send);

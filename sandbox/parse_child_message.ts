@@ -18,6 +18,8 @@ const CHECK = v.object({
   message: TEXT,
   counterexample: v.nullable(COUNTEREXAMPLE),
   isTooLongToShow: v.optional(v.literal(true)),
+  isUnreached: v.optional(v.literal(true)),
+  isBackstop: v.optional(v.literal(true)),
   coverage: TEXT,
   position: v.optional(POSITION),
 });

@@ -1,4 +1,5 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
+import { withPublicPlans } from "@/engine/with_public_plans.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { rejectDeletedFields } from "@/server/exercises/deleted_names.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
@@ -105,7 +106,7 @@ async function importAndCheckExercise(
     slug,
     exercise: exercise.default,
     examples: examples.suite,
-    grader: grader.suite,
+    grader: withPublicPlans(grader.suite, examples.suite),
   };
   return checkExerciseDeclarations(loaded, folders, slugs);
 }

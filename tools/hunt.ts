@@ -1,7 +1,6 @@
 /** Hunts for gaps and false alarms in graders. See `deno task hunt --help`. */
 import "@/sandbox/inner/lockdown.ts";
 import type { Survivors } from "@/engine/exercise_files.ts";
-import type { Suite } from "@/engine/suite.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { type ExerciseFolders, readExerciseFolders } from "./check/exercise_folders.ts";
@@ -9,6 +8,7 @@ import { huntExercise } from "./hunt/hunt_exercise.ts";
 import { listCorrectPrograms } from "./mutants/correct_programs.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
+import { loadHiddenSuite } from "./check/load_hidden_suite.ts";
 
 const HELP = `Hunts for wrong programs that a grader passes, and for right ones that it rejects.
 
@@ -35,7 +35,7 @@ async function hunt(slugs: readonly string[], effort: string, variants: boolean)
   if (unknownSlug !== undefined) throw new UsageError(`There is no exercise "${unknownSlug}"`);
   let problemCount = 0;
   for (const folders of exercises) {
-    const { suite } = await import(`@/graders/${folders.slug}/grader.ts`) as { suite: Suite };
+    const suite = await loadHiddenSuite(folders.slug);
     problemCount += huntExercise({
       suite,
       seed: HIDDEN_SUITE_SEED,

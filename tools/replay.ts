@@ -10,6 +10,7 @@ import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
 import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { sha256 } from "@/files/hash_files.ts";
+import { withPublicPlans } from "@/engine/with_public_plans.ts";
 import { importFile } from "@/files/import_file.ts";
 import { ROOT } from "@/files/root.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
@@ -157,8 +158,11 @@ async function findClaimedPlan(slug: string, checkName: string, planName: string
   if (!(await listExerciseSlugs(ROOT)).includes(slug)) {
     throw new UsageError(`There is no exercise "${slug}" here`);
   }
-  for (const path of [`graders/${slug}/grader.ts`, `exercises/${slug}/examples.ts`]) {
-    const { suite } = await importFile(`${ROOT}/${path}`) as { suite: Suite };
+  const load = async (path: string): Promise<Suite> =>
+    (await importFile(`${ROOT}/${path}`) as { suite: Suite }).suite;
+  const examples = await load(`exercises/${slug}/examples.ts`);
+  const hidden = withPublicPlans(await load(`graders/${slug}/grader.ts`), examples);
+  for (const suite of [hidden, examples]) {
     const found = findPlan(suite, { check: checkName, plan: planName });
     if (found !== undefined) return { ...found, suite };
   }

@@ -1,13 +1,16 @@
 /** Maximum number of scenarios that are listed by name. */
 const SCENARIOS_NAMED_MAX = 3;
 
+/** The coverage line of a script that has missed its situation. */
+export const MISSED_SCENARIO = "1 scenario that took another course";
+
 /** Patterns of the coverage lines of scripts and of random runs. */
 const SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
 const RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
 
 /**
- * Summarizes the coverage of a check in one line. Adds up random schedules, counts the scenarios
- * that ran to the end, and lists the ones that did not.
+ * Summarizes the coverage of a check in one line. Adds up random schedules, and counts the scenarios
+ * that have reached their situations apart from the others.
  */
 export function describeCoverage(lines: readonly string[]): string {
   const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
@@ -15,12 +18,25 @@ export function describeCoverage(lines: readonly string[]): string {
     .flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? [])
     .map(Number);
   const otherLines = lines.filter((line) =>
-    !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line)
+    !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) &&
+    line !== MISSED_SCENARIO
   );
+  const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
   const parts = scenarios.length > SCENARIOS_NAMED_MAX
     ? [`${scenarios.length} scenarios`]
     : scenarios;
-  return [...parts, ...formatRandomRuns(randomRunCounts), ...otherLines].join("; ");
+  return [
+    ...parts,
+    ...formatMissed(missedCount),
+    ...formatRandomRuns(randomRunCounts),
+    ...otherLines,
+  ]
+    .join("; ");
+}
+
+function formatMissed(count: number): string[] {
+  if (count === 0) return [];
+  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that took another course`];
 }
 
 /** Formats the sums of alternating counts: schedules at even indices, their events at odd ones. */

@@ -1,7 +1,7 @@
 /** Shows how an endless exchange begins, and one round of it. */
 import { runPlan } from "../run_plan.ts";
 import { replayScenario } from "../schedulers/run_scenario.ts";
-import { type Check, scenarioOfRun } from "../suite.ts";
+import { type Check, scenarioOfRun, type Suite } from "../suite.ts";
 import type { Counterexample, Schedule, Violation } from "../types.ts";
 import { digest } from "../world/encode.ts";
 import { type Guest, LimitExceededError } from "../world/guest.ts";
@@ -18,6 +18,7 @@ import { splitSchedule } from "./split_schedule.ts";
 const NAMED_STEPS_MAX = 4;
 
 export interface EndlessRunOptions extends Omit<FailureReportOptions, "seed" | "run"> {
+  readonly suite: Suite;
   readonly check: Check;
   /** Why the run was stopped. */
   readonly reason: string;
@@ -50,7 +51,9 @@ export function reportEndlessRun(options: EndlessRunOptions): Counterexample | n
   let last: InputRecorder | undefined;
   const createRecorder = (seed: number): Recorder =>
     last = new InputRecorder(runContext.guest, seed);
-  runPlan({ checks: [check] }, plan, { ...runContext, createRecorder });
+  runPlan(options.suite, plan, { ...runContext, createRecorder }, {
+    isWanted: (each) => each.name === name,
+  });
   const loop = last?.world?.cutOff === undefined ? undefined : findLoop(last.inputs);
   if (last === undefined || loop === undefined) return null;
   const { seed } = last;

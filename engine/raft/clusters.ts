@@ -1,11 +1,12 @@
 import { withStandIns } from "../with_stand_ins.ts";
 import { createRaftNode } from "./create_raft_node.ts";
+import { RaftClients } from "./raft_clients.ts";
 import type { RaftProgressOptions } from "./raft_progress.ts";
 import { raftProgress } from "./raft_progress.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
 import type { PlannedCommand } from "../schedulers/walk.ts";
 import type { Scenario } from "../suite.ts";
-import type { Monitor, NodeId } from "../types.ts";
+import type { Data, Monitor, NodeId, Progress } from "../types.ts";
 import type { Random } from "../world/random.ts";
 import { ScriptedPeer } from "../world/scripted_peer.ts";
 
@@ -17,7 +18,7 @@ export const RECOVERY_MS = RAFT_TIMING.progressMsMax;
 /** Time within which a command must be done once the cluster has recovered. */
 export const DONE_WITHIN_MS = 3_000;
 
-/** Creates the progress monitor for runs that end with `commandsAfterRecovery`. */
+/** Creates the progress monitor for the nodes that run the program. */
 export function watchProgress(
   nodes: readonly NodeId[],
   aspect: RaftProgressOptions["aspect"],
@@ -30,7 +31,20 @@ export function watchProgress(
     afterMs: RECOVERY_MS,
     afterWords: RAFT_TIMING.progressWords,
     withinMs: DONE_WITHIN_MS,
+    createClients: describeRaftProgress(nodes).createClients,
   });
+}
+
+/** Returns the end of a run in which these nodes must apply new commands: see `Progress`. */
+export function describeRaftProgress(
+  nodes: readonly NodeId[],
+  createBody = (number: number): Data => `book seat ${number}A`,
+): Progress {
+  return {
+    recoveryMs: RECOVERY_MS,
+    commandMs: DONE_WITHIN_MS,
+    createClients: ({ random }) => new RaftClients({ nodes, random, createBody }),
+  };
 }
 
 /** Creates a cluster of `count` nodes that all run the learner's program. */
@@ -66,41 +80,6 @@ export function randomCommands(count: number, untilMs: number) {
       atMs: random.between(0, untilMs),
       command: createCommand(index + 1),
     }));
-}
-
-/** Returns one command for each node, long after all faults have ended. */
-export function commandsAfterRecovery(nodes: readonly string[]): PlannedCommand[] {
-  return nodes.map((node, index) => ({
-    atMs: RECOVERY_MS,
-    isAfterHealing: true,
-    node,
-    command: createCommand(101 + index),
-  }));
-}
-
-/**
- * Returns the last lines of a script, in which the cluster recovers and every node gets a command.
- */
-export function recoveryScript(nodes: readonly string[]): string {
-  const commandLines = nodes.map((node, index) => `command ${node} "book seat ${index + 1}A"\n`)
-    .join("");
-  return `settle ${RECOVERY_MS}ms\n${commandLines}settle ${DONE_WITHIN_MS}ms\n`;
-}
-
-/**
- * Returns the scenario with a recovery phase: all faults end, and then every node gets a command.
- * Replaces the scenario's own commands with 15 random ones.
- */
-export function withRecoveryPhase(scenario: Scenario): Scenario {
-  return {
-    ...scenario,
-    stepsMax: 400,
-    settleMs: RECOVERY_MS + DONE_WITHIN_MS,
-    commands: (random) => [
-      ...randomCommands(15, 1_500)(random),
-      ...commandsAfterRecovery(scenario.nodes),
-    ],
-  };
 }
 
 function createCommand(number: number): PlannedCommand["command"] {

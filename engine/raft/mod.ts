@@ -8,13 +8,12 @@
 export {
   cluster,
   clusterWithDeadNodes,
+  describeRaftProgress,
   DONE_WITHIN_MS,
   randomCommands,
   RECOVERY_MS,
-  recoveryScript,
   singleNodeWithScriptedPeers,
   watchProgress,
-  withRecoveryPhase,
 } from "./clusters.ts";
 export { createRaftNode } from "./create_raft_node.ts";
 export { ELECTION_DEADLINES, LOG_DEADLINES } from "./raft_deadlines.ts";
@@ -22,15 +21,17 @@ export { raftDemos } from "./raft_demos.ts";
 export { planRaftSwarm, type RaftSwarmOptions } from "./raft_swarm.ts";
 export { RAFT_TIMING } from "./raft_timing.ts";
 export {
+  campaign,
   crashInHandler,
   dropInFlight,
   elect,
+  electIfAllowed,
   heartbeat,
   passSeconds,
   proposeUnreplicated,
   replicate,
 } from "./script_steps.ts";
-export { withLoyalVoters, withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
+export { withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
 
 // Checks and monitors
 export { addBackstops, type Backstop } from "./add_backstops.ts";

@@ -1,5 +1,14 @@
 import { joinNames } from "../counterexamples/name_node.ts";
-import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import type {
+  Command,
+  Data,
+  Moment,
+  Monitor,
+  NodeId,
+  Observation,
+  Progress,
+  Violation,
+} from "../types.ts";
 import { formatMs } from "../monitors/format_ms.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
@@ -30,6 +39,7 @@ export interface RaftProgressOptions {
   readonly withinMs: number;
   /** Nodes that are down for the whole run, or that the test silences. Default: none. */
   readonly down?: readonly NodeId[];
+  readonly createClients?: Progress["createClients"];
 }
 
 /**
@@ -132,6 +142,11 @@ class RaftProgress implements Monitor {
         `a client sent ${command.node} the command ${formatSubmitted(this.submitted, command.id)}`;
       return this.report(sentText, problem, [command.step]);
     }
+  }
+
+  describeProgress(): Progress {
+    const { afterMs, withinMs, createClients } = this.options;
+    return { recoveryMs: afterMs, commandMs: withinMs, createClients };
   }
 
   private recordLateCommand({ node, step, timeMs }: Moment, command: Command): undefined {

@@ -1,4 +1,4 @@
-import { ANSWER_MS_MAX } from "../schedulers/script.ts";
+import { ANSWER_MS_MAX } from "../schedulers/script/patience.ts";
 
 /**
  * Requirements of the Raft exercises for a program's timers, in milliseconds of its own clock. Keep

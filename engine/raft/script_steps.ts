@@ -3,12 +3,19 @@
  * whatever else it sends.
  */
 
-/**
- * Returns script lines in which a node starts an election and exchanges messages with some others
- * until none are left.
- */
+/** Returns a script line in which a node wins an election among some others. */
 export function elect(leader: string, ...voters: readonly string[]): string {
-  return `urge ${leader} > ${voters[0]}\nexchange ${leader} ${voters.join(" ")}\n`;
+  return `elect ${leader} ${voters.join(" ")}\n`;
+}
+
+/** Like `elect`, but nobody hears from the new leader, which may begin its term with an entry. */
+export function campaign(leader: string, ...voters: readonly string[]): string {
+  return `campaign ${leader} ${voters.join(" ")}\n`;
+}
+
+/** Like `elect`, for a node that must lose if the program is right. */
+export function electIfAllowed(candidate: string, ...voters: readonly string[]): string {
+  return `elect ${candidate} ${voters.join(" ")} ?\n`;
 }
 
 /**
@@ -16,7 +23,7 @@ export function elect(leader: string, ...voters: readonly string[]): string {
  * lost.
  */
 export function proposeUnreplicated(leader: string, others: string, body: string): string {
-  return `command ${leader} "${body}"\n` + dropInFlight(leader, others);
+  return `command ${leader} "${body}"\nawait ${leader}\n` + dropInFlight(leader, others);
 }
 
 /** Returns script lines that drop all in-flight messages from one node to others. */

@@ -1,20 +1,20 @@
 import { SteeredNetwork } from "../schedulers/steered_network.ts";
 import { drawByMagnitude, SHORT_OUTAGE_MS_MAX } from "../schedulers/swarm/fault_mix.ts";
 import type { Steering, SteeringOptions } from "../schedulers/swarm/swarm_run.ts";
-import type { Moment, Observation } from "../types.ts";
+import type { Moment, NodeId, Observation } from "../types.ts";
 import { Random } from "../world/random.ts";
 import type { CrashChooser, PendingEvent } from "../world/world.ts";
 import { ActingLeaders } from "./acting_leaders.ts";
 import { aimAtPromise } from "./broken_promises.ts";
-import { majorityOf } from "./raft_message.ts";
+import { RAFT_ADAPTER } from "./raft_adapter.ts";
+import { majorityOf, readRaft } from "./raft_message.ts";
 
 const REIGNS_MAX = 10;
 /** Maximum time for which a leader stays after its last command. */
 const REIGN_MS_MAX = 250;
 const COMMAND_GAP_MS_MAX = 30;
-/** Number of commands that the healed cluster may need to show that it works, and the time for each. */
-const PROBES_MAX = 3;
-const PROBE_MS = 500;
+/** Time for a node that has come back to refuse the leader's entries. */
+const REFUSAL_MS_MAX = 400;
 
 /**
  * A run in which one bare majority after another elects a leader. Each leader gets a few commands,
@@ -30,6 +30,8 @@ export class ShortReigns extends SteeredNetwork implements Steering {
   /** The nodes that are not part of the current majority. */
   #outsiders: readonly number[] = [];
   #isAiming = false;
+  /** The nodes that have refused entries. */
+  readonly #refusers = new Set<NodeId>();
   /** The node whose crash has ended the current reign. */
   #victim: number | undefined;
 
@@ -38,27 +40,30 @@ export class ShortReigns extends SteeredNetwork implements Steering {
     const { faults } = options.declared;
     this.#options = options;
     this.#pausesOutsiders = faults.includes("pause") && this.random.chance(0.7);
-    this.#hasCrashes = faults.includes("torn crash") && this.random.chance(0.6);
+    this.#hasCrashes = faults.includes("torn crash");
   }
 
   observe(moment: Moment, observation: Observation): void {
     this.#leaders.observe(moment, observation);
+    if (observation.kind !== "send") return;
+    const message = readRaft(RAFT_ADAPTER, observation.message);
+    if (message?.kind === "append reply" && !message.success) this.#refusers.add(moment.node);
   }
 
-  steer(): boolean {
+  steer(): void {
     const { random } = this;
     const fruitlessShare = random.pick([0.2, 0.5, 0.9]);
-    let commandsLeft = Math.max(0, this.#options.spec.commandCount - PROBES_MAX);
+    let commandsLeft = this.#options.spec.commandCount;
     for (let left = random.between(2, REIGNS_MAX); left > 0 && this.#hasWorkLeft; left--) {
       const evenShare = Math.ceil(commandsLeft / left);
       const count = Math.min(commandsLeft, random.between(1, Math.max(1, 2 * evenShare - 1)));
       commandsLeft -= count;
       this.#runReign(count, random.chance(fruitlessShare));
     }
+    const outsiders = this.#outsiders;
     this.#connect(this.nodes);
-    const works = this.#probe();
+    if (outsiders.length > 0) this.#interruptCatchUp(random.pick(outsiders));
     this.returnAll();
-    return !works;
   }
 
   protected override handle(event: PendingEvent): void {
@@ -92,16 +97,19 @@ export class ShortReigns extends SteeredNetwork implements Steering {
     this.#isAiming = false;
   }
 
-  /** Returns whether every node applies a new command. A stale leader may lose the first. */
-  #probe(): boolean {
-    const { commands } = this.#options;
-    for (let number = 0; number < PROBES_MAX; number++) {
-      this.#awaitLeader();
-      if (!this.#sendCommand()) return false;
-      this.#runUntil(PROBE_MS, () => commands.backlog === 0);
-      if (commands.backlog === 0) return true;
-    }
-    return false;
+  /** A node that has just come back refuses entries, and then hears nothing until it times out. */
+  #interruptCatchUp(node: number): void {
+    const { world, random } = this;
+    const hasRefused = (): boolean => this.#refusers.has(world.nodes[node]);
+    this.#refusers.clear();
+    this.#runUntil(REFUSAL_MS_MAX, hasRefused);
+    if (!hasRefused()) return;
+    if (this.#hasCrashes && random.chance(0.3)) this.restart(node);
+    for (const other of this.nodes) this.block(other, node);
+    const timers = [...world.states[node].timers.values()];
+    const timeoutMs = Math.max(0, ...timers.map(({ atMs }) => atMs - world.nowMs));
+    this.#runUntil(Math.min(timeoutMs, SHORT_OUTAGE_MS_MAX), () => false);
+    this.#connect(this.nodes);
   }
 
   /** Mostly draws the nodes that know least, and leaves out the leader. */
@@ -132,13 +140,12 @@ export class ShortReigns extends SteeredNetwork implements Steering {
     }
   }
 
-  #sendCommand(): boolean {
+  #sendCommand(): void {
     const leader = this.#leader;
     const next = leader !== undefined && this.#mayGoOn && this.#options.commands.take(leader);
-    if (!next) return false;
+    if (!next) return;
     this.world.command(leader, next.command, this.#aim(leader));
     this.#restartIfDown(leader);
-    return true;
   }
 
   #aim(node: number): CrashChooser | undefined {

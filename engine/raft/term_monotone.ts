@@ -84,11 +84,12 @@ class TermMonotone implements Monitor {
     return violation;
   }
 
-  private receive({ node, step, timeMs }: Moment, from: NodeId, { kind, term }: RaftMessage): void {
+  private receive(moment: Moment, from: NodeId, { kind, term }: RaftMessage): void {
+    const { node, step, timeMs, overdueMs = 0 } = moment;
     this.recordRequest(node, { from, kind, timeMs });
     if (step === 0) return;
     const mayIgnore = !this.countsRequests ||
-      timeMs - (this.leaderContactMs.get(node) ?? 0) <= loyaltyMsMax;
+      timeMs - Math.max(this.leaderContactMs.get(node) ?? 0, overdueMs) <= loyaltyMsMax;
     if (kind === "vote request" && mayIgnore) return;
     const received = this.received.get(node);
     if (received !== undefined && received.term >= term) return;

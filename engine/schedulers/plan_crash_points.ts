@@ -27,16 +27,27 @@ export function planCrashPoints(name: string, scenario: Scenario): Plan {
       const found: (FailingRun | undefined)[] = monitors.map(() => undefined);
       let end: Pick<PlanResult, "exception" | "cutOff"> | undefined;
       let runCount = 0;
-      const schedules = listSchedules(runContext, scenario);
+      const schedules = listSchedules({ ...runContext, ending: undefined }, scenario);
       const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
-      for (const schedule of schedules) {
+      for (const planned of schedules) {
         if (end !== undefined || !found.includes(undefined) || runCount >= runsMax) break;
         const created = monitors.map((monitor) => monitor(runContext, scenario));
         const observer = new RestartLog();
-        const world = createWorld({ runContext, scenario, seed, monitors: created, observer });
-        replay(world, schedule);
+        const recorder = runContext.createRecorder?.(seed) ??
+          new Recorder(runContext.guest, { eventsMax: 0 });
+        const world = createWorld({
+          runContext,
+          scenario,
+          seed,
+          monitors: created,
+          observer,
+          recorder,
+        });
+        replay(world, planned);
+        // It includes the run's ending.
+        const { schedule } = recorder;
         // The loop gets to these after all others.
-        schedules.push(...tearRestart(schedule, observer));
+        schedules.push(...tearRestart(planned, observer));
         runCount++;
         stats.events += world.step;
         world.violations.forEach((violation, index) => {

@@ -2,9 +2,11 @@ import {
   CLOCK_DRIFT_MAX,
   type DeclaredWorld,
   type Fault,
+  findLongestDeadlineMs,
   OUTAGE_MS_MAX,
 } from "../declared_world.ts";
 import type {
+  Ending,
   FailingRun,
   MonitorFactory,
   Plan,
@@ -29,7 +31,7 @@ import {
   type RunKind,
   type RunSize,
 } from "./swarm/run_sizes.ts";
-import { type Recovery, SwarmRun, type SwarmRunOptions } from "./swarm/swarm_run.ts";
+import { SwarmRun, type SwarmRunOptions } from "./swarm/swarm_run.ts";
 import type { SwarmRunSpec } from "./swarm/swarm_run_spec.ts";
 
 export type { ClientContext } from "./swarm/clients.ts";
@@ -53,9 +55,23 @@ export interface SwarmOptions<Setup extends SwarmSetup> {
   readonly createSteering?: SwarmRunOptions["createSteering"];
   /** Time that the cluster needs before it can handle commands. Default: 0. */
   readonly warmUpMs?: number;
-  /** Default: runs end while there are faults. */
   readonly recovery?: Recovery;
 }
+
+/** The times of a run's end. Monitors that describe their progress need none of them. */
+export interface Recovery {
+  /** Minimum time without faults. Default: the monitors' deadline, or the world's longest. */
+  readonly forMs?: number;
+  /** Minimum time after the commands that follow. Default: the monitors' deadline, or `forMs`. */
+  readonly thenMs?: number;
+  /**
+   * The most commands that the task allows during a recovery. Some recoveries begin with a steady
+   * stream of them, which may starve older ones. Default: `STEADY_COMMANDS_MAX`.
+   */
+  readonly steadyCommandsMax?: number;
+}
+
+const STEADY_COMMANDS_MAX = 40;
 
 /**
  * Creates a plan whose runs differ in everything that the world allows: the size of the cluster,
@@ -126,7 +142,9 @@ const LONGEST_OUTAGES: readonly (readonly [Fault, number])[] = [
 /** Maximum number of shapes that faults are drawn for. The first ones are the most common. */
 const SHAPES_MAX = 24;
 
-/** Maximum share of the work for recoveries, in which nodes mostly send heartbeats. */
+/** One in this many small runs gets the brief end, with its last fault, even if recoveries are cheap. */
+const BRIEF_END_INTERVAL = 4;
+/** Maximum share of the work for whole recoveries, in which nodes mostly send heartbeats. */
 const RECOVERY_SHARE_MAX = 0.4;
 /** Maximum share of the work for steady commands, which can cost more than the rest of a run. */
 const STEADY_WORK_SHARE_MAX = 0.06;
@@ -157,10 +175,12 @@ class SwarmRuns<Setup extends SwarmSetup> {
   #recoveryWork = 0;
   #steadyWork = 0;
   #constants;
+  readonly #ending: Ending | undefined;
   readonly #longestOutagesLeft: (readonly [Fault, number])[];
 
   constructor(options: SwarmRunsOptions<Setup>) {
     this.#options = options;
+    this.#ending = chooseEnding(options);
     this.#shares = listRunKinds(options.world, options.createSteering !== undefined);
     const { faults, outageMsMax } = options.world;
     this.#longestOutagesLeft = LONGEST_OUTAGES.filter(([outage]) =>
@@ -186,7 +206,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
       runCount++;
       const watching = monitors.filter((_, index) => found[index] === undefined);
       const run = this.#runOnce(spec, watching);
-      this.#recordWork(spec.kind, run);
+      this.#recordWork(spec, run);
       if (run === undefined) continue;
       const { violations, exception, cutOff, step } = run.world;
       eventCount += step;
@@ -210,10 +230,13 @@ class SwarmRuns<Setup extends SwarmSetup> {
     const constants = this.#constants;
     const random = new Random(seed, "size");
     const size = drawRunSize(kind, world, random, constants);
-    const recovers = kind !== "small" || this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work;
+    const mayRecover = this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work &&
+      (index + 1) % BRIEF_END_INTERVAL !== 0;
+    const recovers = kind === "small" ? mayRecover : kind !== "steered";
     const room = (world.commands?.countMax ?? 0) - size.commandCount;
     const isAffordable = recovers && this.#steadyWork <= STEADY_WORK_SHARE_MAX * this.#work;
-    const steadyMax = isAffordable ? Math.min(recovery?.steadyCommandsMax ?? 0, room) : 0;
+    const { steadyCommandsMax = STEADY_COMMANDS_MAX } = recovery ?? {};
+    const steadyMax = isAffordable ? Math.min(steadyCommandsMax, room) : 0;
     const steadyCount = drawSteadyCount(steadyMax, random);
     const workMax = RUN_WORK_MAX[kind];
     const messageFaults = kind === "fault pair"
@@ -246,14 +269,14 @@ class SwarmRuns<Setup extends SwarmSetup> {
     );
   }
 
-  #recordWork(kind: RunKind, run: SwarmRun | undefined): void {
+  #recordWork({ kind, recovers }: SizedSpec, run: SwarmRun | undefined): void {
     // A program that is too wasteful for one large run would use up the time on others, too.
     if (run === undefined) this.#shares.delete(kind);
     const work = run?.world.work ?? RUN_WORK_MAX[kind];
     this.#work += work;
     this.#workByKind.set(kind, (this.#workByKind.get(kind) ?? 0) + work);
     if (run === undefined) return;
-    if (kind === "small") this.#recoveryWork += work - run.workWithFaults;
+    if (kind === "small" && recovers) this.#recoveryWork += work - run.workWithFaults;
     this.#steadyWork += run.steadyWork;
     this.#constants = addTimerDelays(this.#constants, run.timerDelaysMs);
     this.#shapes = [...new Set([...this.#shapes, ...run.messageShapes])].slice(0, SHAPES_MAX);
@@ -268,7 +291,9 @@ class SwarmRuns<Setup extends SwarmSetup> {
     monitors: readonly MonitorFactory[],
     recorder?: Recorder,
   ): SwarmRun | undefined {
-    const { world, scenarioOf, runContext, recovery, warmUpMs = 0, createClients } = this.#options;
+    const { world, scenarioOf, warmUpMs = 0, createClients } = this.#options;
+    // The run ends itself, with its own clients.
+    const runContext = { ...this.#options.runContext, ending: undefined };
     const { seed } = spec;
     const scenario = scenarioOf(seed);
     const isLarge = spec.kind !== "small";
@@ -276,7 +301,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
       const run = new SwarmRun({
         declared: world,
         spec,
-        recovery,
+        ending: this.#ending,
         warmUpMs,
         createSteering: spec.isSteered ? this.#options.createSteering : undefined,
         createWorld: (observer) => {
@@ -325,6 +350,19 @@ class SwarmRuns<Setup extends SwarmSetup> {
 const FIRST_SMALL_RUNS = 8;
 
 const NO_CLIENTS: Clients = { next: () => undefined };
+
+/** A monitor may check progress without describing it, so a world's deadline is enough for an ending. */
+function chooseEnding<Setup extends SwarmSetup>(
+  options: SwarmRunsOptions<Setup>,
+): Ending | undefined {
+  const { name: planName, world, recovery: { forMs, thenMs } = {}, runContext: { ending } } =
+    options;
+  const leastMs = ending?.recoveryMs ?? forMs ?? findLongestDeadlineMs(world);
+  if (leastMs === undefined) return undefined;
+  const recoveryMs = Math.max(leastMs, forMs ?? 0);
+  const commandMs = Math.max(ending?.commandMs ?? thenMs ?? recoveryMs, thenMs ?? 0);
+  return { planName, world, recoveryMs, commandMs, isHard: ending?.isHard ?? false };
+}
 
 function withSize(spec: Omit<SizedSpec, keyof RunSize>, size: RunSize): SizedSpec {
   return { ...spec, ...size, seed: ((spec.seed & ~NODE_COUNT_MASK) | size.nodeCount) >>> 0 };

@@ -2,13 +2,9 @@ import { deepEqual, equal, ok, throws } from "node:assert/strict";
 import type { Command, Context, Node, NodeId } from "../types.ts";
 import { trustedGuest } from "../world/trusted_guest.ts";
 import { World } from "../world/world.ts";
-import {
-  ANSWER_MS_MAX,
-  DELIVERED_MESSAGES_MAX,
-  EXCHANGED_MESSAGES_MAX,
-  runScript,
-  ScriptError,
-} from "./script.ts";
+import { DELIVERED_MESSAGES_MAX, runScript, ScriptError } from "./script.ts";
+import { EXCHANGED_MESSAGES_MAX } from "./script/exchange.ts";
+import { ANSWER_MS_MAX } from "./script/patience.ts";
 
 /**
  * Polls every 10 ms, and sends a greeting to the next node at every third tick. Nodes forward

@@ -15,6 +15,10 @@ export interface PendingEvent {
   readonly from: number;
   /** For a message, its position on the link, from 1. */
   readonly ordinal: number;
+  /** True for a message to the sender of the one that was being handled. */
+  readonly isReply: boolean;
+  /** The delay with which a timer was set. */
+  readonly delayMs: number;
   /** Name of a timer. */
   readonly name: string;
   /** Payload of a message, or a command. For `heal`, the links to heal. */

@@ -64,9 +64,9 @@ export function scriptWinningVotes(nodes: string): ScenarioScript {
   return `${scriptVotes(nodes)}\n${expectLeader("n1")}`;
 }
 
-/** Returns a comment which states that a node's last message is one that only a leader sends. */
+/** Returns a line which states that a node's last message is one that only a leader sends. */
 export function expectLeader(node: NodeId): ScenarioScript {
-  return `# @expect ${node} send {"message": {"leaderId": "${node}"}}\n`;
+  return `expect ${node} send {"message": {"leaderId": "${node}"}}\n`;
 }
 
 export function scriptInstruction(node: NodeId, instruction: PeerInstruction): ScenarioScript {
@@ -77,8 +77,11 @@ export function scriptInstruction(node: NodeId, instruction: PeerInstruction): S
 export const WAIT_FOR_ELECTION = "settle 700ms";
 /** Longer than the election timeouts in the Raft paper. */
 export const WAIT_FOR_PAPER_TIMEOUT = "settle 310ms";
-/** Lines after which votes arrive without delay, so that even an impatient candidate counts them. */
-export const START_ELECTION = "urge n1 > n2 ?\ndeliver all";
+/**
+ * Lines after which votes arrive without delay, so that even an impatient candidate counts them. Its
+ * request may follow a pre-vote.
+ */
+export const START_ELECTION = "urge n1 > n2 ?\ndeliver all\nawait n1\ndeliver all";
 /** Longer than a reply may take. */
 const WAIT_FOR_REPLY = "settle 60ms";
 /** Lines in which n1 leads a cluster of three, so that its peers have both requests to answer. */

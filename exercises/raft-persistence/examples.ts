@@ -4,13 +4,13 @@ import {
   crashInHandler,
   dropInFlight,
   elect,
+  electIfAllowed,
   followerLog,
   RAFT_ADAPTER,
   RAFT_PROPERTIES,
   raftCheck,
   raftDemos,
   randomCommands,
-  recoveryScript,
   replicate,
   singleNodeWithScriptedPeers,
   watchProgress,
@@ -57,7 +57,7 @@ const POWER_CUT_SCRIPT = "power off n1\nrestart n1\n";
 const noFaultsPlan = scriptedPlan(
   "a calm day",
   threeNodeScenario,
-  recoveryScript(threeNodeScenario.nodes),
+  "settle",
 );
 
 const oldLeaderPlan = scriptedPlan(
@@ -220,7 +220,7 @@ const crashedLeaderPlan = scriptedPlan(
   ${replicate("n1", "n2", "a")}
   ${dropInFlight("n1", "n3")}
   ${POWER_CUT_SCRIPT}
-  ${elect("n3", "n1")}
+  ${electIfAllowed("n3", "n1")}
   ${replicate("n3", "n1", "b")}
   `,
 );
@@ -236,7 +236,6 @@ const ALL_CRASH_SCRIPT = `
   restart n2
   restart n3
   ${elect("n2", "n1", "n3")}
-  ${elect("n2", "n1", "n3")}
   ${replicate("n2", "n1 n3", "b")}
 `;
 
@@ -245,7 +244,7 @@ const allCrashPlan = scriptedPlan("all crash", threeNodeScenario, ALL_CRASH_SCRI
 const recoveryPlan = scriptedPlan(
   "all crash, and all is well again",
   threeNodeScenario,
-  `${ALL_CRASH_SCRIPT}\n${recoveryScript(threeNodeScenario.nodes)}`,
+  `${ALL_CRASH_SCRIPT}\nsettle`,
 );
 
 const randomPlan = planWalks(

@@ -1,5 +1,5 @@
 import type { Plan } from "@/engine/mod.ts";
-import { cluster, dropInFlight, elect, replicate } from "@/engine/raft/mod.ts";
+import { cluster, dropInFlight, elect, electIfAllowed, replicate } from "@/engine/raft/mod.ts";
 import { planEachCrash } from "@/exercises/raft-election/plan_each_crash.ts";
 
 /** Unlike `exchange`, this fires no timer of n1 once its entry is on the way: that could sync. */
@@ -12,7 +12,7 @@ function planLateSave(name: string, lines: readonly string[]): Plan {
     CONFIRMATION_SCRIPT,
     `${lines.join("\n")}, crash after ${count}\nrestart n1`,
     dropInFlight("n1", "n2 n3") + dropInFlight("n2", "n1"),
-    elect("n3", "n1").repeat(2) + replicate("n3", "n1", "z"),
+    electIfAllowed("n3", "n1") + replicate("n3", "n1", "z"),
   ]);
 }
 
@@ -24,6 +24,11 @@ export const LATE_SAVE_PLANS: readonly Plan[] = [
   planLateSave("a leader crashes as it answers a second client", [
     'deliver n1>n3 all ?\ncommand n1 "b"\ndeliver n2>n1 all',
     CONFIRMATION_SCRIPT,
+    "deliver n2>n1",
+  ]),
+  // A leader that reads its messages in batches may read the second answer with the first.
+  planLateSave("a leader crashes as it reads two answers", [
+    'deliver n2>n1 all\ncommand n1 "b"\nurge n1 > n2 ?\ndeliver n1>n2 all ?\nawait n2 > n1',
     "deliver n2>n1",
   ]),
 ];

@@ -27,7 +27,6 @@ import {
   raftDemos,
   randomCommands,
   RECOVERY_MS,
-  recoveryScript,
   replicate,
   singleNodeWithScriptedPeers,
   watchProgress,
@@ -50,7 +49,7 @@ export const EXPORTS = { RaftNode: "class" } as const;
 const threeNodeScenario = cluster(3);
 const twoNodeScenario = cluster(2);
 
-const CALM_SCRIPT = `run 1000ms\n${recoveryScript(threeNodeScenario.nodes)}`;
+const CALM_SCRIPT = `run 1000ms\nsettle`;
 
 const noFaultsPlan = scriptedPlan("a calm day", threeNodeScenario, CALM_SCRIPT);
 
@@ -151,7 +150,7 @@ const candidatePlan = scriptedPlan(
 const twoClientsPlan = scriptedPlan(
   "one client asks the leader, and one a follower",
   twoNodeScenario,
-  recoveryScript(twoNodeScenario.nodes),
+  "settle",
 );
 
 /** The first messages are lost, so that one reply commits all three entries. */
@@ -196,7 +195,7 @@ const followerBehindPlan = scriptedPlan(
 const catchUpPlan = scriptedPlan(
   "a follower that is behind, and a new command",
   threeNodeScenario,
-  FOLLOWER_BEHIND_SCRIPT + recoveryScript(threeNodeScenario.nodes),
+  FOLLOWER_BEHIND_SCRIPT + "settle",
 );
 
 const repeatedRefusalPlan = scriptedPlan(
@@ -258,10 +257,10 @@ const oldEntryPlan = scriptedPlan(
   ${proposeUnreplicated("n1", "n2 n3", "old")}
   ${elect("n3", "n2")}
   ${proposeUnreplicated("n3", "n1 n2", "newer")}
-  ${elect("n1", "n2").repeat(2)}
+  ${elect("n1", "n2")}
   ${heartbeat("n1", "n2").repeat(2)}
   ${dropInFlight("n1", "n3")}
-  ${elect("n3", "n2").repeat(2)}
+  ${elect("n3", "n2")}
   ${replicate("n3", "n1 n2", "last")}
   `,
 );

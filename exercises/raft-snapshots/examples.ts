@@ -38,7 +38,6 @@ import {
   createAssignment,
   oneNodeScenario,
   scriptCommands,
-  scriptRecovery,
   withCommands,
 } from "./state_machine.ts";
 import { WithoutSnapshots } from "./without_snapshots.ts";
@@ -62,7 +61,7 @@ const TWO_NODES_RESTART_SCRIPT = `${TWO_NODES_SCRIPT}power off n2\nrestart n2\nr
 /** The plans without a recovery are short enough to watch. */
 const twoNodePlans = [
   // The other scripts stop at their first line if nobody starts an election.
-  scriptedPlan("two nodes and one command", twoNodeScenario, scriptRecovery(twoNodeScenario.nodes)),
+  scriptedPlan("two nodes and one command", twoNodeScenario, "settle"),
   scriptedPlan("two nodes and six commands", twoNodeScenario, TWO_NODES_SCRIPT),
   scriptedPlan(
     "two nodes, and a new leader",
@@ -81,12 +80,12 @@ const twoNodePlans = [
   scriptedPlan(
     "two nodes on a calm day",
     twoNodeScenario,
-    TWO_NODES_SCRIPT + scriptRecovery(twoNodeScenario.nodes),
+    TWO_NODES_SCRIPT + "settle",
   ),
   scriptedPlan(
     "two nodes, a restart, and a new command",
     twoNodeScenario,
-    TWO_NODES_RESTART_SCRIPT + scriptRecovery(twoNodeScenario.nodes),
+    TWO_NODES_RESTART_SCRIPT + "settle",
   ),
 ];
 
@@ -101,7 +100,7 @@ const MANY_COMMANDS_SCRIPT = `
 const manyCommandsPlan = scriptedPlan(
   "six commands",
   threeNodeScenario,
-  `${MANY_COMMANDS_SCRIPT}${scriptRecovery(threeNodeScenario.nodes)}`,
+  `${MANY_COMMANDS_SCRIPT}settle`,
 );
 
 const restartPlan = scriptedPlan(
@@ -111,7 +110,7 @@ const restartPlan = scriptedPlan(
   crash n1
   crash n2
   crash n3
-  ${scriptRecovery(threeNodeScenario.nodes)}`,
+  settle`,
 );
 
 const farBehindPlan = scriptedPlan(
@@ -124,7 +123,7 @@ const farBehindPlan = scriptedPlan(
   exchange n1 n2
   ${heartbeat("n1", "n2")}
   drop n1>n3 all?
-  ${scriptRecovery(threeNodeScenario.nodes)}
+  settle
   `,
 );
 
@@ -167,7 +166,7 @@ const tooFarBackPlan = scriptedPlan(
   urge n1 > n3
   ${scriptRoundTrip("n1", "n3")}
   drop n1>n3 all?
-  ${scriptRecovery(["n1", "n3"])}`,
+  settle`,
 );
 
 /** n3 has no entries. n2 leads a later term, and has applied one entry after its snapshot. */
@@ -193,14 +192,14 @@ const lostReplyPlan = scriptedPlan(
   `${NEW_LEADER_SCRIPT}${scriptRoundTrip("n2", "n3")}
   deliver n2>n3 all?
   drop n3>n2 all?
-  ${scriptRecovery(threeNodeScenario.nodes)}`,
+  settle`,
 );
 
 const lostSnapshotPlan = scriptedPlan(
   "a snapshot is lost",
   threeNodeScenario,
   `${NEW_LEADER_SCRIPT}${scriptRoundTrip("n2", "n3")}drop n2>n3 all?\n` +
-    scriptRecovery(threeNodeScenario.nodes),
+    "settle",
 );
 
 function scriptRoundTrip(from: string, to: string): string {

@@ -8,10 +8,12 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type Progress,
   selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
 import {
+  describeRaftProgress,
   describeRecovery,
   DONE_WITHIN_MS,
   EndlessRefusal,
@@ -28,6 +30,7 @@ import {
 import type { AppendEntries, InstallSnapshot, Message } from "./api.ts";
 import {
   type Cluster,
+  createAssignment,
   executeCommand,
   readRestoredIndex,
   type Variables,
@@ -474,6 +477,10 @@ class RecoveryAfterFaults implements Monitor {
         sinceStep: this.healedStep,
       },
     }, describeRecovery(this.healedStep, RECOVERY_MS, DONE_WITHIN_MS));
+  }
+
+  describeProgress(): Progress {
+    return describeRaftProgress(this.nodes, (number) => createAssignment(900 + number));
   }
 
   private describeLacking(): string | undefined {

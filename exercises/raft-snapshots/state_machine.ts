@@ -13,7 +13,7 @@ import {
   ScriptedPeer,
   withStandIns,
 } from "@/engine/mod.ts";
-import { createRaftNode, DONE_WITHIN_MS, RECOVERY_MS } from "@/engine/raft/mod.ts";
+import { createRaftNode } from "@/engine/raft/mod.ts";
 
 /**
  * Beginning of the trace note for a restored snapshot. The index of the last included entry
@@ -138,34 +138,16 @@ export function scriptCommands(node: NodeId, first: number, count: number): stri
   ).join("");
 }
 
-/** Returns the last lines of a script: all faults end, and then each node gets a command. */
-export function scriptRecovery(nodes: readonly NodeId[]): string {
-  const commandLines = nodes.map((node, index) => scriptCommands(node, 901 + index, 1)).join("");
-  return `settle ${RECOVERY_MS}ms\n${commandLines}settle ${DONE_WITHIN_MS}ms\n`;
-}
-
-/**
- * Adds commands at random times to a scenario, and one for each node after all faults have ended.
- */
+/** Adds commands at random times to a scenario. */
 export function withCommands(scenario: Cluster, count: number, commandsUntilMs: number): Cluster {
-  const planCommand = (number: number): Pick<PlannedCommand, "command"> => ({
+  const planCommand = (number: number, random: Random): PlannedCommand => ({
+    atMs: random.between(0, commandsUntilMs),
     command: { id: `c${number}`, client: "client", body: createAssignment(number) as never },
   });
   return {
     ...scenario,
     stepsMax: 500,
-    settleMs: RECOVERY_MS + DONE_WITHIN_MS,
-    commands: (random: Random) => [
-      ...Array.from({ length: count }, (_, index) => ({
-        atMs: random.between(0, commandsUntilMs),
-        ...planCommand(index + 1),
-      })),
-      ...scenario.nodes.map((node, index) => ({
-        atMs: RECOVERY_MS,
-        isAfterHealing: true,
-        node,
-        ...planCommand(901 + index),
-      })),
-    ],
+    commands: (random) =>
+      Array.from({ length: count }, (_, index) => planCommand(index + 1, random)),
   };
 }

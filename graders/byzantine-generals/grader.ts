@@ -7,7 +7,6 @@ import {
   planWalks,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Order } from "@/exercises/byzantine-generals/api.ts";
 import {
@@ -17,7 +16,7 @@ import {
   validOrders,
 } from "@/exercises/byzantine-generals/conditions.ts";
 import { createGeneralsScenario } from "@/exercises/byzantine-generals/council.ts";
-import { EXPORTS, suite as examples } from "@/exercises/byzantine-generals/examples.ts";
+import { EXPORTS } from "@/exercises/byzantine-generals/examples.ts";
 import { MESSAGE_DELAY_MS_MAX, OBEYED_WITHIN_MS } from "@/exercises/byzantine-generals/times.ts";
 import { drawLies, type Lie } from "@/exercises/byzantine-generals/traitor.ts";
 import { WORLD } from "@/exercises/byzantine-generals/world.ts";
@@ -91,7 +90,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: PLANS });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "byzantine-generals",
   exports: EXPORTS,
   world: WORLD,
@@ -119,5 +118,3 @@ const HIDDEN_SUITE: Suite = {
     createCheck("ic1", "IC1: all loyal lieutenants obey the same order.", sameOrder),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -21,11 +21,10 @@ import {
   scriptedPlan,
   type Suite,
   type Violation,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import { unlessTooLarge } from "@/engine/replicated/mod.ts";
 import type { Post } from "@/exercises/causal-broadcast/api.ts";
-import { EXPORTS, suite as examples } from "@/exercises/causal-broadcast/examples.ts";
+import { EXPORTS } from "@/exercises/causal-broadcast/examples.ts";
 import {
   causalOrder,
   DELIVERED_WITHIN_MS,
@@ -602,7 +601,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: [...PLANS, ...SEARCH_PLANS] });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "causal-broadcast",
   exports: EXPORTS,
   world: WORLD,
@@ -652,5 +651,3 @@ const HIDDEN_SUITE: Suite = {
     },
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

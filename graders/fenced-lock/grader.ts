@@ -18,9 +18,8 @@ import {
   scriptedPlan,
   type Suite,
   type SwarmSetup,
-  withPublicPlans,
 } from "@/engine/mod.ts";
-import { EXPORTS, suite as examples } from "@/exercises/fenced-lock/examples.ts";
+import { EXPORTS } from "@/exercises/fenced-lock/examples.ts";
 import {
   ADDED_WITHIN_MS,
   everyLineAdded,
@@ -516,7 +515,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: [SLOW_HOLDER_PLAN, ...PLANS] });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "fenced-lock",
   exports: EXPORTS,
   world: WORLD,
@@ -557,5 +556,3 @@ const HIDDEN_SUITE: Suite = {
     ),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -4,9 +4,7 @@ import {
   type Monitor,
   type Observation,
   scriptedPlan,
-  type Suite,
   type Violation,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import {
   CausalHistory,
@@ -22,7 +20,6 @@ import {
   planManyUpdates,
   violationAbout,
 } from "@/engine/replicated/mod.ts";
-import { suite as examples } from "@/exercises/gcounter/examples.ts";
 import { exactSum, EXPORTS, gcounter, type Increment } from "@/exercises/gcounter/replica.ts";
 import { WORLD } from "@/exercises/gcounter/world.ts";
 import { PROBES } from "./probes.ts";
@@ -208,7 +205,7 @@ class MonotonicValue implements Monitor {
   }
 }
 
-const HIDDEN_SUITE = crdtSuite(gcounter, {
+export const suite = crdtSuite(gcounter, {
   slug: "gcounter",
   exports: EXPORTS,
   world: WORLD,
@@ -303,5 +300,3 @@ const HIDDEN_SUITE = crdtSuite(gcounter, {
     ),
   ],
 });
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

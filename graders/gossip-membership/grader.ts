@@ -7,12 +7,10 @@ import {
   PROFILES,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { News, NodeId } from "@/exercises/gossip-membership/api.ts";
 import { CHECK_NAMES, createCheck, EXPORTS } from "@/exercises/gossip-membership/checks.ts";
 import { createCluster } from "@/exercises/gossip-membership/cluster.ts";
-import { suite as examples } from "@/exercises/gossip-membership/examples.ts";
 import {
   planCluster,
   planScriptedPeers,
@@ -274,7 +272,7 @@ const CLUSTER_PLANS: readonly Plan[] = [
 
 const ALL_PLANS = [...SCRIPTED_PEER_PLANS, ...CLUSTER_PLANS];
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "gossip-membership",
   exports: EXPORTS,
   world: WORLD,
@@ -291,5 +289,3 @@ const HIDDEN_SUITE: Suite = {
     createCheck(name, name === "recovers" ? CLUSTER_PLANS : ALL_PLANS)
   ),
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

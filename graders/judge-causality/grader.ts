@@ -9,9 +9,7 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
-import { suite as examples } from "@/exercises/judge-causality/examples.ts";
 import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import { Forum, HastyForum, type Post } from "@/exercises/judge-causality/forum.ts";
 import { createCheck, createForumScenario } from "@/exercises/judge-causality/posts.ts";
@@ -198,7 +196,7 @@ const concurrentPostsPlan = createRandomPlan("everything at once", HastyForum);
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "judge-causality",
   exports: EXPORTS,
   world: WORLD,
@@ -263,5 +261,3 @@ const HIDDEN_SUITE: Suite = {
     ]),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -8,9 +8,7 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
-import { suite as examples } from "@/exercises/judge-convergence/examples.ts";
 import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import {
   ArrivalOrderReplica,
@@ -186,7 +184,7 @@ const emptyAfterCrashPlan = createScriptedPlan(
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "judge-convergence",
   exports: EXPORTS,
   world: WORLD,
@@ -258,5 +256,3 @@ const HIDDEN_SUITE: Suite = {
     ),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

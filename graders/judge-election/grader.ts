@@ -1,14 +1,7 @@
 // hidden: truthlab-hidden-7f3a
-import {
-  type FaultProfile,
-  planWalks,
-  scriptedPlan,
-  type Suite,
-  withPublicPlans,
-} from "@/engine/mod.ts";
+import { type FaultProfile, planWalks, scriptedPlan, type Suite } from "@/engine/mod.ts";
 import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import { createCheck, createClusterScenario } from "@/exercises/judge-election/cluster.ts";
-import { suite as examples } from "@/exercises/judge-election/examples.ts";
 import { DoubleVotingRaft, Raft } from "@/exercises/judge-election/raft.ts";
 import { WORLD } from "@/exercises/judge-election/world.ts";
 import { interludePlan, longRunPlans, similarTermsPlan, swarmPlan } from "./drawn_runs.ts";
@@ -225,7 +218,7 @@ const halfOfVotesPlan = planWalks(
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "judge-election",
   exports: EXPORTS,
   world: WORLD,
@@ -320,5 +313,3 @@ const HIDDEN_SUITE: Suite = {
     ]),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -9,9 +9,7 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
-import { suite as examples } from "@/exercises/judge-payments/examples.ts";
 import { EXPORTS, WATCHED_PROFILE } from "@/lib/judging/mod.ts";
 import { createCheck, createPaymentScenario } from "@/exercises/judge-payments/payments.ts";
 import {
@@ -158,7 +156,7 @@ const SAME_PRICE_SCRIPT = `
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "judge-payments",
   exports: EXPORTS,
   world: WORLD,
@@ -240,5 +238,3 @@ const HIDDEN_SUITE: Suite = {
     ]),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

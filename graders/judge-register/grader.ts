@@ -1,6 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { type Suite, withPublicPlans } from "@/engine/mod.ts";
-import { suite as examples } from "@/exercises/judge-register/examples.ts";
+import { type Suite } from "@/engine/mod.ts";
 import { EXPORTS } from "@/lib/judging/mod.ts";
 import {
   type Copy,
@@ -201,7 +200,7 @@ const ownCopiesPlan = createRandomPlan("reads of own copies", LocalReadRegister)
  * Each check has a run with a broken promise, so a monitor that never reports anything gets no
  * points.
  */
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "judge-register",
   exports: EXPORTS,
   world: WORLD,
@@ -266,5 +265,3 @@ const HIDDEN_SUITE: Suite = {
     ]),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -24,7 +24,6 @@ import {
   scriptedPlan,
   type Suite,
   type Violation,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import { createReceiverDrawer, violationAbout, withLargeTest } from "@/engine/replicated/mod.ts";
 import {
@@ -35,7 +34,7 @@ import {
   type Program,
   type RecordedEvent,
 } from "@/exercises/lamport-clock/clock_node.ts";
-import { EXPORTS, suite as examples } from "@/exercises/lamport-clock/examples.ts";
+import { EXPORTS } from "@/exercises/lamport-clock/examples.ts";
 import { ModifiedTimestampMonitor } from "@/exercises/lamport-clock/modified_timestamp_monitor.ts";
 import {
   checkDistinctTimestamps,
@@ -498,7 +497,7 @@ const createCheck = (
 /** Adds an exhaustive search to the plans of a check. */
 const withSearch = (check: Check): Check => ({ ...check, plans: [...check.plans, SEARCH_PLAN] });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "lamport-clock",
   exports: EXPORTS,
   world: WORLD,
@@ -590,5 +589,3 @@ const HIDDEN_SUITE: Suite = {
     },
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -8,7 +8,6 @@ import {
   planSearch,
   planSwarm,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Message } from "@/exercises/paxos/api.ts";
 import { createCheck } from "@/exercises/paxos/checks.ts";
@@ -21,7 +20,6 @@ import {
   propose,
   spawnNode,
 } from "@/exercises/paxos/cluster.ts";
-import { suite as examples } from "@/exercises/paxos/examples.ts";
 import { readMessage } from "@/exercises/paxos/messages.ts";
 import { DELAY_MS_MAX, WORLD } from "@/exercises/paxos/world.ts";
 import { planChosenQuorums } from "./chosen_quorums.ts";
@@ -347,7 +345,7 @@ const SEARCH = planSearch("every race of two proposers", THREE_NODES, {
   skipsDominated: true,
 });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "paxos",
   exports: EXPORTS,
   world: WORLD,
@@ -385,5 +383,3 @@ const HIDDEN_SUITE: Suite = {
     createCheck("any-majority", MAJORITY_PLANS),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

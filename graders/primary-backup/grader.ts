@@ -1,12 +1,7 @@
 // hidden: truthlab-hidden-7f3a
-import { type Suite, withPublicPlans } from "@/engine/mod.ts";
+import { type Suite } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "@/exercises/primary-backup/checks.ts";
-import {
-  FAILOVER_PLAN,
-  HEALTHY_PLAN,
-  PUBLIC_PLANS,
-  suite as examples,
-} from "@/exercises/primary-backup/examples.ts";
+import { FAILOVER_PLAN, HEALTHY_PLAN, PUBLIC_PLANS } from "@/exercises/primary-backup/examples.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
 import { RECOVERY_PLANS, SAFETY_PLANS } from "./attack_plans.ts";
 import { BATCH_PLANS } from "./batch_edges.ts";
@@ -18,7 +13,7 @@ const commonPlans = [...PUBLIC_PLANS, ...SCRIPTED_PLANS, SWARM_PLAN];
 const progressPlans = [...commonPlans, ...RECOVERY_PLANS];
 const safetyPlans = [...commonPlans, ...SAFETY_PLANS, ...BATCH_PLANS, HISTORY_PLAN];
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "primary-backup",
   exports: EXPORTS,
   world: WORLD,
@@ -43,5 +38,3 @@ const HIDDEN_SUITE: Suite = {
     { ...CHECKS.oneCopy, plans: safetyPlans },
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

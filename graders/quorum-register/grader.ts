@@ -13,12 +13,11 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
   withStandIns,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
 import { planChosenQuorums } from "@/exercises/quorum-register/chosen_quorums.ts";
-import { EXPORTS, suite as examples } from "@/exercises/quorum-register/examples.ts";
+import { EXPORTS } from "@/exercises/quorum-register/examples.ts";
 import { planFallingSilent } from "@/exercises/quorum-register/falling_silent.ts";
 import {
   ANSWERED_WITHIN_MS,
@@ -491,7 +490,7 @@ function watchAnswers({ withSilentNodes }: { withSilentNodes: boolean }): Check[
   };
 }
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "quorum-register",
   exports: EXPORTS,
   world: WORLD,
@@ -547,5 +546,3 @@ const HIDDEN_SUITE: Suite = {
     ),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -8,11 +8,16 @@ import {
   PROFILES,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
-import { elect, passSeconds, RAFT_PROPERTIES, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import {
+  elect,
+  electIfAllowed,
+  passSeconds,
+  RAFT_PROPERTIES,
+  RAFT_TIMING,
+} from "@/engine/raft/mod.ts";
 import { cluster, electionCheck, sharedProperty } from "@/exercises/raft-election/cluster.ts";
-import { EXPORTS, suite as examples } from "@/exercises/raft-election/examples.ts";
+import { EXPORTS } from "@/exercises/raft-election/examples.ts";
 import { CONTINUED_HEARTBEATS } from "@/exercises/raft-election/continued_heartbeats.ts";
 import { OLD_TERMS_REFUSED } from "@/exercises/raft-election/old_terms_refused.ts";
 import { ELECTION_PROGRESS } from "@/exercises/raft-election/election_progress.ts";
@@ -126,7 +131,7 @@ const ONE_FAULT_PLANS: readonly Plan[] = [
   scriptedPlan(
     "two equal logs of a thousand entries, and a shorter one",
     cluster(3, { logs: [1_000, 1_000, 999].map((length) => Array(length).fill(1)) }),
-    `${elect("n3", "n1", "n2")} ${RECOVERY_SCRIPT}`,
+    `${electIfAllowed("n3", "n1", "n2")} ${RECOVERY_SCRIPT}`,
   ),
   scriptedPlan(
     "two nodes of three, and the third never answers",
@@ -323,7 +328,7 @@ const PLANS_WITHOUT_SEARCHES = [
 ];
 const ALL_PLANS = [...PLANS_WITHOUT_SEARCHES, ...ELECTION_SEARCH_PLANS, ...HEARTBEAT_SEARCH_PLANS];
 
-export const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "raft-election",
   exports: EXPORTS,
   world: WORLD,
@@ -391,5 +396,3 @@ export const HIDDEN_SUITE: Suite = {
     electionCheck(sharedProperty(RAFT_PROPERTIES.electionSafety), ALL_PLANS),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -21,7 +21,7 @@ import { ELECTION_PROGRESS } from "@/exercises/raft-election/election_progress.t
 import { ELECTION_RESTRICTION } from "@/exercises/raft-election/election_restriction.ts";
 import type { RequestType } from "@/exercises/raft-election/stand_in_cluster.ts";
 import { ACCURATE_VOTE_REQUESTS } from "./accurate_vote_requests.ts";
-import { HIDDEN_SUITE } from "./grader.ts";
+import { suite } from "./grader.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
 import { PreVotePeer, type PreVoteScenario } from "./pre_vote_cluster.ts";
 
@@ -44,12 +44,12 @@ export interface ElectionHeir extends Omit<Heir, "adapt"> {
 /** Returns the checks of a later Raft exercise together with those of this one. */
 export function inheritElectionChecks(own: readonly Check[], heir: ElectionHeir): Check[] {
   // Later exercises check Leader Completeness themselves, for logs that grow.
-  const checks = HIDDEN_SUITE.checks.filter(({ name }) => name !== LEADER_COMPLETENESS.name)
+  const checks = suite.checks.filter(({ name }) => name !== LEADER_COMPLETENESS.name)
     .map((check) =>
       filterPlans(check, ({ kind }) => kind === "script" || !SCRIPTS_ONLY.includes(check.name))
     );
   const { adaptMonitor = (monitor) => monitor } = heir;
-  return inheritChecks(own, { slug: HIDDEN_SUITE.slug, checks }, {
+  return inheritChecks(own, { slug: suite.slug, checks }, {
     ...heir,
     adapt: (run) => adaptRun(run, heir),
     adaptMonitor: (monitor, checkName) => adaptMonitor(adaptToInitialLog(monitor), checkName),

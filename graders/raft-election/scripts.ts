@@ -351,7 +351,7 @@ export const CANDIDATE_PLANS: readonly Plan[] = [
   createLeaderPlans,
 ].flatMap((createPlans) => [
   ...createPlans("at once", START_ELECTION),
-  ...createPlans("soon", WAIT_FOR_PAPER_TIMEOUT),
+  ...createPlans("soon", `${START_ELECTION}\nsettle 100ms`),
   ...createPlans("late", WAIT_FOR_ELECTION),
 ]);
 

@@ -6,10 +6,9 @@ import {
   planWalks,
   PROFILES,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import { cluster, createAdd, createGet, withClients } from "@/exercises/raft-kv/cluster.ts";
-import { EXPORTS, suite as examples } from "@/exercises/raft-kv/examples.ts";
+import { EXPORTS } from "@/exercises/raft-kv/examples.ts";
 import {
   everyCommandAnswered,
   linearizableStore,
@@ -119,7 +118,7 @@ const createCheck = (
   plans: readonly Plan[],
 ): Check => ({ name, promise, monitor, plans });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "raft-kv",
   exports: EXPORTS,
   world: WORLD,
@@ -172,5 +171,3 @@ const HIDDEN_SUITE: Suite = {
     ),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -1,45 +1,35 @@
 // hidden: truthlab-hidden-7f3a
 import { type Plan, scriptedPlan } from "@/engine/mod.ts";
 import {
+  campaign,
   cluster,
   dropInFlight,
   elect,
-  recoveryScript,
-  withLoyalVoters,
+  proposeUnreplicated,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
 import { planMostCommands } from "@/graders/raft-replication/cluster_scripts.ts";
-import {
-  electInVain,
-  heartbeat,
-  proposeUnreplicated,
-  replicate,
-} from "@/graders/raft-replication/leader_steps.ts";
+import { electInVain, heartbeat, replicate } from "@/graders/raft-replication/leader_steps.ts";
 
 const threeNodeScenario = cluster(3);
 const fiveNodeScenario = cluster(5);
 
 /** Figure 8 of the Raft paper with three nodes, including its crashes. */
 const FIGURE_8_SCRIPT = `
-  ${elect("n1", "n2")}
+  ${campaign("n1", "n2")}
   ${proposeUnreplicated("n1", "n2 n3", "x")}
   crash n1
-  ${elect("n3", "n2")}
-  ${elect("n3", "n2")}
+  ${campaign("n3", "n2")}
   ${proposeUnreplicated("n3", "n1 n2", "y")}
   crash n3
   restart n1
   ${elect("n1", "n2")}
-  ${elect("n1", "n2")}
-  ${elect("n1", "n2")}
   ${heartbeat("n1", "n2")}
   crash n1
   restart n3
-  ${elect("n3", "n2")}
-  ${elect("n3", "n2")}
-  ${elect("n3", "n2")}
   restart n1
-  ${replicate("n3", "n1 n2", "z")}
+  ${electInVain("n3", "n2", "z")}
+  exchange n1 n2 n3
 `;
 
 /**
@@ -84,7 +74,7 @@ const VOTER_CRASH_SCRIPT = `
  * after the second election (`after`).
  */
 const scriptOverwrittenEntries = (before: string, after: string) => `
-  ${elect("n1", "n4", "n5")}
+  ${campaign("n1", "n4", "n5")}
   ${dropInFlight("n1", "n3")}
   command n1 "a"
   command n1 "b"
@@ -94,10 +84,10 @@ const scriptOverwrittenEntries = (before: string, after: string) => `
   ${dropInFlight("n1", "n3 n4 n5")}
   crash n1
   ${elect("n3", "n4", "n5")}
-  ${elect("n3", "n4", "n5")}
   command n3 "c"
   restart n1
   deliver n3>n1 all
+  await n1
   ${elect("n1", "n4", "n5")}
   command n1 "d"
   ${dropInFlight("n1", "n5")}
@@ -117,7 +107,6 @@ const ALL_CRASH_SCRIPT = `
   restart n2
   restart n3
   ${elect("n2", "n1", "n3")}
-  ${elect("n2", "n1", "n3")}
   ${replicate("n2", "n1 n3", "c")}
 `;
 
@@ -133,7 +122,6 @@ const ROLLING_RESTART_SCRIPT = `
   ${replicate("n1", "n3", "c")}
   power off n1
   restart n1
-  ${elect("n3", "n1", "n2")}
   ${elect("n3", "n1", "n2")}
   ${replicate("n3", "n1 n2", "d")}
 `;
@@ -174,7 +162,6 @@ const CRASH_PLANS: readonly Plan[] = [
 export const CLUSTER_PLANS = [
   ...CRASH_PLANS,
   ...CRASH_PLANS.map(withMoreHeartbeats),
-  ...CRASH_PLANS.flatMap(withLoyalVoters),
 ];
 
 const LONG_LOG_SCRIPT = Array.from(
@@ -201,7 +188,7 @@ export const LONG_LOG_PLAN: Plan = scriptedPlan(
 );
 
 const createRecoveryPlan = (name: string, script: string): Plan =>
-  scriptedPlan(name, threeNodeScenario, `${script}\n${recoveryScript(threeNodeScenario.nodes)}`);
+  scriptedPlan(name, threeNodeScenario, `${script}\nsettle`);
 
 export const RECOVERY_PLANS: readonly Plan[] = [
   createRecoveryPlan("all crash and all is well again", ALL_CRASH_SCRIPT),

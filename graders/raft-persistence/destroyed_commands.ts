@@ -8,16 +8,17 @@ import {
   type Monitor,
   type NodeId,
   type Observation,
+  type Progress,
   scriptedPlan,
   type Violation,
 } from "@/engine/mod.ts";
 import {
   cluster,
+  describeRaftProgress,
   DONE_WITHIN_MS,
   elect,
   FairTime,
   RECOVERY_MS,
-  recoveryScript,
 } from "@/engine/raft/mod.ts";
 import { replicate } from "@/graders/raft-replication/leader_steps.ts";
 
@@ -31,7 +32,7 @@ const PLAN = scriptedPlan(
   scenario,
   elect("n1", "n2") + replicate("n1", "n2", `first = ${VALUE}`) +
     [2, 3, 4, 5].map((number) => replicate("n1", "n2", `x = ${number}`)).join("") +
-    `power off n1\npower off n2\n${recoveryScript(scenario.nodes)}`,
+    `power off n1\npower off n2\nsettle`,
 );
 
 /** Adds the plan to a check about answered commands, and watches it with a monitor of its own. */
@@ -83,6 +84,10 @@ class DestroyedCommand implements Monitor {
       steps: [answer.step, first, second],
       nodes: [...crashSteps.keys()],
     };
+  }
+
+  describeProgress(): Progress {
+    return describeRaftProgress(scenario.nodes);
   }
 }
 

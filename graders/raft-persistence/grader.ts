@@ -7,7 +7,6 @@ import {
   PROFILES,
   type Scenario,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import {
   addBackstops,
@@ -23,9 +22,8 @@ import {
   singleNodeWithScriptedPeers,
   watchProgress,
   withPowerFailures,
-  withRecoveryPhase,
 } from "@/engine/raft/mod.ts";
-import { EXPORTS, suite as examples } from "@/exercises/raft-persistence/examples.ts";
+import { EXPORTS } from "@/exercises/raft-persistence/examples.ts";
 import { LATE_SAVE_PLANS } from "@/exercises/raft-persistence/late_save_plans.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
 import { planTermEdges } from "@/graders/raft-election/batch_edges.ts";
@@ -35,7 +33,7 @@ import {
   FOLLOWER_PLANS,
   REPLICATION_CHECKS,
 } from "@/graders/raft-replication/grader.ts";
-import { planLogSwarm, planSafetySwarm } from "@/graders/raft-replication/log_swarm.ts";
+import { planLogSwarm } from "@/graders/raft-replication/log_swarm.ts";
 import { AppliedEntriesKept } from "./applied_entries_kept.ts";
 import { planFollowerEdges, planLeaderEdges } from "./batch_edges.ts";
 import { CLUSTER_PLANS, LONG_LOG_PLAN, RECOVERY_PLANS } from "./cluster_scripts.ts";
@@ -86,28 +84,12 @@ const RANDOM_PLANS: readonly Plan[] = [
   ),
 ];
 
-const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
-  planWalks(
-    "three nodes, crashed and healed",
-    { ...withRecoveryPhase(threeNodeScenario), faults: QUICK_RESTART_FAULTS },
-    2,
-  ),
-  planWalks("five nodes, crashed and healed", {
-    ...withRecoveryPhase(fiveNodeScenario),
-    faults: ALL_FAULTS,
-  }, 2),
-];
-
 const SWARM = planLogSwarm(WORLD);
 
-const ALL_CLUSTER_PLANS = [
-  ...CLUSTER_PLANS,
-  ...LATE_SAVE_PLANS,
-  ...RANDOM_PLANS,
-  SWARM,
-  planSafetySwarm(WORLD),
-  ...SEARCH_PLANS,
-];
+/** The cluster must still work after each of these runs. */
+const ENDED_PLANS = [...CLUSTER_PLANS, ...RANDOM_PLANS, SWARM];
+
+const ALL_CLUSTER_PLANS = [...ENDED_PLANS, ...LATE_SAVE_PLANS, ...SEARCH_PLANS];
 const RESTARTED_FOLLOWER_PLANS = FOLLOWER_PLANS.flatMap(withPowerFailures);
 const ONE_NODE_PLANS = [...VOTE_PLANS, ...LOG_PLANS, ...REAPPLY_PLANS, ...RESTARTED_FOLLOWER_PLANS];
 
@@ -184,7 +166,7 @@ export const PERSISTENCE_CHECKS: readonly Check[] = [
       promise: "After all faults have ended, new commands are applied on every node.",
     },
     "applied everywhere",
-    [...RECOVERY_PLANS, ...RANDOM_RECOVERY_PLANS, SWARM],
+    [...RECOVERY_PLANS, ...ENDED_PLANS],
   ),
   createProgressCheck(
     {
@@ -206,7 +188,7 @@ const REPLICATION = {
   ),
 };
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "raft-persistence",
   exports: EXPORTS,
   world: WORLD,
@@ -223,5 +205,3 @@ const HIDDEN_SUITE: Suite = {
     { plans: [SWARM], names: ["sends-again"], monitors: followerPromises() },
   ),
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -67,9 +67,10 @@ const LONG_LOG = Array.from({ length: 150 }, (_, index) => createEntry(1, `${ind
 const [x, y] = ["x", "y"].map((body) => createEntry(2, body));
 
 const CRASH_N1 = "crash n1\nrestart n1\n";
+const TIME_OUT_N1 = "urge n1 > n2\nrun 1ms\n";
 const POWER_CUT_N1 = "power off n1\nrestart n1\n";
 
-const ACCEPTED = '# @expect n1 send {"message": {"success": true}}\n';
+const ACCEPTED = 'expect n1 send {"message": {"success": true}}\n';
 
 const scriptMessageToN1 = ({ from, message }: PeerMessage) =>
   scriptPeerMessage(from, "n1", message);
@@ -180,6 +181,19 @@ function createMessageSearch(
  * Two candidates in the same term, with a crash in between, and a search of all orders and crashes.
  */
 export const VOTE_PLANS: readonly Plan[] = [
+  // A new term is saved anyway, so only a vote in a known term needs a save of its own. A node may
+  // ignore candidates until its own timeout, so the rival also asks after one.
+  ...[1, 2, 3].map((count) =>
+    scriptedPlan(
+      `a refusal, and a crash after effect ${count} of a vote in that term`,
+      singleNodeWithScriptedPeers,
+      scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG, [a])) + TIME_OUT_N1 +
+        scriptMessageToN1(createVoteRequest("n3", 5)) +
+        crashInHandler(scriptMessageToN1(createVoteRequest("n2", 5, [1, 1])), count) +
+        scriptMessageToN1(createVoteRequest("n3", 5, [1, 1])) + TIME_OUT_N1 +
+        scriptMessageToN1(createVoteRequest("n3", 5, [1, 1])),
+    )
+  ),
   ...createCrashPlans(
     "a vote, a crash, another candidate",
     (crash) =>

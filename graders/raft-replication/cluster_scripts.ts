@@ -1,17 +1,18 @@
 // hidden: truthlab-hidden-7f3a
 import { type Plan, planLongHistory, type Scenario, scriptedPlan } from "@/engine/mod.ts";
 import {
+  campaign,
   cluster,
   DONE_WITHIN_MS,
   dropInFlight,
   elect,
+  electIfAllowed,
   passSeconds,
-  recoveryScript,
-  withLoyalVoters,
+  proposeUnreplicated,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
 import { WORLD } from "@/exercises/raft-replication/world.ts";
-import { heartbeat, proposeUnreplicated, replicate } from "./leader_steps.ts";
+import { electInVain, heartbeat, replicate } from "./leader_steps.ts";
 
 const twoNodeScenario = cluster(2);
 const threeNodeScenario = cluster(3);
@@ -20,20 +21,17 @@ const fiveNodeScenario = cluster(5);
 /** Figure 8 of the Raft paper with only three nodes. */
 const FIGURE_8_WITH_THREE_SCRIPT = `
   # n1 leads and keeps its entry to itself.
-  ${elect("n1", "n2")}
+  ${campaign("n1", "n2")}
   ${proposeUnreplicated("n1", "n2 n3", "x")}
-  # n3 leads in a later term, and does the same. Its first request comes too late.
-  ${elect("n3", "n2")}
-  ${elect("n3", "n2")}
+  # n3 leads in a later term, and does the same.
+  ${campaign("n3", "n2")}
   ${proposeUnreplicated("n3", "n1 n2", "y")}
   # n1 leads again, and now two of three have its old entry.
   ${elect("n1", "n2")}
-  ${elect("n1", "n2")}
   ${heartbeat("n1", "n2")}
-  # n3 comes back: its last entry is of a later term, so n2 votes for it.
-  ${elect("n3", "n2")}
-  ${elect("n3", "n2")}
-  ${replicate("n3", "n1 n2", "z")}
+  # n3 comes back with an entry of a later term. n2 votes for it, unless n1's term began with one.
+  ${electInVain("n3", "n2", "z")}
+  exchange n1 n2 n3
 `;
 
 /** Figure 8 of the Raft paper. S1 to S5 are n1 to n5. */
@@ -47,16 +45,17 @@ const FIGURE_8_SCRIPT = `
   drop n1>n4 all ?
   drop n1>n5 all ?
   # (b) n5 leads with the votes of n3 and n4, and has another entry.
-  ${elect("n5", "n3", "n4")}
+  ${campaign("n5", "n3", "n4")}
   ${proposeUnreplicated("n5", "n1 n2 n3 n4", "3")}
   # (c) n1 leads again, and gives its old entry to n3: three of five.
   ${elect("n1", "n2", "n3")}
-  ${elect("n1", "n2", "n3")}
   ${heartbeat("n1", "n2 n3")}
   # (d) n5 leads once more and overwrites it.
-  ${elect("n5", "n2", "n3", "n4")}
-  ${elect("n5", "n2", "n3", "n4")}
-  ${replicate("n5", "n1 n2 n3 n4", "4")}
+  ${electIfAllowed("n5", "n2", "n3", "n4")}
+  command n5 "4"
+  exchange n5 n1 n2 n3 n4
+  urge n5 > n1 ?
+  exchange n5 n1 n2 n3 n4
 `;
 
 /**
@@ -67,7 +66,7 @@ const FIGURE_8_SCRIPT = `
  * n1's first entries arrives either early (`before`) or late (`after`).
  */
 const scriptOverwrittenEntries = (before: string, after: string) => `
-  ${elect("n1", "n4", "n5")}
+  ${campaign("n1", "n4", "n5")}
   drop n1>n3 all ?
   command n1 "a"
   command n1 "b"
@@ -77,13 +76,10 @@ const scriptOverwrittenEntries = (before: string, after: string) => `
   drop n1>n4 all ?
   drop n1>n5 all ?
   ${before}
-  urge n3 > n4
-  drop n3>n1 all ?
-  drop n3>n4 all ?
-  drop n3>n5 all ?
   ${elect("n3", "n4", "n5")}
   command n3 "c"
   deliver n3>n1 all
+  await n1
   ${elect("n1", "n4", "n5")}
   command n1 "d"
   drop n1>n5 all ?
@@ -180,7 +176,7 @@ const SHORTER_LOG_SCRIPT = `
   ${elect("n1", "n3")}
   ${dropInFlight("n1", "n2 n3")}
   ${dropInFlight("n3", "n1 n2")}
-  ${elect("n3", "n2")}
+  ${electIfAllowed("n3", "n2")}
 `;
 
 /** n1's log is longer than n3's, but lacks a committed entry of a later term. */
@@ -190,7 +186,7 @@ const LONGER_OLD_LOG_SCRIPT = `
   ${elect("n2", "n3")}
   ${replicate("n2", "n3", "x")}
   ${dropInFlight("n2", "n1")}
-  ${elect("n1", "n3").repeat(3)}
+  ${electIfAllowed("n1", "n3")}
 `;
 
 /** Commands whose bodies a program might treat as missing. */
@@ -220,7 +216,7 @@ const LONG_LOG_SCRIPT = `
     scriptCommands(35, first) + dropInFlight("n1", "n2 n3") + heartbeat("n1", "n2 n3")
   ).join("")
 }
-  ${elect("n2", "n1", "n3").repeat(2)}
+  ${elect("n2", "n1", "n3")}
   ${replicate("n2", "n1 n3", "last")}
 `;
 
@@ -252,12 +248,12 @@ const ENTRY_BEFORE_VOTE_SCRIPT = `
  * ones have no entry of its new term.
  */
 const scriptManyOldEntries = (count: number) => `
-  ${elect("n1", "n2")}
+  ${campaign("n1", "n2")}
   ${scriptCommands(count)}
   ${dropInFlight("n1", "n2 n3")}
-  ${elect("n3", "n2").repeat(2)}
+  ${campaign("n3", "n2")}
   ${dropInFlight("n3", "n1 n2")}
-  ${elect("n1", "n2").repeat(2)}
+  ${elect("n1", "n2")}
   ${heartbeat("n1", "n2")}
 `;
 
@@ -272,7 +268,6 @@ const REPLACED_COMMANDS_SCRIPT = `
   ${replicate("n1", "n2 n3", "y")}
 `;
 
-/** Plans in which the nodes' logs differ. */
 /** The reverse of `ENTRY_BEFORE_VOTE_SCRIPT`: n3 votes while it may still be storing an entry. */
 const VOTE_BEFORE_ENTRY_SCRIPT = `
   ${elect("n1", "n2", "n3")}
@@ -306,6 +301,7 @@ const LEADER_BEFORE_ANSWER_SCRIPT = `
 const EIGHT_TERMS_SCRIPT =
   (elect("n4", "n1", "n2", "n3", "n5") + elect("n5", "n1", "n2", "n3", "n4")).repeat(4);
 
+/** Plans in which the nodes' logs differ. */
 const UNEQUAL_LOG_PLANS: readonly Plan[] = [
   scriptedPlan("figure 8 in three nodes", threeNodeScenario, FIGURE_8_WITH_THREE_SCRIPT),
   scriptedPlan("figure 8", fiveNodeScenario, FIGURE_8_SCRIPT),
@@ -345,7 +341,7 @@ const UNEQUAL_LOG_PLANS: readonly Plan[] = [
   scriptedPlan(
     "the first of two entries",
     threeNodeScenario,
-    `${SHORTER_LOG_SCRIPT}\n${replicate("n3", "n2", "c")}\n${heartbeat("n3", "n2")}`,
+    `${SHORTER_LOG_SCRIPT}command n3 "c"\n${"exchange n3 n2\nurge n3 > n2 ?\n".repeat(3)}`,
   ),
 ];
 
@@ -366,7 +362,6 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   scriptedPlan("commands that look like nothing", threeNodeScenario, EMPTY_COMMANDS_SCRIPT),
   ...UNEQUAL_LOG_PLANS,
   ...UNEQUAL_LOG_PLANS.map(withMoreHeartbeats),
-  ...UNEQUAL_LOG_PLANS.flatMap(withLoyalVoters),
   scriptedPlan(
     "a vote comes between an entry and its answer",
     threeNodeScenario,
@@ -388,7 +383,7 @@ export const CLUSTER_PLANS: readonly Plan[] = [
 ];
 
 const createRepairPlan = (name: string, script: string, scenario = threeNodeScenario): Plan =>
-  scriptedPlan(name, scenario, `${script}\nheal\n${recoveryScript(scenario.nodes)}`);
+  scriptedPlan(name, scenario, `${script}\nsettle`);
 
 /**
  * A cluster whose messages keep their order. A leader that sends each entry in a message of its own
@@ -425,7 +420,7 @@ export function planMostCommands(twoNodes: Scenario, faults = ""): Plan {
   return planLongHistory("hundreds of commands", { ...twoNodes, faults: { delayMs: [5, 5] } }, {
     commands: commands.with(0, `${elect("n1", "n2")}run 200ms\n${commands[0]}`),
     waitMsMax: DONE_WITHIN_MS,
-    ending: faults + recoveryScript(twoNodes.nodes),
+    ending: faults + "settle",
   });
 }
 
@@ -439,7 +434,7 @@ export const EQUAL_LOGS_PLAN = createRepairPlan("nothing to repair", elect("n1",
 const TWO_STALE_TERMS_PLAN = createRepairPlan(
   "the follower has entries of two terms that the leader has not",
   ["n1", "n2", "n1", "n2"].map((leader, turn) =>
-    elect(leader, "n3").repeat(turn === 0 ? 1 : 2) +
+    campaign(leader, "n3") +
     proposeUnreplicated(leader, "n1 n2 n3", `${turn + 1}`)
   ).join("") + heartbeat("n2", "n3"),
 );
@@ -457,7 +452,6 @@ export const REPAIR_PLANS: readonly Plan[] = [
     ${elect("n1", "n3")}
     ${proposeUnreplicated("n1", "n2 n3", "5")}
     ${proposeUnreplicated("n1", "n2 n3", "5, too")}
-    ${elect("n2", "n3")}
     ${elect("n2", "n3")}
     ${N1_FALLS_BEHIND_SCRIPT}
     `,
@@ -531,8 +525,7 @@ export const REPAIR_PLANS: readonly Plan[] = [
     ${proposeUnreplicated("n1", "n2", "a")}
     urge n2 > n1
     deliver n2>n1 all
-    heal
-    ${recoveryScript(twoNodeScenario.nodes)}
+    settle
     `,
   ),
   createRepairPlan("two followers lack a long log", MISSING_LONG_LOG_SCRIPT, inOrderScenario),
@@ -544,7 +537,7 @@ export const REPAIR_PLANS: readonly Plan[] = [
     ${scriptCommands(40)}
     ${dropInFlight("n1", "n3")}
     exchange n1 n2
-    ${elect("n2", "n1").repeat(2)}
+    ${elect("n2", "n1")}
     `,
     inOrderScenario,
   ),

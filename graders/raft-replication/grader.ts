@@ -8,7 +8,6 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import {
   addBackstops,
@@ -29,11 +28,9 @@ import {
   type RaftProgressOptions,
   randomCommands,
   RECOVERY_MS,
-  recoveryScript,
   watchProgress,
-  withRecoveryPhase,
 } from "@/engine/raft/mod.ts";
-import { EXPORTS, suite as examples } from "@/exercises/raft-replication/examples.ts";
+import { EXPORTS } from "@/exercises/raft-replication/examples.ts";
 import { WORLD } from "@/exercises/raft-replication/world.ts";
 import { inheritElectionChecks } from "@/graders/raft-election/inherit_election_checks.ts";
 import {
@@ -45,7 +42,7 @@ import {
   REPAIR_PLANS,
   SEVERAL_CLIENTS_PLAN,
 } from "./cluster_scripts.ts";
-import { planLogSwarm, planSafetySwarm } from "./log_swarm.ts";
+import { planLogSwarm } from "./log_swarm.ts";
 import {
   BUSY_LEADER_PLAN,
   INTERRUPTED_TERMS_PLAN,
@@ -88,18 +85,6 @@ const RANDOM_PLANS: readonly Plan[] = [
   planPct("by priority", { ...threeNodeScenario, stepsMax: 400 }, { runs: 10, depth: 3 }),
 ];
 
-const RANDOM_RECOVERY_PLANS: readonly Plan[] = [
-  planWalks("three nodes, split and healed", {
-    ...withRecoveryPhase(threeNodeScenario),
-    faults: PROFILES.split,
-  }, 2),
-  planWalks(
-    "five nodes, split and healed",
-    { ...withRecoveryPhase(fiveNodeScenario), faults: PROFILES.split },
-    2,
-  ),
-];
-
 const SWARM = planLogSwarm(WORLD);
 
 const HARD_PROGRESS_PLANS = [
@@ -109,14 +94,10 @@ const HARD_PROGRESS_PLANS = [
   ...LONG_FAULT_PLANS,
 ];
 
-const ALL_CLUSTER_PLANS = [
-  ...CLUSTER_PLANS,
-  ...REPAIR_PLANS,
-  ...RANDOM_PLANS,
-  SWARM,
-  planSafetySwarm(WORLD),
-  ...SEARCH_PLANS,
-];
+/** The cluster must still work after each of these runs. */
+const ENDED_PLANS = [...CLUSTER_PLANS, ...REPAIR_PLANS, ...RANDOM_PLANS, SWARM];
+
+const ALL_CLUSTER_PLANS = [...ENDED_PLANS, ...SEARCH_PLANS];
 
 export const createFollowerCheck = (
   name: string,
@@ -149,8 +130,7 @@ interface MajorityScenario extends Scenario {
 /** Clusters with as many dead nodes as Raft tolerates, and one without any. */
 const MAJORITY_PLANS = [[2, 3], [3, 5], [3, 3]].map(([alive, count]): Plan => {
   const scenario: MajorityScenario = { ...clusterWithDeadNodes(count, alive), aliveCount: alive };
-  const script = `run 1000ms\n${recoveryScript(scenario.nodes.slice(0, alive))}`;
-  return scriptedPlan(`${alive} of ${count}`, scenario, script);
+  return scriptedPlan(`${alive} of ${count}`, scenario, "run 1000ms\nsettle");
 });
 
 /** The checks that this exercise adds to those of raft-election. */
@@ -209,14 +189,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
       promise: "After all faults have ended, new commands are applied on every node.",
     },
     "applied everywhere",
-    [
-      ...REPAIR_PLANS,
-      ...RANDOM_RECOVERY_PLANS,
-      CUT_OFF_IN_TURN_PLAN,
-      OLD_HEARTBEATS_PLAN,
-      ...HARD_PROGRESS_PLANS,
-      SWARM,
-    ],
+    [...ENDED_PLANS, CUT_OFF_IN_TURN_PLAN, OLD_HEARTBEATS_PLAN, ...HARD_PROGRESS_PLANS],
   ),
   {
     name: "sends-again",
@@ -239,7 +212,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
       promise: "A node that does not lead refuses a command, or gets it into the leader's log.",
     },
     "none ignored",
-    [...RANDOM_RECOVERY_PLANS, CUT_OFF_IN_TURN_PLAN, ...HARD_PROGRESS_PLANS, SWARM],
+    [CUT_OFF_IN_TURN_PLAN, ...HARD_PROGRESS_PLANS, SWARM],
   ),
   {
     name: "answers-every-client",
@@ -258,7 +231,7 @@ export const REPLICATION_CHECKS: readonly Check[] = [
 
 const HEIR = { world: WORLD, swarm: SWARM, spawn: threeNodeScenario.spawn };
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "raft-replication",
   exports: EXPORTS,
   world: WORLD,
@@ -274,5 +247,3 @@ const HIDDEN_SUITE: Suite = {
     { plans: [SWARM], names: ["sends-again"], monitors: followerPromises() },
   ),
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -11,21 +11,15 @@ export function replicate(leader: string, followers: string, body: string): stri
   return withProof(leader, raft.replicate(leader, followers, body));
 }
 
-export function proposeUnreplicated(leader: string, others: string, body: string): string {
-  return withProof(leader, raft.proposeUnreplicated(leader, others, body));
-}
-
 /**
- * Returns script lines in which a node whose log is behind asks for a vote twice, and is refused.
- * If a wrong program lets it win, it replicates a command.
+ * Returns script lines in which a node whose log is behind asks for a vote, and is refused. If a wrong
+ * program lets it win, it replicates a command.
  */
 export function electInVain(candidate: string, voter: string, body: string): string {
-  return raft.elect(candidate, voter).repeat(2) +
-    `# @expect ${voter} send {"message": {"voteGranted": false}}\n` +
-    raft.replicate(candidate, voter, body);
+  return raft.electIfAllowed(candidate, voter) + raft.replicate(candidate, voter, body);
 }
 
-/** Adds the proof after the first line, in which the leader acts. */
+/** Adds the proof after the line in which the leader's timer fires. */
 function withProof(leader: string, lines: string): string {
-  return lines.replace("\n", `\n${expectLeader(leader)}`);
+  return lines.replace(/^urge .*\n/m, (line) => line + expectLeader(leader));
 }

@@ -1,12 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import {
-  type Data,
-  type DeclaredWorld,
-  MANY_COMMANDS_MIN,
-  type Plan,
-  SHORT_OUTAGE_MS_MAX,
-  type SwarmSetup,
-} from "@/engine/mod.ts";
+import { type Data, type DeclaredWorld, type Plan, type SwarmSetup } from "@/engine/mod.ts";
 import { cluster, planRaftSwarm, type RaftSwarmOptions } from "@/engine/raft/mod.ts";
 
 /**
@@ -37,19 +30,5 @@ const LOG_OPTIONS: Omit<RaftSwarmOptions<SwarmSetup>, "work"> = {
 /** Creates the swarm of a Raft whose state machine takes any command. */
 export function planLogSwarm(world: LogWorld): Plan {
   const commands = { ...world.commands, backlogMax: REPAIRABLE_BACKLOG };
-  return planRaftSwarm({ ...world, commands }, { ...LOG_OPTIONS, work: 110_000 });
-}
-
-/**
- * Creates a swarm of small runs for checks of safety. A recovery is mostly idle heartbeats, and
- * costs as much as several such runs.
- */
-export function planSafetySwarm(world: LogWorld): Plan {
-  const commands = { ...world.commands, countMax: MANY_COMMANDS_MIN };
-  return planRaftSwarm({ ...world, commands, outageMsMax: SHORT_OUTAGE_MS_MAX }, {
-    ...LOG_OPTIONS,
-    name: "swarm without recovery",
-    work: 25_000,
-    recovers: false,
-  });
+  return planRaftSwarm({ ...world, commands }, { ...LOG_OPTIONS, work: 150_000 });
 }

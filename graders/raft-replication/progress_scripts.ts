@@ -15,7 +15,6 @@ import {
   dropInFlight,
   elect,
   RECOVERY_MS,
-  recoveryScript,
 } from "@/engine/raft/mod.ts";
 import { heartbeat, replicate } from "./leader_steps.ts";
 import { ODD_BODIES } from "./log_swarm.ts";
@@ -63,7 +62,7 @@ export const LONG_FAULT_PLANS: readonly Plan[] = [
     deliver n1>n3 all ?
     cut n3 > n1
     ${scriptLoad("run", { to: ["n1", "n1", "n3"], everyMs: 1_500, forMs: 30_000 })}
-    ${recoveryScript(nodes)}`,
+    settle`,
   ),
   // n3 hears from its leader before its overdue timer fires, so the same leader must repair its log.
   scriptedPlan(
@@ -81,7 +80,7 @@ export const LONG_FAULT_PLANS: readonly Plan[] = [
         to: ["n2"],
         everyMs: 2_500,
         forMs: 55_000,
-        lastLines: dropInFlight("n2", "n3"),
+        lastLines: dropInFlight("n1", "n3") + dropInFlight("n2", "n3"),
       })
     }
     urge n2 > n3 ?
@@ -100,7 +99,7 @@ export const LONG_FAULT_PLANS: readonly Plan[] = [
     urge n1 > n2 ?
     partition n1 | n2
     ${scriptLoad("run", { to: ["n1", "n2"], everyMs: 4_000, forMs: 40_000 })}
-    ${recoveryScript(["n1", "n2"])}`,
+    settle`,
   ),
 ];
 
@@ -141,7 +140,7 @@ export const INTERRUPTED_TERMS_PLAN: Plan = scriptedPlan(
   "new terms right after commands and entries",
   threeNodeScenario,
   scriptInterruptedTerm("n1", "n2", "n3") + scriptInterruptedTerm("n2", "n3", "n1") +
-    scriptInterruptedTerm("n3", "n1", "n2") + recoveryScript(nodes),
+    scriptInterruptedTerm("n3", "n1", "n2") + "settle",
 );
 
 /**
@@ -157,7 +156,7 @@ export const OLD_HEARTBEATS_PLAN: Plan = scriptedPlan(
   urge n3 > n2
   ${dropInFlight("n3", "n1")}
   ${dropInFlight("n3", "n2")}
-  ${recoveryScript(nodes)}`,
+  settle`,
 );
 
 /**
@@ -190,7 +189,7 @@ export function spawnWithSilentNode({ spawn }: Scenario): Scenario["spawn"] {
 export const SILENT_NODE_PLAN: Plan = scriptedPlan(
   "2 of 3, after n3 falls silent",
   { ...threeNodeScenario, spawn: spawnWithSilentNode(threeNodeScenario) },
-  `${elect("n1", "n2", "n3")}${scriptCommand("n1", "a")}${recoveryScript(["n1", "n2"])}`,
+  `${elect("n1", "n2", "n3")}${scriptCommand("n1", "a")}settle`,
 );
 
 const OLD_TERM = 999;
@@ -222,5 +221,5 @@ export const LARGE_NUMBERS_PLAN: Plan = scriptedPlan(
   [[0, 130], [130, 260]].flatMap(([start, end]) =>
     ["n1", "n2"].map((follower) => scriptOldEntries(follower, start, end))
   ).join("") + scriptOldEntries("n1", 260, 270) + scriptOldEntries("n1", 270, 270) +
-    recoveryScript(["n1", "n2"]),
+    "settle",
 );

@@ -11,9 +11,9 @@ import {
 import {
   dropInFlight,
   elect,
+  electIfAllowed,
   planRaftSwarm,
   RECOVERY_MS,
-  withLoyalVoters,
 } from "@/engine/raft/mod.ts";
 import { planMostCommands } from "@/graders/raft-replication/cluster_scripts.ts";
 import { heartbeat } from "@/graders/raft-replication/leader_steps.ts";
@@ -22,7 +22,6 @@ import {
   cluster,
   createAssignment,
   scriptCommands,
-  scriptRecovery,
   withCommands,
 } from "@/exercises/raft-snapshots/state_machine.ts";
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
@@ -31,21 +30,9 @@ import { spawnWithSilentNode } from "@/graders/raft-replication/progress_scripts
 
 const threeNodeScenario = cluster(3);
 
-interface PlanPair {
-  /** Runs only the script. */
-  readonly scriptPlan: Plan;
-  /** Runs the script, followed by a recovery: all faults end, and then each node gets a command. */
-  readonly recoveryPlan: Plan;
-}
-
-const createPlanPair = (name: string, script: string): PlanPair => ({
-  scriptPlan: scriptedPlan(name, threeNodeScenario, `${script}\nrun 200ms`),
-  recoveryPlan: scriptedPlan(
-    `${name}, and all is well again`,
-    threeNodeScenario,
-    `${script}\n${scriptRecovery(threeNodeScenario.nodes)}`,
-  ),
-});
+/** Creates a plan whose script leaves the cluster to recover from the state that it has reached. */
+const planRecovery = (name: string, script: string): Plan =>
+  scriptedPlan(name, threeNodeScenario, `${script}\nrun 200ms\nsettle`);
 
 /**
  * Returns script lines in which a leader gets many commands at once, and replicates them to some
@@ -65,45 +52,45 @@ const ISOLATE_N3_SCRIPT = `${ELECT_N1_SCRIPT}${
 
 const CRASH_ALL_SCRIPT = "crash n1\ncrash n2\ncrash n3\nrestart n1\nrestart n2\nrestart n3\n";
 
-const PLAN_PAIRS: readonly PlanPair[] = [
-  createPlanPair("five commands", `${ELECT_N1_SCRIPT}${scriptManyCommands("n1", "n2 n3", 1)}`),
-  createPlanPair(
+const SCRIPTED_PLANS: readonly Plan[] = [
+  planRecovery("five commands", `${ELECT_N1_SCRIPT}${scriptManyCommands("n1", "n2 n3", 1)}`),
+  planRecovery(
     "five commands, and all nodes crash",
     `${ELECT_N1_SCRIPT}${scriptManyCommands("n1", "n2 n3", 1)}${CRASH_ALL_SCRIPT}`,
   ),
-  createPlanPair("n3 misses five commands", ISOLATE_N3_SCRIPT),
-  createPlanPair(
+  planRecovery("n3 misses five commands", ISOLATE_N3_SCRIPT),
+  planRecovery(
     "n3 misses all commands",
     `${ELECT_N1_SCRIPT}partition n1 n2 | n3\n${scriptManyCommands("n1", "n2", 1)}`,
   ),
-  createPlanPair(
+  planRecovery(
     "n3 misses five commands, and another node leads",
     `${ISOLATE_N3_SCRIPT}crash n1\nheal\n${elect("n2", "n3")}${heartbeat("n2", "n3")}${
       scriptManyCommands("n2", "n3", 12)
     }`,
   ),
   // n2 has a longer log than n3, although n2 has deleted most of it.
-  createPlanPair(
+  planRecovery(
     "n3 wants to lead without five commands",
-    `${ISOLATE_N3_SCRIPT}crash n1\nheal\n${elect("n3", "n2")}${
+    `${ISOLATE_N3_SCRIPT}crash n1\nheal\n${electIfAllowed("n3", "n2")}${
       scriptCommands("n3", 12, 2)
     }exchange n2 n3`,
   ),
-  createPlanPair(
+  planRecovery(
     "the snapshot gets lost",
     `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\nurge n1 > n3\ndeliver n1>n3?\ndeliver n3>n1?
     drop n1>n3 all?\n${heartbeat("n1", "n2 n3")}${scriptManyCommands("n1", "n2 n3", 12, 2)}`,
   ),
-  createPlanPair(
+  planRecovery(
     "the answer to the snapshot gets lost",
     `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\ncut n3 > n1\nrun 140ms\ndrop n3>n1 all?`,
   ),
-  createPlanPair(
+  planRecovery(
     "commands while the snapshot is on its way",
     `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\nurge n1 > n3\ndeliver n1>n3?\ndeliver n3>n1?
     ${scriptManyCommands("n1", "n2", 12, 7)}${heartbeat("n1", "n2 n3")}`,
   ),
-  createPlanPair(
+  planRecovery(
     "the snapshot arrives twice",
     `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\nurge n1 > n3\ndeliver n1>n3?\ndeliver n3>n1?
     duplicate n1>n3?\nexchange n1 n3\n${scriptManyCommands("n1", "n2 n3", 12, 2)}`,
@@ -111,7 +98,7 @@ const PLAN_PAIRS: readonly PlanPair[] = [
   // n3 refuses the snapshot, but its answer has the term in which n1 leads now. Some leaders send
   // a snapshot at once, others only after a refusal.
   ...["", "deliver n1>n3?\ndeliver n3>n1?\n"].map((refusal) =>
-    createPlanPair(
+    planRecovery(
       `the snapshot${refusal && " after a refusal"} arrives in the leader's next term`,
       `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\nurge n1 > n3\n${refusal}crash n1\nrestart n1
       ${elect("n1", "n2")}urge n3 > n2\ndrop n3>n1 all?\ndrop n3>n2 all?
@@ -119,30 +106,30 @@ const PLAN_PAIRS: readonly PlanPair[] = [
     )
   ),
   // n1 does not crash, so it may remember a transfer from its first term. Its snapshot is newer now.
-  createPlanPair(
+  planRecovery(
     "the snapshot is never confirmed, and its sender leads again",
     `${ISOLATE_N3_SCRIPT}${heartbeat("n1", "n2")}
     ${elect("n2", "n1")}${scriptManyCommands("n2", "n1", 12)}${elect("n1", "n2")}
     drop n1>n3 all?\ndrop n2>n3 all?\nheal\n${heartbeat("n1", "n3").repeat(2)}`,
   ),
-  createPlanPair(
+  planRecovery(
     "n3 crashes after the snapshot",
     `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\n${heartbeat("n1", "n3")}crash n3\nrestart n3
     ${scriptManyCommands("n1", "n2 n3", 12, 2)}`,
   ),
-  createPlanPair(
+  planRecovery(
     "n3 has led, and has commands that nobody else has",
     `${elect("n3", "n1", "n2")}partition n1 n2 | n3\n${scriptCommands("n3", 50, 3)}${
       elect("n1", "n2")
     }${scriptManyCommands("n1", "n2", 1)}`,
   ),
-  createPlanPair(
+  planRecovery(
     "n3 has led, and has a longer log than the snapshot that it needs",
     `${elect("n3", "n1", "n2")}partition n1 n2 | n3\n${scriptCommands("n3", 50, 12)}${
       elect("n1", "n2")
     }${scriptManyCommands("n1", "n2", 1)}drop n1>n3 all?\ndrop n3>n1 all?\ndrop n3>n2 all?`,
   ),
-  createPlanPair(
+  planRecovery(
     "n3 has a snapshot, and then commands that nobody else has",
     `${elect("n3", "n1", "n2")}${scriptManyCommands("n3", "n1 n2", 1, 4)}partition n1 n2 | n3
     ${scriptCommands("n3", 50, 2)}${elect("n1", "n2")}${
@@ -150,7 +137,7 @@ const PLAN_PAIRS: readonly PlanPair[] = [
     }exchange n1 n2\nheal
     drop n1>n3 all?\n${heartbeat("n1", "n3")}`,
   ),
-  createPlanPair(
+  planRecovery(
     "two snapshots, and all nodes crash",
     `${ELECT_N1_SCRIPT}${scriptManyCommands("n1", "n2 n3", 1)}${
       scriptManyCommands("n1", "n2 n3", 9)
@@ -159,14 +146,14 @@ const PLAN_PAIRS: readonly PlanPair[] = [
     }${CRASH_ALL_SCRIPT}`,
   ),
   // n3 has the snapshot, but not the new commands, which are only on n1.
-  createPlanPair(
+  planRecovery(
     "commands that only the leader has",
     `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\npartition n2 | n1 n3\n${scriptCommands("n1", 12, 2)}
     exchange n1 n3\npartition n1 | n2 n3\nheal n2 > n3\nheal n3 > n2\n${elect("n2", "n3")}${
       scriptCommands("n2", 30, 2)
     }exchange n2 n3`,
   ),
-  createPlanPair(
+  planRecovery(
     "five commands that are not committed",
     `${ELECT_N1_SCRIPT}${scriptCommands("n1", 1, 8)}run 10ms\npartition n1 | n2 n3\n${
       scriptCommands("n1", 9, 8)
@@ -200,7 +187,7 @@ const ALL_FAULTS: FaultProfile = { ...PROFILES.chaos, clockDrift: 0, clockJumpRa
 const DEAD_NODE_PLAN: Plan = scriptedPlan(
   "n3 never starts",
   cluster(3, ["n3"]),
-  `${elect("n1", "n2")}${scriptManyCommands("n1", "n2", 1)}${scriptRecovery(["n1", "n2"])}`,
+  `${elect("n1", "n2")}${scriptManyCommands("n1", "n2", 1)}settle`,
 );
 
 const silentNodeScenario: Cluster = {
@@ -215,7 +202,7 @@ const SILENT_NODE_PLAN: Plan = scriptedPlan(
   "n3 falls silent for good",
   silentNodeScenario,
   `${ELECT_N1_SCRIPT}${scriptManyCommands("n1", "n2 n3", 1, 1)}
-  ${scriptManyCommands("n1", "n2 n3", 2)}${scriptRecovery(["n1", "n2"])}`,
+  ${scriptManyCommands("n1", "n2 n3", 2)}settle`,
 );
 
 /** n2 leads right after it has applied five commands, and has nothing to commit in its term. */
@@ -281,13 +268,11 @@ export const SWARM_PLAN: Plan = planRaftSwarm(
   { work: 72_000, setUp: ({ length }) => cluster(length), createBody: createAssignment, drawBody },
 );
 
-const SCRIPTED_PLANS: readonly Plan[] = PLAN_PAIRS.map(({ scriptPlan: plan }) => plan);
-
 /** n3 is back, and the first message that n1 sends it is a snapshot. */
 const FIRST_SNAPSHOT_SCRIPT = `${ISOLATE_N3_SCRIPT}heal\ndrop n1>n3 all?\nurge n1 > n3
   # @expect n1 send {"to": "n3", "message": {"type": "InstallSnapshot"}}\n`;
 
-/** `PLAN_PAIRS` has these cases for leaders that send a snapshot only after a refusal. */
+/** `SCRIPTED_PLANS` has these cases for leaders that send a snapshot only after a refusal. */
 const FIRST_SNAPSHOT_PLANS: readonly Plan[] = Object.entries({
   "gets lost": "drop n1>n3 all?\n",
   "arrives twice": "duplicate n1>n3?\nexchange n1 n3\n",
@@ -300,11 +285,8 @@ const FIRST_SNAPSHOT_PLANS: readonly Plan[] = Object.entries({
   )
 );
 
-const withoutRecovery = { settleMs: 0 };
-
 export const CLUSTER_PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
-  ...SCRIPTED_PLANS.flatMap(withLoyalVoters),
   ...FIRST_SNAPSHOT_PLANS,
   scriptedPlan(
     "a candidate crashes after it has won",
@@ -332,48 +314,28 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   ),
   planWalks("three nodes that crash", {
     ...withCommands(threeNodeScenario, 60, 3_000),
-    ...withoutRecovery,
     faults: CRASH_FAULTS,
   }, 6),
   planWalks("three nodes that are cut off", {
     ...withCommands(threeNodeScenario, 60, 3_000),
-    ...withoutRecovery,
     faults: PARTITION_FAULTS,
   }, 4),
   planWalks("five nodes, everything at once", {
     ...withCommands(cluster(5), 80, 3_000),
-    ...withoutRecovery,
     faults: ALL_FAULTS,
   }, 2),
   SWARM_PLAN,
 ];
 
-const PLANS_WITHOUT_CRASHES: readonly Plan[] = [
-  PLAN_PAIRS[0].recoveryPlan,
+/** Runs after which the cluster must still work. */
+export const RECOVERY_PLANS: readonly Plan[] = [
+  ...CLUSTER_PLANS,
   DEAD_NODE_PLAN,
   SILENT_NODE_PLAN,
-  planWalks("n3 falls silent among commands", withCommands(silentNodeScenario, 20, 2_000), 1),
   planWalks(
-    "three nodes that are cut off, and recover",
-    { ...withCommands(threeNodeScenario, 50, 2_000), faults: PARTITION_FAULTS },
-    2,
-  ),
-];
-
-/** Runs in which all faults end, and then each node gets a command. */
-export const RECOVERY_PLANS: readonly Plan[] = [
-  ...PLANS_WITHOUT_CRASHES,
-  ...PLAN_PAIRS.slice(1).map(({ recoveryPlan: plan }) => plan),
-  planWalks(
-    "three nodes that crash, and recover",
-    { ...withCommands(threeNodeScenario, 50, 2_000), faults: CRASH_FAULTS },
-    2,
-  ),
-  planWalks(
-    "five nodes that recover",
-    { ...withCommands(cluster(5), 60, 2_000), faults: ALL_FAULTS },
+    "n3 falls silent among commands",
+    { ...withCommands(silentNodeScenario, 20, 2_000), settleMs: RECOVERY_MS },
     1,
   ),
   planMostCommands(cluster(2), "power off n1\npower off n2\n"),
-  SWARM_PLAN,
 ];

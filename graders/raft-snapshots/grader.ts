@@ -1,12 +1,12 @@
 // hidden: truthlab-hidden-7f3a
-import { type Check, type Plan, type Suite, withPublicPlans } from "@/engine/mod.ts";
+import { type Check, type Plan, type Suite } from "@/engine/mod.ts";
 import {
   addBackstops,
   followerPromises,
   RAFT_PROPERTIES as P,
   raftCheck,
 } from "@/engine/raft/mod.ts";
-import { EXPORTS, suite as examples } from "@/exercises/raft-snapshots/examples.ts";
+import { EXPORTS } from "@/exercises/raft-snapshots/examples.ts";
 import {
   appliedInOrder,
   confirmedEntriesKept,
@@ -154,18 +154,16 @@ const CHECKS = addBackstops(
   { plans: [SWARM_PLAN], names: BACKSTOPS_OF_SWARM, monitors: PROMISES },
 );
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "raft-snapshots",
   exports: EXPORTS,
   world: WORLD,
   scoring: {
     basicWork: {
       "progress": "three nodes in calm (from raft-election)",
-      "short-log": "five commands, and all is well again",
+      "short-log": "five commands",
     },
     safetyRules: RAFT_SAFETY_RULES,
   },
   checks: CHECKS,
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

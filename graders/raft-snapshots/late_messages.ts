@@ -29,7 +29,7 @@ const HOLD_ANSWER = `${OLD_SNAPSHOT}
   deliver n3>n1 all?
   urge n1 > n3
   deliver n1>n3 all
-  # @expect n3 send {"message": {"type": "InstallSnapshotReply"}}
+  expect n3 send {"message": {"type": "InstallSnapshotReply"}}
   crash n3
   restart n3`;
 

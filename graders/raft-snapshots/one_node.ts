@@ -378,7 +378,7 @@ export const REPEATED_SNAPSHOT_PLANS: readonly Plan[] = [3, 7].flatMap((length) 
     const lastIndex = Math.max(5, length);
     const scriptEntryAfter = (index: number): string =>
       POWER_CUT_N1 + scriptLeaderMessage(createAppendEntries(index, 1, index)) +
-      '# @expect n1 send {"message": {"success": true}}\n';
+      'expect n1 send {"message": {"success": true}}\n';
     return scriptedPlan(
       `${length} entries, a crash after effect ${place + 1} of a snapshot, and it comes again`,
       { ...oneNodeScenario, faults: { tornKeepsCache: true } },

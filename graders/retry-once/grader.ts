@@ -15,9 +15,8 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
-import { EXPORTS, suite as examples } from "@/exercises/retry-once/examples.ts";
+import { EXPORTS } from "@/exercises/retry-once/examples.ts";
 import {
   chargedOnce,
   CONFIRMED_WITHIN_MS,
@@ -326,7 +325,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: PLANS });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "retry-once",
   exports: EXPORTS,
   world: WORLD,
@@ -359,5 +358,3 @@ const HIDDEN_SUITE: Suite = {
     ),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

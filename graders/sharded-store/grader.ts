@@ -1,8 +1,7 @@
 // hidden: truthlab-hidden-7f3a
-import { type Plan, type Suite, withPublicPlans } from "@/engine/mod.ts";
+import { type Plan, type Suite } from "@/engine/mod.ts";
 import { CHECKS, EXPORTS } from "@/exercises/sharded-store/checks.ts";
 import { createCluster, THREE_GROUPS, TWO_GROUPS } from "@/exercises/sharded-store/cluster.ts";
-import { suite as examples } from "@/exercises/sharded-store/examples.ts";
 import { SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { HEAVY_PLANS } from "./heavy_load.ts";
 import { planMoves } from "@/exercises/sharded-store/moving_shards.ts";
@@ -52,7 +51,7 @@ const STALL_PLANS: readonly Plan[] = STALLS.flatMap((stall) => {
 // Audits come before recoveries: a wrong value is easier to explain without their long wait.
 const PLANS = [...SCRIPTED_PLANS, ...AUDIT_PLANS, ...RECOVERY_PLANS, SWARM_PLAN];
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "sharded-store",
   exports: EXPORTS,
   world: WORLD,
@@ -72,5 +71,3 @@ const HIDDEN_SUITE: Suite = {
     { ...CHECKS.oneCopy, plans: PLANS },
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -19,10 +19,9 @@ import {
   type Scenario,
   scriptedPlan,
   type Suite,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import type { Outcome } from "@/exercises/two-phase-commit/api.ts";
-import { EXPORTS, suite as examples } from "@/exercises/two-phase-commit/examples.ts";
+import { EXPORTS } from "@/exercises/two-phase-commit/examples.ts";
 import {
   agreement,
   createTransaction,
@@ -491,7 +490,7 @@ const createCheck = (
   monitor: Check["monitor"],
 ): Check => ({ name, promise, monitor, plans: PLANS });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "two-phase-commit",
   exports: EXPORTS,
   world: WORLD,
@@ -526,5 +525,3 @@ const HIDDEN_SUITE: Suite = {
     createCheck("finishes", "Every node eventually learns the outcome.", everyOutcomeKnown),
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

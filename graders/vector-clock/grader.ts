@@ -18,7 +18,6 @@ import {
   scriptedPlan,
   type Suite,
   type Violation,
-  withPublicPlans,
 } from "@/engine/mod.ts";
 import { createReceiverDrawer, violationAbout } from "@/engine/replicated/mod.ts";
 import {
@@ -26,7 +25,7 @@ import {
   checkUnchangedArguments,
   ModifiedArgumentMonitor,
 } from "@/exercises/vector-clock/changed_arguments.ts";
-import { EXPORTS, suite as examples } from "@/exercises/vector-clock/examples.ts";
+import { EXPORTS } from "@/exercises/vector-clock/examples.ts";
 import {
   describeEvent,
   happensBeforeOrder,
@@ -559,7 +558,7 @@ const createCheck = (
   plans: PLANS,
 });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "vector-clock",
   exports: EXPORTS,
   world: WORLD,
@@ -676,5 +675,3 @@ const HIDDEN_SUITE: Suite = {
     },
   ],
 };
-
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

@@ -10,10 +10,11 @@ import { openProgram } from "@/tools/check/load_program.ts";
 import { describeCatch, findCatchingPlan } from "@/tools/gate/find_catching_plan.ts";
 import { checkBoard } from "./check_board.ts";
 import { checkDebugger, type Failure } from "./check_debugger.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 export async function findFailure(program: TestProgram): Promise<Failure> {
   const { slug, fails } = program;
-  const { suite } = await import(`@/graders/${slug}/grader.ts`);
+  const suite = await loadHiddenSuite(slug);
   const load = await openProgram(suite, program);
   const context = { guest: load(), seed, slug, stats: { schedules: 0, events: 0, states: 0 } };
   const { checks } = describeCatch(suite, context, findCatchingPlan(suite, context, program)!);

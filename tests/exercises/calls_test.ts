@@ -11,6 +11,7 @@ import { validateCounterexample } from "@/server/submissions/grader/validate_cou
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms } from "@/tools/check/grade_programs.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 /** By wrong program: the words that must show its mistake at the failing step. */
 const EVIDENCE: Readonly<Record<string, string>> = {
@@ -32,7 +33,7 @@ async function fail(title: string, check?: string): Promise<CheckResult> {
   const folders = await readExerciseFolders([slug], language ? "python" : "typescript");
   const program = folders.flatMap(listTestPrograms)
     .find(({ path }) => path.split(/\W/).includes(name))!;
-  const { suite } = await import(`@/graders/${slug}/grader.ts`);
+  const suite = await loadHiddenSuite(slug);
   const checkName = check ?? program.fails!;
   const only = checkName === "no-exception" ? undefined : [checkName];
   const { checks } = runSuite(suite, await loadProgram(suite, program), { seed: 1, only });

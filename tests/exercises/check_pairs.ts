@@ -4,6 +4,7 @@ import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
 import { checkFailure } from "@/tools/gate/explanations/check_failures.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 /** A few runs of each plan find most failures, in a fraction of the time. */
 const SAMPLE = { first: 0, runs: 20 };
@@ -14,7 +15,7 @@ export async function checkPairs(
 ): Promise<{ message: string; complaints: string[] }[]> {
   const failures = [];
   for (const program of programs) {
-    const { suite } = await import(`@/graders/${program.slug}/grader.ts`);
+    const suite = await loadHiddenSuite(program.slug);
     const guest = await loadProgram(suite, program);
     const { checks } = runSuite(suite, guest, { seed: HIDDEN_SUITE_SEED, sample: SAMPLE });
     for (const check of checks.filter(({ counterexample }) => counterexample !== null)) {

@@ -16,9 +16,10 @@ import { checkGist, checkStory } from "@/tools/gate/explanations/story/check_sto
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { checkPairs } from "./check_pairs.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 async function explain(slug: string, mutant: string, checkName: string) {
-  const { suite } = await import(`@/graders/${slug}/grader.ts`);
+  const suite = await loadHiddenSuite(slug);
   const source = await readMutant(slug, mutant);
   const { checks: [, check] } = await runHiddenSuite(slug, source, [checkName]);
   const guest = createGuest(source, suite.exports);

@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { filterPlans } from "@/engine/check_plans.ts";
 import type { Edit } from "@/engine/exercise_files.ts";
 import { runSuite } from "@/engine/run_suite.ts";
-import type { Suite } from "@/engine/suite.ts";
 import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 interface Mistake {
   readonly slug: string;
@@ -86,7 +86,7 @@ for (const mistake of MISTAKES) {
 }
 
 async function listFailedChecks({ slug, edits, plan, fails, keeps }: Mistake): Promise<string[]> {
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const solution = await Deno.readTextFile(`${ROOT}/solutions/${slug}/solution.ts`);
   const checks = suite.checks.filter(({ name }) => name === fails || keeps.includes(name))
     .map((check) => filterPlans(check, ({ name }) => name === plan));

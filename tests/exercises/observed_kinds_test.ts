@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { listMonitoredPlans } from "@/engine/check_plans.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { encodeGraph } from "@/engine/schedulers/search/graph.ts";
-import type { Check, Suite } from "@/engine/suite.ts";
+import type { Check } from "@/engine/suite.ts";
 import type { Monitor } from "@/engine/types.ts";
 import { kindOfObservation, kindsOfMonitor } from "@/engine/world/observed_kinds.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 /** Reading a monitor's state is slow, so each run tests only the first few of each kind. */
 const TESTS_PER_KIND_MAX = 3;
@@ -36,7 +37,7 @@ function showAllKinds(name: string, monitor: Monitor): Monitor {
 
 for (const slug of await listExerciseSlugs(Deno.cwd())) {
   Deno.test(`the monitors of ${slug} react only to the kinds that they name`, async () => {
-    const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+    const suite = await loadHiddenSuite(slug);
     const guest = createGuest(
       Deno.readTextFileSync(`solutions/${slug}/solution.ts`),
       suite.exports,

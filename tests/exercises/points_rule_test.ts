@@ -6,10 +6,11 @@ import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { ScriptedPlan, Suite } from "@/engine/suite.ts";
 import type { Action, CheckResult } from "@/engine/types.ts";
 import { checkPoints } from "@/tools/score/check_points.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 const suites: Suite[] = [];
 for await (const { name, isDirectory } of Deno.readDir("graders")) {
-  if (isDirectory) suites.push((await import(`@/graders/${name}/grader.ts`)).suite);
+  if (isDirectory) suites.push(await loadHiddenSuite(name));
 }
 
 const FIRE: Action = { kind: "fire", node: "n1", timer: "retry", atMs: 0 };

@@ -1,7 +1,6 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import type { Edit } from "@/engine/exercise_files.ts";
-import type { Suite } from "@/engine/suite.ts";
 import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
 import { computeSignature } from "@/sandbox/compute_signature.ts";
 import type { ScriptFailure } from "@/sandbox/protocol.ts";
@@ -11,6 +10,7 @@ import { matchFamily } from "@/server/submissions/mistakes/match_family.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "@/tools/check/grade_programs.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 type Program = Pick<TestProgram, "slug" | "source" | "language">;
 
@@ -24,7 +24,7 @@ const SLUGS = [
 ];
 
 async function listWrongAnswers(program: Program): Promise<ScriptFailure[]> {
-  const { suite } = await import(`@/graders/${program.slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(program.slug);
   assert.ok(suite.probes, `${program.slug} has no probes`);
   return computeSignature(suite, await loadProgram(suite, program), 1);
 }

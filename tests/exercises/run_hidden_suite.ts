@@ -1,8 +1,8 @@
 import "@/sandbox/inner/lockdown.ts";
 import { runSuite } from "@/engine/run_suite.ts";
-import type { Suite } from "@/engine/suite.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 /**
  * Runs an exercise's hidden suite like the grader, but in this process. There is no time limit, so
@@ -15,6 +15,6 @@ export async function runHiddenSuite(
   source: string,
   only?: readonly string[],
 ): Promise<ReturnType<typeof runSuite>> {
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   return runSuite(suite, createGuest(source, suite.exports), { seed: HIDDEN_SUITE_SEED, only });
 }

@@ -7,10 +7,11 @@ import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 for await (const { name: slug, isDirectory } of Deno.readDir("graders")) {
   if (!isDirectory) continue;
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const starter = await Deno.readTextFile(`exercises/${slug}/starter.ts`);
   const solution = await Deno.readTextFile(`solutions/${slug}/solution.ts`);
 

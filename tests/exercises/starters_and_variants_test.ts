@@ -8,6 +8,7 @@ import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { checkVerdict, listTestPrograms } from "@/tools/check/grade_programs.ts";
 import { findUnlistedSteps } from "@/tools/gate/explanations/check_failures.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 /** Number of random runs per plan for a variant. */
 const VARIANT_RUNS = 8;
@@ -24,7 +25,7 @@ for (const folders of await readExerciseFolders()) {
   });
 
   Deno.test(`the variants of ${slug} pass a few runs of each plan`, async () => {
-    const { suite } = await import(`@/graders/${slug}/grader.ts`);
+    const suite = await loadHiddenSuite(slug);
     const complaints = [];
     for (const program of variant) {
       // Each variant gets other runs.

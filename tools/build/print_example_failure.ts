@@ -3,11 +3,11 @@ import "@/sandbox/inner/lockdown.ts";
 import { existsSync } from "node:fs";
 import type { ExampleFailure } from "@/components/failure/FailureExample.tsx";
 import { runSuite } from "@/engine/run_suite.ts";
-import type { Suite } from "@/engine/suite.ts";
 import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { readSolutionAndMutants } from "./mistakes/read_solution_and_mutants.ts";
+import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
 
 const EXAMPLE_PROGRAM = {
   slug: "raft-election",
@@ -22,7 +22,7 @@ async function findFailure(): Promise<ExampleFailure | null> {
   if (!existsSync(`${ROOT}/solutions/${slug}`)) return null;
   const program = (await readSolutionAndMutants(ROOT, slug)).mutate(mutant);
   if (program === undefined) return null;
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const guest = createGuest(program.source, suite.exports);
   const { checks } = runSuite(suite, guest, { seed: HIDDEN_SUITE_SEED, only: [check] });
   const result = checks.find(({ name }) => name === check);

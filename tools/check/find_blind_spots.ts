@@ -1,8 +1,66 @@
-import type { Suite } from "@/engine/suite.ts";
+import { listPlans } from "@/engine/check_plans.ts";
+import { runPlan } from "@/engine/run_plan.ts";
+import { findEnding } from "@/engine/schedulers/find_ending.ts";
+import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
+import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
+import type { Check, Plan, RunContext, ScriptedPlan, Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
-import { findMissedStates } from "./find_missed_states.ts";
-import { findUnjudgedChecks } from "./find_unjudged_checks.ts";
 
+/**
+ * Runs a suite on its solution. Returns an error for each script that misses its situation, and for
+ * each check that never sees its own. Both would pass any program.
+ */
 export function findBlindSpots(suite: Suite, solution: Guest, seed: number): string[] {
-  return [...findMissedStates(suite, solution, seed), ...findUnjudgedChecks(suite, solution, seed)];
+  const stats = { schedules: 0, events: 0, states: 0 };
+  const runContext = { guest: solution, seed, slug: suite.slug, stats };
+  const unjudged = new Set(suite.checks.map(({ name }) => name));
+  const isWanted = ({ name }: Check): boolean => unjudged.has(name);
+  const problems: string[] = [];
+  for (const plan of sortPlansByCost(listPlans(suite.checks))) {
+    const isNeeded = plan.kind === "script" ||
+      listPlans(suite.checks.filter(isWanted)).includes(plan);
+    if (!isNeeded) continue;
+    const { checks, judged, found, ...result } = runPlan(suite, plan, runContext, { isWanted });
+    for (const [index, { name }] of checks.entries()) {
+      // Grading reports a check that the solution fails.
+      if (judged[index] || found[index] !== undefined) unjudged.delete(name);
+    }
+    // The public suite reports its own scripts.
+    const miss = plan.isPublic
+      ? undefined
+      : result.miss ?? findSolutionsMiss(suite, plan, runContext);
+    if (miss === undefined) continue;
+    problems.push(
+      `with the solution, the script "${plan.name}" misses its situation. ${miss}. Fix the script`,
+    );
+  }
+  return [...problems, ...suite.checks.filter(isWanted).map((check) => explain(check, runContext))];
+}
+
+/** A `# @expect` comment is an `expect` line that only the solution must meet. */
+function findSolutionsMiss(suite: Suite, plan: Plan, runContext: RunContext): string | undefined {
+  const { name, scenario, script = "" } = plan as ScriptedPlan;
+  if (!script.includes("# @expect")) return undefined;
+  const strict = scriptedPlan(name, scenario, script.replaceAll("# @expect", "expect"));
+  return strict.run({ ...runContext, ending: findEnding(suite, plan, runContext) }, []).miss;
+}
+
+function explain(check: Check, runContext: RunContext): string {
+  return `with the solution, the check ${check.name} judges nothing: ${
+    findCause(check, runContext)
+  }`;
+}
+
+function findCause(check: Check, runContext: RunContext): string {
+  const [plan] = listPlans([check]);
+  if (plan === undefined) return "it has no plan";
+  const monitor = check.monitor(runContext, plan.scenario);
+  if (monitor.hasJudged?.() === undefined) {
+    return "its scripts miss their situation, or the nodes do nothing. Give it a run in which they act";
+  }
+  const situation = monitor.describeProgress?.() === undefined
+    ? "its situation"
+    : "a task and the end of its deadline";
+  return `its monitor never sees ${situation}. Check that its callbacks match the solution's ` +
+    "commands and answers, and that a plan leads there";
 }

@@ -11,6 +11,7 @@ import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { findBlindSpots } from "./find_blind_spots.ts";
 import { findSearchProblems } from "./find_search_problems.ts";
 import type { TestProgram } from "./grade_programs.ts";
+import { loadHiddenSuite } from "./load_hidden_suite.ts";
 
 const workerScope = self as unknown as {
   onmessage: (event: MessageEvent<TestProgram>) => void;
@@ -18,7 +19,7 @@ const workerScope = self as unknown as {
 };
 
 workerScope.onmessage = async ({ data: { slug, source, path } }) => {
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const examples = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
   try {
     const solution = createGuest(source, suite.exports);

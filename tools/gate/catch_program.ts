@@ -1,6 +1,5 @@
 /** Judges one wrong program. Only for processes and workers after lockdown. */
 import type { RunFact } from "@/engine/check_hints.ts";
-import type { Suite } from "@/engine/suite.ts";
 import { GuestError, LimitExceededError } from "@/engine/world/guest.ts";
 import { listRunFacts } from "@/explanations/hints/list_run_facts.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
@@ -9,6 +8,7 @@ import { loadProgram } from "../check/load_program.ts";
 import { isBuiltIn } from "./checkout.ts";
 import { describeCatch, type ExpectedFailure, findCatchingPlan } from "./find_catching_plan.ts";
 import { findImpossibilities } from "./find_impossibilities.ts";
+import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
 
 export interface CatchJob extends TestProgram, ExpectedFailure {
   readonly checksExplanation: boolean;
@@ -25,7 +25,7 @@ export interface CatchResult {
 /** Looks for the plan that catches a wrong program, and checks its counterexample. */
 export async function catchProgram(program: CatchJob): Promise<CatchResult> {
   const { slug, path, fails } = program;
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const complain = (reason: string): CatchResult => ({
     complaints: [`${path} must fail ${fails}, but ${reason}`],
   });

@@ -1,5 +1,6 @@
 import { listPlans } from "@/engine/check_plans.ts";
 import { type DeclaredWorld, OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
+import { findEnding } from "@/engine/schedulers/find_ending.ts";
 import { isRandomPlan } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import { OUTAGES } from "@/engine/schedulers/swarm/outages.ts";
 import type { Plan, RunContext, Suite } from "@/engine/suite.ts";
@@ -27,7 +28,9 @@ export function checkLimits(suite: Suite, runContext: RunContext): string[] {
   const { slug, world, checks } = suite;
   if (world === undefined) return [];
   const runs = listPlans(checks).filter(({ kind }) => kind !== "search")
-    .flatMap((plan) => measureRuns(plan, runContext));
+    .flatMap((plan) =>
+      measureRuns(plan, { ...runContext, ending: findEnding(suite, plan, runContext) })
+    );
   const missed = listLimits(world).filter(({ isReached }) => !runs.some(isReached))
     .map(({ what }) => `no run has ${what}: add one, or change the world`);
   const exceeded = runs.flatMap((run) =>

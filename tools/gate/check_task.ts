@@ -13,6 +13,7 @@ import { checkVerdict, type TestProgram } from "../check/grade_programs.ts";
 import { loadProgram } from "../check/load_program.ts";
 import { checkLimits } from "./check_limits.ts";
 import { checkPermissions, listUsers } from "./permissions.ts";
+import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
 
 export interface TaskJob {
   readonly slug: string;
@@ -33,14 +34,13 @@ const CAUGHT_SHARES_MIN: Readonly<Record<string, number>> = {
 export async function checkTask(job: TaskJob): Promise<string[]> {
   const { slug, path, readme, programs } = job;
   const { suite: examples } = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const guest = await loadProgram(suite, programs.find(({ kind }) => kind === "solution")!);
   const stats = { schedules: 0, events: 0, states: 0 };
   return [
     ...checkPermissions(readme, programs).map((complaint) => `${path}: ${complaint}`),
     ...await checkUsersPassRun(job, examples),
     ...checkLimits(suite, { guest, seed: HIDDEN_SUITE_SEED, slug, stats }),
-    ...checkSubmitIncludesRun(suite, examples),
     ...checkLastStage(job, examples),
     ...await checkCaughtShare(job, examples),
   ];
@@ -57,15 +57,6 @@ async function checkUsersPassRun(
     complaints.push(...checkVerdict(program, { ...result, reason: "in Run" }));
   }
   return complaints;
-}
-
-export function checkSubmitIncludesRun({ slug, checks }: Suite, examples: Suite): string[] {
-  const lacksPlans = checks.some((check) => {
-    const names = listPlans([check]).map(({ name }) => name.replace(/ \(public\)$/, ""));
-    const namesakes = examples.checks.filter(({ name }) => name === check.name);
-    return listPlans(namesakes).some(({ name }) => !names.includes(name));
-  });
-  return lacksPlans ? [`graders/${slug}: Submit lacks runs of Run: use \`withPublicPlans\``] : [];
 }
 
 /** Scripts cannot foresee a learner's own design, so a task with recipes ends with random runs. */

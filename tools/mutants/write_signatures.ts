@@ -1,4 +1,3 @@
-import type { Suite } from "@/engine/suite.ts";
 import { ROOT } from "@/files/root.ts";
 import { listScripts } from "@/sandbox/compute_signature.ts";
 import type { ScriptFailure } from "@/sandbox/protocol.ts";
@@ -13,6 +12,7 @@ import {
 } from "@/server/submissions/mistakes/signature_file.ts";
 import { startWorkerPool } from "../check/worker_pool.ts";
 import type { SignatureWork } from "./signature_worker.ts";
+import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
 
 /**
  * Stores the signatures of an exercise's mutants and starter. Returns a report on the members of
@@ -43,7 +43,7 @@ export async function computeSignatures(
   slug: string,
   programs: ReadonlyMap<string, string>,
 ): Promise<Signatures> {
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const jobs = Array.from(programs, ([path, source]) => ({ path, slug, source }));
   const pool = startWorkerPool<SignatureWork, ScriptFailure[]>(
     new URL("./signature_worker.ts", import.meta.url),

@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import type { Suite } from "@/engine/suite.ts";
 import { ROOT } from "@/files/root.ts";
 import { listScripts } from "@/sandbox/compute_signature.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
@@ -11,6 +10,7 @@ import {
   locateSignatures,
 } from "@/server/submissions/mistakes/signature_file.ts";
 import { readKnownPrograms } from "./write_signatures.ts";
+import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
 
 for (const slug of await listExerciseSlugs(ROOT)) {
   const catalog = await readFamilies(slug);
@@ -18,7 +18,7 @@ for (const slug of await listExerciseSlugs(ROOT)) {
   const { families, inherits, signatures } = catalog;
 
   Deno.test(`the signatures of ${slug} cover its mutants and scripts`, async () => {
-    const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+    const suite = await loadHiddenSuite(slug);
     const scripts = (suite.probes ?? listScripts(suite)).map(({ name }) => name);
     const programs = await readKnownPrograms(slug, catalog);
     const advice = `${locateSignatures(slug)} is out of date: run ${formatRefreshCommand(slug)}`;

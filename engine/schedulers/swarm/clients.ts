@@ -31,7 +31,8 @@ export class CommandSource {
   #loyalty: number;
   /** A command whose node could not handle it yet. */
   #waiting: AddressedCommand | undefined;
-  #count = 0;
+  /** Number of the last id. */
+  #count: number;
 
   constructor(
     world: World,
@@ -42,6 +43,10 @@ export class CommandSource {
     this.#world = world;
     this.#random = random;
     this.#backlogMax = backlogMax;
+    this.#count = Math.max(
+      0,
+      ...world.commands.map(({ command }) => Number(command.id.slice(1)) || 0),
+    );
     this.#loyalty = random.pick([0, 0.3, 0.8]);
     this.#clients = createClients((among) => this.#pickNode(among));
   }
@@ -55,7 +60,17 @@ export class CommandSource {
     return this.#clients.countOpen?.() ?? this.#openIds.size;
   }
 
-  observe(moment: Moment, observation: Observation): void {
+  /** True if the protocol has leaders, which the clients recognize. */
+  get hasLeaders(): boolean {
+    return this.#clients.findLeader !== undefined;
+  }
+
+  findLeader(): number | undefined {
+    const leader = this.#clients.findLeader?.();
+    return leader === undefined ? undefined : this.#world.indexOf(leader);
+  }
+
+  observe(moment: Moment, observation: Observation): undefined {
     this.#clients.observe?.(moment, observation);
     if (observation.kind === "reply") this.#openIds.delete(observation.id);
   }
@@ -87,17 +102,17 @@ export class CommandSource {
     this.#loyalty = 1;
   }
 
-  /**
-   * Yields the commands for the recovered cluster. Send each before asking for the next. `chance` is
-   * the probability that clients without `afterRecovery` have any.
-   */
-  *takeAfterRecovery(countMax: number, chance = 0.5): Generator<AddressedCommand> {
+  /** Yields up to `countMax` commands for the recovered cluster. Send each before asking for the next. */
+  *takeAfterRecovery(countMax: number): Generator<AddressedCommand> {
     const ownCommands = this.#clients.afterRecovery?.();
     if (ownCommands !== undefined) {
-      for (const command of ownCommands) yield this.#address(command)!;
+      for (const command of ownCommands) {
+        const isRetry = this.#world.commands.some((sent) => sent.command.id === command.id);
+        if (isRetry || countMax-- > 0) yield this.#address(command)!;
+      }
       return;
     }
-    const count = this.#random.chance(chance) ? Math.min(countMax, this.#random.between(1, 3)) : 0;
+    const count = Math.min(countMax, this.#random.between(1, 3));
     for (let number = 0; number < count; number++) {
       const next = this.take();
       if (next !== undefined) yield next;

@@ -12,7 +12,7 @@ export interface SwarmRunSpec {
   readonly messageFaults?: readonly MessageFault[];
   /** If set, the long outage is of this kind, has its full length, and is the only fault. */
   readonly outage?: Fault;
-  /** True if the run ends with a recovery. */
+  /** False if the run may end as soon as the cluster has served a new command: see `Closing`. */
   readonly recovers: boolean;
   /** Number of commands that arrive at equal intervals after the faults, if any are open then. */
   readonly steadyCount?: number;

@@ -53,7 +53,9 @@ export function listClaims(checks: readonly CheckResult[]): CounterexampleRef[] 
 }
 
 export function isSameResult(one: CheckResult, other: CheckResult | undefined): boolean {
-  return JSON.stringify({ ...one, coverage: "" }) === JSON.stringify({ ...other, coverage: "" });
+  // A replay knows nothing of the check's other runs.
+  const ofAllRuns = { coverage: undefined, isBackstop: undefined };
+  return JSON.stringify({ ...one, ...ofAllRuns }) === JSON.stringify({ ...other, ...ofAllRuns });
 }
 
 /**
@@ -73,6 +75,13 @@ export function mergeResults(
     message: verdict === "passed" ? "" : confirmed?.message ?? result.message,
     counterexample: confirmed?.counterexample ?? null,
     coverage,
+    ...selectPointFields(result),
     ...verdict === "ran out" && result.position && { position: result.position },
   };
+}
+
+/** Selects what decides a check's cost, besides its verdict. */
+function selectPointFields(result: CheckResult): Pick<CheckResult, "isUnreached" | "isBackstop"> {
+  if (result.verdict === "not run" && result.isUnreached) return { isUnreached: true };
+  return result.verdict === "failed" && result.isBackstop ? { isBackstop: true } : {};
 }

@@ -226,7 +226,7 @@ function validateResults(results: CompletedJob, summary: SuiteSummary) {
   if (verdictAndScore.verdict !== verdict || verdictAndScore.score !== score) {
     return `The checks give ${verdictAndScore.verdict}, ${verdictAndScore.score}, but the child says ${verdict}, ${score}`;
   }
-  if (verdict === "passed" && checks.some((check) => check.verdict !== "passed")) {
+  if (verdict === "passed" && !checks.every(hasHeld)) {
     return "The child says passed, but has not judged every check";
   }
   const inconsistent = checks.find((check) =>
@@ -244,9 +244,14 @@ function validateResults(results: CompletedJob, summary: SuiteSummary) {
   return mismatched && `The counterexample of ${mismatched.name} belongs to another check`;
 }
 
+/** A check that never had its situation costs nothing either, so it needs the same confirmation. */
+function hasHeld({ verdict, isUnreached }: CheckResult): boolean {
+  return verdict === "passed" || (verdict === "not run" && isUnreached === true);
+}
+
 function listResultsToConfirm({ checks, doesBasicWork }: CompletedJob): ResultsToConfirm {
   const [first] = crypto.getRandomValues(new Uint32Array(1));
-  const passed = checks.filter(({ verdict }) => verdict === "passed").map(({ name }) => name);
+  const passed = checks.filter(hasHeld).map(({ name }) => name);
   return {
     failures: listClaims(checks),
     passed: passed.filter((name) => name !== NO_EXCEPTION.name),

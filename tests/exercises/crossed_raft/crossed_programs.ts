@@ -60,24 +60,16 @@ export interface CrossedProgram {
 
 const SOURCE = Deno.readTextFileSync(new URL("raft_node.ts", import.meta.url));
 
-/**
- * Mistakes are tried without these choices. Scripts move on before such a node answers or votes, so
- * the graders miss some mistakes there.
- */
-const TOO_SLOW_FOR_SCRIPTS = ["slow disk", "late replies", "loyalty"];
-
 /** Lists a design's right program for each exercise, and the same program with each mistake. */
 export function listCrossedPrograms(design: readonly string[]): CrossedProgram[] {
-  const faster = design.filter((choice) => !TOO_SLOW_FOR_SCRIPTS.includes(choice));
   return Object.entries(MISTAKES).flatMap(([slug, mistakes]) => {
     const write = (name: string, edits: readonly Edit[]) => {
-      const used = edits.length === 0 ? design : faster;
-      const path = `${slug} with ${used.join(", ") || "no extras"}: ${name}`;
-      const choices: Edit = ["string[] = []", `string[] = ${JSON.stringify(used)}`];
+      const path = `${slug} with ${design.join(", ") || "no extras"}: ${name}`;
+      const choices: Edit = ["string[] = []", `string[] = ${JSON.stringify(design)}`];
       return { path, slug, source: applyEdits(SOURCE, [choices, ...edits], path) };
     };
     const mistaken = Object.entries(mistakes).map(([name, { edits, whyHarmless, stage }]) => {
-      const reason = whyHarmless?.((choice) => faster.includes(choice));
+      const reason = whyHarmless?.((choice) => design.includes(choice));
       return reason
         ? { ...write(`${name}. ${reason}`, edits), isRight: true }
         : { ...write(name, edits), isRight: false, stage };

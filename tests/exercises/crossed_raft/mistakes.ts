@@ -11,6 +11,9 @@ interface Mistake {
 
 const OWN_COPY = "[this.savedIndex].concat";
 
+const savesAtOnce = (uses: (choice: string) => boolean) =>
+  !uses("later sync") && !uses("slow disk");
+
 /** By exercise: the mistakes against the rules that it teaches. */
 export const MISTAKES: Record<string, Record<string, Mistake>> = {
   "raft-election": {},
@@ -68,13 +71,12 @@ export const MISTAKES: Record<string, Record<string, Mistake>> = {
         ],
       ],
       whyHarmless: (uses) =>
-        uses("saved commit") && !uses("later sync") && "The entry is saved with the commit index.",
+        uses("saved commit") && savesAtOnce(uses) && "The entry is saved with the commit index.",
       stage: 4,
     },
     "a leader counts its own copy before the sync": {
       edits: [[OWN_COPY, "[this.lastIndex()].concat"]],
-      whyHarmless: (uses) =>
-        !uses("later sync") && "Each entry is saved as soon as it is appended.",
+      whyHarmless: (uses) => savesAtOnce(uses) && "Each entry is saved as soon as it is appended.",
       stage: 4,
     },
     "a follower confirms entries before it saves them": {

@@ -7,6 +7,7 @@ import { HIDDEN_SUITE_SEED as seed } from "@/server/submissions/grader/grader.ts
 import { findFailure } from "@/tools/hunt/find_failure.ts";
 import { DESIGNS, listCrossedPrograms } from "./crossed_programs.ts";
 import { MISTAKES } from "./mistakes.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 const pick = (design: readonly string[], name: RegExp) =>
   listCrossedPrograms(design).find(({ path }) => name.test(path))!;
@@ -59,7 +60,7 @@ for (const name of [/last entry/, /after it has answered/, /before the sync/]) {
   const { path, slug, source } = pick(["check-quorum", "no-op", "fast backup", "later sync"], name);
 
   Deno.test(`random runs alone catch ${path}`, async () => {
-    const { suite } = await import(`@/graders/${slug}/grader.ts`);
+    const suite = await loadHiddenSuite(slug);
     const swarms = listPlans(suite.checks).filter(({ kind }) => kind === "swarm");
     const guest = createGuest(source, suite.exports);
     const stats = { schedules: 0, events: 0, states: 0 };
@@ -70,7 +71,7 @@ for (const name of [/last entry/, /after it has answered/, /before the sync/]) {
 
 Deno.test("a right program passes with three live nodes, whichever of them leads", async () => {
   const { slug, source } = pick([], /replication.*no mistake/);
-  const { suite } = await import(`@/graders/${slug}/grader.ts`);
+  const suite = await loadHiddenSuite(slug);
   const plans = listPlans(suite.checks).filter(({ name }) => name === "3 of 3");
   const guest = createGuest(source, suite.exports);
 

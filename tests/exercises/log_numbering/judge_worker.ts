@@ -11,6 +11,7 @@ import type { RecordedRun } from "@/explanations/state/cluster_state.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { openProgram } from "@/tools/check/load_program.ts";
 import { judgeLog } from "./judge_log.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 const PLAN_COUNT = 8;
 const ACTIONS_MAX = 400;
@@ -22,7 +23,7 @@ self.onmessage = async ({ data: program }: MessageEvent<TestProgram>) => {
 
 async function recordRuns(program: TestProgram): Promise<RecordedRun[]> {
   const { slug, path } = program;
-  const suite: Suite = (await import(`@/graders/${slug}/grader.ts`)).suite;
+  const suite: Suite = await loadHiddenSuite(slug);
   const guest = (await openProgram(suite, program))();
   const random = new Random(1, path);
   const plans = random.shuffle(listPlans(suite.checks));

@@ -2,7 +2,6 @@ import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { listPlans } from "@/engine/check_plans.ts";
 import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
-import type { Suite } from "@/engine/suite.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { restyle, type Style, STYLES } from "@/tests/support/restyle/restyle.ts";
@@ -12,6 +11,7 @@ import { loadProgram } from "@/tools/check/load_program.ts";
 import { findCatchingPlan } from "@/tools/gate/find_catching_plan.ts";
 import { findFailure } from "@/tools/hunt/find_failure.ts";
 import { shufflePrograms } from "@/tools/score/sample_programs.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 
 interface Sample {
   readonly seed: string;
@@ -68,7 +68,7 @@ async function assertFoundBySearch(program: TestProgram) {
 
 async function load(program: TestProgram) {
   const { slug } = program;
-  const { suite } = await import(`@/graders/${slug}/grader.ts`) as { suite: Suite };
+  const suite = await loadHiddenSuite(slug);
   const guest = await loadProgram(suite, program);
   const stats = { schedules: 0, events: 0, states: 0 };
   return { suite, runContext: { guest, seed: HIDDEN_SUITE_SEED, slug, stats } };

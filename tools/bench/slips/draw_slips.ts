@@ -3,6 +3,7 @@ import { type Counterexample, digest, Random, runSuite, type Suite } from "@/eng
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { Changes } from "@/languages/changes.ts";
+import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
@@ -70,8 +71,9 @@ export async function openSlip(
   { slug, source }: Slip,
   kind: StalledSlip["suite"],
 ): Promise<DebugOptions> {
-  const path = kind === "public" ? `exercises/${slug}/examples.ts` : `graders/${slug}/grader.ts`;
-  const { suite } = await import(`@/${path}`) as { suite: Suite };
+  const suite: Suite = kind === "public"
+    ? (await import(`@/exercises/${slug}/examples.ts`)).suite
+    : await loadHiddenSuite(slug);
   const seed = kind === "public" ? PUBLIC_CHECK_SEED : HIDDEN_SUITE_SEED;
   const program = { source, api: "", exports: suite.exports };
   return { suite, seed, load: (listeners) => RUNTIMES.typescript()(program, listeners) };

@@ -1,5 +1,5 @@
 // hidden: truthlab-hidden-7f3a
-import { planSwarm, type Suite, withPublicPlans } from "@/engine/mod.ts";
+import { planSwarm, type Suite } from "@/engine/mod.ts";
 import { ANSWERED, ONE_ANSWER, UNIQUE_IDS } from "../exercises/checks.ts";
 import { createCluster, suite as examples, TWO_COMMANDS } from "../exercises/examples.ts";
 import { WORLD } from "../exercises/world.ts";
@@ -19,7 +19,7 @@ const SWARM = planSwarm(WORLD, {
   recovery: { forMs: WORLD.deadlines.answer.ms },
 });
 
-const HIDDEN_SUITE: Suite = {
+export const suite: Suite = {
   slug: "SLUG",
   exports: examples.exports,
   world: WORLD,
@@ -35,6 +35,3 @@ const HIDDEN_SUITE: Suite = {
     { ...ANSWERED, plans: [TWO_COMMANDS, SWARM] },
   ],
 };
-
-// Adds the plans of each public check to the hidden check of the same name.
-export const suite: Suite = withPublicPlans(HIDDEN_SUITE, examples);

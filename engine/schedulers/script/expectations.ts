@@ -1,0 +1,42 @@
+import { formatData } from "../../world/format_data.ts";
+import type { Moment, Observation } from "../../types.ts";
+import type { World } from "../../world/world.ts";
+import { giveTime } from "./patience.ts";
+
+const EXPECTATION = /^(?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?$/;
+
+/**
+ * Judges the `expect` lines, by which a script says that it has reached its situation. Keeps each
+ * node's last observation of each kind, until an expectation has used it.
+ */
+export class Expectations {
+  readonly #observations = new Map<string, Observation>();
+
+  observe({ node }: Moment, observation: Observation): undefined {
+    this.#observations.set(`${node} ${observation.kind}`, observation);
+  }
+
+  /** Gives a node time to do what is expected, and returns how the run differs from it, if it does. */
+  findDifference(world: World, expectation: string): string | undefined {
+    const { node, kind, fields = "{}" } = EXPECTATION.exec(expectation)?.groups ?? {};
+    if (!world.nodes.includes(node)) return 'expected "expect NODE KIND", and then fields as JSON';
+    const key = `${node} ${kind}`;
+    const expected: unknown = JSON.parse(fields);
+    const isDone = (): boolean => hasFields(this.#observations.get(key), expected);
+    const holds = giveTime(world, world.indexOf(node), { isDone });
+    const last = this.#observations.get(key);
+    this.#observations.delete(key);
+    if (holds) return undefined;
+    return last === undefined ? `${node} has no new ${kind}` : `the last is ${formatData(last)}`;
+  }
+}
+
+/** Returns whether a value has all the expected fields, at any depth. Arrays must be equally long. */
+function hasFields(value: unknown, expected: unknown): boolean {
+  if (typeof expected !== "object" || expected === null) return value === expected;
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(expected) && (value as unknown[]).length !== expected.length) return false;
+  return Object.entries(expected).every(([key, field]) =>
+    hasFields((value as Record<string, unknown>)[key], field)
+  );
+}
