@@ -7,7 +7,7 @@ import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { type GradingService, startGradingService } from "./grading_service.ts";
-import { assertLanguageOffered } from "./read_language.ts";
+import { readExerciseLanguage } from "./read_language.ts";
 import { countStaleVerdicts } from "./regrades/stale_verdicts.ts";
 
 const SLUG = "gcounter";
@@ -77,9 +77,19 @@ Deno.test("submit() refuses a language that the class does not accept, but its d
     assert.deepEqual(attempts.map(({ language }) => language), ["python"]);
   }));
 
-Deno.test("assertLanguageOffered() says which language to use instead", () => {
-  assert.throws(() => assertLanguageOffered("python", ["typescript"]), {
-    status: 400,
-    message: "This exercise cannot be solved in Python. Write it in TypeScript.",
-  });
+Deno.test("readExerciseLanguage() says which language to use if the exercise lacks one", async () => {
+  const root = await Deno.makeTempDir();
+  try {
+    await Deno.mkdir(`${root}/exercises/mine`, { recursive: true });
+
+    assert.equal(await readExerciseLanguage(root, "mine", "typescript"), "typescript");
+    assert.equal(await readExerciseLanguage(root, "unknown", "python"), "python");
+    await assert.rejects(readExerciseLanguage(root, "mine", "python"), {
+      status: 400,
+      code: "language-not-offered",
+      message: "This exercise cannot be solved in Python. Write it in TypeScript.",
+    });
+  } finally {
+    await Deno.remove(root, { recursive: true });
+  }
 });

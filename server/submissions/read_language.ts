@@ -4,6 +4,8 @@ import {
   type LanguageName,
   LANGUAGES,
 } from "@/languages/languages.ts";
+import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 
 /**
@@ -16,6 +18,24 @@ export function readLanguage(value: unknown): LanguageName | undefined {
   if (isLanguageName(value)) return value;
   const names = LANGUAGES.map(({ name }) => `"${name}"`).join(" or ");
   throw new RequestError(400, "unknown-language", `The language is unknown. Send ${names}.`);
+}
+
+/**
+ * Reads the optional field `language` of a request about an exercise. The caller handles an unknown
+ * exercise.
+ *
+ * @throws RequestError 400 if it names no language, or one that the exercise does not have.
+ */
+export async function readExerciseLanguage(
+  root: string,
+  slug: string,
+  value: unknown,
+): Promise<LanguageName | undefined> {
+  const language = readLanguage(value);
+  if (language !== undefined && (await listExerciseSlugs(root)).includes(slug)) {
+    assertLanguageOffered(language, await listLanguagesOf(root, slug));
+  }
+  return language;
 }
 
 /**

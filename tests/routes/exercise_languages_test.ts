@@ -68,6 +68,5 @@ Deno.test("everybody gets an exercise's files in a language, but no hint of a hi
       /^Look at this replica/,
       "a list becomes one text",
     );
-    assert.equal((await get("/api/exercises/gcounter/files?language=cobol")).status, 400);
     assert.equal((await get("/api/exercises/..%2Fsolutions/files?language=python")).status, 404);
   }));

@@ -61,6 +61,7 @@ Deno.test("an unknown language gets 400 with the known ones, and nothing is stor
         await post("/api/submissions", body),
         await post("/api/shares", body),
         await get(DRAFT, { method: "PUT", ...body }),
+        await get(`/api/exercises/${slug}/files?language=${JSON.stringify(language)}`),
         await get(`${DRAFT}?language=${JSON.stringify(language)}`),
       ];
       for (const response of responses) {

@@ -16,7 +16,7 @@ import { ACTION, PROGRAM, STEP } from "@/sandbox/trace_limits.ts";
 import type { Submission } from "../grading_service.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { decodeSource } from "../decode_source.ts";
-import { readLanguage } from "../read_language.ts";
+import { readExerciseLanguage, readLanguage } from "../read_language.ts";
 import type { MakeQuestions } from "../questions/question_maker.ts";
 import type { Grader, GraderOptions } from "./grader.ts";
 import { ReplayCache } from "./replay_cache.ts";
@@ -114,7 +114,7 @@ export function createReplayService(
       const program = decodeSource(source ?? submission.source);
       const programLanguage = source === undefined
         ? submission.language
-        : language ?? submission.language;
+        : await readExerciseLanguage(root, submission.slug, language) ?? submission.language;
       const job = [submission.slug, program, fullRequest, programLanguage] as const;
       const play = async (): Promise<ReplayAnswer> => toReplayAnswer(await run(...job));
       if (!submission.isShared) {

@@ -1,10 +1,11 @@
 import { type Context, HttpError } from "fresh";
+import { ROOT } from "@/files/root.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
-import { readLanguage } from "@/server/submissions/read_language.ts";
+import { readExerciseLanguage, readLanguage } from "@/server/submissions/read_language.ts";
 
 const EMPTY_DRAFT = { source: "", version: 0, updatedAt: null };
 
@@ -12,10 +13,11 @@ export const handler = define.handlers({
   /** Returns the learner's draft in `?language=`; version 0 if there is none. */
   async GET(ctx) {
     const { learner, services } = ctx.state;
-    const language = readLanguage(ctx.url.searchParams.get("language"));
+    const { slug } = ctx.params;
+    const language = await readExerciseLanguage(ROOT, slug, ctx.url.searchParams.get("language"));
     const draft = learner === undefined
       ? EMPTY_DRAFT
-      : await services.grading.draft(learner.id, ctx.params.slug, language);
+      : await services.grading.draft(learner.id, slug, language);
     return ctx.json(draft, { headers: { "Cache-Control": "no-store" } });
   },
 
