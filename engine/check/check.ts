@@ -1,12 +1,19 @@
 import { replayScenario } from "../schedulers/run_scenario.ts";
 import type { FailingRun } from "../suite.ts";
 import { createCheckError } from "./check_error.ts";
-import { createHiddenStateError, describeDifference, isSame } from "./hidden_state.ts";
+import {
+  createChangingPropertyError,
+  createHiddenStateError,
+  describeDifference,
+  isSame,
+} from "./hidden_state.ts";
 import { type CheckOptions, type NodeClasses, readOptions } from "./options.ts";
+import { OutsideVariables } from "./outside_variables.ts";
 import { PropertyMonitor } from "./property_monitor.ts";
 import { Protocol } from "./protocol.ts";
 import { confirmSearch, runAtRandom, sampleRuns } from "./run_at_random.ts";
 import { searchStates } from "./search_states.ts";
+import { watchRuntime } from "./watch_runtime.ts";
 
 /** The extent of a check that passed. */
 export interface CheckSummary {
@@ -14,8 +21,6 @@ export interface CheckSummary {
   readonly states: number;
   /** Number of random runs. 0 for a search. */
   readonly runs: number;
-  /** Present if the nodes have state that the search cannot see: why it may have missed some runs. */
-  readonly incomplete?: string;
 }
 
 /**
@@ -29,41 +34,57 @@ export interface CheckSummary {
  *     });
  *
  * @throws CheckError with the diagram of a short run in which a property is false or a handler
- * throws. Throws another Error if there is no such run to show: the search is incomplete, the nodes
- * are not deterministic, or a `sometimes` property is never true.
+ * throws. Throws another Error if there is no such run to show: the search is incomplete, a node
+ * uses something outside the simulator, or a `sometimes` property is never true.
  */
 export function check<Classes extends NodeClasses, Crashes extends number = 0>(
   options: CheckOptions<Classes, Crashes>,
 ): CheckSummary {
   const protocol = new Protocol(readOptions(options));
-  protocol.guard.watch(() => {
-    const failure = findFailure(protocol);
-    if (failure !== undefined) throw createCheckError(protocol, failure);
-  });
-  const summary = summarize(protocol);
+  const { nodes, harmlessVariables, random: { runs } } = protocol.settings;
+  const variables = new OutsideVariables(harmlessVariables);
+  try {
+    for (const id of protocol.ids) variables.watch(id, nodes[id]);
+    assertNoFailure(protocol, variables);
+  } finally {
+    variables.close();
+  }
+  const summary = { states: protocol.runContext.stats.states, runs };
   assertAllHappened(protocol, summary);
   return summary;
 }
 
-function summarize({ runContext, settings, hiddenState }: Protocol): CheckSummary {
-  const counts = { states: runContext.stats.states, runs: settings.random.runs };
-  if (hiddenState === undefined) return counts;
-  const incomplete = `The search covered the nodes' ordinary fields, but ${hiddenState}. ` +
-    "If a node's behavior depends on that, move it into an ordinary field.";
-  return { ...counts, incomplete };
+function assertNoFailure(protocol: Protocol, variables: OutsideVariables): void {
+  const restoreRuntime = watchRuntime(protocol.guard, protocol.settings.random.runs > 0);
+  try {
+    const failure = findFailure(protocol);
+    if (failure !== undefined) throw createCheckError(protocol, failure);
+  } finally {
+    restoreRuntime();
+    // A shared variable makes any other result meaningless, so its error replaces them.
+    variables.assertUnchanged();
+  }
+  protocol.classesByNode.forEach((classes, index) => {
+    for (const Class of classes) variables.assertNoWrites(protocol.ids[index], Class);
+  });
 }
 
 function findFailure(protocol: Protocol): FailingRun | undefined {
   const before = sampleRuns(protocol, true);
+  const { events } = sampleRuns(protocol, false);
+  const isRepeatable = isSame(events, before.events);
+  if (!isRepeatable && isSame(sampleRuns(protocol, true), before)) {
+    throw createChangingPropertyError(describeDifference(before.events, events));
+  }
   const failure = checkStart(protocol) ??
     (protocol.settings.random.runs > 0
       ? runAtRandom(protocol)
       : searchStates(protocol) ?? confirmSearch(protocol));
   // If runs leave traces outside the nodes, neither a pass nor a failure means anything.
-  const { results } = sampleRuns(protocol, true);
-  const { events } = sampleRuns(protocol, false);
-  if (isSame(results, before.results) && isSame(events, before.events)) return failure;
-  throw createHiddenStateError(undefined, describeDifference(before.events, events));
+  const after = sampleRuns(protocol, true);
+  if (isRepeatable && isSame(after, before)) return failure;
+  const otherEvents = isRepeatable ? after.events : events;
+  throw createHiddenStateError(undefined, describeDifference(before.events, otherEvents));
 }
 
 /** Returns the run without steps, if it fails. */
@@ -78,12 +99,9 @@ function checkStart(protocol: Protocol): FailingRun | undefined {
 }
 
 /** Throws if the other properties may only hold because too little has happened. */
-function assertAllHappened(protocol: Protocol, { states, runs, incomplete }: CheckSummary): void {
+function assertAllHappened(protocol: Protocol, { states, runs }: CheckSummary): void {
   const extent = runs > 0 ? `${runs} random runs` : `${states} states of the search`;
   const [name] = protocol.neverTrue;
-  if (name !== undefined && incomplete !== undefined) {
-    throw new Error(`"${name}" is false in the ${extent}. ${incomplete}`);
-  }
   if (name !== undefined) throw new Error(`"${name}" is false in all ${extent}.`);
   if (protocol.settings.linearizable === undefined || protocol.hasReturned) return;
   throw new Error(

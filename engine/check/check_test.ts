@@ -206,7 +206,7 @@ Deno.test("missing and async handlers, unknown receivers and idle nodes fail the
       this.context.send("b", "go");
     }
   }
-  assertBothThrow({ nodes: { a: Async } }, /onMessage returned a promise: handlers must be sync/);
+  assertBothThrow({ nodes: { a: Async } }, /a used await.* Handlers must be synchronous/);
   assertBothThrow({ nodes: { a: NoTimer } }, /Add a method onTimer to NoTimer/);
   assertBothThrow({ nodes: { a: Stray } }, /^At the start, a threw .*the nodes are a/);
   assertBothThrow({ nodes: { a: class {} } }, /^Nothing happens/);
@@ -214,30 +214,21 @@ Deno.test("missing and async handlers, unknown receivers and idle nodes fail the
   assertBothThrow({ nodes: { a: Starter }, always }, /a called send\(\) outside of a handler/);
 });
 
-Deno.test("state outside the nodes' fields never passes", () => {
-  const hidden = /^Cannot check these nodes/;
+Deno.test("if nodes act differently in the same steps, the error says whether a property is why", () => {
   for (const mode of BOTH_MODES) {
-    let isTaken = false;
+    let uses = 0;
     class Shared extends Starter {
       override onMessage() {
-        if (!isTaken) this.count++;
-        isTaken = true;
+        this.count = uses++;
       }
     }
-    const options = { nodes: { a: Shared }, always: anything, ...mode };
-    assert.throws(() => check(options), { message: hidden });
+    assert.throws(
+      () => check({ nodes: { a: Shared }, always: anything, harmlessVariables: ["uses"], ...mode }),
+      /same result: (a\.count differs|a acts differently)\. .*review `harmlessVariables`/,
+    );
   }
-  class Dice extends Starter {
-    override onMessage() {
-      this.count = Math.random();
-    }
-  }
-  assertBothThrow(
-    { nodes: { a: Dice } },
-    /^Cannot check .*: (a\.count differs|a acts differently)/,
-  );
   const always = { p: ({ a }: { a: Starter }) => a.count++ >= 0 };
-  assertBothThrow({ nodes: { a: Starter }, always }, hidden);
+  assertBothThrow({ nodes: { a: Starter }, always }, /a property changes them: a\.count differs/);
 });
 
 Deno.test("a search finds a closure's variable that is first used after many steps", () => {
@@ -249,7 +240,8 @@ Deno.test("a search finds a closure's variable that is first used after many ste
       else this.isFirst = uses++ === 0;
     }
   }
-  assert.throws(() => check({ nodes: { a: Late }, always: anything }), /Cannot check these nodes/);
+  const options = { nodes: { a: Late }, always: anything, harmlessVariables: ["uses"] };
+  assert.throws(() => check(options), /a acts differently/);
 });
 
 Deno.test("private fields and functions in fields need random runs", () => {
@@ -281,6 +273,7 @@ Deno.test("wrong options are errors that say what is expected", () => {
   fails({ crashes: 1 }, /Unknown name "crashes" in the options: expected nodes, always/);
   fails({ faults: { crash: 1 } }, /Unknown name "crash" in `faults`: expected crashes, losses/);
   fails({ faults: { losses: true } }, /Expected `losses` to be a whole number from 0/);
+  fails({ harmlessVariables: "log" }, /Expected `harmlessVariables` to be a list of names/);
   fails({ random: {} }, /Expected `runs` to be a whole number from 1/);
   fails({ always: () => true }, /Expected `always` to be an object such as/);
   fails({ always: undefined }, /There is nothing to check/);

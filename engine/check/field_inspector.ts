@@ -1,6 +1,5 @@
 import { COPIED_BYTES_MAX } from "../schedulers/search/graph.ts";
 import type { NodeId } from "../types.ts";
-import { findOutsideWrite } from "./find_outside_write.ts";
 
 /** The classes that a search copies by their content alone. */
 const COLLECTIONS: readonly (new () => object)[] = [Array, Map, Set, Uint8Array];
@@ -10,11 +9,12 @@ const COLLECTIONS: readonly (new () => object)[] = [Array, Map, Set, Uint8Array]
  * compares two states: see `cloneGraph` and `encodeGraph`.
  */
 export class FieldInspector {
+  /** The classes that `findPrivateMember` has read, and in which it has found none. */
+  readonly classes = new Set<unknown>();
   readonly #id: NodeId;
   readonly #isShared: (value: object) => boolean;
   /** A search tells classes apart by their names. */
   readonly #prototypesByName = new Map<string, object>();
-  readonly #readClasses = new Set<unknown>();
 
   /** @param isShared returns true for the values that all copies share. */
   constructor(id: NodeId, isShared: (value: object) => boolean) {
@@ -30,24 +30,13 @@ export class FieldInspector {
   /** Describes the first member with a #. A copy fails if it uses one. */
   findPrivateMember(node: object): string | undefined {
     return this.#walk(node, (value, path) => {
-      for (let at = Object(value).constructor; at; at = Object.getPrototypeOf(at)) {
-        const name = typeof at === "function" && /this\.(#[\p{L}\p{N}_$]+)/u.exec(`${at}`)?.[1];
-        if (name) return `${path}.${name} is private`;
-      }
-    });
-  }
-
-  /** Describes the first state that a class keeps outside of ordinary fields. Reads each class once. */
-  findOutsideState(node: object): string | undefined {
-    return this.#walk(node, (value, path) => {
       const Class: unknown = value.constructor;
-      if (this.#readClasses.has(Class)) return;
-      this.#readClasses.add(Class);
+      if (this.classes.has(Class)) return;
       for (let at = Class; typeof at === "function"; at = Object.getPrototypeOf(at)) {
-        const name = findOutsideWrite(`${at}`, [...Object.keys(value), ...Object.keys(at)]);
-        if (name !== undefined) return `${path} changes ${name}, which is outside its fields`;
+        const name = /this\.(#[\p{L}\p{N}_$]+)/u.exec(`${at}`)?.[1];
+        if (name !== undefined) return `${path}.${name} is private`;
       }
-      return this.findPrivateMember(node);
+      this.classes.add(Class);
     });
   }
 

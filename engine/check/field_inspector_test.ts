@@ -74,6 +74,7 @@ Deno.test("a search names a private field inside a node's field", () => {
   }
 
   assertRefuses(Node, "a.part.#count is private");
+  assertRefuses(Idle, "a.part.#count is private");
   assert.throws(
     () => check({ nodes: { a: Idle }, always: { p: ({ a }) => a.part.count === 0 } }),
     /a\.part\.#count is private/,
@@ -106,7 +107,8 @@ Deno.test("state in a WeakMap does not hide a failure from a search", () => {
       this.isReversed = texts.get(this) === "ba";
     }
   }
-  assert.throws(() => check({ nodes: { a: Node }, always: { p: ({ a }) => !a.isReversed } }), {
+  const options = { nodes: { a: Node }, harmlessVariables: ["texts"] };
+  assert.throws(() => check({ ...options, always: { p: ({ a }) => !a.isReversed } }), {
     message: /^At step 3, "p" is false/,
   });
 });

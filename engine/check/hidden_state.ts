@@ -1,16 +1,23 @@
 /** Errors for nodes whose state a check cannot see. Neither a pass nor a failure would mean anything. */
 import type { TraceEvent } from "../types.ts";
 
-/** Creates the error for nodes that act differently when the same steps are repeated. */
+/** Creates the error for nodes that act differently in the same steps, for no visible reason. */
 export function createHiddenStateError(cause?: unknown, evidence?: string): Error {
+  const detail = evidence === undefined ? "" : `: ${evidence}`;
   return new Error(
-    "Cannot check these nodes, since the same steps do not always have the same result" +
-      `${
-        evidence === undefined ? "" : `: ${evidence}`
-      }. Keep a node's state in its own fields, not ` +
-      "in variables outside the class. Use the context instead of Math.random() and Date.now(), " +
-      "and change no node in a property.",
+    `Cannot check these nodes, since the same steps do not always have the same result${detail}. ` +
+      "check() saw no change of a variable, and no call of the clock or of Math.random(). Look " +
+      "for a library that keeps state or draws random IDs, and review `harmlessVariables`. " +
+      "On Deno, --allow-sys=inspector lets check() see more variables.",
     { cause },
+  );
+}
+
+/** Creates the error for nodes that only act differently if the properties are evaluated. */
+export function createChangingPropertyError(evidence = "a node acts differently"): Error {
+  return new Error(
+    `Cannot check these nodes, since a property changes them: ${evidence} after it has run. ` +
+      "Let properties only read the nodes. For example, use toSorted() instead of sort().",
   );
 }
 

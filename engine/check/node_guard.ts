@@ -1,6 +1,6 @@
-import type { Context, Data, Node } from "../types.ts";
+import type { Context, Data, Node, NodeId } from "../types.ts";
 import { packBytes, unpackBytes } from "./bytes.ts";
-import { watchEscapingWork } from "./escaped_work.ts";
+import { findCallSite } from "./call_site.ts";
 
 export type NodeClass = new (context: Context) => Node;
 
@@ -8,39 +8,66 @@ type Method = (this: Node, ...values: Data[]) => unknown;
 
 const HANDLERS = ["onStart", "onMessage", "onTimer"] as const;
 
-const BE_SYNCHRONOUS = "handlers must be synchronous, so wait with a message or with setTimer()";
+/** The remedy for work that a handler leaves for later. */
+export const BE_SYNCHRONOUS =
+  "Handlers must be synchronous, so wait with a message or with setTimer()";
 
 /**
- * Stands between the nodes of one check and the simulator. Turns mistakes that would go unnoticed,
- * such as an async handler, into exceptions, and converts bytes in both directions.
+ * Stands between the nodes of one check and the simulator. Knows which node is running, ends the
+ * check if one does something that cannot be judged, and converts bytes in both directions.
  */
 export class NodeGuard {
   /** The guarded contexts and their functions. */
   readonly #contextParts = new WeakSet<object>();
+  /** The context of the node whose constructor or handler is running. */
+  running: Context | undefined;
+  /** False if a property calls a handler, rather than the simulator or the search. */
   #isInHandler = false;
-  /** The error for work that has escaped from the running handler. */
-  #escape: Error | undefined;
-  #hasAnyEscaped = false;
+  /** The node that has run last. */
+  #lastId: NodeId | undefined;
+  readonly #tasksAfterHandler: (() => void)[] = [];
+  /** The first reason why the check cannot judge the nodes. */
+  #refusal: Error | undefined;
 
   enterHandler(): void {
     this.#isInHandler = true;
-    this.#escape = undefined;
   }
 
+  /** Ends a handler. Throws if it has been refused, even if it has caught that error. */
   leaveHandler(): void {
     this.#isInHandler = false;
+    this.running = undefined;
+    while (this.#tasksAfterHandler.length > 0) this.#tasksAfterHandler.shift()!();
+    if (this.#refusal !== undefined) throw this.#refusal;
   }
 
-  /** Runs a check. Meanwhile, a handler throws if it leaves work for later. */
-  watch<Result>(run: () => Result): Result {
-    return watchEscapingWork(run, {
-      isWatching: () => this.#isInHandler,
-      report: (what) => {
-        this.#hasAnyEscaped = true;
-        // An error that is created here has the handler's line in its stack.
-        return this.#escape ??= new TypeError(`A handler ${what}: ${BE_SYNCHRONOUS}`);
-      },
-    });
+  /** Runs a task when the running handler has ended. */
+  afterHandler(task: () => void): void {
+    this.#tasksAfterHandler.push(task);
+  }
+
+  /** Runs a function as if no handler were running. */
+  runUnwatched<Result>(run: () => Result): Result {
+    const { running } = this;
+    this.running = undefined;
+    try {
+      return run();
+    } finally {
+      this.running = running;
+    }
+  }
+
+  /**
+   * Makes the check throw at the end of the running handler, and returns that error.
+   *
+   * @param stack is a stack trace that shows the line at fault.
+   */
+  refuse(what: string, remedy: string, stack = ""): Error {
+    const site = findCallSite(stack);
+    const place = site === undefined ? "" : ` at ${site}`;
+    return this.#refusal ??= new Error(
+      `Cannot check these nodes: ${this.#lastId} ${what}${place}. ${remedy}.`,
+    );
   }
 
   /** Returns whether a value is a guarded context, or one of its functions. */
@@ -51,10 +78,10 @@ export class NodeGuard {
   /** Returns a context that throws outside of handlers, where its effects would be lost. */
   wrapContext(context: Context): Context {
     const guard = (name: string, method: (...values: Data[]) => Data) => (...values: Data[]) => {
-      if (this.#isInHandler) return unpackBytes(method(...values.map(packBytes)));
+      if (this.running !== undefined) return unpackBytes(method(...values.map(packBytes)));
       // The check has already failed for this work, and a second error would end the process.
-      if (this.#hasAnyEscaped) return;
-      throw new Error(`${context.id} called ${name}() outside of a handler: ${BE_SYNCHRONOUS}`);
+      if (this.#refusal !== undefined) return;
+      throw new Error(`${context.id} called ${name}() outside of a handler. ${BE_SYNCHRONOUS}`);
     };
     const guarded = Object.fromEntries(
       Object.entries(context).map(([name, part]) => [
@@ -76,9 +103,16 @@ export class NodeGuard {
    */
   wrapClass(Class: NodeClass, afterInput?: (node: Node) => void): NodeClass {
     const assertFinished = (name: string, result?: unknown) => this.#assertFinished(name, result);
+    // The simulator and the search each keep one context for a node at a time.
+    let ownContext: Context;
+    const enter = (): void => {
+      if (this.#isInHandler) this.running = ownContext;
+      this.#lastId = ownContext.id;
+    };
     const guard = (name: string, handler: Method | undefined): Method =>
       function (...values) {
         if (handler === undefined) throw new TypeError(`Add a method ${name} to ${Class.name}`);
+        enter();
         try {
           assertFinished(name, handler.apply(this, values.map(unpackBytes)));
         } finally {
@@ -87,8 +121,9 @@ export class NodeGuard {
       };
     class Guarded extends Class {
       constructor(context: Context) {
+        ownContext = context;
+        enter();
         super(context);
-        assertFinished("The constructor");
         for (const name of HANDLERS) {
           const field = Object.getOwnPropertyDescriptor(this, name)?.value;
           if (typeof field === "function") Reflect.set(this, name, guard(name, field));
@@ -100,18 +135,19 @@ export class NodeGuard {
       if (handler === undefined && name === "onStart") continue;
       Reflect.set(Guarded.prototype, name, guard(name, handler));
     }
+    // Otherwise a write to `this.constructor.count` would go to the subclass, where nobody looks.
+    Guarded.prototype.constructor = Class;
     return Guarded;
   }
 
   #assertFinished(name: string, result: unknown): void {
     if (result instanceof Promise) {
       // The rest of the handler still runs, and must not hide this error behind another one.
-      result.catch(() => {});
-      throw new TypeError(`${name} returned a promise: ${BE_SYNCHRONOUS}`);
+      this.runUnwatched(() => result.catch(() => {}));
+      throw this.refuse(`returned a promise from ${name}()`, BE_SYNCHRONOUS);
     }
     if (/Generator\]$/.test(Object.prototype.toString.call(result))) {
-      throw new TypeError(`${name} returned a generator, which never runs: ${BE_SYNCHRONOUS}`);
+      throw this.refuse(`returned a generator from ${name}()`, BE_SYNCHRONOUS);
     }
-    if (this.#escape !== undefined) throw this.#escape;
   }
 }

@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import process from "node:process";
 import {
   anything,
   assertBothPass,
@@ -15,38 +14,12 @@ const createNode = (act: (node: Starter) => unknown) =>
     }
   };
 
-Deno.test("work that a handler leaves for later fails the check, and names the node", async () => {
-  const sendLater = async ({ context }: Starter) => {
-    await null;
-    context.send("a", "late");
-  };
-  const escapes: [string, (node: Starter) => unknown][] = [
-    ["called setTimeout", (node) => setTimeout(() => node.count++)],
-    ["called setInterval", (node) => setInterval(() => node.count++)],
-    ["called setTimeout", () => Object.keys(setTimeout(() => {}))],
-    ["called queueMicrotask", (node) => queueMicrotask(() => node.count++)],
-    ["called nextTick", (node) => process.nextTick(() => node.count++)],
-    ["used await or then", (node) => Promise.resolve().then(() => node.count++)],
-    ["used await or then", sendLater],
-  ];
-  const originals = [setTimeout, queueMicrotask, process.nextTick];
-
-  for (const [what, act] of escapes) {
-    const message = new RegExp(`^At step 1, a threw TypeError: A handler ${what}\\(\\): handlers`);
-    assertBothThrow({ nodes: { a: createNode(act) } }, message);
-  }
-
-  assert.deepEqual([setTimeout, queueMicrotask, process.nextTick], originals);
-  // The escaped work runs now, and must not throw.
-  await new Promise((resolve) => setTimeout(resolve));
-});
-
 Deno.test("constructors, handlers in fields and generators cannot leave work for later either", () => {
   class Eager extends Starter {
     timer = setTimeout(() => {});
   }
   class Arrow extends Starter {
-    override onMessage = async () => await this.count++;
+    override onMessage = () => Promise.resolve(this.count++);
   }
   class Lazy extends Starter {
     override *onMessage() {
@@ -55,14 +28,9 @@ Deno.test("constructors, handlers in fields and generators cannot leave work for
   }
   const random = { runs: 9 };
 
-  assertBothThrow({ nodes: { a: Eager } }, /^At the start, a threw .* called setTimeout/);
-  assertBothThrow({ nodes: { a: Lazy } }, /onMessage returned a generator/);
+  assertBothThrow({ nodes: { a: Eager } }, /a called setTimeout/);
+  assertBothThrow({ nodes: { a: Lazy } }, /a returned a generator from onMessage/);
   assert.throws(() => check({ nodes: { a: Arrow }, always: anything, random }), /a promise/);
-});
-
-Deno.test("a handler may create a promise that nothing waits for, as Yjs does", () => {
-  const a = createNode((node) => new Promise(() => node.count++));
-  assertBothPass({ nodes: { a }, sometimes: { ran: ({ a }: { a: Starter }) => a.count === 1 } });
 });
 
 Deno.test("messages, disks and fields may hold bytes, and each receiver gets a copy", () => {

@@ -68,6 +68,11 @@ export interface CheckOptions<
   readonly settleMs?: number;
   /** Number of states at which a search gives up, and throws. Default: 200,000. */
   readonly statesMax?: number;
+  /**
+   * Names of variables outside the nodes that may change, since they never affect what a node does,
+   * such as a log. For a static field, name its class.
+   */
+  readonly harmlessVariables?: readonly string[];
   /** Replaces the search with random runs. The same seed gives the same runs. */
   readonly random?: {
     readonly runs: number;
@@ -89,6 +94,7 @@ export interface Settings extends Readonly<Record<PropertyKind, Properties<objec
   readonly faults: Required<FaultLimits>;
   readonly settleMs: number;
   readonly statesMax: number;
+  readonly harmlessVariables: readonly string[];
   readonly random: { readonly runs: number; readonly steps: number; readonly seed: number };
 }
 
@@ -102,6 +108,7 @@ const DEFAULTS: Settings = {
   faults: { crashes: 0, losses: 0, duplicates: 0, timeouts: Infinity },
   settleMs: 10_000,
   statesMax: 200_000,
+  harmlessVariables: [],
   random: { runs: 0, steps: 200, seed: 1 },
 };
 
@@ -115,7 +122,7 @@ export function readOptions(options: { readonly random?: object }): Settings {
   const given = withDefaults("the options", options, DEFAULTS);
   const faults = withDefaults("`faults`", given.faults, DEFAULTS.faults);
   const random = withDefaults("`random`", given.random, DEFAULTS.random);
-  const { nodes, linearizable, settleMs, statesMax } = given;
+  const { nodes, linearizable, settleMs, statesMax, harmlessVariables: names } = given;
   const { timeouts, ...others } = faults;
   requireNumbers(timeouts === Infinity ? others : faults, 0);
   requireNumbers({ settleMs, statesMax }, 1);
@@ -124,6 +131,9 @@ export function readOptions(options: { readonly random?: object }): Settings {
   requireFunctions("nodes", nodes, "{ n1: MyClass }");
   for (const kind of PROPERTY_KINDS) {
     requireFunctions(kind, given[kind], '{ "name of the property": (nodes) => true }');
+  }
+  if (!Array.isArray(names) || names.some((name) => typeof name !== "string")) {
+    throw new TypeError('Expected `harmlessVariables` to be a list of names, such as ["log"]');
   }
   if (linearizable !== undefined && typeof Object(linearizable).allows !== "function") {
     throw new TypeError("Expected `linearizable` to be a model, such as registerModel()");

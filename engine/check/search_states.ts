@@ -140,7 +140,9 @@ class StateSearch {
       }
     }
     runContext.stats.states = this.#table.size;
-    this.#protocol.hiddenState = this.#inspect("findOutsideState");
+    const privateMember = this.#inspect("findPrivateMember");
+    if (privateMember !== undefined) throw createUncopyableError(privateMember);
+    this.#protocol.classesByNode = this.#inspectors.map(({ classes }) => [...classes]);
     this.#protocol.hasReturned ||= this.#listLocals().some(({ transitions }) =>
       [...transitions.values()].some(({ observations }) => observations.some(isReturn))
     );
@@ -155,7 +157,7 @@ class StateSearch {
   }
 
   /** Returns the first problem in any state of any node. */
-  #inspect(method: keyof FieldInspector): string | undefined {
+  #inspect(method: "findProblem" | "findPrivateMember"): string | undefined {
     for (const { node, object } of this.#listLocals()) {
       const problem = object && this.#inspectors[node][method](object);
       if (problem !== undefined) return problem;

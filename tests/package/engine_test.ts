@@ -56,6 +56,18 @@ check({
 });
 `;
 
+const SHARED_VOTE = `import { throws } from "node:assert";
+import { check } from "truthlab/engine";
+let vote;
+class Voter {
+  count = 0;
+  constructor(context) { context.send("a", "vote?"); }
+  onMessage(from) { vote ??= from; }
+}
+const options = { nodes: { a: Voter }, always: { anything: () => true }, random: { runs: 1 } };
+throws(() => check(options), /a changes .vote./);
+`;
+
 /**
  * The guide's examples, each with the text below it. An example without a class continues the last
  * one that has classes, without its last statement. An example that is only a class replaces that
@@ -168,6 +180,27 @@ test("the guide's examples print what it says inside node:test", async () => {
 test("the guide's examples print what it says inside Deno.test", async () => {
   // Only importing the examples by a computed name needs the permission.
   assertOutputs(await run(Deno.execPath(), ["test", "--no-check", "-R=.", "deno_test.js"]));
+});
+
+test("check() refuses the same nodes on Node as on Deno", async () => {
+  const names = ["watch_runtime_test", "outside_variables_test"];
+  const paths = [
+    ...names.map((name) => `engine/check/${name}`),
+    "tests/support/check_in_both_modes",
+  ];
+  for (const path of paths) {
+    const source = (await Deno.readTextFile(`${ROOT}/${path}.ts`))
+      .replace(/"[^"]*mod\.ts"/, '"truthlab/engine"')
+      .replace(/"@\/tests\/support\/(\w+)\.ts"/, '"./$1.js"');
+    const code = ts.transpile(source, { target: ts.ScriptTarget.ESNext });
+    await Deno.writeTextFile(`${folder}/${path.split("/").at(-1)}.js`, code);
+  }
+  for (const name of names) await run("node", [`${name}.js`]);
+});
+
+test("without permissions, check() still refuses a variable that a node's class writes to", async () => {
+  await Deno.writeTextFile(`${folder}/vote.js`, SHARED_VOTE);
+  await run(Deno.execPath(), ["run", "--no-prompt", "vote.js"]);
 });
 
 test("the package exports only the engine", async () => {

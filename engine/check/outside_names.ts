@@ -1,0 +1,73 @@
+/** Finds the variables that a class or function uses but does not declare, from its text alone. */
+
+const NAME = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
+const STRINGS_AND_COMMENTS = /\/\/.*|\/\*[^]*?\*\/|(["'`])(?:\\.|(?!\1)[^\\])*\1/g;
+
+/** A brace, or a name that declares a member if it stands directly in the body of a class. */
+const BRACE_OR_MEMBER = new RegExp(
+  String.raw`[{}]|(?<=(?:[{};\n]|\b(?:static|get|set|async)\s)\s*)(?<!=\s*)` +
+    String.raw`${NAME.source}(?=\s*[=;(])`,
+  "gu",
+);
+
+/** A name that is neither a field of something, nor a key in an object. */
+const VARIABLE = new RegExp(
+  String.raw`(?<![#\p{L}\p{N}_$]|(?<!\.\.)\.)(?!(?<=[{,]\s*)[\w$]+\s*:)${NAME.source}`,
+  "gu",
+);
+
+/** The parts of code that declare variables and parameters. */
+const DECLARATIONS = [
+  /\b(?:const|let|var)\b.*?(?:[=;]|\sof\s|\sin\s)/gs,
+  /,\s*[\w$]+\s*=(?!=)/g,
+  /(?<!\b(?:if|for|while|switch)\s*)\([^()]*\)\s*(?:\{|=>)/g,
+  /[\w$]+\s*=>/g,
+];
+
+/** A variable, with any fields and indices after it. */
+const PLACE = String
+  .raw`(?<![.#\p{L}\p{N}_$])(${NAME.source})((?:\.get\([^()]*\)|\??\.#?[\w$]+|\[[^\]]*\]+)*)`;
+const CHANGING_CALL = /\.(?:add|clear|delete|pop|push|set|shift|splice|unshift)\(/.source;
+const OPERATOR = /\s*(?:\+\+|--|(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>]))/.source;
+const WRITES = [
+  new RegExp(`${PLACE}(?:${CHANGING_CALL}|${OPERATOR})`, "gu"),
+  new RegExp(String.raw`(?:\+\+|--|\bdelete\s)${PLACE}`, "gu"),
+];
+
+/** Words that can look like the target of a write. */
+const KEYWORDS = ["this", "super", "return", "else", "Reflect"];
+
+/** Lists the outside variables that the code reads or writes. The list may include keywords. */
+export function listOutsideNames(source: string): string[] {
+  const code = simplify(source);
+  return withoutOwnNames(code.match(VARIABLE) ?? [], code);
+}
+
+/** Lists the outside variables that the code changes, unless it does so through an alias. */
+export function listOutsideWrites(source: string): string[] {
+  const code = simplify(source);
+  const writes = WRITES.flatMap((pattern) => [...code.matchAll(pattern)]);
+  return withoutOwnNames(writes.map(([, name]) => name), code);
+}
+
+/** Removes comments, the text of strings, and the names of a class's fields and methods. */
+function simplify(source: string): string {
+  const code = source.replace(
+    STRINGS_AND_COMMENTS,
+    (text, quote) => quote === "`" ? `(${text.match(/(?<=\$\{)[^{}"'`]*/g) ?? ""})+""` : '""',
+  );
+  if (!/^class\b/.test(code)) return code;
+  let depth = 0;
+  return code.replace(BRACE_OR_MEMBER, (text) => {
+    if (text === "{") depth++;
+    else if (text === "}") depth--;
+    else if (depth === 1) return "this.member";
+    return text;
+  });
+}
+
+function withoutOwnNames(names: readonly string[], code: string): string[] {
+  const declarations = DECLARATIONS.flatMap((pattern) => code.match(pattern) ?? []);
+  const ownNames = new Set([...KEYWORDS, ...declarations.join(" ").match(NAME) ?? []]);
+  return [...new Set(names)].filter((name) => !ownNames.has(name));
+}

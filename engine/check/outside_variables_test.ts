@@ -1,0 +1,99 @@
+/** Uses node:test, so that tests/package/engine_test.ts can also run this file on Node. */
+import assert from "node:assert/strict";
+import * as nodeCrypto from "node:crypto";
+import process from "node:process";
+import { test } from "node:test";
+import {
+  anything,
+  assertBothPass,
+  assertBothThrow,
+  Starter,
+} from "@/tests/support/check_in_both_modes.ts";
+import { check } from "../mod.ts";
+
+const createNode = (act: () => unknown) =>
+  class extends Starter {
+    override onMessage() {
+      act();
+    }
+  };
+
+class Store {
+  #count = 0;
+  increment() {
+    this.#count++;
+  }
+}
+
+test("a variable outside the nodes is refused by name, unless it is called harmless", () => {
+  let vote = "a", uses = 0, made = 0;
+  const [seen, table, store] = [new Set<string>(), { rows: new Map() }, new Store()];
+  const grant = () => vote ??= "a";
+  const append = (rows: Map<number, number>) => rows.set(rows.size, 1);
+  const tools = { use: () => uses++ };
+  class Counted extends Starter {
+    static total = 0;
+    override onMessage() {
+      (this.constructor as typeof Counted).total++;
+    }
+  }
+  class Made extends Starter {
+    isMade = ++made > 0;
+  }
+  const nodesByVariable = {
+    vote: createNode(() => grant()),
+    seen: createNode(() => seen.add("a")),
+    table: createNode(() => append(table.rows)),
+    store: createNode(() => store.increment()),
+    uses: createNode(() => tools.use()),
+    made: Made,
+    Counted,
+  };
+
+  for (const [name, a] of Object.entries(nodesByVariable)) {
+    assertBothThrow({ nodes: { a } }, new RegExp(`\`${name}\`, which is outside its fields`));
+    assertBothPass({ nodes: { a }, always: anything, harmlessVariables: [name] });
+  }
+});
+
+test("a clock or a source of random numbers that was saved before the check is refused", () => {
+  const { random } = Math;
+  const clock = { read: Date.now };
+  const elapsed = performance.now.bind(performance);
+  const uses = {
+    "`random`, which holds the real Math.random": () => random(),
+    "`clock`, which holds the real Date.now": () => clock.read(),
+    "`elapsed`, which holds the real performance.now": () => elapsed(),
+  };
+
+  for (const [problem, use] of Object.entries(uses)) {
+    assertBothThrow({ nodes: { a: createNode(use) } }, new RegExp(`a uses ${problem}`));
+  }
+});
+
+test("nodes may read constants and use modules, and properties may write to variables", () => {
+  const limits = new Map([["a", { max: 1 }]]);
+  let count = 0;
+  const a = createNode(() => {
+    assert.equal(limits.get("a")!.max, 1);
+    return nodeCrypto.createHash("sha1").update(process.version).digest();
+  });
+
+  assertBothPass({ nodes: { a }, always: { counts: () => ++count > 0 } });
+});
+
+test("a search reads the classes of the objects in a node's fields", () => {
+  let last = 0;
+  class Entry {
+    touch() {
+      return last = 0;
+    }
+  }
+  const classes = { Entry };
+  class Node extends Starter {
+    entry = new classes.Entry();
+  }
+
+  assert.throws(() => check({ nodes: { a: Node }, always: anything }), /a changes `last`/);
+  assert.equal(last, 0);
+});
