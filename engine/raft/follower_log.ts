@@ -1,7 +1,9 @@
 import type { Command, Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
 import { formatCommand, observedText } from "../monitors/canonical_text.ts";
 import { type FollowerRule, FollowerRules, type ReceivedAppend } from "./follower_rules.ts";
+import { judgeEachCalm } from "./judge_each_calm.ts";
 import { LastCrashes } from "./last_crashes.ts";
 import { type Append, type RaftAdapter, type RaftEntry, readRaft } from "./raft_message.ts";
 import { RAFT_TIMING } from "./raft_timing.ts";
@@ -34,7 +36,8 @@ export function followerLog(
   node: NodeId,
   aspect: FollowerAspect,
 ): Monitor {
-  return new FollowerLog(adapter, node, aspect);
+  const monitor = new FollowerLog(adapter, node, aspect);
+  return aspect === "applies" ? judgeEachCalm(monitor) : monitor;
 }
 
 interface KnownEntry {
@@ -117,7 +120,7 @@ class FollowerLog implements Monitor {
    * with certainty.
    */
   hasAmbiguousReplies = false;
-  fairUntilMs = 0;
+  calm = CalmPeriod.NONE;
   /** True after a mistake for another check to report, which leaves the follower's log unknown. */
   hasOtherMistake = false;
   readonly rules = new FollowerRules();
@@ -142,7 +145,7 @@ class FollowerLog implements Monitor {
   ) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    if (observation.kind === "settle") this.fairUntilMs = moment.timeMs + observation.forMs;
+    this.calm = moment.calm;
     if (moment.node !== this.node || this.hasOtherMistake) return;
     this.crashes.observe(moment, observation);
     switch (observation.kind) {
@@ -161,7 +164,7 @@ class FollowerLog implements Monitor {
     const { index, from, step, timeMs } = this.unansweredAppend?.before.mustCommit ??
       this.mustCommit;
     if (this.aspect !== "applies" || this.hasOtherMistake || this.lastApplied >= index) return;
-    if (this.fairUntilMs - timeMs < RAFT_TIMING.answerMsMax) return;
+    if (this.calm.countMs(timeMs) < RAFT_TIMING.answerMsMax) return;
     if (step > 0 && this.wrongRefusal.step === step) {
       const { mistake } = this.wrongRefusal;
       const message = `${mistake.message} So it never applied entry ${index}, which that ` +

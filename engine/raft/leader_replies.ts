@@ -1,8 +1,9 @@
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { isDone } from "./answer_after_apply.ts";
+import { judgeEachCalm } from "./judge_each_calm.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
-import { FairTime } from "./fair_time.ts";
 import { type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**
@@ -11,7 +12,7 @@ import { type RaftAdapter, readRaft } from "./raft_message.ts";
  * that it has not refused, and only if it still leads `withinMs` after it applied them.
  */
 export function leaderReplies(adapter: RaftAdapter, withinMs: number): Monitor {
-  return new LeaderReplies(adapter, withinMs);
+  return judgeEachCalm(new LeaderReplies(adapter, withinMs));
 }
 
 class LeaderReplies implements Monitor {
@@ -23,13 +24,13 @@ class LeaderReplies implements Monitor {
   /** By command id: when the leader applied a command that it had received. */
   readonly appliedAt = new Map<string, Pick<Moment, "step" | "timeMs">>();
   readonly repliedIds = new Set<string>();
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
 
   constructor(readonly adapter: RaftAdapter, readonly withinMs: number) {}
 
   observe(moment: Moment, observation: Observation): undefined {
     const { node, step, timeMs } = moment;
-    this.fairTime.observe(moment, observation);
+    this.calm = moment.calm;
     if (observation.kind === "command") {
       recordCommand(this.submitted, observation.command);
       const received = this.receivedIds.get(node) ?? new Set();
@@ -55,7 +56,7 @@ class LeaderReplies implements Monitor {
 
   finish(): Violation | undefined {
     for (const [id, { step, timeMs }] of this.appliedAt) {
-      if (this.repliedIds.has(id) || this.fairTime.countFairMs(timeMs) < this.withinMs) continue;
+      if (this.repliedIds.has(id) || this.calm.countMs(timeMs) < this.withinMs) continue;
       return {
         message: `${this.leader}, the leader of term ${this.term}, applied command ${id} at step ` +
           `${step}, but never told its client that the command is done.`,

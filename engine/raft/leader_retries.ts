@@ -1,5 +1,7 @@
 import { joinNames } from "../counterexamples/name_node.ts";
 import type { Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
+import { judgeEachCalm } from "./judge_each_calm.ts";
 import {
   formatSubmitted,
   recordCommand,
@@ -9,7 +11,6 @@ import {
 import { formatMs } from "../monitors/format_ms.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
 import { withBrokenLink } from "./broken_link.ts";
-import { FairTime } from "./fair_time.ts";
 import { type Append, type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**
@@ -22,7 +23,7 @@ export function leaderRetries(
   nodes: readonly NodeId[],
   withinMs: number,
 ): Monitor {
-  return new LeaderRetries(adapter, nodes, withinMs);
+  return judgeEachCalm(new LeaderRetries(adapter, nodes, withinMs));
 }
 
 interface AppendedEntry {
@@ -39,7 +40,7 @@ class LeaderRetries implements Monitor {
   term = 0;
   /** By command id: client commands that the leader has appended in its term. */
   readonly appendedEntries = new Map<string, AppendedEntry>();
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
 
   constructor(
     readonly adapter: RaftAdapter,
@@ -49,7 +50,7 @@ class LeaderRetries implements Monitor {
 
   observe(moment: Moment, observation: Observation): undefined {
     const { node, timeMs } = moment;
-    this.fairTime.observe(moment, observation);
+    this.calm = moment.calm;
     if (observation.kind === "command") recordCommand(this.submitted, observation.command);
     else if (observation.kind === "apply") {
       const applied = this.appliedMs.get(node) ?? new Map<string, number>();
@@ -64,7 +65,7 @@ class LeaderRetries implements Monitor {
   }
 
   finish(): Violation | undefined {
-    const { fairTime: { startStep: healedStep, startMs, endMs }, withinMs, leader, term } = this;
+    const { calm: { startStep: healedStep, startMs, endMs }, withinMs, leader, term } = this;
     for (const [id, { index, step, timeMs }] of this.appendedEntries) {
       const deadlineMs = Math.max(startMs, timeMs) + withinMs;
       if (deadlineMs > endMs) return;

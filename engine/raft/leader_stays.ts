@@ -1,7 +1,8 @@
 import type { AwaitedCall, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
-import { FairTime } from "./fair_time.ts";
 import { formatMs } from "../monitors/format_ms.ts";
+import { judgeEachCalm } from "./judge_each_calm.ts";
 import { type RaftAdapter, readRaft } from "./raft_message.ts";
 
 /**
@@ -9,11 +10,11 @@ import { type RaftAdapter, readRaft } from "./raft_message.ts";
  * (Raft, section 5.2). The nodes have `afterMs` after the last fault to elect a leader.
  */
 export function leaderStays(adapter: RaftAdapter, afterMs: number): Monitor {
-  return new LeaderStays(adapter, afterMs);
+  return judgeEachCalm(new LeaderStays(adapter, afterMs));
 }
 
 class LeaderStays implements Monitor {
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   /** By term: the node that started an election more than `afterMs` after the last fault. */
   readonly lateElections = new Map<number, NodeId>();
   /** The term of the latest election. Asking again in that term is no new election. */
@@ -26,14 +27,14 @@ class LeaderStays implements Monitor {
   constructor(readonly adapter: RaftAdapter, readonly afterMs: number) {}
 
   observe(moment: Moment, observation: Observation): undefined {
-    this.fairTime.observe(moment, observation);
+    this.calm = moment.calm;
     if (observation.kind !== "send") return;
     const message = readRaft(this.adapter, observation.message);
-    const { node, step } = moment;
+    const { node, step, timeMs } = moment;
     if (message?.kind === "append") this.lastHeartbeats.set(observation.to, { node, step });
     if (message?.kind !== "vote request" || message.term === this.electionTerm) return;
     this.electionTerm = message.term;
-    if (this.fairTime.countFairMs(0, moment.timeMs) < this.afterMs) return;
+    if (timeMs > this.calm.endMs || this.calm.countMs(0, timeMs) < this.afterMs) return;
     this.lateElections.set(message.term, node);
     const last = this.lastHeartbeats.get(node);
     this.awaited = {
@@ -44,7 +45,7 @@ class LeaderStays implements Monitor {
   }
 
   finish(): Violation | undefined {
-    const { lateElections: late, fairTime: { startStep } } = this;
+    const { lateElections: late, calm: { startStep } } = this;
     const lastElection = [...late].at(-1);
     if (lastElection === undefined) return;
     const [term, node] = lastElection;

@@ -10,11 +10,12 @@ import type {
   Violation,
 } from "../types.ts";
 import { formatMs } from "../monitors/format_ms.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { RAFT_CALLS } from "./awaited_calls.ts";
 import { describeRecovery, withBrokenLink } from "./broken_link.ts";
 import { EndlessRefusal } from "./endless_refusal.ts";
-import { FairTime } from "./fair_time.ts";
+import { judgeEachCalm } from "./judge_each_calm.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
 import { readRaft } from "./raft_message.ts";
 import {
@@ -50,7 +51,7 @@ export interface RaftProgressOptions {
  * The check fails earlier only if the same request and refusal flood the run: see `EndlessRefusal`.
  */
 export function raftProgress(options: RaftProgressOptions): Monitor {
-  return new RaftProgress(options);
+  return judgeEachCalm(new RaftProgress(options));
 }
 
 /**
@@ -76,7 +77,7 @@ interface LateCommand extends Pick<Moment, "node" | "step" | "timeMs"> {
 }
 
 class RaftProgress implements Monitor {
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   /** Has only the late commands. */
   readonly submitted: SubmittedCommands = new Map();
   readonly lateCommands = new Map<string, LateCommand>();
@@ -94,16 +95,13 @@ class RaftProgress implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { timeMs } = moment;
-    this.fairTime.observe(moment, observation);
+    if (moment.calm.startStep !== this.calm.startStep) this.startAfresh();
+    this.calm = moment.calm;
     if (observation.kind === "send" && this.options.down?.includes(moment.node)) {
       this.wasDownHeard = true;
     }
-    if (timeMs > this.fairTime.endMs) return;
+    if (timeMs > this.calm.endMs) return;
     switch (observation.kind) {
-      case "settle":
-        if (this.fairTime.startStep !== moment.step) return;
-        this.endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
-        return;
       case "send":
       case "deliver":
         return this.observeMessage(moment, observation);
@@ -121,11 +119,8 @@ class RaftProgress implements Monitor {
   }
 
   finish(): Violation | undefined {
-    const { nodes, afterMs, afterWords, withinMs } = this.options;
-    const { startMs } = this.fairTime;
-    const due = [...this.lateCommands.values()].filter(({ timeMs }) =>
-      timeMs >= startMs && this.fairTime.countFairMs(timeMs) >= withinMs
-    );
+    const { nodes, afterMs, afterWords } = this.options;
+    const due = this.listDueCommands();
     // Shrinking may have removed the command of a node.
     const round = nodes.flatMap((node) => due.find((command) => command.node === node) ?? []);
     const problem = round.length === nodes.length ? this.judgeRound(round) : undefined;
@@ -149,8 +144,22 @@ class RaftProgress implements Monitor {
     return { recoveryMs: afterMs, commandMs: withinMs, createClients };
   }
 
+  private startAfresh(): void {
+    this.submitted.clear();
+    this.lateCommands.clear();
+    this.idsAtFollowers.clear();
+    this.leader = "";
+    this.electionTerms.clear();
+    this.endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
+  }
+
+  private listDueCommands(): LateCommand[] {
+    return [...this.lateCommands.values()]
+      .filter(({ timeMs }) => this.calm.countMs(timeMs) >= this.options.withinMs);
+  }
+
   private recordLateCommand({ node, step, timeMs }: Moment, command: Command): undefined {
-    if (this.fairTime.countFairMs(0, timeMs) < this.options.afterMs) return;
+    if (this.calm.countMs(0, timeMs) < this.options.afterMs) return;
     recordCommand(this.submitted, command);
     const { id } = command;
     const isAtLeader = node === this.leader;
@@ -204,7 +213,7 @@ class RaftProgress implements Monitor {
       for (const { command } of raftMessage.entries) this.recordEntry(command, timeMs);
     }
     if (this.options.aspect !== "applied everywhere") return;
-    const { startStep, startMs } = this.fairTime;
+    const { startStep, startMs } = this.calm;
     const words = this.endlessRefusal.observe(node, observation, timeMs - startMs);
     return words === undefined ? undefined : this.endlessRefusal.report(node, words, startStep);
   }
@@ -216,7 +225,7 @@ class RaftProgress implements Monitor {
 
   private report(sentText: string, problem: Problem, steps: readonly number[] = []): Violation {
     const { nodes, afterMs, withinMs, down = [] } = this.options;
-    const { startStep } = this.fairTime;
+    const { startStep } = this.calm;
     const downText = down.length === 0
       ? ""
       : this.wasDownHeard
@@ -330,6 +339,6 @@ class RaftProgress implements Monitor {
     // A single node leads without any message.
     if (this.leader !== "" || this.options.nodes.length === 1) return;
     const call = this.electionTerms.size === 0 ? RAFT_CALLS.election : RAFT_CALLS.heartbeat;
-    return { ...call, nodes: [], sinceStep: this.fairTime.startStep };
+    return { ...call, nodes: [], sinceStep: this.calm.startStep };
   }
 }

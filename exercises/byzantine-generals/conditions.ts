@@ -1,4 +1,5 @@
 import {
+  CalmPeriod,
   canonicalText,
   formatValue,
   type Moment,
@@ -252,16 +253,15 @@ class EverybodyDecides implements Monitor {
   /** Lieutenants that have received a message from the commander. */
   readonly contactedLieutenants = new Set<NodeId>();
   orderStep = -1;
-  settledStep = -1;
+  /** The first calm period that reaches the deadline, or else the latest. */
+  calm = CalmPeriod.NONE;
 
   constructor(readonly loyal: readonly NodeId[], readonly latenessDetector: LatenessDetector) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     this.latenessDetector.observe(moment, observation);
     const { node, step, timeMs } = moment;
-    if (observation.kind === "settle" && timeMs + observation.forMs >= OBEYED_WITHIN_MS) {
-      this.settledStep = step;
-    }
+    if (this.calm.endMs < OBEYED_WITHIN_MS) this.calm = moment.calm;
     if (observation.kind === "command") this.orderStep = step;
     if (observation.kind === "deliver" && observation.from === COMMANDER_ID) {
       this.contactedLieutenants.add(node);
@@ -280,7 +280,8 @@ class EverybodyDecides implements Monitor {
   }
 
   finish(): Violation | undefined {
-    if (this.orderStep < 0 || this.settledStep < 0 || this.latenessDetector.hasLateEvent) return;
+    if (this.orderStep < 0 || this.calm.endMs < OBEYED_WITHIN_MS) return;
+    if (this.latenessDetector.hasLateEvent) return;
     const node = this.loyal.find((lieutenant) => !this.actions.get(lieutenant)?.isInTime);
     if (node === undefined) return;
     const contact = this.contactedLieutenants.has(node) ? "had heard from" : "heard nothing from";
@@ -288,7 +289,7 @@ class EverybodyDecides implements Monitor {
     return {
       message: `${node} ${contact} ${COMMANDER_ID}, and had neither attacked nor retreated ` +
         `${OBEYED_WITHIN_MS} ms after the order at step ${this.orderStep}.`,
-      steps: [this.orderStep, this.settledStep],
+      steps: [this.orderStep, this.calm.startStep],
       nodes: [node, COMMANDER_ID],
       label: "no order obeyed in time",
       idleNodes: [node],

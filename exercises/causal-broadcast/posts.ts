@@ -1,6 +1,7 @@
 import {
   allDoneWithin,
   type BroadcastEvent,
+  CalmPeriod,
   causalDelivery,
   type Context,
   type Data,
@@ -92,7 +93,7 @@ const CONDITION = "the network had no faults";
 /** Applies the deadline for a small backlog, or the longest wait between deliveries for a large one. */
 class EveryPostDelivered implements Monitor {
   readonly deadlines: Monitor;
-  fairUntilMs = -1;
+  calm = CalmPeriod.NONE;
   /** The end of the faults, the last delivery, or the first open post: whichever came last. */
   idleSince = { step: 0, timeMs: 0 };
 
@@ -104,8 +105,8 @@ class EveryPostDelivered implements Monitor {
     const { step, timeMs } = moment;
     const { deliveryCount, lackingNodes: { size: openCount } } = this.log;
     const violation = this.findStall(timeMs) ?? this.deadlines.observe(moment, observation);
-    const endsFaults = observation.kind === "settle" && timeMs !== this.fairUntilMs;
-    if (observation.kind === "settle") this.fairUntilMs = timeMs + observation.forMs;
+    const endsFaults = moment.calm.startStep !== this.calm.startStep;
+    this.calm = moment.calm;
     if (endsFaults || openCount === 0 || this.log.deliveryCount > deliveryCount) {
       this.idleSince = { step, timeMs };
     }
@@ -113,13 +114,13 @@ class EveryPostDelivered implements Monitor {
   }
 
   finish(): Violation | undefined {
-    return this.findStall(this.fairUntilMs) ?? this.deadlines.finish?.();
+    return this.findStall(this.calm.endMs) ?? this.deadlines.finish?.();
   }
 
   findStall(nowMs: number): Violation | undefined {
     const { step, timeMs } = this.idleSince;
     const { ms } = WORLD.deadlines.progress;
-    if (Math.min(nowMs, this.fairUntilMs) - timeMs <= ms || !this.log.isLarge) return;
+    if (this.calm.countMs(timeMs, nowMs) <= ms || !this.log.isLarge) return;
     const task = this.log.findOpenPost();
     return task && {
       message: `${task.words}. No node delivered a post for over ${ms} ms after step ${step}, ` +
@@ -134,7 +135,6 @@ class EveryPostDelivered implements Monitor {
 }
 
 class DeliveryLog implements TaskLog {
-  readonly keepsDeadlines = true;
   readonly writtenPosts: WrittenPost[] = [];
   /**
    * True after a delivery without an id. It could have been any post, so `findOpenPost` no longer

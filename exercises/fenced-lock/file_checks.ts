@@ -204,15 +204,13 @@ const STAGES = [
 ];
 
 class JobLog implements TaskLog {
-  readonly keepsDeadlines = true;
   readonly openJobs = new Map<string, Job>();
   /** By worker: the last message from the learner's program that the worker could not read. */
   readonly unreadableMessages = new Map<NodeId, string>();
   /** By worker: the furthest stage of its current line without faults, and when that began. */
   readonly stages = new Map<NodeId, { readonly index: number; readonly step: number }>();
-  isSettled = false;
 
-  observe({ node, step }: Moment, observation: Observation): void {
+  observe({ node, step, timeMs, calm }: Moment, observation: Observation): void {
     if (observation.kind === "command") {
       const { id, body } = observation.command;
       this.openJobs.set(id, { worker: node, line: body, step });
@@ -220,8 +218,8 @@ class JobLog implements TaskLog {
       if (this.openJobs.get(observation.id)?.worker === node) this.openJobs.delete(observation.id);
       this.stages.delete(node);
     } else if (observation.kind === "settle") {
-      this.isSettled = true;
-    } else if (observation.kind === "send" && this.isSettled) {
+      if (calm.startStep === step) this.stages.clear();
+    } else if (observation.kind === "send" && timeMs <= calm.endMs) {
       const index = STAGES.findIndex(({ request }) => request === Object(observation.message).type);
       if (index > (this.stages.get(node)?.index ?? -1)) this.stages.set(node, { index, step });
     } else if (observation.kind === "crash" && observation.isTorn) {

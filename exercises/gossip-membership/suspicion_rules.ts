@@ -208,16 +208,16 @@ export class Detects implements Rule {
 export class Recovers implements Rule {
   constructor(readonly view: MemberView) {}
 
-  checkDeadlines({ settled, timeMs }: Now): Violation | undefined {
-    if (settled === undefined || timeMs - settled.timeMs <= recovery.ms) return;
+  checkDeadlines({ calm, timeMs }: Now): Violation | undefined {
+    if (calm === undefined || timeMs - calm.startMs <= recovery.ms) return;
     const { id, opinions } = this.view;
     for (const { node, status, incarnation, step } of opinions.values()) {
       if (status === "alive") continue;
       return {
         message:
-          `There were no faults after step ${settled.step}. More than ${formatMs(recovery.ms)} ` +
+          `There were no faults after step ${calm.startStep}. More than ${formatMs(recovery.ms)} ` +
           `later, ${id} considered ${node} ${status} at incarnation ${incarnation}.`,
-        steps: [settled.step],
+        steps: [calm.startStep],
         nodes: [id, node],
         idleNodes: [id, node],
         awaited: { ...awaitReport(node, "alive"), nodes: [id], sinceStep: step + 1 },

@@ -1,5 +1,6 @@
 import {
   type AwaitedCall,
+  CalmPeriod,
   formatMs,
   type Moment,
   type Monitor,
@@ -7,6 +8,7 @@ import {
   type Observation,
   type Violation,
 } from "@/engine/mod.ts";
+import { judgeEachCalm } from "@/engine/raft/mod.ts";
 import type { Message, News, NodeId } from "./api.ts";
 import { type Cluster, OPINION_LABEL } from "./cluster.ts";
 import { includesNews } from "./news.ts";
@@ -17,8 +19,8 @@ export type Instant = Pick<Moment, "step" | "timeMs">;
 export interface Now extends Instant {
   /** Last time at which one of the node's timers was late. Deadlines start again from there. */
   readonly overdueMs: number;
-  /** When all faults ended, if they have. */
-  readonly settled?: Instant;
+  /** The calm period, if this point is inside one. */
+  readonly calm?: CalmPeriod;
   /** True at the end of the run. `step` is then the last one that concerned the node. */
   readonly isEnd?: true;
 }
@@ -53,7 +55,7 @@ type RuleClass = new (view: MemberView) => Rule;
 
 /** Creates a monitor that holds each of the learner's nodes to some rules. */
 export function watchMembers(...rules: readonly RuleClass[]): MonitorFactory {
-  return (_, scenario) => new MemberMonitor(scenario as Cluster, rules);
+  return (_, scenario) => judgeEachCalm(new MemberMonitor(scenario as Cluster, rules));
 }
 
 /**
@@ -137,7 +139,7 @@ class MemberMonitor implements Monitor {
   readonly members = new Map<NodeId, WatchedMember>();
   /** The node whose last turn has not been judged yet. */
   active: WatchedMember | undefined;
-  settled: (Instant & { readonly untilMs: number }) | undefined;
+  calm = CalmPeriod.NONE;
 
   constructor(readonly cluster: Cluster, readonly ruleClasses: readonly RuleClass[]) {}
 
@@ -165,14 +167,14 @@ class MemberMonitor implements Monitor {
   private beginStep(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs, overdueMs = -Infinity } = moment;
     const { kind } = observation;
-    if (kind === "settle") this.settled = { step, timeMs, untilMs: timeMs + observation.forMs };
-    else if (kind === "crash") this.members.delete(node);
+    this.calm = moment.calm;
+    if (kind === "crash") this.members.delete(node);
     if (kind !== "start" && kind !== "deliver" && kind !== "fire") return;
     const turn: Turn = {
       step,
       timeMs,
       overdueMs,
-      settled: timeMs < (this.settled?.untilMs ?? 0) ? this.settled : undefined,
+      calm: timeMs < this.calm.endMs ? this.calm : undefined,
       received: kind === "deliver" ? observation as Turn["received"] : undefined,
       sends: [],
       changes: [],
@@ -216,14 +218,14 @@ class MemberMonitor implements Monitor {
 
   /** Checks the deadlines of nodes that have no timers left, and so never run again. */
   private checkSilentMembers(): Violation | undefined {
-    const { settled } = this;
-    if (settled === undefined) return;
+    const { calm } = this;
+    if (calm.countMs(0) < 0) return;
     for (const member of this.members.values()) {
       const { lastTurn } = member;
       const violation = checkDeadlines(member, {
-        step: Math.max(settled.step, lastTurn.step),
-        timeMs: settled.untilMs,
-        overdueMs: Math.max(settled.timeMs, lastTurn.overdueMs),
+        step: Math.max(calm.startStep, lastTurn.step),
+        timeMs: calm.endMs,
+        overdueMs: Math.max(calm.startMs, lastTurn.overdueMs),
         isEnd: true,
       });
       if (violation !== undefined) return violation;

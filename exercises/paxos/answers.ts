@@ -47,7 +47,6 @@ export class Validity implements Monitor {
 
 /** Records the clients that wait for an answer. A crash of their node ends the wait. */
 export class WaitingClients implements TaskLog {
-  readonly keepsDeadlines = true;
   readonly waiting = new Map<string, { readonly node: NodeId; readonly step: number }>();
 
   /** @param lostNodes nodes that owe no answers, since they may be down for good */

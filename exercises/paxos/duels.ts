@@ -1,5 +1,6 @@
 import {
   allDoneWithin,
+  CalmPeriod,
   type Moment,
   type Monitor,
   type NodeId,
@@ -21,13 +22,15 @@ export function watchDuels(): Monitor {
 
 class ClientsOfDuelists extends WaitingClients {
   readonly lastBallots = new Map<NodeId, { readonly ballot: Ballot; readonly timeMs: number }>();
-  /** The latest time that the run is known to reach. */
-  endMs = 0;
+  /** By step: the time of its command. */
+  readonly askedMs = new Map<number, number>();
+  calm = CalmPeriod.NONE;
 
   override observe(moment: Moment, observation: Observation): void {
     super.observe(moment, observation);
-    const { node, timeMs } = moment;
-    if (observation.kind === "settle") this.endMs = timeMs + Math.min(observation.forMs, ANSWER_MS);
+    const { node, step, timeMs } = moment;
+    this.calm = moment.calm;
+    if (observation.kind === "command") this.askedMs.set(step, timeMs);
     if (observation.kind !== "send") return;
     const message = readMessage(observation.message);
     if (message?.type !== "Prepare" || message.ballot === this.lastBallots.get(node)?.ballot) {
@@ -37,8 +40,11 @@ class ClientsOfDuelists extends WaitingClients {
   }
 
   override findOpenTask(): OpenTask | undefined {
+    const task = super.findOpenTask();
+    if (task === undefined) return;
+    const deadlineMs = Math.max(this.calm.startMs, this.askedMs.get(task.step)!) + ANSWER_MS;
     const recent = [...this.lastBallots.values()]
-      .filter(({ timeMs }) => this.endMs - timeMs <= RECENT_MS);
-    return recent.length >= 2 ? super.findOpenTask() : undefined;
+      .filter(({ timeMs }) => deadlineMs - timeMs <= RECENT_MS);
+    return recent.length >= 2 ? task : undefined;
   }
 }

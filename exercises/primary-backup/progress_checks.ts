@@ -1,4 +1,5 @@
 import {
+  CalmPeriod,
   formatMs,
   type Moment,
   type Monitor,
@@ -7,7 +8,6 @@ import {
   type Observation,
   type Violation,
 } from "@/engine/mod.ts";
-import { FairTime } from "@/engine/raft/mod.ts";
 import type { Command } from "./api.ts";
 import { ANSWERED_WITHIN_MS, RECOVERED_WITHIN_MS } from "./cluster.ts";
 import { describeCommand } from "./describe_command.ts";
@@ -23,26 +23,22 @@ export const everyCommandAnswered: MonitorFactory = (_, { nodes }) =>
 
 /** Reports a missed deadline as soon as it has passed without faults. */
 abstract class DeadlineMonitor implements Monitor {
-  fairTime = new FairTime();
-  lastStep = 0;
+  calm = CalmPeriod.NONE;
 
   constructor(readonly views: ViewLog) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    const violation = this.findMissed(Math.min(moment.timeMs - 1, this.fairTime.endMs));
-    // Between two fair parts, a step that monitors do not see is a fault, such as a lost message.
-    const followsFault = moment.step > this.lastStep + 1 && moment.timeMs >= this.fairTime.endMs;
-    if (followsFault || observation.kind === "crash" || observation.kind === "skew") {
-      this.fairTime = new FairTime();
-    }
-    this.lastStep = moment.step;
-    this.fairTime.observe(moment, observation);
+    const { endMs } = this.calm;
+    // Before a fault, even the last millisecond of the calm period is over.
+    const isOver = observation.kind === "crash" || moment.calm.startStep !== this.calm.startStep;
+    const violation = this.findMissed(isOver ? endMs : Math.min(moment.timeMs - 1, endMs));
+    this.calm = moment.calm;
     this.views.observe(moment, observation);
     return violation;
   }
 
   finish(): Violation | undefined {
-    return this.findMissed(this.fairTime.endMs);
+    return this.findMissed(this.calm.endMs);
   }
 
   /** Looks for a deadline up to `untilMs` that was missed. */
@@ -54,7 +50,7 @@ class ViewAcknowledged extends DeadlineMonitor {
   judgedStep = -1;
 
   protected findMissed(untilMs: number): Violation | undefined {
-    const { startMs, startStep } = this.fairTime;
+    const { startMs, startStep } = this.calm;
     if (untilMs < startMs + RECOVERED_WITHIN_MS || this.judgedStep === startStep) return;
     this.judgedStep = startStep;
     const { view: { number, backup }, isAcknowledged } = this.views.record;
@@ -89,10 +85,10 @@ class EveryCommandAnswered extends DeadlineMonitor {
     const violation = super.observe(moment, observation);
     const { node, step, timeMs } = moment;
     if (observation.kind === "reply") this.requests.delete(observation.id);
-    else if (this.fairTime.startStep === step) this.requests.clear();
+    else if (this.calm.startStep === step) this.requests.clear();
     else if (observation.kind === "command" && node === this.views.findPrimary()) {
       const command = observation.command.body as Command;
-      const { startMs, endMs } = this.fairTime;
+      const { startMs, endMs } = this.calm;
       const isRecovered = timeMs >= startMs + RECOVERED_WITHIN_MS && timeMs <= endMs;
       if (isRecovered && !this.requests.has(command.id)) {
         this.requests.set(command.id, { command, primary: node, step, timeMs });
@@ -105,7 +101,7 @@ class EveryCommandAnswered extends DeadlineMonitor {
     if (this.requests.size === 0) return;
     const [{ command, primary, step, timeMs }] = this.requests.values();
     if (untilMs < timeMs + ANSWERED_WITHIN_MS) return;
-    const { startStep, startMs } = this.fairTime;
+    const { startStep, startMs } = this.calm;
     const call = { what: "answer its client", name: "reply", target: command.id };
     return {
       message: `There were no faults after step ${startStep}. After ` +

@@ -276,7 +276,6 @@ export const everyCommandAnswered: MonitorFactory = (_runContext, scenario) => {
 };
 
 class CommandLog implements TaskLog {
-  readonly keepsDeadlines = true;
   readonly openCommands = new Map<string, { node: NodeId; request: Request; step: number }>();
 
   constructor(readonly silentNodes: readonly NodeId[]) {}

@@ -1,5 +1,12 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import {
+  CalmPeriod,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, readMessage } from "./cluster.ts";
 
 /**
@@ -26,13 +33,13 @@ class AnsweredHeartbeats implements Monitor {
   term = 0;
   unanswered: Heartbeat | undefined;
   mayRefuse = false;
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { step, timeMs: ms } = moment;
-    this.fairTime.observe(moment, observation);
     const violation = this.findLateReply(ms);
     if (violation !== undefined) return violation;
+    this.calm = moment.calm;
     if (observation.kind === "crash") this.enterTerm(Infinity);
     if (observation.kind !== "send" && observation.kind !== "deliver") return;
     const message = readMessage(observation.message);
@@ -70,7 +77,7 @@ class AnsweredHeartbeats implements Monitor {
   private findLateReply(timeMs?: number): Violation | undefined {
     if (this.unanswered === undefined) return;
     const { from, step, ms } = this.unanswered;
-    if (this.fairTime.countFairMs(ms, timeMs) <= answerMsMax) return;
+    if (this.calm.countMs(ms, timeMs) <= answerMsMax) return;
     const reply = RAFT_CALLS.send(from, "AppendEntriesReply", "a valid reply");
     return {
       message: `At step ${step}, n1 received AppendEntries from ${from}, the leader of term ` +

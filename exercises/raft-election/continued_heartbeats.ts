@@ -1,5 +1,12 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, majorityOf, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import {
+  CalmPeriod,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { majorityOf, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 
 /**
@@ -40,14 +47,14 @@ class ContinuedHeartbeats implements Monitor {
   readonly readByMs = new Map<NodeId, number>();
   /** No heartbeat in `leaderships` is older, so most observations need not look at them. */
   oldestHeartbeatMs = Infinity;
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
 
   constructor(readonly scenario: ElectionScenario) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    this.fairTime.observe(moment, observation);
     const violation = this.findMissingHeartbeat(moment.timeMs);
     if (violation !== undefined) return violation;
+    this.calm = moment.calm;
     if (observation.kind === "crash") this.forgetLeader(moment.node);
     else if (observation.kind === "send") {
       this.recordSend(moment, observation.to, observation.message);
@@ -96,13 +103,13 @@ class ContinuedHeartbeats implements Monitor {
   }
 
   private findMissingHeartbeat(timeMs?: number): Violation | undefined {
-    if (this.fairTime.countFairMs(this.oldestHeartbeatMs, timeMs) <= heartbeatMsMax) return;
+    if (this.calm.countMs(this.oldestHeartbeatMs, timeMs) <= heartbeatMsMax) return;
     this.oldestHeartbeatMs = Infinity;
     for (const [node, { term, lastHeartbeats }] of this.leaderships) {
       for (const [peer, { step, ms }] of lastHeartbeats) {
         this.oldestHeartbeatMs = Math.min(this.oldestHeartbeatMs, ms);
         if (
-          this.fairTime.countFairMs(ms, timeMs) <= heartbeatMsMax ||
+          this.calm.countMs(ms, timeMs) <= heartbeatMsMax ||
           this.lastMajorityMs(node, term) < ms
         ) continue;
         const heartbeat = RAFT_CALLS.send(peer, "AppendEntries", "another AppendEntries in time");

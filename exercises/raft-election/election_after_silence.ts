@@ -1,5 +1,12 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import {
+  CalmPeriod,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, readMessage } from "./cluster.ts";
 
 /**
@@ -29,7 +36,7 @@ class ElectionAfterSilence implements Monitor {
   leaderContactMs = 0;
   /** Step at which the node last set a timer; -1 if it has since woken itself up. */
   timerStep = -1;
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   /** The last AppendEntries that the node sent, if it has learned of no other leader since. */
   lastHeartbeat: { readonly term: number; readonly step: number } | undefined;
   /**
@@ -39,8 +46,8 @@ class ElectionAfterSilence implements Monitor {
   readonly ignorableMessages = new Map<string, { from: NodeId; times: number }>();
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    this.fairTime.observe(moment, observation);
     if (this.isLate(moment.timeMs)) return this.createViolation();
+    this.calm = moment.calm;
     if (observation.kind === "start" || observation.kind === "crash") {
       this.isRunning = observation.kind === "start";
       this.isInTimerHandler = false;
@@ -115,7 +122,7 @@ class ElectionAfterSilence implements Monitor {
 
   private isLate(timeMs?: number): boolean {
     return this.isRunning &&
-      this.fairTime.countFairMs(this.silentSinceMs, timeMs) > this.silenceMsMax;
+      this.calm.countMs(this.silentSinceMs, timeMs) > this.silenceMsMax;
   }
 
   private createViolation(): Violation {
@@ -123,7 +130,7 @@ class ElectionAfterSilence implements Monitor {
       `${from}'s ${messageText}${times === 1 ? "" : ` (${times} times)`}`
     );
     const { lastHeartbeat } = this;
-    const step = lastHeartbeat?.step ?? Math.max(this.silentSinceStep, this.fairTime.startStep);
+    const step = lastHeartbeat?.step ?? Math.max(this.silentSinceStep, this.calm.startStep);
     const receivedText = receivedTexts.length === 0
       ? "no message"
       : `only ${receivedTexts.join(" and ")}`;

@@ -1,5 +1,6 @@
 import {
   type AwaitedCall,
+  CalmPeriod,
   formatMs,
   type Moment,
   type Monitor,
@@ -7,7 +8,7 @@ import {
   type Observation,
   type Violation,
 } from "@/engine/mod.ts";
-import { joinNames, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { joinNames, judgeEachCalm, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import type { ElectionProperty, ElectionScenario } from "./cluster.ts";
 import { LeaderAgreement } from "./leader_agreement.ts";
 
@@ -18,16 +19,15 @@ import { LeaderAgreement } from "./leader_agreement.ts";
 export const ELECTION_PROGRESS: ElectionProperty = {
   name: "progress",
   promise: "Soon after all faults have ended, all nodes follow one leader.",
-  watch: (scenario) => new ElectionProgress(scenario),
+  watch: (scenario) => judgeEachCalm(new ElectionProgress(scenario)),
 };
 
 const { progressMsMax, progressWords } = RAFT_TIMING;
 
 class ElectionProgress implements Monitor {
   readonly leaderAgreement: LeaderAgreement;
-  settledStep = -1;
-  settledMs = -1;
-  fairUntilMs = -1;
+  calm = CalmPeriod.NONE;
+  /** True once the nodes have agreed in this calm period. */
   hasAgreed = false;
   /** By node: the step at which its clock last jumped. */
   readonly clockJumpSteps = new Map<NodeId, number>();
@@ -37,36 +37,31 @@ class ElectionProgress implements Monitor {
   }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    if (this.hasAgreed) return;
-    if (observation.kind === "settle") {
-      this.fairUntilMs = moment.timeMs + observation.forMs;
-      if (this.settledStep < 0) this.recordEndOfFaults(moment);
-    }
+    if (moment.calm.startStep !== this.calm.startStep) this.startAfresh();
+    this.calm = moment.calm;
     if (observation.kind === "skew") this.clockJumpSteps.set(moment.node, moment.step);
     this.leaderAgreement.observe(moment, observation);
-    if (this.settledStep < 0) return;
+    if (this.hasAgreed || moment.timeMs > this.calm.endMs) return;
     if (this.leaderAgreement.isComplete) this.hasAgreed = true;
-    else if (moment.timeMs - this.settledMs > progressMsMax) return this.createViolation();
+    else if (this.calm.countMs(0, moment.timeMs) > progressMsMax) return this.createViolation();
   }
 
   finish(): Violation | undefined {
-    if (this.settledStep < 0 || this.hasAgreed) return;
-    if (this.fairUntilMs - this.settledMs >= progressMsMax) return this.createViolation();
+    if (!this.hasAgreed && this.calm.countMs(0) >= progressMsMax) return this.createViolation();
   }
 
-  private recordEndOfFaults({ step, timeMs }: Moment): void {
-    this.settledStep = step;
-    this.settledMs = timeMs;
+  private startAfresh(): void {
+    this.hasAgreed = false;
     this.leaderAgreement.elections.clear();
     this.leaderAgreement.collisions = 0;
   }
 
   private createViolation(): Violation {
     return {
-      message: `There were no faults after step ${this.settledStep}, but in the next ` +
+      message: `There were no faults after step ${this.calm.startStep}, but in the next ` +
         `${formatMs(progressMsMax)} (${progressWords}), the nodes ` +
         `did not agree on a leader: ${this.describeDisagreement()}.${this.describeJumps()}`,
-      steps: [...this.clockJumpSteps.values(), this.settledStep],
+      steps: [...this.clockJumpSteps.values(), this.calm.startStep],
       nodes: this.scenario.nodes,
       label: "no agreement on a leader",
       idleNodes: [],
@@ -77,7 +72,7 @@ class ElectionProgress implements Monitor {
   /** Returns undefined for two leaders in one term: no call is missing there. */
   private findAwaited(): AwaitedCall | undefined {
     const { leader, rival, elections, heartbeatStep } = this.leaderAgreement;
-    const sinceStep = this.settledStep;
+    const sinceStep = this.calm.startStep;
     if (rival !== undefined) return;
     if (leader !== undefined) {
       const [follower] = this.listUninformed(leader.node);

@@ -1,4 +1,11 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import {
+  CalmPeriod,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
 import { RAFT_CALLS, RAFT_TIMING, type RaftMessage } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { describeComparison, findLogEnd, isUpToDate } from "./compare_logs.ts";
@@ -31,7 +38,7 @@ interface ExpectedVote {
 class ExpectedVotes implements Monitor {
   term = 0;
   lastHeartbeatMs = 0;
-  fairUntilMs = 0;
+  calm = CalmPeriod.NONE;
   expected: ExpectedVote | undefined;
   /** A term known only from a refusal or from outdated candidates, so the vote is still free. */
   freeTerm: number | undefined;
@@ -48,7 +55,7 @@ class ExpectedVotes implements Monitor {
     const isFromPeer = observation.kind === "deliver" && observation.from !== moment.node;
     const violation = this.findMissingVote(isFromPeer ? timeMs : timeMs - 1);
     if (violation !== undefined) return violation;
-    if (observation.kind === "settle") this.fairUntilMs = timeMs + observation.forMs;
+    this.calm = moment.calm;
     if (observation.kind === "start") {
       this.lastHeartbeatMs = timeMs;
       this.expected = this.freeTerm = undefined;
@@ -86,7 +93,7 @@ class ExpectedVotes implements Monitor {
   }
 
   finish(): Violation | undefined {
-    return this.findMissingVote(this.fairUntilMs);
+    return this.findMissingVote(this.calm.endMs);
   }
 
   private expectVote({ node, step, timeMs: ms }: Moment, to: NodeId, request: VoteRequest): void {

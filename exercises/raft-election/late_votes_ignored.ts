@@ -1,4 +1,12 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
+import {
+  CalmPeriod,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { judgeEachCalm } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 
 /**
@@ -9,7 +17,7 @@ import { type ElectionProperty, type ElectionScenario, readMessage } from "./clu
 export const LATE_VOTES_IGNORED: ElectionProperty = {
   name: "leads-once",
   promise: "A node becomes the leader once per term: later votes change nothing.",
-  watch: (scenario) => new LateVotesIgnored(scenario),
+  watch: (scenario) => judgeEachCalm(new LateVotesIgnored(scenario)),
 };
 
 class LateVotesIgnored implements Monitor {
@@ -20,7 +28,7 @@ class LateVotesIgnored implements Monitor {
   lateVoteMs = -1;
   lateVoteStep = 0;
   lateVoter = "";
-  fairUntilMs = 0;
+  calm = CalmPeriod.NONE;
   /** Names of the timers that are running. */
   readonly timers = new Set<string>();
   /** Number of timers that were running when the first late vote arrived. */
@@ -28,8 +36,9 @@ class LateVotesIgnored implements Monitor {
 
   constructor(readonly scenario: ElectionScenario) {}
 
-  observe({ step, timeMs }: Moment, observation: Observation): undefined {
-    if (observation.kind === "settle") this.fairUntilMs = timeMs + observation.forMs;
+  observe({ step, timeMs, calm }: Moment, observation: Observation): undefined {
+    this.calm = calm;
+    if (observation.kind === "crash") this.forgetLeadership();
     else if (observation.kind === "setTimer") this.timers.add(observation.name);
     else if (observation.kind === "clearTimer") this.timers.delete(observation.name);
     else if (observation.kind === "fire") this.timers.delete(observation.timer);
@@ -44,11 +53,10 @@ class LateVotesIgnored implements Monitor {
   }
 
   finish(): Violation | undefined {
-    const { heartbeatsMs, lateVoteMs: lateMs, lateVoteStep: lateStep, lateVoter, fairUntilMs } =
-      this;
+    const { heartbeatsMs, lateVoteMs: lateMs, lateVoteStep: lateStep, lateVoter, calm } = this;
     // More heartbeats alone prove nothing, since a leader may vary the time between them.
     if (lateMs < 0 || this.timers.size <= this.earlierTimerCount) return;
-    const spanMs = Math.min(lateMs - heartbeatsMs[0], fairUntilMs - lateMs);
+    const spanMs = Math.min(lateMs - heartbeatsMs[0], calm.endMs - lateMs);
     const countBefore = heartbeatsMs.filter((ms) => ms < lateMs && ms >= lateMs - spanMs).length;
     const countAfter = heartbeatsMs.filter((ms) => ms > lateMs && ms <= lateMs + spanMs).length;
     // Tolerate one additional round of heartbeats, but not twice as many: those come from a second
@@ -62,6 +70,11 @@ class LateVotesIgnored implements Monitor {
       nodes: ["n1", lateVoter, "n2"],
       label: "too many heartbeats follow",
     };
+  }
+
+  private forgetLeadership(): void {
+    this.startTerm(-1);
+    this.timers.clear();
   }
 
   private startTerm(term: number): void {

@@ -27,13 +27,13 @@ export class LeaderAgreement {
   constructor(readonly scenario: ElectionScenario) {}
 
   observe(moment: Moment, observation: Observation): void {
-    const { node } = moment;
-    if (observation.kind === "settle") this.lastHeardSteps.clear();
+    const { node, step, calm } = moment;
+    if (observation.kind === "settle" && calm.startStep === step) this.lastHeardSteps.clear();
     else if (observation.kind === "send") this.recordSend(moment, observation.message);
     else if (observation.kind === "deliver") {
       const message = readMessage(observation.message);
       if (message?.kind !== "append" || message.term !== this.term) return;
-      if (observation.from === this.leader?.node) this.lastHeardSteps.set(node, moment.step);
+      if (observation.from === this.leader?.node) this.lastHeardSteps.set(node, step);
     } else if (observation.kind === "crash") {
       this.lastHeardSteps.delete(node);
       if (this.leader?.node === node) this.forgetLeader();

@@ -1,5 +1,12 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, joinNames, majorityOf, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import {
+  CalmPeriod,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { joinNames, majorityOf, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 
 /**
@@ -32,14 +39,14 @@ class LeadershipAfterElection implements Monitor {
   elected: { readonly step: number; readonly ms: number; readonly silent: Set<NodeId> } | undefined;
   /** Step at which the node last handled a timer, or a message from itself. */
   wakeStep = 0;
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
 
   constructor(readonly scenario: ElectionScenario) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { step, timeMs } = moment;
-    this.fairTime.observe(moment, observation);
     if (this.isLate(timeMs)) return this.createViolation();
+    this.calm = moment.calm;
     if (observation.kind === "crash") this.endElection();
     const isFromItself = observation.kind === "deliver" && observation.from === moment.node;
     if (observation.kind === "fire" || isFromItself) this.wakeStep = step;
@@ -99,7 +106,7 @@ class LeadershipAfterElection implements Monitor {
   private isLate(timeMs?: number): boolean {
     const { elected } = this;
     return elected !== undefined && elected.silent.size > 0 &&
-      this.fairTime.countFairMs(elected.ms, timeMs) > this.waitMsMax;
+      this.calm.countMs(elected.ms, timeMs) > this.waitMsMax;
   }
 
   /**

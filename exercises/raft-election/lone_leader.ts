@@ -1,4 +1,5 @@
 import {
+  CalmPeriod,
   canonicalText,
   formatMs,
   type Moment,
@@ -6,7 +7,7 @@ import {
   type Observation,
   type Violation,
 } from "@/engine/mod.ts";
-import { FairTime, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import { RAFT_TIMING } from "@/engine/raft/mod.ts";
 
 const { candidateMsMax, heartbeatMsMax, progressMsMax } = RAFT_TIMING;
 
@@ -16,7 +17,7 @@ const { candidateMsMax, heartbeatMsMax, progressMsMax } = RAFT_TIMING;
  * its disk too, but with its heartbeats or at a fixed interval.
  */
 export class LoneLeader implements Monitor {
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   /** By key: the last value, as text. */
   readonly disk = new Map<string, string>();
   lastChangeMs: number | undefined;
@@ -25,21 +26,23 @@ export class LoneLeader implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs } = moment;
-    this.fairTime.observe(moment, observation);
-    if (observation.kind === "crash") this.fairTime.startMs = Infinity;
+    if (moment.calm.startStep !== this.calm.startStep) {
+      this.lastChangeMs = this.lastWaitMs = undefined;
+    }
+    this.calm = moment.calm;
     if (observation.kind !== "save" && observation.kind !== "write") return;
     const text = canonicalText(observation.value);
     if (this.disk.get(observation.key) === text) return;
     this.disk.set(observation.key, text);
     // By then, a correct node has won its first election.
-    if (this.fairTime.countFairMs(0, timeMs) <= candidateMsMax) return;
+    if (timeMs > this.calm.endMs || this.calm.countMs(0, timeMs) <= candidateMsMax) return;
     const { lastChangeMs = timeMs, lastWaitMs } = this;
     const waitMs = timeMs - lastChangeMs;
     this.lastChangeMs = timeMs;
     if (waitMs <= heartbeatMsMax) return;
     this.lastWaitMs = waitMs;
     if (lastWaitMs === undefined || Math.abs(waitMs - lastWaitMs) <= 1) return;
-    if (this.fairTime.countFairMs(0, timeMs) <= progressMsMax) return;
+    if (this.calm.countMs(0, timeMs) <= progressMsMax) return;
     return {
       message: `${node} has no peers, so its own vote is a majority. But after ` +
         `${formatMs(progressMsMax)} without faults, it still changed its disk after random ` +

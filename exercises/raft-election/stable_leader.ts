@@ -1,5 +1,12 @@
-import type { Moment, Monitor, NodeId, Observation, Violation } from "@/engine/mod.ts";
-import { FairTime, RAFT_TIMING } from "@/engine/raft/mod.ts";
+import {
+  CalmPeriod,
+  type Moment,
+  type Monitor,
+  type NodeId,
+  type Observation,
+  type Violation,
+} from "@/engine/mod.ts";
+import { RAFT_TIMING } from "@/engine/raft/mod.ts";
 import { type ElectionProperty, type ElectionScenario, readMessage } from "./cluster.ts";
 import { LeaderAgreement } from "./leader_agreement.ts";
 import { LoneLeader } from "./lone_leader.ts";
@@ -26,9 +33,7 @@ const RESIGNING_MS = 2 * (heartbeatMsMax + answerMsMax);
 
 class StableLeader implements Monitor {
   readonly leaderAgreement: LeaderAgreement;
-  /** True once all faults have ended, until a node crashes. */
-  isFaultFree = false;
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   hadAgreement = false;
   /** By node: when it last received AppendEntries. */
   readonly lastHeartbeatsMs = new Map<NodeId, number>();
@@ -40,15 +45,9 @@ class StableLeader implements Monitor {
   }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    this.fairTime.observe(moment, observation);
-    if (observation.kind === "settle") {
-      this.isFaultFree = true;
-      this.hadAgreement = false;
-    }
-    // After this crash, the nodes may need another election.
-    if (observation.kind === "crash") this.isFaultFree = false;
-    const violation = this.isFaultFree && this.hadAgreement ? this.findSilence(moment) : undefined;
+    const violation = this.hadAgreement ? this.findSilence(moment) : undefined;
     if (violation !== undefined) return violation;
+    this.calm = moment.calm;
     if (observation.kind === "deliver" && readMessage(observation.message)?.kind === "append") {
       this.lastHeartbeatsMs.set(moment.node, moment.timeMs);
     }
@@ -57,15 +56,15 @@ class StableLeader implements Monitor {
   }
 
   private findSilence({ timeMs }: Moment): Violation | undefined {
-    if (this.fairTime.countFairMs(this.oldestHeardMs, timeMs) <= electionMsMin) return;
+    if (this.calm.countMs(this.oldestHeardMs, timeMs) <= electionMsMin) return;
     this.oldestHeardMs = timeMs;
     const { leader, lastHeardSteps, term } = this.leaderAgreement;
-    const { startStep, startMs } = this.fairTime;
+    const { startStep, startMs } = this.calm;
     const judgedFromMs = leader!.step < startStep ? startMs + RESIGNING_MS : startMs;
     for (const [node, step] of lastHeardSteps) {
       const heardMs = this.lastHeartbeatsMs.get(node)!;
       this.oldestHeardMs = Math.min(this.oldestHeardMs, heardMs);
-      const silentMs = this.fairTime.countFairMs(heardMs, timeMs);
+      const silentMs = this.calm.countMs(heardMs, timeMs);
       if (heardMs < judgedFromMs || silentMs <= electionMsMin) continue;
       return {
         message:

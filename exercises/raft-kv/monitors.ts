@@ -1,4 +1,5 @@
 import {
+  CalmPeriod,
   canonicalText,
   type ClientOperation,
   type Command as EngineCommand,
@@ -16,7 +17,7 @@ import {
   type RetriedWrite,
   type Violation,
 } from "@/engine/mod.ts";
-import { FairTime, joinNames } from "@/engine/raft/mod.ts";
+import { joinNames, judgeEachCalm } from "@/engine/raft/mod.ts";
 import type { Command, Put } from "./api.ts";
 import { ANSWERED_WITHIN_MS, type Cluster } from "./cluster.ts";
 import { ELECTION_TIMEOUT_MS, readSentMessage } from "./raft.ts";
@@ -283,7 +284,6 @@ export function noReadsInLog(): Monitor {
 }
 
 class NoReadsInLog implements Monitor {
-  readonly fairTime = new FairTime();
   /** By term: the length of the leader's log. Its first message has Raft's own entry. */
   readonly logLengths = new Map<number, number>();
   lastWriteMs: number | undefined;
@@ -292,7 +292,6 @@ class NoReadsInLog implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step } = moment;
-    this.fairTime.observe(moment, observation);
     if (observation.kind === "command") this.recordCommand(moment, observation.command);
     const message = readSentMessage(observation);
     if (message?.type !== "AppendEntries") return;
@@ -314,14 +313,14 @@ class NoReadsInLog implements Monitor {
     };
   }
 
-  private recordCommand({ step, timeMs }: Moment, { body }: EngineCommand): void {
+  private recordCommand({ step, timeMs, calm }: Moment, { body }: EngineCommand): void {
     const { lastWriteMs } = this;
     if ((body as Command).op !== "get") {
       this.lastWriteMs = timeMs;
       this.readStep = undefined;
     } else if (
       lastWriteMs === undefined ||
-      this.fairTime.countFairMs(lastWriteMs, timeMs) >= ANSWERED_WITHIN_MS
+      calm.countMs(lastWriteMs, timeMs) >= ANSWERED_WITHIN_MS
     ) this.readStep = step;
   }
 }
@@ -332,7 +331,8 @@ class NoReadsInLog implements Monitor {
  */
 export const everyCommandAnswered: MonitorFactory = (_, scenario) => {
   const { nodes, deadNodes, fragileNodes = [] } = scenario as Cluster;
-  return new EveryCommandAnswered(nodes.filter((node) => !deadNodes.includes(node)), fragileNodes);
+  const aliveNodes = nodes.filter((node) => !deadNodes.includes(node));
+  return judgeEachCalm(new EveryCommandAnswered(aliveNodes, fragileNodes));
 };
 
 /** Fair time without an election that shows that there is a leader: well over the longest timeout. */
@@ -349,7 +349,7 @@ interface Request {
 }
 
 class EveryCommandAnswered implements Monitor {
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   lastElectionMs = 0;
   /** By id. A client asks again because it has got no answer, so an earlier one does not count. */
   readonly requests = new Map<string, Request>();
@@ -360,7 +360,8 @@ class EveryCommandAnswered implements Monitor {
     if (observation.kind === "crash" && this.fragileNodes.includes(moment.node)) {
       this.aliveNodes = this.aliveNodes.filter((node) => node !== moment.node);
     }
-    this.fairTime.observe(moment, observation);
+    if (moment.calm.startStep !== this.calm.startStep) this.requests.clear();
+    this.calm = moment.calm;
     if (observation.kind === "command") this.recordCommand(moment, observation.command);
     else if (observation.kind === "reply") {
       const request = this.requests.get(observation.id);
@@ -374,11 +375,9 @@ class EveryCommandAnswered implements Monitor {
   }
 
   finish(): Violation | undefined {
-    const { startStep, startMs } = this.fairTime;
-    for (const { command, nodes, firstStep, sentMs, answeredMs } of this.requests.values()) {
-      if (answeredMs <= sentMs + ANSWERED_WITHIN_MS || sentMs < startMs) continue;
-      if (!this.aliveNodes.every((node) => nodes.has(node))) continue;
-      if (this.fairTime.countFairMs(sentMs) < ANSWERED_WITHIN_MS) continue;
+    const { startStep, startMs } = this.calm;
+    for (const { command, firstStep, sentMs, answeredMs } of this.listDueRequests()) {
+      if (answeredMs <= sentMs + ANSWERED_WITHIN_MS) continue;
       const call = { what: `answer "${command.id}" in time`, name: "reply", target: command.id };
       return {
         message:
@@ -395,8 +394,15 @@ class EveryCommandAnswered implements Monitor {
     }
   }
 
+  private listDueRequests(): Request[] {
+    return [...this.requests.values()].filter(({ nodes, sentMs }) =>
+      this.aliveNodes.every((node) => nodes.has(node)) &&
+      this.calm.countMs(sentMs) >= ANSWERED_WITHIN_MS
+    );
+  }
+
   private recordCommand({ node, step, timeMs }: Moment, { body }: EngineCommand): void {
-    if (this.fairTime.countFairMs(this.lastElectionMs, timeMs) < STEADY_AFTER_MS) return;
+    if (this.calm.countMs(this.lastElectionMs, timeMs) < STEADY_AFTER_MS) return;
     const command = body as Command;
     const request = this.requests.get(command.id) ??
       { command, nodes: new Set(), firstStep: step, sentMs: timeMs, answeredMs: Infinity };

@@ -1,4 +1,5 @@
 import {
+  CalmPeriod,
   canonicalText,
   type Data,
   formatMs,
@@ -17,8 +18,8 @@ import {
   describeRecovery,
   DONE_WITHIN_MS,
   EndlessRefusal,
-  FairTime,
   joinNames,
+  judgeEachCalm,
   LastCrashes,
   RAFT_ADAPTER,
   RAFT_CALLS,
@@ -243,7 +244,7 @@ class CorrectSnapshots implements Monitor {
  * other nodes follow a script, in which all leaders have the same log.
  */
 export function confirmedEntriesKept(): Monitor {
-  return new ConfirmedEntriesKept();
+  return judgeEachCalm(new ConfirmedEntriesKept());
 }
 
 const LEARNER_NODE_ID = "n1";
@@ -262,7 +263,7 @@ class ConfirmedEntriesKept implements Monitor {
   committedIndex = 0;
   committedStep = 0;
   committedMs = 0;
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   readonly crashes = new LastCrashes();
   /** Index of the last entry that n1 has ever applied. */
   appliedIndex = 0;
@@ -274,7 +275,7 @@ class ConfirmedEntriesKept implements Monitor {
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step } = moment;
     this.machines.record(moment, observation);
-    this.fairTime.observe(moment, observation);
+    this.calm = moment.calm;
     if (node !== LEARNER_NODE_ID) return;
     this.appliedIndex = Math.max(this.appliedIndex, this.machines.of(LEARNER_NODE_ID).index);
     this.crashes.observe(moment, observation);
@@ -306,7 +307,7 @@ class ConfirmedEntriesKept implements Monitor {
     const { index } = this.machines.of(LEARNER_NODE_ID);
     if (index >= this.committedIndex) return;
     // A follower may apply later, and shrinking may have removed the time for that.
-    if (this.fairTime.countFairMs(this.committedMs) < RAFT_TIMING.answerMsMax) return;
+    if (this.calm.countMs(this.committedMs) < RAFT_TIMING.answerMsMax) return;
     const apply = RAFT_CALLS.apply(index + 1);
     return {
       message:
@@ -406,14 +407,12 @@ export class OldSnapshotsRefused implements Monitor {
  */
 export const recoveryAfterFaults: MonitorFactory = (_, scenario) => {
   const { nodes, scriptedPeers: peers } = scenario as Cluster;
-  return new RecoveryAfterFaults(nodes.filter((node) => !peers.includes(node)));
+  return judgeEachCalm(new RecoveryAfterFaults(nodes.filter((node) => !peers.includes(node))));
 };
 
 class RecoveryAfterFaults implements Monitor {
   readonly machines = new StateMachines();
-  healedStep = -1;
-  healedMs = -1;
-  fairUntilMs = -1;
+  calm = CalmPeriod.NONE;
   lastCommandMs = -1;
   /** Nodes that got a command after the recovery. */
   readonly reachedNodes = new Set<NodeId>();
@@ -425,36 +424,29 @@ class RecoveryAfterFaults implements Monitor {
   readonly snapshotReceivers = new Set<NodeId>();
   /** The last of the nodes that sent AppendEntries after the faults, if any did. */
   leader: NodeId | undefined;
-  readonly endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
+  endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
 
   constructor(readonly nodes: readonly NodeId[]) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    const { node, step, timeMs } = moment;
+    const { node, timeMs } = moment;
     this.machines.record(moment, observation);
-    if (observation.kind === "settle") {
-      if (this.healedStep < 0) {
-        this.healedStep = step;
-        this.healedMs = timeMs;
-      }
-      this.fairUntilMs = timeMs + observation.forMs;
-    }
-    if (this.healedStep < 0) return;
-    const refusalText = this.endlessRefusal.observe(node, observation, timeMs - this.healedMs);
-    if (refusalText) return this.endlessRefusal.report(node, refusalText, this.healedStep);
+    if (moment.calm.startStep !== this.calm.startStep) this.startAfresh();
+    this.calm = moment.calm;
+    if (timeMs > this.calm.endMs) return;
+    const refusalText = this.endlessRefusal.observe(node, observation, timeMs - this.calm.startMs);
+    if (refusalText) return this.endlessRefusal.report(node, refusalText, this.calm.startStep);
     if (observation.kind === "send") this.recordSend(node, observation.to, observation.message);
     if (observation.kind !== "command") return;
-    if (timeMs - this.healedMs < RECOVERY_MS) return;
+    if (timeMs - this.calm.startMs < RECOVERY_MS) return;
     if (this.reachedNodes.size === 0) this.indexBeforeCommands = this.lastIndex();
     this.reachedNodes.add(node);
     this.lastCommandMs = timeMs;
   }
 
   finish(): Violation | undefined {
-    const { nodes, reachedNodes, fairUntilMs, lastCommandMs } = this;
-    if (
-      nodes.some((node) => !reachedNodes.has(node)) || fairUntilMs - lastCommandMs < DONE_WITHIN_MS
-    ) return;
+    if (!this.isDue()) return;
+    const { nodes, calm: { startStep } } = this;
     const lackingText = this.describeLacking();
     if (lackingText === undefined) return;
     const last = this.lastIndex();
@@ -462,11 +454,10 @@ class RecoveryAfterFaults implements Monitor {
     const behind = last > this.indexBeforeCommands ? idleNodes[0] : undefined;
     const index = behind ? this.machines.of(behind).index : last;
     return withBrokenLink({
-      message:
-        `There were no faults after step ${this.healedStep}. After ${formatMs(RECOVERY_MS)} ` +
+      message: `There were no faults after step ${startStep}. After ${formatMs(RECOVERY_MS)} ` +
         `(${RAFT_TIMING.progressWords}), clients sent a command to each of ${joinNames(nodes)}. ` +
         `Another ${formatMs(DONE_WITHIN_MS)} later, ${lackingText}.`,
-      steps: [this.healedStep],
+      steps: [startStep],
       nodes,
       label: "command not applied everywhere",
       idleNodes,
@@ -474,9 +465,21 @@ class RecoveryAfterFaults implements Monitor {
         // A single node leads without any message.
         ...this.leader || nodes.length === 1 ? RAFT_CALLS.apply(index + 1) : RAFT_CALLS.heartbeat,
         nodes: nodes.filter((node) => this.leader && node === (behind ?? this.leader)),
-        sinceStep: this.healedStep,
+        sinceStep: startStep,
       },
-    }, describeRecovery(this.healedStep, RECOVERY_MS, DONE_WITHIN_MS));
+    }, describeRecovery(startStep, RECOVERY_MS, DONE_WITHIN_MS));
+  }
+
+  private startAfresh(): void {
+    this.reachedNodes.clear();
+    this.snapshotReceivers.clear();
+    this.leader = undefined;
+    this.endlessRefusal = new EndlessRefusal(RAFT_ADAPTER);
+  }
+
+  private isDue(): boolean {
+    return this.nodes.every((node) => this.reachedNodes.has(node)) &&
+      this.calm.countMs(this.lastCommandMs) >= DONE_WITHIN_MS;
   }
 
   describeProgress(): Progress {

@@ -1,5 +1,6 @@
 import {
   callGuest,
+  CalmPeriod,
   canonicalText,
   type Data,
   formatMs,
@@ -12,7 +13,7 @@ import {
   Process,
   type Violation,
 } from "@/engine/mod.ts";
-import { DONE_WITHIN_MS } from "@/engine/raft/mod.ts";
+import { DONE_WITHIN_MS, judgeEachCalm } from "@/engine/raft/mod.ts";
 import type { Message } from "./api.ts";
 import type { Cluster } from "./state_machine.ts";
 
@@ -24,10 +25,11 @@ export const APPLIED_COMMANDS_MAX = 3;
 /** Checks that nodes delete applied commands from their disks and their fields. */
 export const shortLogs: MonitorFactory = ({ guest }, scenario) => {
   const { lastSpawned, lags } = scenario as Cluster;
-  return new ShortLogs(
+  const monitor = new ShortLogs(
     (node) => callGuest(guest, () => findTexts(guest, lastSpawned.get(node)!)),
     (node) => lags.get(node)!.commandCount,
   );
+  return judgeEachCalm(monitor);
 };
 
 /** Record of a node since its last start. */
@@ -47,21 +49,17 @@ interface Life {
 class ShortLogs implements Monitor {
   readonly disks = new Map<NodeId, Process>();
   readonly lives = new Map<NodeId, Life>();
-  healedStep = -1;
+  calm = CalmPeriod.NONE;
   lastCommandMs = 0;
-  fairUntilMs = -1;
 
   constructor(
     readonly readTexts: (node: NodeId) => readonly string[],
     readonly countSinceSnapshot: (node: NodeId) => number,
   ) {}
 
-  observe({ node, step, timeMs }: Moment, observation: Observation): undefined {
+  observe({ node, step, timeMs, calm }: Moment, observation: Observation): undefined {
+    this.calm = calm;
     switch (observation.kind) {
-      case "settle":
-        if (this.healedStep < 0) this.healedStep = step;
-        this.fairUntilMs = timeMs + observation.forMs;
-        return;
       case "command":
         this.lastCommandMs = timeMs;
         for (const { sent } of this.lives.values()) sent.add(String(observation.command.body));
@@ -98,7 +96,7 @@ class ShortLogs implements Monitor {
   }
 
   finish(): Violation | undefined {
-    if (this.fairUntilMs - this.lastCommandMs < DONE_WITHIN_MS) return;
+    if (this.calm.countMs(this.lastCommandMs) < DONE_WITHIN_MS) return;
     for (const [node, { hasLed, sent, received }] of this.lives) {
       const { durable, unsynced } = this.diskOf(node);
       const isEntry = (text: string) => sent.has(text) && !received.has(text);
@@ -118,13 +116,13 @@ class ShortLogs implements Monitor {
     // Tolerate one more, since some programs keep the last entry that the snapshot includes.
     const spareCount = this.countSinceSnapshot(node) <= APPLIED_COMMANDS_MAX ? 1 : 0;
     if (commands.length <= APPLIED_COMMANDS_MAX + spareCount) return;
+    const { startStep } = this.calm;
     const call = { what: "shorten its log enough", name: "snapshot" };
     return {
-      message:
-        `There were no faults after step ${this.healedStep}. But ${formatMs(DONE_WITHIN_MS)} ` +
+      message: `There were no faults after step ${startStep}. But ${formatMs(DONE_WITHIN_MS)} ` +
         `after the last command, ${node} still had ${commands.length} applied commands ${place}, ` +
         `such as "${commands[0]}".`,
-      steps: [this.healedStep],
+      steps: [startStep],
       nodes: [node],
       label: "log stays long",
       idleNodes: [node],

@@ -173,7 +173,6 @@ export function everyOrderConfirmed(): Monitor {
 }
 
 class OrderLog implements TaskLog {
-  readonly keepsDeadlines = true;
   /** By id of the command: the accepted orders that are not yet both charged and confirmed. */
   readonly openOrders = new Map<string, PlacedOrder>();
   readonly chargedNumbers = new Set<string>();

@@ -1,4 +1,5 @@
 import {
+  CalmPeriod,
   formatMs,
   type Moment,
   type Monitor,
@@ -36,12 +37,6 @@ interface Request {
   readonly phase: Phase;
 }
 
-/** A period without faults, in which everything happens on time. */
-interface Calm {
-  readonly fromMs: number;
-  untilMs: number;
-}
-
 class ProgressMonitor implements Monitor {
   /** The first observation of every step, and two kinds of effects. */
   readonly observedKinds = selectKinds(
@@ -57,7 +52,7 @@ class ProgressMonitor implements Monitor {
   );
   /** In the order in which they were sent. */
   requests: Request[] = [];
-  calm: Calm = { fromMs: 0, untilMs: 0 };
+  calm = CalmPeriod.NONE;
   /** The newest configuration whose shards have had time to arrive. */
   arrivedNumber = 0;
   publishedMs = 0;
@@ -73,18 +68,16 @@ class ProgressMonitor implements Monitor {
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs } = moment;
     const { kind } = observation;
-    // Commands and crashes come after a `settle`, when even its last millisecond is over.
-    const isAfterSettle = kind === "command" || kind === "crash";
+    const isNewCalm = moment.calm.startStep !== this.calm.startStep;
+    // Commands and faults come after a `settle`, when even its last millisecond is over.
+    const isAfterSettle = kind === "command" || kind === "crash" || isNewCalm;
     const violation = this.passTime(isAfterSettle ? Infinity : timeMs);
-    // Monitors see no faults of the network, but these leave a gap in the steps.
-    const isFault = kind === "crash" || step > this.lastStep + 1;
+    // A command directly before a calm period counts, unless a fault leaves a gap in the steps.
+    if (kind === "crash" || step > this.lastStep + 1) this.requests = [];
+    else if (isNewCalm || timeMs > this.calm.endMs) this.dismiss(({ sentMs }) => sentMs < timeMs);
     this.lastStep = step;
-    if (isFault || timeMs > this.calm.untilMs) {
-      this.calm = { fromMs: timeMs, untilMs: Math.max(timeMs, this.calm.untilMs) };
-      this.requests = [];
-    }
-    if (kind === "settle") this.calm.untilMs = timeMs + observation.forMs;
-    else if (kind === "command") this.recordCommand(moment, observation);
+    this.calm = moment.calm;
+    if (kind === "command") this.recordCommand(moment, observation);
     else if (kind === "reply") this.recordAnswer(node, observation.id);
     else if (kind === "save" && observation.key === SHUT_DOWN.op) {
       this.shutDownSteps.set(node, step);
@@ -101,15 +94,14 @@ class ProgressMonitor implements Monitor {
 
   /** Draws the conclusions from the calm time before `nowMs`. */
   private passTime(nowMs: number): Violation | undefined {
-    const { fromMs, untilMs } = this.calm;
-    const restedMs = Math.min(nowMs, untilMs) - Math.max(fromMs, this.publishedMs);
+    const restedMs = this.calm.countMs(this.publishedMs, nowMs);
     if (restedMs >= ARRIVED_WITHIN_MS && this.shutDownSteps.size === 0) {
       this.arrivedNumber = this.configs.length - 1;
     }
     const oldest = this.requests.at(0);
     if (oldest === undefined) return;
     const dueMs = oldest.sentMs + ANSWERED_WITHIN_MS;
-    if (dueMs >= nowMs || dueMs > untilMs) return;
+    if (dueMs >= nowMs || dueMs > this.calm.endMs) return;
     if (oldest.phase === this.judgedPhase) return this.report(oldest);
     this.isStuck = true;
     this.requests = [];

@@ -242,7 +242,6 @@ export const everyOutcomeKnown: MonitorFactory = (_trial, { nodes }) =>
 
 /** Records the accepted transactions whose outcome some node has not carried out. */
 export class OutcomeLog implements TaskLog {
-  readonly keepsDeadlines = true;
   readonly open = new Map<string, { readonly step: number; readonly missing: Set<NodeId> }>();
 
   constructor(readonly nodes: readonly NodeId[]) {}

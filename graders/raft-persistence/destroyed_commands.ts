@@ -1,6 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 /** A check for programs that destroy answered commands, and then stall instead of contradicting them. */
 import {
+  CalmPeriod,
   canonicalText,
   type Check,
   type Data,
@@ -17,7 +18,7 @@ import {
   describeRaftProgress,
   DONE_WITHIN_MS,
   elect,
-  FairTime,
+  judgeEachCalm,
   RECOVERY_MS,
 } from "@/engine/raft/mod.ts";
 import { replicate } from "@/graders/raft-replication/leader_steps.ts";
@@ -37,7 +38,7 @@ const PLAN = scriptedPlan(
 
 /** Adds the plan to a check about answered commands, and watches it with a monitor of its own. */
 export function withDestroyedCommands(check: Check): Check {
-  const monitor = () => new DestroyedCommand();
+  const monitor = () => judgeEachCalm(new DestroyedCommand());
   return { ...check, plans: [...check.plans, { plan: PLAN, monitor }] };
 }
 
@@ -46,7 +47,7 @@ export function withDestroyedCommands(check: Check): Check {
  * nothing, since a program may encode what it saves. A stall alone may have other causes.
  */
 class DestroyedCommand implements Monitor {
-  readonly fairTime = new FairTime();
+  calm = CalmPeriod.NONE;
   commandId: string | undefined;
   answer: Moment | undefined;
   /** By node: its last crash since the answer. */
@@ -56,7 +57,7 @@ class DestroyedCommand implements Monitor {
   isAppliedAgain = false;
 
   observe(moment: Moment, observation: Observation): undefined {
-    this.fairTime.observe(moment, observation);
+    this.calm = moment.calm;
     const { kind } = observation;
     if (kind === "command" && hasValue(observation.command.body)) {
       this.commandId = observation.command.id;
@@ -74,7 +75,7 @@ class DestroyedCommand implements Monitor {
   finish(): Violation | undefined {
     const { answer, crashSteps } = this;
     if (answer === undefined || crashSteps.size < 2 || this.isAppliedAgain) return;
-    if (this.fairTime.countFairMs(0) < RECOVERY_MS + DONE_WITHIN_MS) return;
+    if (this.calm.countMs(0) < RECOVERY_MS + DONE_WITHIN_MS) return;
     if ([...this.disks.values()].some(hasValue)) return;
     const [first, second] = crashSteps.values();
     return {
