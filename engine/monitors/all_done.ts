@@ -34,6 +34,11 @@ export interface TaskLog {
   observe(moment: Moment, observation: Observation): void;
   /** Returns the oldest task that is not done. */
   findOpenTask(): OpenTask | undefined;
+  /**
+   * Returns whether the nodes have a task at the moment. Needed if `findOpenTask` reports only tasks
+   * with a certain cause. Default: whether it finds one.
+   */
+  hasTask?(): boolean;
   /** Returns the time that `allDoneWithin` adds for the current backlog. Default: 0. */
   countExtraMs?(): number;
   /** Creates the clients that send a new command at the end of a run: see `Progress`. */
@@ -91,7 +96,7 @@ class AllDoneWithin implements Monitor {
     else if (kind === "command") this.hasNewCommand = true;
     else if (kind === "crash") this.setCountdowns([]);
     this.log.observe(moment, observation);
-    this.hasHadTask ||= this.log.findOpenTask() !== undefined;
+    this.hasHadTask ||= this.log.hasTask?.() ?? this.log.findOpenTask() !== undefined;
   }
 
   finish(): Violation | undefined {

@@ -45,6 +45,13 @@ class AcknowledgedCommandsPersist implements Monitor {
     }
   }
 
+  /** A node has applied a command that was sent after the answer to another one. */
+  hasJudged(): boolean {
+    return [...this.appliedIds.values()].some((ids) =>
+      [...ids].some((id) => this.earlierAnswerCounts.get(id)! > 0)
+    );
+  }
+
   private recordSubmission(command: Parameters<typeof recordCommand>[1]): void {
     recordCommand(this.submitted, command);
     if (this.earlierAnswerCounts.has(command.id)) return;

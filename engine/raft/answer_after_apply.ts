@@ -26,6 +26,7 @@ class AnswerAfterApply implements Monitor {
    * violation's message. Empty in a search, which has no step numbers.
    */
   readonly lastForeignEntry = new Map<NodeId, string>();
+  hasSeenConfirmation = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "command") recordCommand(this.submitted, observation.command);
@@ -38,6 +39,7 @@ class AnswerAfterApply implements Monitor {
       }
     } else if (observation.kind === "reply") {
       const { id, result } = observation;
+      this.hasSeenConfirmation ||= isDone(result);
       if (!isDone(result) || this.appliedIds.has(id)) return;
       const command = formatSubmitted(this.submitted, id);
       return {
@@ -47,6 +49,10 @@ class AnswerAfterApply implements Monitor {
         nodes: [node],
       };
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenConfirmation;
   }
 }
 

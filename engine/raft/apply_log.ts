@@ -23,6 +23,7 @@ class ApplyLog implements Monitor {
   readonly appliedSteps = new Map<string, number[]>();
   /** By node: the step of its last restart. Empty in a search, which has no step numbers. */
   readonly restartSteps = new Map<string, number>();
+  hasSeenEntry = false;
 
   constructor(readonly adapter: RaftAdapter) {}
 
@@ -34,6 +35,10 @@ class ApplyLog implements Monitor {
     } else if (kind === "command") recordCommand(this.submitted, observation.command);
     else if (kind === "send") this.recordEmptyEntries(observation.message);
     else if (kind === "apply") return this.checkApply(node, step, observation.index);
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenEntry;
   }
 
   private recordEmptyEntries(data: unknown): void {
@@ -50,6 +55,7 @@ class ApplyLog implements Monitor {
   }
 
   private checkApply(node: string, step: number, index: number): Violation | undefined {
+    this.hasSeenEntry = true;
     let steps = this.appliedSteps.get(node);
     if (steps === undefined) this.appliedSteps.set(node, steps = []);
     if (index <= steps.length) return reportAppliedTwice(node, step, index, steps[index - 1]);

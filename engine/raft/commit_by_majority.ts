@@ -30,6 +30,7 @@ class CommitByMajority implements Monitor {
   readonly leaderships = new Map<number, Leadership>();
   readonly unanswered = new UnansweredAppends();
   committedIndex = 0;
+  hasSeenEntry = false;
 
   constructor(readonly adapter: RaftAdapter, readonly nodeCount: number) {}
 
@@ -46,6 +47,10 @@ class CommitByMajority implements Monitor {
       if (message.success) this.recordAcceptance(moment.node, message.term);
       else this.unanswered.removeRefused(moment.node, message.term);
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenEntry && this.nodeCount > 1;
   }
 
   private recordLeadership(leader: string, append: Append): void {
@@ -87,6 +92,7 @@ class CommitByMajority implements Monitor {
   }
 
   private checkApply({ node, step }: Moment, index: number): Violation | undefined {
+    this.hasSeenEntry = true;
     // In a cluster of one, the node is a majority by itself and sends no messages.
     if (index <= this.committedIndex || this.nodeCount === 1) return;
     const term = Math.max(0, ...this.leaderships.keys());

@@ -35,4 +35,8 @@ class ElectionSafety implements Monitor {
       };
     }
   }
+
+  hasJudged(): boolean {
+    return this.leaders.size > 0;
+  }
 }

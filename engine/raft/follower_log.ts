@@ -125,6 +125,8 @@ class FollowerLog implements Monitor {
   hasOtherMistake = false;
   readonly rules = new FollowerRules();
   readonly crashes = new LastCrashes();
+  /** True once the follower has applied an entry, or given an answer, that `aspect` is about. */
+  hasSeenAspect = false;
   // The next fields are only used in the messages of violations. They do not change in a search,
   // which has no step numbers.
   /** The entries that the follower last had to delete, and the step. */
@@ -180,6 +182,10 @@ class FollowerLog implements Monitor {
       idleNodes: [this.node],
       awaited: { ...RAFT_CALLS.apply(index), nodes: [this.node], sinceStep: step },
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenAspect;
   }
 
   private receive(moment: Moment, from: NodeId, data: unknown): undefined {
@@ -342,7 +348,9 @@ class FollowerLog implements Monitor {
     if (expected === undefined && message.success) this.storeEntries(unansweredAppend);
     const hasLaterTerm = !message.success && message.term > append.term;
     if (hasLaterTerm && expected !== false) return this.forgetAppend(unansweredAppend);
-    if (expected === undefined || expected === message.success) return;
+    if (expected === undefined) return;
+    this.hasSeenAspect ||= this.isOwnAspect(unansweredAppend);
+    if (expected === message.success) return;
     const position = append.previousIndex === 0
       ? "from the beginning of the log"
       : `after entry ${append.previousIndex} of term ${append.previousTerm}`;
@@ -362,7 +370,7 @@ class FollowerLog implements Monitor {
     step: number,
     answered: UnansweredAppend,
   ): Violation | undefined {
-    if (this.aspect === "answers" || this.aspect === this.blame(answered)) return mistake;
+    if (this.isOwnAspect(answered)) return mistake;
     const { expected, append: { previousIndex, entries }, isFromOldLeader } = answered;
     this.hasOtherMistake = this.aspect !== "applies" || isFromOldLeader;
     if (step === 0) return;
@@ -370,6 +378,10 @@ class FollowerLog implements Monitor {
     else if (entries.length > 0) {
       this.wrongAcceptance = { step, lastIndex: previousIndex + entries.length, mistake };
     }
+  }
+
+  private isOwnAspect(answered: UnansweredAppend): boolean {
+    return this.aspect === "answers" || this.aspect === this.blame(answered);
   }
 
   private blame(answered: UnansweredAppend): FollowerRule {
@@ -448,6 +460,7 @@ class FollowerLog implements Monitor {
   private checkApply(step: number, index: number, command: unknown): Violation | undefined {
     this.lastApplied = Math.max(this.lastApplied, index);
     if (this.aspect !== "applies") return;
+    this.hasSeenAspect = true;
     // An old leader's commits are real. The mistake is to listen to that leader.
     const { isFromOldLeader, append } = this.unansweredAppend ?? {};
     this.hasOtherMistake = isFromOldLeader === true && index <= (append?.leaderCommit ?? 0);

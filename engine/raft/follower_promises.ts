@@ -50,6 +50,10 @@ class PromiseMonitor implements Monitor {
     if (++this.#observedCount > ledger.observedCount) ledger.observe(moment, observation);
     return ledger.broken?.[0] === this.name ? ledger.broken[1] : undefined;
   }
+
+  hasJudged(): boolean {
+    return this.ledger.judged.has(this.name);
+  }
 }
 
 /** An entry that a node has confirmed to the leader of `leaderTerm`. */
@@ -94,6 +98,8 @@ class Follower {
 class Ledger {
   observedCount = 0;
   broken: BrokenPromise | undefined;
+  /** The checks whose promise a node has had to keep. */
+  readonly judged = new Set<CheckName>();
   readonly #followers = new Map<NodeId, Follower>();
   /** Indices at which some node has applied a command. A node may skip the others. */
   readonly #commandIndices = new Set<number>();
@@ -136,32 +142,40 @@ class Ledger {
     message: RaftMessage,
   ): BrokenPromise | undefined {
     if (message.kind === "append") return;
-    const { held, startStep, shorterStep } = follower;
+    const { held, startStep } = follower;
     if (message.kind === "vote request") {
-      if (held === undefined || !isBehind(message, held)) return;
-      const action = `asked for votes with ${formatLogEnd(message)}`;
+      if (held === undefined) return;
       const name = startStep > held.step ? "keeps-its-log" : "tells-own-log";
+      this.judged.add(name);
+      if (!isBehind(message, held)) return;
+      const action = `asked for votes with ${formatLogEnd(message)}`;
       return [name, describe(follower, moment, to, action, held)];
     }
     const open = takeRequests(follower, moment, to, message);
     if (open.length === 0) return;
     if (message.kind === "vote") {
+      if (held !== undefined) this.judged.add("up-to-date");
       if (!message.granted || !open.every((each) => held && isBehind(each.message, held))) return;
       const action = `voted for ${to}, which had asked with ${formatLogEnd(open[0].message)}`;
       return ["up-to-date", describe(follower, moment, to, action, held!)];
     }
-    if (message.success) return void confirm(follower, moment, open);
     // A node may refuse entries that begin inside its snapshot.
     const indexMin = this.readRestoredIndex === undefined ? 0 : follower.coveredIndex;
-    if (!open.every((each) => mustAccept(each, message.term, indexMin))) return;
+    const isBound = open.every((each) => mustAccept(each, message.term, indexMin));
+    const name = isBound ? blameRefusal(follower, open[0]) : undefined;
+    if (name !== undefined) this.judged.add(name);
+    if (message.success) {
+      confirm(follower, moment, open);
+      if (follower.committed === undefined) return;
+      this.judged.add("commits-what-it-knows");
+      if (startStep > 0) this.judged.add("rebuilds-what-is-committed");
+      return;
+    }
+    if (name === undefined) return;
     const { previousIndex, previousTerm } = open[0].message as Append;
     const action = `refused ${to}'s AppendEntries after entry ${previousIndex} of term ` +
       previousTerm;
-    const violation = describe(follower, moment, to, action, open[0].held!);
-    const { step } = open[0].held!;
-    if (startStep > step) return ["keeps-its-log", violation];
-    const mayHaveCut = shorterStep > step && shorterStep < open[0].step;
-    return [mayHaveCut ? "keeps-what-agrees" : "consistency-check", violation];
+    return [name, describe(follower, moment, to, action, open[0].held!)];
   }
 
   #checkDue(follower: Follower, moment: Moment): BrokenPromise | undefined {
@@ -244,6 +258,13 @@ function mustAccept({ message, held }: Request, replyTerm: number, indexMin: num
   if (held === undefined || term !== replyTerm || previousIndex < indexMin) return false;
   if (previousIndex === held.index) return previousTerm === held.term;
   return term === held.leaderTerm && previousIndex < held.index;
+}
+
+/** Returns the check that fails if a node refuses a request that it must accept. */
+function blameRefusal({ startStep, shorterStep }: Follower, { held, step }: Request): CheckName {
+  if (startStep > held!.step) return "keeps-its-log";
+  const mayHaveCut = shorterStep > held!.step && shorterStep < step;
+  return mayHaveCut ? "keeps-what-agrees" : "consistency-check";
 }
 
 function confirm(follower: Follower, { step, timeMs }: Moment, open: readonly Request[]): void {

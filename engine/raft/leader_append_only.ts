@@ -37,6 +37,10 @@ class LeaderAppendOnly implements Monitor {
     if (message?.kind === "append") return this.checkAppend(moment, message);
   }
 
+  hasJudged(): boolean {
+    return [...this.logs.values()].some((logs) => [...logs.values()].some(({ size }) => size > 0));
+  }
+
   private checkAppend(moment: Moment, append: Append): Violation | undefined {
     const logs = mapOfTerm(this.logs, append.term);
     let log = logs.get(moment.node);

@@ -57,6 +57,12 @@ class LeaderCompleteness implements Monitor {
     }
   }
 
+  /** A later term has begun after an entry was committed. */
+  hasJudged(): boolean {
+    const lastTerm = Math.max(...this.terms.values());
+    return [...this.committed.values()].some(({ term }) => term < lastTerm);
+  }
+
   private recordTerm(node: string, message: RaftMessage): void {
     if (message.term > (this.terms.get(node) ?? 0)) this.terms.set(node, message.term);
   }

@@ -70,6 +70,12 @@ class LeaderReplies implements Monitor {
     }
   }
 
+  hasJudged(): boolean {
+    return [...this.appliedAt.values()].some(({ timeMs }) =>
+      this.calm.countMs(timeMs) >= this.withinMs
+    );
+  }
+
   private forgetCommands(): void {
     this.receivedIds.clear();
     this.appliedAt.clear();

@@ -91,6 +91,12 @@ class LeaderRetries implements Monitor {
     }
   }
 
+  hasJudged(): boolean {
+    return [...this.appendedEntries.values()].some(({ timeMs }) =>
+      this.calm.countMs(timeMs) >= this.withinMs
+    );
+  }
+
   private recordAppend({ node, step, timeMs }: Moment, append: Append): void {
     const { term, previousIndex, entries } = append;
     if (term < this.term) return;

@@ -63,4 +63,8 @@ class LeaderStays implements Monitor {
       awaited: this.awaited,
     };
   }
+
+  hasJudged(): boolean {
+    return this.lastHeartbeats.size > 0 && this.calm.countMs(0) > this.afterMs;
+  }
 }

@@ -20,6 +20,7 @@ class LogContinuity implements Monitor {
   /** By node: log positions (index and term) that it may have. */
   readonly heldPositions = new Map<string, Set<number>>();
   readonly unanswered = new UnansweredAppends();
+  hasSeenContinuation = false;
 
   constructor(readonly adapter: RaftAdapter) {}
 
@@ -40,6 +41,10 @@ class LogContinuity implements Monitor {
     }
   }
 
+  hasJudged(): boolean {
+    return this.hasSeenContinuation;
+  }
+
   private recordEntries(node: string, append: Append, withPrevious: boolean): void {
     let held = this.heldPositions.get(node);
     if (held === undefined) this.heldPositions.set(node, held = new Set());
@@ -52,6 +57,7 @@ class LogContinuity implements Monitor {
 
   private checkAcceptance({ node, step }: Moment, term: number): Violation | undefined {
     const acceptedAppends = this.unanswered.removeAccepted(node, term);
+    this.hasSeenContinuation ||= acceptedAppends.some(({ previousIndex }) => previousIndex > 0);
     const held = this.heldPositions.get(node);
     const isHeld = ({ previousIndex, previousTerm }: UnansweredAppend) =>
       previousIndex === 0 || held?.has(placeOf(previousIndex, previousTerm));

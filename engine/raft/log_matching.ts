@@ -38,6 +38,10 @@ class LogMatching implements Monitor {
     }
   }
 
+  hasJudged(): boolean {
+    return this.entries.size > 0;
+  }
+
   private checkEntries({ node, step }: Moment, append: Append): Violation | undefined {
     // Index 0 is a sentinel and may carry any term.
     let previousTerm = append.previousIndex > 0 ? append.previousTerm : 0;

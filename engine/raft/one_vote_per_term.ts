@@ -73,6 +73,10 @@ class OneVotePerTerm implements Monitor {
     }
   }
 
+  hasJudged(): boolean {
+    return this.votes.size > 0;
+  }
+
   /** Describes a vote that was requested in an older term than the one it was sent with. */
   private describeOlderRequest(node: string, candidate: string, term: number): string {
     const request = this.requests.get(`${node} ${candidate}`);

@@ -1,6 +1,8 @@
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { notation } from "../world/notation.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
+import { RAFT_ADAPTER } from "./raft_adapter.ts";
+import { readRaft } from "./raft_message.ts";
 
 /**
  * Checks that the program's messages have the fields that figure 2 of the Raft paper gives them:
@@ -13,9 +15,11 @@ export function raftMessageShape(): Monitor {
 
 class RaftMessageShape implements Monitor {
   readonly observedKinds = selectKinds("send");
+  hasSeenMessage = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind !== "send") return;
+    this.hasSeenMessage ||= readRaft(RAFT_ADAPTER, observation.message) !== undefined;
     const shapeError = findShapeError(observation.message, node);
     if (shapeError === undefined) return;
     return {
@@ -23,6 +27,10 @@ class RaftMessageShape implements Monitor {
       steps: [step],
       nodes: [node, observation.to],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenMessage;
   }
 }
 

@@ -144,6 +144,14 @@ class RaftProgress implements Monitor {
     return { recoveryMs: afterMs, commandMs: withinMs, createClients };
   }
 
+  hasJudged(): boolean {
+    const { aspect, nodes } = this.options;
+    const due = this.listDueCommands();
+    if (!due.some(({ holders }) => holders.size > 0)) return false;
+    return aspect !== "none ignored" ||
+      nodes.every((node) => due.some((each) => each.node === node));
+  }
+
   private startAfresh(): void {
     this.submitted.clear();
     this.lateCommands.clear();

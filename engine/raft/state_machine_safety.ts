@@ -34,4 +34,8 @@ class StateMachineSafety implements Monitor {
       };
     }
   }
+
+  hasJudged(): boolean {
+    return this.appliedCommands.size > 0;
+  }
 }

@@ -60,12 +60,14 @@ export function applyOnlySubmittedCommands(): Monitor {
 class ApplyOnlySubmittedCommands implements Monitor {
   readonly observedKinds = selectKinds("command", "apply");
   readonly submitted: SubmittedCommands = new Map();
+  hasSeenCommand = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "command") recordCommand(this.submitted, observation.command);
     if (observation.kind !== "apply") return;
     const { index, command } = observation;
     if (command === null || command === undefined) return;
+    this.hasSeenCommand = true;
     if (submittedId(this.submitted, command) !== undefined) return;
     return {
       message: `${node} applied ${formatValue(observedText(command))} as entry ${index} ` +
@@ -73,5 +75,9 @@ class ApplyOnlySubmittedCommands implements Monitor {
       steps: [step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenCommand;
   }
 }

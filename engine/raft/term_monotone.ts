@@ -84,6 +84,10 @@ class TermMonotone implements Monitor {
     return violation;
   }
 
+  hasJudged(): boolean {
+    return this.sent.size > 0;
+  }
+
   private receive(moment: Moment, from: NodeId, { kind, term }: RaftMessage): void {
     const { node, step, timeMs, overdueMs = 0 } = moment;
     this.recordRequest(node, { from, kind, timeMs });

@@ -139,4 +139,8 @@ class CauseMonitor<Body> implements Monitor {
     this.hasFoundWrongValue = true;
     return this.judge(violation, { shown: read, known: seenUpdates, log });
   }
+
+  hasJudged(): boolean {
+    return this.history.updates.size > 0;
+  }
 }

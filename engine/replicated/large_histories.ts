@@ -42,6 +42,8 @@ const NAMED_REPLICAS = ["n1", "n2", "n5"];
 
 class LargeHistoryMonitor<Body> implements Monitor {
   commandStep: number | undefined;
+  /** True if a large test has run to its end, and none has found a mistake. */
+  hasPassed = false;
 
   constructor(readonly runContext: RunContext, readonly options: LargeHistoryOptions<Body>) {}
 
@@ -55,7 +57,10 @@ class LargeHistoryMonitor<Body> implements Monitor {
     // `tryManyUpdates` adds the probes, and one update each at n4 and n5.
     const otherCount = this.options.type.probes.length + 2;
     const mistake = this.#findMistake(replicas.max, updates.max - otherCount, replicas.max / 2);
-    if (mistake === undefined || this.#findMistake(FEW_REPLICAS, FEW_UPDATES, FEW_RESTARTS)) return;
+    if (mistake === undefined) return;
+    const isSmall = this.#findMistake(FEW_REPLICAS, FEW_UPDATES, FEW_RESTARTS) !== undefined;
+    this.hasPassed = false;
+    if (isSmall) return;
     const message =
       `After step ${this.commandStep}, in a test without a network, ${mistake.text}. ` +
       "With few replicas and updates, the same test passes.";
@@ -68,16 +73,23 @@ class LargeHistoryMonitor<Body> implements Monitor {
     };
   }
 
+  hasJudged(): boolean {
+    return this.hasPassed;
+  }
+
   #findMistake(
     replicaCount: number,
     updateCount: number,
     restartCount: number,
   ): LargeTestMistake | undefined {
-    const createHistory = () => new History(this.runContext, this.options);
-    return unlessTooLarge(() => tryManyReplicas(createHistory(), replicaCount)) ??
-      unlessTooLarge(() => tryManyUpdates(createHistory(), updateCount)) ??
-      unlessTooLarge(() => tryManyRestarts(createHistory(), restartCount)) ??
-      unlessTooLarge(() => tryConcurrentUpdates(createHistory(), Math.ceil(updateCount / 4)));
+    const run = (test: typeof tryManyUpdates<Body>, count: number): LargeTestMistake | undefined =>
+      unlessTooLarge(() => {
+        const mistake = test(new History(this.runContext, this.options), count);
+        this.hasPassed = mistake === undefined;
+        return mistake;
+      });
+    return run(tryManyReplicas, replicaCount) ?? run(tryManyUpdates, updateCount) ??
+      run(tryManyRestarts, restartCount) ?? run(tryConcurrentUpdates, Math.ceil(updateCount / 4));
   }
 }
 

@@ -23,11 +23,17 @@ export function specMonitor<Body>(spec: Spec<Body>): (runContext: RunContext) =>
 class SpecMonitor<Body> implements Monitor {
   readonly observedKinds = selectKinds(...FOLLOWED_KINDS);
   readonly history = new CausalHistory<Body>();
+  hasSeenRead = false;
 
   constructor(readonly spec: Spec<Body>) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const read = this.history.follow(moment, observation);
+    this.hasSeenRead ||= read !== undefined;
     return read && this.spec(read, this.history.known(read));
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenRead;
   }
 }

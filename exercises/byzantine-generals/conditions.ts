@@ -7,6 +7,7 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type Progress,
   selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
@@ -116,6 +117,7 @@ export function validOrders(): Monitor {
 
 class ValidOrders implements Monitor {
   readonly observedKinds = selectKinds("send", "note");
+  hasSeenAction = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "send" && !isOrder(observation.message)) {
@@ -127,8 +129,13 @@ class ValidOrders implements Monitor {
       );
     }
     if (observation.kind === "note" && observation.label === OBEYS_LABEL) {
+      this.hasSeenAction = true;
       return this.checkOrder(observation.data, `At step ${step}, ${node} obeyed`, step, [node]);
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenAction;
   }
 
   checkOrder(
@@ -184,6 +191,14 @@ class SameOrder implements Monitor {
   finish(): Violation | undefined {
     return this.firstAction === undefined ? this.decisionMonitor?.finish?.() : undefined;
   }
+
+  hasJudged(): boolean {
+    return this.firstAction !== undefined;
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.decisionMonitor?.describeProgress?.();
+  }
 }
 
 /** Checks condition IC2: if the commander is loyal, the loyal lieutenants obey his order. */
@@ -235,6 +250,15 @@ class CommandersOrder implements Monitor {
 
   finish(): Violation | undefined {
     return this.obeyedActions.length === 0 ? this.decisionMonitor?.finish?.() : undefined;
+  }
+
+  hasJudged(): boolean {
+    return this.isLoyal && this.commandersAction !== undefined && this.obeyedActions.length > 0 &&
+      !this.latenessDetector.hasLateEvent;
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.decisionMonitor?.describeProgress?.();
   }
 }
 
@@ -295,5 +319,9 @@ class EverybodyDecides implements Monitor {
       idleNodes: [node],
       awaited: { ...call, nodes: [node], sinceStep: this.orderStep },
     };
+  }
+
+  hasJudged(): boolean {
+    return this.actions.size > 0;
   }
 }

@@ -11,6 +11,7 @@ import {
   type NodeId,
   type Observation,
   type OpenTask,
+  type Progress,
   ReceiptLog,
   reportEarlyDelivery,
   type RunContext,
@@ -115,6 +116,14 @@ class EveryPostDelivered implements Monitor {
 
   finish(): Violation | undefined {
     return this.findStall(this.calm.endMs) ?? this.deadlines.finish?.();
+  }
+
+  hasJudged(): boolean | undefined {
+    return !this.log.hasDeliveryWithoutId && this.deadlines.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.deadlines.describeProgress?.();
   }
 
   findStall(nowMs: number): Violation | undefined {
@@ -233,6 +242,15 @@ class FifoOrder implements Monitor {
         earlierPost.step,
         laterPost.step,
       ],
+    );
+  }
+
+  /** A node has delivered a post that is not its author's first. */
+  hasJudged(): boolean {
+    const byAuthor = Map.groupBy(this.writtenPosts, ({ node }) => node);
+    const later = [...byAuthor.values()].flatMap((posts) => posts.slice(1));
+    return [...this.deliveredIds.values()].some((ids) =>
+      later.some(({ post }) => ids.has(post.id))
     );
   }
 }

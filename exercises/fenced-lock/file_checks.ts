@@ -117,6 +117,10 @@ class OldTokensRefused implements Monitor {
       nodes: [STORAGE_ID, worker, newerArrival.worker],
     };
   }
+
+  hasJudged(): boolean {
+    return [...this.newerArrivals.keys()].some(({ request }) => request.type === "write");
+  }
 }
 
 /**
@@ -171,6 +175,10 @@ class NoLinesLost implements Monitor {
     for (const line of lines) {
       if (!this.confirmedSteps.has(line)) this.confirmedSteps.set(line, step);
     }
+  }
+
+  hasJudged(): boolean {
+    return this.confirmedSteps.size > 0;
   }
 
   /** Returns a line that was confirmed before a request arrived, and is not among these lines. */

@@ -67,6 +67,10 @@ class OneHolder implements Monitor {
     this.sentGrants.add(key);
     this.lease = { ...grant, step, startMs: timeMs };
   }
+
+  hasJudged(): boolean {
+    return this.sentGrants.size > 0;
+  }
 }
 
 /** Checks that each lease has a larger token than all leases before it. */
@@ -96,6 +100,10 @@ class LargerTokens implements Monitor {
     }
     this.workersByToken.set(grant.token, grant.worker);
     this.largestGrant = { ...grant, step };
+  }
+
+  hasJudged(): boolean {
+    return this.workersByToken.size > 1;
   }
 }
 

@@ -22,6 +22,10 @@ export class NewerWins implements Rule {
     return this.checkReports(turn) ?? this.checkHeardNews(turn) ?? this.checkSentNews(turn);
   }
 
+  appliesTo({ changes }: Turn): boolean {
+    return changes.length > 0;
+  }
+
   private checkReports(turn: Turn): Violation | undefined {
     const heard = turn.received?.message.news ?? [];
     for (const { before, after } of turn.changes) {
@@ -104,6 +108,10 @@ export class Refutes implements Rule {
       return reportTurn(view, turn, { what, peers: [to], cause });
     }
   }
+
+  appliesTo({ sends }: Turn): boolean {
+    return this.accusation !== undefined && sends.length > 0;
+  }
 }
 
 /** A node passes on each new opinion, and tells the accused. */
@@ -120,6 +128,10 @@ export class SpreadsNews implements Rule {
         (message.type === "ping" ? this.checkAccusation(turn, to, message.news) : undefined);
       if (violation !== undefined) return violation;
     }
+  }
+
+  appliesTo({ sends }: Turn): boolean {
+    return this.sendsLeft.size > 0 && sends.length > 0;
   }
 
   private checkNewOpinions(turn: Turn, to: NodeId, sent: readonly News[]): Violation | undefined {

@@ -48,6 +48,10 @@ export class ProbesEveryone implements Rule {
     for (const { to } of listOwnPings(turn)) this.lastPings.set(to, turn);
   }
 
+  appliesTo(): boolean {
+    return this.lastPings.size > 0;
+  }
+
   checkDeadlines(now: Now): Violation | undefined {
     const { view } = this;
     const limitMs = GAP_MS_PER_PEER * view.opinions.size;
@@ -89,6 +93,10 @@ export class FreshSeq implements Rule {
       }
     }
   }
+
+  appliesTo(): boolean {
+    return this.pings.size > 1;
+  }
 }
 
 /** An ack that a node may send. */
@@ -127,6 +135,10 @@ export class Answers implements Rule {
     const what = `got a ping from ${from}, but did not answer with an ack with seq ${ack.seq}`;
     const call = awaitSend(from, "ack", `answer ${from} with a matching ack`);
     return reportTurn(this.view, turn, { what, peers: [from], call });
+  }
+
+  appliesTo({ received }: Turn): boolean {
+    return received?.message.type === "ping" || received?.message.type === "ping-req";
   }
 
   private checkRequest(turn: Turn, from: NodeId, request: PingRequest): Violation | undefined {
@@ -200,6 +212,10 @@ export class FewPings implements Rule {
     }
   }
 
+  appliesTo(): boolean {
+    return this.lastPings.length > 0;
+  }
+
   /** A helper may repeat its ping for as long as the requester's probe can last. */
   private isForAnotherNode({ to, message }: Turn["sends"][number], now: Now): boolean {
     const first = this.relayedPings.get(message.seq);
@@ -222,6 +238,10 @@ export class FewRequests implements Rule {
       const what = `asked ${to} to ping ${message.target}, ${fault}`;
       return reportTurn(this.view, turn, { what, peers: [to, message.target] });
     }
+  }
+
+  appliesTo({ sends }: Turn): boolean {
+    return sends.some(({ message }) => message.type === "ping-req");
   }
 
   private findFault({ target, seq }: PingRequest, now: Now): string | undefined {

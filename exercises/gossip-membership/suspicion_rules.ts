@@ -68,6 +68,10 @@ export class SuspectsWithReason implements Rule {
     }
   }
 
+  appliesTo(turn: Turn): boolean {
+    return listOwnDecisions(turn, "suspect").length > 0;
+  }
+
   private updateHelp(turn: Turn): void {
     for (const probe of this.helpByProbe.keys()) {
       if (this.log.probes.get(probe.seq) !== probe) this.helpByProbe.delete(probe);
@@ -132,6 +136,10 @@ export class TimeToRefute implements Rule {
       return reportTurn(this.view, turn, { what, peers: [peer], cause: before });
     }
   }
+
+  appliesTo(turn: Turn): boolean {
+    return listOwnDecisions(turn, "dead").length > 0;
+  }
 }
 
 /** A failed probe leads to a suspicion, a suspicion to death, and so does a long silence. */
@@ -154,6 +162,10 @@ export class Detects implements Rule {
       this.opinionsDueMs = -Infinity;
       if (after.incarnation !== before.incarnation) this.lastSigns.set(after.node, turn);
     }
+  }
+
+  appliesTo(turn: Turn): boolean {
+    return listOwnDecisions(turn, "suspect").length + listOwnDecisions(turn, "dead").length > 0;
   }
 
   checkDeadlines(now: Now): Violation | undefined {
@@ -223,5 +235,9 @@ export class Recovers implements Rule {
         awaited: { ...awaitReport(node, "alive"), nodes: [id], sinceStep: step + 1 },
       };
     }
+  }
+
+  appliesTo({ calm, timeMs, sends }: Turn): boolean {
+    return calm !== undefined && timeMs - calm.startMs > recovery.ms && sends.length > 0;
   }
 }

@@ -49,6 +49,8 @@ export interface Rule {
   judge?(turn: Turn): Violation | undefined;
   /** Called before each handler, and at the end of a run without faults. */
   checkDeadlines?(now: Now): Violation | undefined;
+  /** Returns whether a turn that has been judged had the situation that the rule is about. */
+  appliesTo(turn: Turn): boolean;
 }
 
 type RuleClass = new (view: MemberView) => Rule;
@@ -140,6 +142,7 @@ class MemberMonitor implements Monitor {
   /** The node whose last turn has not been judged yet. */
   active: WatchedMember | undefined;
   calm = CalmPeriod.NONE;
+  hasSeenSituation = false;
 
   constructor(readonly cluster: Cluster, readonly ruleClasses: readonly RuleClass[]) {}
 
@@ -162,6 +165,10 @@ class MemberMonitor implements Monitor {
 
   finish(): Violation | undefined {
     return this.endTurn() ?? this.checkSilentMembers();
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenSituation;
   }
 
   private beginStep(moment: Moment, observation: Observation): Violation | undefined {
@@ -213,6 +220,7 @@ class MemberMonitor implements Monitor {
     for (const rule of active.rules) {
       const violation = rule.judge?.(active.lastTurn);
       if (violation !== undefined) return violation;
+      this.hasSeenSituation ||= rule.appliesTo(active.lastTurn);
     }
   }
 

@@ -95,6 +95,10 @@ class OrderMonitor implements Monitor {
     this.events.push(event);
     return violation;
   }
+
+  hasJudged(): boolean {
+    return this.events.length > 0;
+  }
 }
 
 function locateInHistory(

@@ -27,14 +27,20 @@ export class Agreement implements Monitor {
       nodes: [...new Set([first.node, node])],
     };
   }
+
+  hasJudged(): boolean {
+    return this.first !== undefined;
+  }
 }
 
 /** Checks that every answer is a value that a client has proposed. */
 export class Validity implements Monitor {
   readonly proposed = new Set<Data>();
+  hasSeenAnswer = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "command") this.proposed.add(Object(observation.command.body).value);
+    this.hasSeenAnswer ||= observation.kind === "reply";
     if (observation.kind !== "reply" || this.proposed.has(observation.result)) return;
     return {
       message: `At step ${step}, ${node} answered ${quote(observation.result)}, which no client ` +
@@ -42,6 +48,10 @@ export class Validity implements Monitor {
       steps: [step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenAnswer;
   }
 }
 

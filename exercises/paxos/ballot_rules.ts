@@ -19,17 +19,22 @@ type Rule = (history: BallotHistory, moment: Moment, output: Output) => Violatio
 
 const RISK = "Two clients could then get different values.";
 
-/** Creates the monitors of a rule. */
-export function watchRule(rule: Rule): MonitorFactory {
-  return (_runContext, { nodes }) => new RuleMonitor(new BallotHistory(nodes), rule);
+/** Creates the monitors of a rule. They have judged a run once they see an output of this type. */
+export function watchRule(rule: Rule, judgedType: Output["type"]): MonitorFactory {
+  return (_runContext, { nodes }) => new RuleMonitor(new BallotHistory(nodes), rule, judgedType);
 }
 
 class RuleMonitor implements Monitor {
   readonly observedKinds = selectKinds("send", "deliver", "reply");
   /** True once the history has missed a message. Rules would then blame nodes for answering it. */
   isIncomplete = false;
+  hasSeenOutput = false;
 
-  constructor(readonly history: BallotHistory, readonly rule: Rule) {}
+  constructor(
+    readonly history: BallotHistory,
+    readonly rule: Rule,
+    readonly judgedType: Output["type"],
+  ) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     if (this.isIncomplete) return;
@@ -37,10 +42,15 @@ class RuleMonitor implements Monitor {
     if (output === undefined && observation.kind === "send") {
       this.isIncomplete = isUnreadable(observation.message);
     }
+    this.hasSeenOutput ||= output?.type === this.judgedType;
     const violation = output && this.rule(this.history, moment, output);
     this.history.observe(moment, observation);
     // The rules stop a run before it does harm.
     return violation && { ...violation, message: `${violation.message} ${RISK}` };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenOutput && !this.isIncomplete;
   }
 }
 

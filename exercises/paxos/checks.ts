@@ -20,28 +20,28 @@ const PROPERTIES = {
   },
   "unique-ballots": {
     promise: "A ballot belongs to one node, and carries one value.",
-    monitor: watchRule(uniqueBallots),
+    monitor: watchRule(uniqueBallots, "Accept"),
   },
   "reports-accepted": {
     promise: "A promise reports the highest proposal that the acceptor has accepted.",
-    monitor: watchRule(reportsAccepted),
+    monitor: watchRule(reportsAccepted, "Promise"),
   },
   "majority-promised": {
     promise: "A proposer sends Accept only after a majority has promised its ballot.",
-    monitor: watchRule(majorityPromised),
+    monitor: watchRule(majorityPromised, "Accept"),
   },
   "adopts-value": {
     promise: "A proposer uses the value with the highest ballot that its promises report.",
-    monitor: watchRule(adoptsValue),
+    monitor: watchRule(adoptsValue, "Accept"),
   },
   "keeps-promises": {
     promise:
       "An acceptor answers only ballots that it was sent, and none below one that it has promised.",
-    monitor: watchRule(keepsPromises),
+    monitor: watchRule(keepsPromises, "Accepted"),
   },
   "majority-accepted": {
     promise: "A client gets a value only after a majority has accepted it in one ballot.",
-    monitor: watchRule(majorityAccepted),
+    monitor: watchRule(majorityAccepted, "reply"),
   },
   "agreement": { promise: "All clients get the same answer.", monitor: () => new Agreement() },
   "validity": {

@@ -39,6 +39,10 @@ class ClientsOfDuelists extends WaitingClients {
     this.lastBallots.set(node, { ballot: message.ballot, timeMs });
   }
 
+  hasTask(): boolean {
+    return this.waiting.size > 0 && this.lastBallots.size >= 2;
+  }
+
   override findOpenTask(): OpenTask | undefined {
     const task = super.findOpenTask();
     if (task === undefined) return;

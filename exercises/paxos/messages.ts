@@ -35,9 +35,11 @@ export function quote(data: Data): string {
 /** Explains why a message is invalid. The other monitors leave that to this one. */
 export class MessageShape implements Monitor {
   readonly observedKinds = selectKinds("send");
+  hasSeenMessage = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind !== "send" || !hasCheckedType(observation.message)) return;
+    this.hasSeenMessage = true;
     const { to, message } = observation;
     const field = findInvalidField(message);
     if (field === undefined) return;
@@ -47,6 +49,10 @@ export class MessageShape implements Monitor {
       steps: [step],
       nodes: [node, to],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenMessage;
   }
 }
 

@@ -132,6 +132,10 @@ class AnswerMonitor implements Monitor {
     return this.judge(answer, this.writesByKey.get(call.command.key) ?? [], this);
   }
 
+  hasJudged(): boolean {
+    return [...this.calls.values()].some(({ firstAnswer }) => firstAnswer !== undefined);
+  }
+
   private recordCall(command: Command, step: number): void {
     const known = this.calls.get(command.id);
     if (known !== undefined) {

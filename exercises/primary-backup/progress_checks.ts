@@ -48,6 +48,11 @@ abstract class DeadlineMonitor implements Monitor {
 class ViewAcknowledged extends DeadlineMonitor {
   /** First step of the last time without faults that was judged. */
   judgedStep = -1;
+  hasSeenBackup = false;
+
+  hasJudged(): boolean {
+    return this.hasSeenBackup;
+  }
 
   protected findMissed(untilMs: number): Violation | undefined {
     const { startMs, startStep } = this.calm;
@@ -55,7 +60,9 @@ class ViewAcknowledged extends DeadlineMonitor {
     this.judgedStep = startStep;
     const { view: { number, backup }, isAcknowledged } = this.views.record;
     const primary = this.views.findPrimary();
-    if (isAcknowledged || primary === undefined || backup === null) return;
+    if (primary === undefined || backup === null) return;
+    this.hasSeenBackup = true;
+    if (isAcknowledged) return;
     const call = { what: `acknowledge view ${number}`, name: "acknowledge", target: number };
     return {
       message: `There were no faults after step ${startStep}. But ` +
@@ -80,12 +87,14 @@ interface Request {
 class EveryCommandAnswered extends DeadlineMonitor {
   /** By id, oldest first. A retry needs a new answer, since the client missed the earlier one. */
   readonly requests = new Map<string, Request>();
+  hasMetDeadline = false;
 
   override observe(moment: Moment, observation: Observation): Violation | undefined {
     const violation = super.observe(moment, observation);
     const { node, step, timeMs } = moment;
-    if (observation.kind === "reply") this.requests.delete(observation.id);
-    else if (this.calm.startStep === step) this.requests.clear();
+    if (observation.kind === "reply") {
+      if (this.requests.delete(observation.id)) this.hasMetDeadline = true;
+    } else if (this.calm.startStep === step) this.requests.clear();
     else if (observation.kind === "command" && node === this.views.findPrimary()) {
       const command = observation.command.body as Command;
       const { startMs, endMs } = this.calm;
@@ -95,6 +104,10 @@ class EveryCommandAnswered extends DeadlineMonitor {
       }
     }
     return violation;
+  }
+
+  hasJudged(): boolean {
+    return this.hasMetDeadline;
   }
 
   protected findMissed(untilMs: number): Violation | undefined {

@@ -7,6 +7,7 @@ import type { Request } from "./api.ts";
  */
 export class MajorityReached implements Monitor {
   readonly openWrites = new Map<string, { readonly step: number; readonly reached: Set<NodeId> }>();
+  hasSeenConfirmation = false;
 
   constructor(readonly nodeCount: number) {}
 
@@ -19,6 +20,7 @@ export class MajorityReached implements Monitor {
     if (observation.kind !== "reply") return;
     const write = this.openWrites.get(observation.id);
     this.openWrites.delete(observation.id);
+    this.hasSeenConfirmation ||= write !== undefined;
     const majority = Math.floor(this.nodeCount / 2) + 1;
     if (write === undefined || write.reached.size >= majority) return;
     const nodes = [...write.reached];
@@ -30,5 +32,9 @@ export class MajorityReached implements Monitor {
       steps: [...new Set([write.step, step])],
       nodes,
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenConfirmation;
   }
 }

@@ -117,6 +117,10 @@ class ReadMonitor implements Monitor {
     return this.checkRead(call, this);
   }
 
+  hasJudged(): boolean {
+    return this.firstReadAt.size > 0;
+  }
+
   listWrites(value: Data): readonly Call[] {
     return this.writesByValue.get(value) ?? [];
   }

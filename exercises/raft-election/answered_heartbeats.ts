@@ -34,6 +34,7 @@ class AnsweredHeartbeats implements Monitor {
   unanswered: Heartbeat | undefined;
   mayRefuse = false;
   calm = CalmPeriod.NONE;
+  hasSeenReply = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { step, timeMs: ms } = moment;
@@ -57,9 +58,14 @@ class AnsweredHeartbeats implements Monitor {
     return this.findLateReply();
   }
 
+  hasJudged(): boolean {
+    return this.hasSeenReply;
+  }
+
   private checkReply(success: boolean, step: number): Violation | undefined {
     const { unanswered } = this;
     this.unanswered = undefined;
+    this.hasSeenReply ||= unanswered !== undefined;
     if (success || this.mayRefuse || unanswered === undefined) return;
     return {
       message: `At step ${step}, n1 answered ${unanswered.from}'s AppendEntries of term ` +

@@ -9,6 +9,7 @@ import {
   type NodeId,
   type Observation,
   type Plan,
+  type Progress,
   type Scenario,
   selectKinds,
   type Violation,
@@ -125,5 +126,13 @@ class ProgramOnlyMonitor implements Monitor {
 
   finish(): Violation | undefined {
     return this.monitor.finish?.();
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.monitor.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.monitor.describeProgress?.();
   }
 }

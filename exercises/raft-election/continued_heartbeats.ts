@@ -48,6 +48,7 @@ class ContinuedHeartbeats implements Monitor {
   /** No heartbeat in `leaderships` is older, so most observations need not look at them. */
   oldestHeartbeatMs = Infinity;
   calm = CalmPeriod.NONE;
+  hasSeenNextHeartbeat = false;
 
   constructor(readonly scenario: ElectionScenario) {}
 
@@ -67,6 +68,10 @@ class ContinuedHeartbeats implements Monitor {
     return this.findMissingHeartbeat();
   }
 
+  hasJudged(): boolean {
+    return this.hasSeenNextHeartbeat;
+  }
+
   private recordSend({ node, step, timeMs: ms }: Moment, to: NodeId, data: unknown): void {
     const message = readMessage(data);
     if (message?.kind === "vote request") this.leaderships.delete(node);
@@ -76,6 +81,7 @@ class ContinuedHeartbeats implements Monitor {
     if (leadership?.term !== term) {
       this.leaderships.set(node, leadership = { term, lastHeartbeats: new Map() });
     }
+    this.hasSeenNextHeartbeat ||= ms <= this.calm.endMs && leadership.lastHeartbeats.has(to);
     leadership.lastHeartbeats.set(to, { step, ms });
     this.oldestHeartbeatMs = Math.min(this.oldestHeartbeatMs, ms);
   }

@@ -44,6 +44,7 @@ class ElectionAfterSilence implements Monitor {
    * None of them is such a reason.
    */
   readonly ignorableMessages = new Map<string, { from: NodeId; times: number }>();
+  hasEndedSilence = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     if (this.isLate(moment.timeMs)) return this.createViolation();
@@ -63,6 +64,10 @@ class ElectionAfterSilence implements Monitor {
 
   finish(): Violation | undefined {
     if (this.isLate()) return this.createViolation();
+  }
+
+  hasJudged(): boolean {
+    return this.hasEndedSilence;
   }
 
   private recordReceipt(
@@ -99,6 +104,7 @@ class ElectionAfterSilence implements Monitor {
     const isHeartbeat = message?.kind === "append";
     // A reply that waited for a timer is still only a reply.
     const isUnasked = message === undefined ? this.isInTimerHandler : isHeartbeat || isRequest;
+    this.hasEndedSilence ||= isUnasked && moment.timeMs <= this.calm.endMs;
     if (isGrant || isUnasked) this.restartSilence(moment, isUnasked);
     if (isHeartbeat) this.lastHeartbeat = { term: message.term, step: moment.step };
   }

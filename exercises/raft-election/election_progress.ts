@@ -50,6 +50,11 @@ class ElectionProgress implements Monitor {
     if (!this.hasAgreed && this.calm.countMs(0) >= progressMsMax) return this.createViolation();
   }
 
+  /** A single node agrees with itself, whatever it does. */
+  hasJudged(): boolean {
+    return this.hasAgreed && this.leaderAgreement.heartbeatStep > 0;
+  }
+
   private startAfresh(): void {
     this.hasAgreed = false;
     this.leaderAgreement.elections.clear();

@@ -44,6 +44,7 @@ class ElectionRestriction implements Monitor {
   readonly earlyCandidates = new Set<NodeId>();
   /** A function, since a search would treat any other field as part of the monitor's state. */
   readonly logOf: (node: NodeId) => readonly number[];
+  hasComparedLogs = false;
 
   constructor({ logs }: ElectionScenario) {
     this.logOf = (node) => logs.get(node)!;
@@ -57,6 +58,10 @@ class ElectionRestriction implements Monitor {
       if (message?.kind !== "vote" || !message.granted) return;
       return this.checkVote(moment, observation.to, message.term);
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasComparedLogs;
   }
 
   private recordReceipt(
@@ -83,7 +88,9 @@ class ElectionRestriction implements Monitor {
     const request = this.requests.get(node)?.get(candidate);
     const ownEnd = findLogEnd(this.logOf(node));
     const isLogKnown = !this.hasSeenEntries && !this.earlyCandidates.has(node);
-    if (request === undefined || !isLogKnown || isUpToDate(request.end, ownEnd)) return;
+    if (request === undefined || !isLogKnown) return;
+    this.hasComparedLogs = true;
+    if (isUpToDate(request.end, ownEnd)) return;
     // A vote in another term may answer an earlier request. If its term is lower than that of all
     // requests, it answers the last one, but has the wrong term.
     if (term !== request.term && term >= request.firstTerm) return;

@@ -46,6 +46,7 @@ class ExpectedVotes implements Monitor {
   votedInTerm: number | undefined;
   /** A vote that the node granted in a reply with the wrong term, so it does not count. */
   voteInOtherTerm: { readonly term: number; readonly step: number } | undefined;
+  hasSeenExpectedVote = false;
 
   constructor(readonly scenario: ElectionScenario) {}
 
@@ -67,6 +68,7 @@ class ExpectedVotes implements Monitor {
       if (message.kind === "vote" && observation.to === this.expected?.to) {
         const isInTerm = message.term === this.expected.term;
         if (isInTerm && !message.granted) return this.reportRefusal(this.expected, moment.step);
+        this.hasSeenExpectedVote ||= isInTerm;
         if (isInTerm) this.expected = undefined;
         else if (message.granted) this.voteInOtherTerm = { term: message.term, step: moment.step };
       }
@@ -94,6 +96,10 @@ class ExpectedVotes implements Monitor {
 
   finish(): Violation | undefined {
     return this.findMissingVote(this.calm.endMs);
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenExpectedVote;
   }
 
   private expectVote({ node, step, timeMs: ms }: Moment, to: NodeId, request: VoteRequest): void {
@@ -180,5 +186,9 @@ class FirstVote extends ExpectedVotes {
 
   override finish(): Violation | undefined {
     return this.hasGranted ? undefined : super.finish();
+  }
+
+  override hasJudged(): boolean {
+    return this.hasGranted;
   }
 }

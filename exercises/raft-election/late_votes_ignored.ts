@@ -72,6 +72,10 @@ class LateVotesIgnored implements Monitor {
     };
   }
 
+  hasJudged(): boolean {
+    return this.lateVoteMs >= 0 && this.calm.endMs > this.lateVoteMs;
+  }
+
   private forgetLeadership(): void {
     this.startTerm(-1);
     this.timers.clear();

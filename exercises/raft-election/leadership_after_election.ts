@@ -40,6 +40,7 @@ class LeadershipAfterElection implements Monitor {
   /** Step at which the node last handled a timer, or a message from itself. */
   wakeStep = 0;
   calm = CalmPeriod.NONE;
+  hasLed = false;
 
   constructor(readonly scenario: ElectionScenario) {}
 
@@ -59,7 +60,7 @@ class LeadershipAfterElection implements Monitor {
     } else if (
       observation.kind === "send" && message.kind === "append" && message.term === this.term
     ) {
-      this.elected?.silent.delete(observation.to);
+      if (this.elected?.silent.delete(observation.to)) this.hasLed = true;
     } else if (observation.kind === "send" && message.kind === "vote request") {
       this.requestStep = step;
       // Asking again in the same term is no new election.
@@ -72,6 +73,10 @@ class LeadershipAfterElection implements Monitor {
 
   finish(): Violation | undefined {
     if (this.isLate()) return this.createViolation();
+  }
+
+  hasJudged(): boolean {
+    return this.hasLed;
   }
 
   private startElection({ step, timeMs }: Moment, term: number): Violation | undefined {

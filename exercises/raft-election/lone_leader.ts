@@ -23,6 +23,7 @@ export class LoneLeader implements Monitor {
   lastChangeMs: number | undefined;
   /** The last time between two changes that could have been an election timeout. */
   lastWaitMs: number | undefined;
+  hasHadTime = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs } = moment;
@@ -30,6 +31,7 @@ export class LoneLeader implements Monitor {
       this.lastChangeMs = this.lastWaitMs = undefined;
     }
     this.calm = moment.calm;
+    this.hasHadTime ||= this.calm.countMs(0) > progressMsMax;
     if (observation.kind !== "save" && observation.kind !== "write") return;
     const text = canonicalText(observation.value);
     if (this.disk.get(observation.key) === text) return;
@@ -50,5 +52,9 @@ export class LoneLeader implements Monitor {
       steps: [step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.disk.size > 0 && this.hasHadTime;
   }
 }

@@ -33,9 +33,11 @@ class NoNeedlessElections implements Monitor {
   readonly electionTerms = new Map<NodeId, number>();
   /** By node: AppendEntries that it has received but not answered yet, oldest first. */
   readonly unansweredHeartbeats = new Map<NodeId, LeaderContact[]>();
+  hasHadLeader = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs: ms } = moment;
+    this.hasHadLeader ||= this.lastContacts.size > 0;
     if (observation.kind === "crash") this.forgetLeader(node);
     if (observation.kind !== "send" && observation.kind !== "deliver") return;
     const message = readMessage(observation.message);
@@ -57,6 +59,10 @@ class NoNeedlessElections implements Monitor {
       this.electionTerms.set(node, term);
       return this.checkElection(moment, term);
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasHadLeader || this.lastContacts.size > 0;
   }
 
   private findUnansweredHeartbeats(node: NodeId): LeaderContact[] {

@@ -35,6 +35,9 @@ class OldTermsRefused implements Monitor {
   readonly terms = new Map<NodeId, number>();
   /** By node: the message that it is currently answering. */
   readonly openRequests = new Map<NodeId, OpenRequest>();
+  hasSent = false;
+  /** Stays false in a search, where it would multiply the states. */
+  hasSeenOldRequest = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node } = moment;
@@ -44,16 +47,24 @@ class OldTermsRefused implements Monitor {
     const message = readMessage(observation.message);
     if (message === undefined) return;
     if (observation.kind === "send") {
+      this.hasSent = true;
       const isAcceptance = message.kind === "vote" && message.granted ||
         message.kind === "append reply" && message.success;
       if (isAcceptance) return this.checkAcceptance(moment, message.kind, observation.to);
       this.raiseTerm(node, message.term);
     } else {
       const { kind, term } = message;
-      if (kind === "vote request" || kind === "append") this.openRequests.set(node, { term, kind });
+      if (kind === "vote request" || kind === "append") {
+        this.openRequests.set(node, { term, kind });
+        this.hasSeenOldRequest ||= moment.step > 0 && term < (this.terms.get(node) ?? 0);
+      }
       // A node that has just heard from a leader may ignore a vote request, and its term.
       if (kind !== "vote request") this.raiseTerm(node, term);
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSent && this.hasSeenOldRequest;
   }
 
   private raiseTerm(node: NodeId, term: number): void {

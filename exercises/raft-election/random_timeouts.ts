@@ -49,6 +49,10 @@ class RandomTimeouts implements Monitor {
       nodes: ["n1"],
     };
   }
+
+  hasJudged(): boolean {
+    return this.elections.length > REPEATED_TIMEOUTS_MIN + 1;
+  }
 }
 
 /** Returns the shortest cycle of times that repeats throughout; undefined if there is none. */

@@ -11,10 +11,13 @@ export const REPLY_TERM: ElectionProperty = {
 class ReplyTerm implements Monitor {
   /** The highest term that the node has received, or has asked for votes in. */
   term = 0;
+  hasSeenReply = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind !== "send" && observation.kind !== "deliver") return;
     const message = readMessage(observation.message);
+    const isReply = message?.kind === "vote" || message?.kind === "append reply";
+    this.hasSeenReply ||= isReply && observation.kind === "send";
     if (message === undefined || message.term <= this.term) return;
     if (observation.kind === "deliver" || message.kind === "vote request") {
       this.term = message.term;
@@ -26,5 +29,9 @@ class ReplyTerm implements Monitor {
         nodes: [node, observation.to],
       };
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenReply;
   }
 }

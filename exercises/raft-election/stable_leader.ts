@@ -39,6 +39,7 @@ class StableLeader implements Monitor {
   readonly lastHeartbeatsMs = new Map<NodeId, number>();
   /** No follower last heard from the leader earlier, so most observations need not look at them. */
   oldestHeardMs = -Infinity;
+  hasTimedSilence = false;
 
   constructor(scenario: ElectionScenario) {
     this.leaderAgreement = new LeaderAgreement(scenario);
@@ -55,6 +56,10 @@ class StableLeader implements Monitor {
     this.hadAgreement = this.leaderAgreement.isComplete;
   }
 
+  hasJudged(): boolean {
+    return this.hasTimedSilence;
+  }
+
   private findSilence({ timeMs }: Moment): Violation | undefined {
     if (this.calm.countMs(this.oldestHeardMs, timeMs) <= electionMsMin) return;
     this.oldestHeardMs = timeMs;
@@ -65,6 +70,7 @@ class StableLeader implements Monitor {
       const heardMs = this.lastHeartbeatsMs.get(node)!;
       this.oldestHeardMs = Math.min(this.oldestHeardMs, heardMs);
       const silentMs = this.calm.countMs(heardMs, timeMs);
+      this.hasTimedSilence ||= heardMs >= judgedFromMs;
       if (heardMs < judgedFromMs || silentMs <= electionMsMin) continue;
       return {
         message:

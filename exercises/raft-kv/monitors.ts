@@ -14,6 +14,7 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type Progress,
   type RetriedWrite,
   type Violation,
 } from "@/engine/mod.ts";
@@ -50,6 +51,7 @@ class ReadMonitor implements Monitor {
   readonly calls = new Map<string, Call>();
   readonly writesByKey = new Map<string, Call[]>();
   logicalTime = 0;
+  hasSeenRead = false;
 
   constructor(readonly checkRead: ReadChecker) {}
 
@@ -68,7 +70,12 @@ class ReadMonitor implements Monitor {
     };
     if (call.answeredAt === Infinity) Object.assign(call, answer);
     if (call.command.op !== "get" || typeof observation.result !== "number") return;
+    this.hasSeenRead = true;
     return this.checkRead({ ...call, ...answer }, this.writesByKey.get(call.command.key) ?? []);
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenRead;
   }
 
   private recordCall(command: Command, node: NodeId, step: number): void {
@@ -276,6 +283,14 @@ class LinearizableStore implements Monitor {
   finish(): Violation | undefined {
     return this.linearizability.finish?.();
   }
+
+  hasJudged(): boolean | undefined {
+    return this.linearizability.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.linearizability.describeProgress?.();
+  }
 }
 
 /** Checks that a leader appends nothing while clients only read. */
@@ -289,12 +304,14 @@ class NoReadsInLog implements Monitor {
   lastWriteMs: number | undefined;
   /** Step of the last read, if all writes before it were over. */
   readStep: number | undefined;
+  hasLedAfterRead = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step } = moment;
     if (observation.kind === "command") this.recordCommand(moment, observation.command);
     const message = readSentMessage(observation);
     if (message?.type !== "AppendEntries") return;
+    this.hasLedAfterRead ||= this.readStep !== undefined;
     const { term, prevLogIndex, entries } = message;
     const length = prevLogIndex + entries.length;
     const hasGrown = length > (this.logLengths.get(term) ?? length);
@@ -311,6 +328,10 @@ class NoReadsInLog implements Monitor {
       steps: listSteps(this.readStep ?? step, step),
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasLedAfterRead;
   }
 
   private recordCommand({ step, timeMs, calm }: Moment, { body }: EngineCommand): void {
@@ -392,6 +413,10 @@ class EveryCommandAnswered implements Monitor {
         awaited: { ...call, nodes: [], sinceStep: firstStep },
       };
     }
+  }
+
+  hasJudged(): boolean {
+    return this.listDueRequests().length > 0;
   }
 
   private listDueRequests(): Request[] {

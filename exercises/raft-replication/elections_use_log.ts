@@ -13,6 +13,7 @@ export const ELECTIONS_USE_LOG = {
 class ElectionsUseLog implements Monitor {
   applied: { index: number; step: number } | undefined;
   received: { from: NodeId; request: RequestVote } | undefined;
+  hasSeenElection = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (node !== "n1") return;
@@ -31,12 +32,17 @@ class ElectionsUseLog implements Monitor {
     return this.check(this.received.request, step, `voted for ${this.received.from}, whose log`);
   }
 
+  hasJudged(): boolean {
+    return this.hasSeenElection;
+  }
+
   private check(
     { lastLogIndex, lastLogTerm }: RequestVote,
     step: number,
     action: string,
   ): Violation | undefined {
     const { applied } = this;
+    this.hasSeenElection ||= applied !== undefined;
     if (applied === undefined || lastLogIndex >= applied.index && lastLogTerm > 0) return;
     return {
       message:

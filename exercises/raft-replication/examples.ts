@@ -344,6 +344,8 @@ function watchFollowerOrder(): Monitor {
   return {
     observe: (moment, observation) =>
       observation.kind === "send" ? undefined : monitor.observe(moment, observation),
+    hasJudged: () => monitor.hasJudged?.(),
+    describeProgress: () => monitor.describeProgress?.(),
   };
 }
 

@@ -5,6 +5,7 @@ import { RAFT_ADAPTER, readRaft } from "@/engine/raft/mod.ts";
 export class NewEntryTerms implements Monitor {
   readonly ledTerms = new Map<NodeId, number>();
   latest?: { readonly body: unknown; readonly step: number; readonly term?: number };
+  hasSeenEntry = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "command") {
@@ -17,6 +18,7 @@ export class NewEntryTerms implements Monitor {
     if (this.latest?.term !== message.term) return;
     const { body, step: commandStep } = this.latest;
     const entry = message.entries.find(({ command }) => (Object(command).body ?? command) === body);
+    this.hasSeenEntry ||= entry !== undefined;
     if (entry === undefined || entry.term === message.term) return;
     return {
       message: `At step ${step}, ${node} sent "${body}" in an entry of term ${entry.term}. ` +
@@ -24,5 +26,9 @@ export class NewEntryTerms implements Monitor {
       steps: [...new Set([commandStep, step])],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenEntry;
   }
 }

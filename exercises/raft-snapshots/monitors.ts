@@ -103,6 +103,7 @@ export function appliedInOrder(): Monitor {
 
 class AppliedInOrder implements Monitor {
   readonly machines = new StateMachines();
+  hasSeenChange = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step } = moment;
@@ -110,6 +111,7 @@ class AppliedInOrder implements Monitor {
     const change = this.machines.readChange(node, observation);
     this.machines.record(moment, observation);
     if (change === undefined) return;
+    this.hasSeenChange = true;
     const { index, isRestored } = change;
     if (isRestored ? index >= before.index : index === before.index + 1) return;
     const action = isRestored
@@ -140,6 +142,10 @@ class AppliedInOrder implements Monitor {
       otherSteps: [step, before.restartStep],
     };
   }
+
+  hasJudged(): boolean {
+    return this.hasSeenChange;
+  }
 }
 
 /**
@@ -158,6 +164,7 @@ class CorrectSnapshots implements Monitor {
   /** By index: the terms of the entries that leaders have sent for it. */
   readonly sentTerms = new Map<number, Set<number>>();
   hasDiverged = false;
+  hasSeenSnapshot = false;
 
   constructor(readonly isScripted: boolean) {}
 
@@ -182,6 +189,10 @@ class CorrectSnapshots implements Monitor {
     // report that.
     this.hasDiverged = index !== before.index + 1 ||
       this.expectedStates.get(index)!.text !== canonicalText(state);
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenSnapshot;
   }
 
   private recordState(index: number, state: Data, { node, step }: Moment): void {
@@ -217,6 +228,7 @@ class CorrectSnapshots implements Monitor {
     node: NodeId,
     step: number,
   ): Violation | undefined {
+    this.hasSeenSnapshot = true;
     const text = canonicalText(state);
     const expected = this.expectedStates.get(index);
     if (expected?.text === text) return;
@@ -321,6 +333,10 @@ class ConfirmedEntriesKept implements Monitor {
     };
   }
 
+  hasJudged(): boolean {
+    return this.confirmedIndex > 0;
+  }
+
   private recordMessage(message: AppendEntries): void {
     this.unansweredMessage = message;
     message.entries?.forEach(({ command }, place) => {
@@ -397,6 +413,10 @@ export class OldSnapshotsRefused implements Monitor {
       nodes: [node],
     };
   }
+
+  hasJudged(): boolean {
+    return this.oldSnapshot !== undefined;
+  }
 }
 
 // ---- Clusters ---------------------------------------------------------------------------------
@@ -470,6 +490,10 @@ class RecoveryAfterFaults implements Monitor {
     }, describeRecovery(startStep, RECOVERY_MS, DONE_WITHIN_MS));
   }
 
+  hasJudged(): boolean {
+    return this.isDue();
+  }
+
   private startAfresh(): void {
     this.reachedNodes.clear();
     this.snapshotReceivers.clear();
@@ -538,6 +562,14 @@ class MessageShape implements Monitor {
       steps: [step],
       nodes: [node, observation.to],
     };
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.otherMessages.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.otherMessages.describeProgress?.();
   }
 }
 

@@ -110,6 +110,14 @@ class ShortLogs implements Monitor {
     }
   }
 
+  /** A node has applied more commands than it may keep, and has had time to delete them. */
+  hasJudged(): boolean {
+    return this.calm.countMs(this.lastCommandMs) >= DONE_WITHIN_MS &&
+      [...this.lives.values()].some(({ sent, applied }) =>
+        applied.intersection(sent).size > APPLIED_COMMANDS_MAX
+      );
+  }
+
   private checkPlace(node: NodeId, content: Data, place: string): Violation | undefined {
     const { sent, applied, lastApplyStep } = this.lives.get(node)!;
     const commands = listCommands(content).filter((text) => sent.has(text) && applied.has(text));

@@ -4,6 +4,7 @@ import {
   type Monitor,
   type NodeId,
   type Observation,
+  type Progress,
   selectKinds,
   type Violation,
 } from "@/engine/mod.ts";
@@ -56,6 +57,14 @@ export class WithoutSnapshots implements Monitor {
 
   finish(): Violation | undefined {
     return this.monitor.finish?.();
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.monitor.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.monitor.describeProgress?.();
   }
 
   private translate(node: NodeId, { kind, message }: { kind: string; message: Data }): Data {
@@ -111,5 +120,13 @@ export class UntilDeletedEntries implements Monitor {
 
   finish(): Violation | undefined {
     return this.isOver ? undefined : this.monitor.finish?.();
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.monitor.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.monitor.describeProgress?.();
   }
 }

@@ -94,6 +94,10 @@ class CorrectBooks implements Monitor {
     }
   }
 
+  hasJudged(): boolean {
+    return this.lines.size > 0;
+  }
+
   /** Says what is wrong with a charge, whatever the books contain. */
   findFault(node: NodeId, order: Data): string | undefined {
     const number = readOrderNumber(order);
@@ -131,6 +135,10 @@ class ChargedOnce implements Monitor {
       };
     }
   }
+
+  hasJudged(): boolean {
+    return this.linesByOrder.size > 0;
+  }
 }
 
 /** Checks that a shop confirms an order only after the bank has charged it. */
@@ -143,6 +151,7 @@ class ConfirmedAfterCharge implements Monitor {
   /** By id of the command. */
   readonly placedOrders = new Map<string, PlacedOrder>();
   readonly chargedNumbers = new Set<string>();
+  hasSeenConfirmation = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "command") {
@@ -152,6 +161,7 @@ class ConfirmedAfterCharge implements Monitor {
       this.chargedNumbers.add(readOrderNumber(observation.command));
     }
     const placed = observation.kind === "reply" ? this.placedOrders.get(observation.id) : undefined;
+    this.hasSeenConfirmation ||= placed !== undefined;
     if (placed === undefined || this.chargedNumbers.has(placed.order.number)) return;
     return {
       message: `At step ${step}, ${node} told a customer that order ` +
@@ -159,6 +169,10 @@ class ConfirmedAfterCharge implements Monitor {
       steps: [placed.step, step],
       nodes: [node, BANK_ID],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenConfirmation;
   }
 }
 

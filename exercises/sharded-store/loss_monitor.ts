@@ -9,6 +9,7 @@ import {
   type MonitorFactory,
   type Observation,
   Process,
+  type Progress,
   Random,
   selectKinds,
   type Violation,
@@ -83,6 +84,14 @@ class LossMonitor implements Monitor {
   finish(): Violation | undefined {
     const stall = this.isDone ? undefined : this.progress.finish!();
     return stall && this.findLoss();
+  }
+
+  hasJudged(): boolean | undefined {
+    return !this.isDone && this.confirmed.size > 0 && this.progress.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.progress.describeProgress?.();
   }
 
   private record({ node: group, step, timeMs }: Moment, observation: Observation): void {

@@ -30,6 +30,7 @@ class OnlyOwnerAnswers implements Monitor {
   /** The commands that have been neither answered nor retried, by id. */
   readonly newCommands = new Map<string, NewCommand>();
   readonly evidenceByShard = new Map<number, Evidence>();
+  hasSeenAnswer = false;
 
   constructor(readonly configs: Config[]) {}
 
@@ -41,7 +42,12 @@ class OnlyOwnerAnswers implements Monitor {
     if (observation.kind !== "reply") return;
     const answered = this.newCommands.get(observation.id);
     this.newCommands.delete(observation.id);
+    this.hasSeenAnswer ||= answered !== undefined;
     return answered && this.checkAnswer(answered, node, step);
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenAnswer;
   }
 
   private recordCommand(command: Command, step: number): void {

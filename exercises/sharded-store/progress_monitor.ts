@@ -62,6 +62,7 @@ class ProgressMonitor implements Monitor {
   isStuck = false;
   /** The shards that have moved, and have not been served since. */
   readonly unservedShards = new Set<number>();
+  hasSeenAnswer = false;
 
   constructor(readonly configs: Config[], readonly judgedPhase: Phase) {}
 
@@ -90,6 +91,10 @@ class ProgressMonitor implements Monitor {
 
   finish(): Violation | undefined {
     return this.passTime(Infinity);
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenAnswer && this.calm.countMs(0) > 0;
   }
 
   /** Draws the conclusions from the calm time before `nowMs`. */
@@ -123,6 +128,7 @@ class ProgressMonitor implements Monitor {
   private recordAnswer(node: GroupId, id: string): void {
     const request = this.requests.find(({ command }) => command.id === id);
     if (request === undefined) return;
+    this.hasSeenAnswer ||= request.phase === this.judgedPhase;
     if (request.group === node) this.unservedShards.delete(request.command.shard);
     this.dismiss(({ command }) => command.id === id);
   }

@@ -9,6 +9,7 @@ import {
   type Monitor,
   type NodeId,
   type Observation,
+  type Progress,
   type RetriedWrite,
   selectKinds,
   type Violation,
@@ -37,6 +38,7 @@ class ReadMonitor implements Monitor {
   readonly observedKinds = selectKinds("command", "reply");
   readonly calls = new Map<string, Call>();
   readonly writesByKey = new Map<string, Call[]>();
+  hasSeenRead = false;
 
   constructor(readonly checkRead: ReadChecker) {}
 
@@ -50,8 +52,13 @@ class ReadMonitor implements Monitor {
     if (call.answeredStep === Infinity) Object.assign(call, answer);
     const value = observation.result;
     if (call.command.op !== "get" || typeof value !== "number") return;
+    this.hasSeenRead = true;
     const writes = this.writesByKey.get(call.command.key) ?? [];
     return this.checkRead({ ...call, ...answer, value }, writes);
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenRead;
   }
 
   private recordCall(command: Command, step: number): void {
@@ -218,6 +225,14 @@ class LinearizableStore implements Monitor {
 
   finish(): Violation | undefined {
     return this.linearizability.finish?.();
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.linearizability.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.linearizability.describeProgress?.();
   }
 }
 

@@ -133,6 +133,10 @@ class Agreement implements Monitor {
       };
     }
   }
+
+  hasJudged(): boolean {
+    return this.firstOutcomes.size > 0;
+  }
 }
 
 function describeOutcome({ node, step, outcome }: NodeOutcome, id: string): string {
@@ -170,6 +174,12 @@ class EveryoneCanCommit implements Monitor {
     }
     const answer = readAnswer(observation);
     return answer && this.observeAnswer(moment, answer.id, answer.isAble);
+  }
+
+  hasJudged(): boolean {
+    return [...this.answers.values()].some((answers) =>
+      [...answers.values()].some(({ isCommitted }) => isCommitted)
+    );
   }
 
   observeAnswer({ node, step }: Moment, id: string, isAble: boolean): Violation | undefined {
@@ -219,11 +229,13 @@ export function nothingAborted(): Monitor {
 class NothingAborted implements Monitor {
   readonly refusedIds = new Set<string>();
   hasCrash = false;
+  hasSeenOutcome = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     const answer = readAnswer(observation);
     if (answer?.isAble === false) this.refusedIds.add(answer.id);
     if (observation.kind === "crash") this.hasCrash = true;
+    this.hasSeenOutcome ||= observation.kind === "reply" && !this.hasCrash;
     if (observation.kind !== "reply" || observation.result !== "abort") return;
     if (this.hasCrash || this.refusedIds.has(observation.id)) return;
     return {
@@ -233,6 +245,10 @@ class NothingAborted implements Monitor {
       steps: [step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenOutcome;
   }
 }
 

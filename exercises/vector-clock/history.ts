@@ -69,6 +69,10 @@ class HistoryMonitor implements Monitor {
     // The mistake shows in calls after the run, so the step itself did nothing wrong.
     return violation && { label: "this clock is tested", ...violation };
   }
+
+  hasJudged(): boolean {
+    return this.#events.length > 0;
+  }
 }
 
 /** Returns the event that an observation adds to a history, if any. */
@@ -104,7 +108,7 @@ export function pairMonitor(
   return ({ guest }, scenario) => {
     const instantiate = () => withCopiedArguments(guest.instantiate() as unknown as Program);
     const keptProgram = scenario && scenario === searchedScenario ? undefined : instantiate();
-    return new PairMonitor((event, earlier) => {
+    return new PairMonitor(orders, (event, earlier) => {
       const program = keptProgram ?? instantiate();
       return reportException(
         event,
@@ -124,7 +128,7 @@ class PairMonitor implements Monitor {
   readonly observedKinds = selectKinds("note");
   events: readonly HistoryEvent[] = [];
 
-  constructor(readonly checkEvent: EventChecker) {}
+  constructor(readonly orders: readonly HappensBeforeOrder[], readonly checkEvent: EventChecker) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const earlier = this.events;
@@ -132,6 +136,13 @@ class PairMonitor implements Monitor {
     if (event === undefined) return;
     this.events = earlier.concat(event);
     return this.checkEvent(event, earlier);
+  }
+
+  hasJudged(): boolean {
+    const { events, orders } = this;
+    return events.some((one) =>
+      events.some((other) => one !== other && orders.includes(happensBeforeOrder(one, other)))
+    );
   }
 }
 

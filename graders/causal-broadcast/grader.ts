@@ -541,6 +541,7 @@ const SEARCH_PLANS: readonly Plan[] = [
 /** Checks that nodes deliver only posts that were written, with the same text. */
 class OnlyWrittenPosts implements Monitor {
   readonly writtenTexts = new Map<string, string>();
+  hasSeenDelivery = false;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "command") {
@@ -548,6 +549,7 @@ class OnlyWrittenPosts implements Monitor {
       this.writtenTexts.set(id, text);
     }
     if (observation.kind !== "apply") return;
+    this.hasSeenDelivery = true;
     const id = readDeliveredPostId(observation);
     if (id === undefined) {
       return {
@@ -567,6 +569,10 @@ class OnlyWrittenPosts implements Monitor {
       steps: [step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenDelivery;
   }
 }
 
@@ -589,6 +595,10 @@ class NumberedDeliveries implements Monitor {
       steps,
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.lastDeliveries.size > 0;
   }
 }
 

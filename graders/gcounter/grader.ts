@@ -203,6 +203,10 @@ class MonotonicValue implements Monitor {
       `${gcounter.show(read.value)} at step ${read.step}.`;
     return violationAbout(message, [previousRead, read]);
   }
+
+  hasJudged(): boolean {
+    return this.latestReads.size > 0 && this.causalHistory.updates.size > 0;
+  }
 }
 
 export const suite = crdtSuite(gcounter, {

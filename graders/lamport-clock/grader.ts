@@ -18,6 +18,7 @@ import {
   planSwarm,
   planWalks,
   PROFILES,
+  type Progress,
   type Random,
   type RunContext,
   type Scenario,
@@ -358,6 +359,14 @@ class EndOfRunMonitor implements Monitor {
 
   finish(): Violation | undefined {
     return this.checkEvents(this.events, this.runContext.guest);
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.eventCollector.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.eventCollector.describeProgress?.();
   }
 }
 

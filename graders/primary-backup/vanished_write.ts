@@ -7,6 +7,7 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type Progress,
   scriptedPlan,
   type Violation,
 } from "@/engine/mod.ts";
@@ -75,6 +76,15 @@ class VanishedWrite implements Monitor {
 
   finish(): Violation | undefined {
     return this.findLoss(this.progress.finish!());
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.confirmation !== undefined && this.crash !== undefined &&
+      this.progress.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.progress.describeProgress?.();
   }
 
   private record({ node, step }: Moment, observation: Observation): void {

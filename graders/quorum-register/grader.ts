@@ -486,7 +486,8 @@ function watchAnswers({ withSilentNodes }: { withSilentNodes: boolean }): Check[
     const { silentNodes = [] } = scenario as Partial<Cluster>;
     const isJudged = silentNodes.length > 0 === withSilentNodes &&
       !SLOW_SCENARIOS.includes(scenario);
-    return isJudged ? everyCommandAnswered(runContext, scenario) : { observe: () => undefined };
+    if (isJudged) return everyCommandAnswered(runContext, scenario);
+    return { observe: () => undefined, hasJudged: () => false };
   };
 }
 

@@ -29,6 +29,7 @@ class AccurateVoteRequests implements Monitor {
    */
   readonly nodesWithChangedLog = new Set<NodeId>();
   readonly logOf: (node: NodeId) => readonly number[];
+  hasSeenRequest = false;
 
   constructor({ logs }: ElectionScenario) {
     this.logOf = (node) => logs.get(node)!;
@@ -47,6 +48,7 @@ class AccurateVoteRequests implements Monitor {
     const { lastIndex: index, lastTerm: term } = message;
     const ownEnd = findLogEnd(this.logOf(node));
     if (index === undefined || term === undefined) return;
+    this.hasSeenRequest = true;
     if (index === ownEnd.index && term === ownEnd.term) return;
     return {
       message:
@@ -55,5 +57,9 @@ class AccurateVoteRequests implements Monitor {
       steps: [step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenRequest;
   }
 }

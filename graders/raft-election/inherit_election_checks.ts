@@ -7,6 +7,7 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type Progress,
   type Scenario,
   scriptPeerMessage,
   selectKinds,
@@ -142,6 +143,14 @@ class AfterInitialLog implements Monitor {
 
   finish(): Violation | undefined {
     return this.report(this.monitor.finish?.());
+  }
+
+  hasJudged(): boolean | undefined {
+    return this.phase === "accepted" && this.monitor.hasJudged?.();
+  }
+
+  describeProgress(): Progress | undefined {
+    return this.monitor.describeProgress?.();
   }
 
   private report(violation: Violation | undefined): Violation | undefined {

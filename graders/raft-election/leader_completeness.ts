@@ -34,6 +34,7 @@ class LeaderCompletenessMonitor implements Monitor {
   hasSeenEntries = false;
   readonly logOf: (node: NodeId) => readonly number[];
   readonly committedEntry: () => CommittedEntry | undefined;
+  hasSeenLeader = false;
 
   constructor({ logs }: ElectionScenario) {
     const committedEntry = findCommittedEntry(logs);
@@ -52,6 +53,7 @@ class LeaderCompletenessMonitor implements Monitor {
       this.hasSeenEntries = true;
     }
     if (this.hasSeenEntries) return;
+    this.hasSeenLeader = true;
     const { index, term, holders } = committedEntry;
     if (log[index - 1] === term) return;
     return {
@@ -67,6 +69,10 @@ class LeaderCompletenessMonitor implements Monitor {
       steps: [step],
       nodes: [...holders, node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenLeader;
   }
 }
 

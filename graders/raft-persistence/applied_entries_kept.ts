@@ -17,6 +17,7 @@ export class AppliedEntriesKept implements Monitor {
   readonly applied = new Map<NodeId, AppliedEntry>();
 
   readonly crashes = new LastCrashes();
+  hasSeenElection = false;
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step } = moment;
@@ -28,6 +29,7 @@ export class AppliedEntriesKept implements Monitor {
     if (observation.kind === "crash" && entry !== undefined) entry.crashStep = step;
     if (observation.kind !== "send" || entry?.crashStep === undefined) return;
     const message = readRaft(RAFT_ADAPTER, observation.message);
+    this.hasSeenElection ||= message?.kind === "vote request";
     if (message?.kind !== "vote request" || (message.lastIndex ?? Infinity) >= entry.index) return;
     const crash = this.crashes.describeCrashSince(node, entry.step);
     return {
@@ -37,5 +39,9 @@ export class AppliedEntriesKept implements Monitor {
       steps: [...new Set([entry.step, entry.crashStep, step])],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenElection;
   }
 }

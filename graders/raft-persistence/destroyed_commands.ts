@@ -74,8 +74,7 @@ class DestroyedCommand implements Monitor {
 
   finish(): Violation | undefined {
     const { answer, crashSteps } = this;
-    if (answer === undefined || crashSteps.size < 2 || this.isAppliedAgain) return;
-    if (this.calm.countMs(0) < RECOVERY_MS + DONE_WITHIN_MS) return;
+    if (answer === undefined || !this.hasJudged() || this.isAppliedAgain) return;
     if ([...this.disks.values()].some(hasValue)) return;
     const [first, second] = crashSteps.values();
     return {
@@ -89,6 +88,10 @@ class DestroyedCommand implements Monitor {
 
   describeProgress(): Progress {
     return describeRaftProgress(scenario.nodes);
+  }
+
+  hasJudged(): boolean {
+    return this.crashSteps.size >= 2 && this.calm.countMs(0) >= RECOVERY_MS + DONE_WITHIN_MS;
   }
 }
 

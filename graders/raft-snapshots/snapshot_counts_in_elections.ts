@@ -13,6 +13,7 @@ export class SnapshotCountsInElections implements Monitor {
   restoredStep = 0;
   /** By candidate: its last request. */
   readonly requests = new Map<NodeId, RequestVote>();
+  hasSeenElection = false;
 
   /** @param judged the type of n1's messages that the check is about. */
   constructor(readonly judged: "RequestVote" | "RequestVoteReply") {}
@@ -23,6 +24,8 @@ export class SnapshotCountsInElections implements Monitor {
     if (readRestoredIndex(observation) !== undefined) this.restoredStep = step;
     if (observation.kind !== "deliver" && observation.kind !== "send") return;
     const message = Object(observation.message) as Message;
+    this.hasSeenElection ||= observation.kind === "send" && message.type === this.judged &&
+      this.restoredStep > 0;
     if (observation.kind === "deliver") {
       if (message.type === "InstallSnapshot") this.snapshot = message;
       if (message.type === "RequestVote") this.requests.set(observation.from, message);
@@ -33,6 +36,10 @@ export class SnapshotCountsInElections implements Monitor {
       const { to } = observation;
       return this.checkLog(this.requests.get(to), step, `voted for ${to}, whose log`);
     }
+  }
+
+  hasJudged(): boolean {
+    return this.hasSeenElection;
   }
 
   private checkLog(

@@ -69,6 +69,8 @@ export function withStaleTails(check: Check): Check {
         observation.kind === "apply" && observation.index <= COMMITTED_COUNT
           ? undefined
           : original.observe(moment, observation),
+      hasJudged: () => original.hasJudged?.(),
+      describeProgress: () => original.describeProgress?.(),
     };
   };
   const added = STALE_TAIL_PLANS.map((plan) => ({ plan, monitor }));

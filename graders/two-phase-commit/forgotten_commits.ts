@@ -50,6 +50,11 @@ class ForgottenCommitLog extends OutcomeLog {
     }
   }
 
+  hasTask(): boolean {
+    return this.lastCrashSteps.size > 0 &&
+      [...this.open.keys()].some((id) => this.committers.has(id));
+  }
+
   override findOpenTask(): OpenTask | undefined {
     for (const [id, { step, missing }] of this.open) {
       const committer = this.committers.get(id);

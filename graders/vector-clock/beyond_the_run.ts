@@ -69,6 +69,7 @@ class ContinuationMonitor implements Monitor {
   readonly guest: Guest;
   readonly eventCollector: Monitor;
   firstEvent: HistoryEvent | undefined;
+  hasContinued = false;
 
   constructor(
     runContext: RunContext,
@@ -95,10 +96,16 @@ class ContinuationMonitor implements Monitor {
     ) {
       return;
     }
-    const violation = unlessTooLarge(() =>
-      this.continueRun(this.firstEvent!, this.guest, this.count)
-    );
+    const violation = unlessTooLarge(() => {
+      const found = this.continueRun(this.firstEvent!, this.guest, this.count);
+      this.hasContinued = true;
+      return found;
+    });
     return violation && { lastCalls: { compare: 1 }, ...violation, label: "a larger test follows" };
+  }
+
+  hasJudged(): boolean {
+    return this.hasContinued;
   }
 }
 

@@ -39,6 +39,11 @@ class UniqueIds implements Monitor {
       nodes: [other.node, node],
     };
   }
+
+  /** A check passes only if one of its runs has had the situation that it is about. */
+  hasJudged(): boolean {
+    return this.blocks.length > 0;
+  }
 }
 
 class OneAnswer implements Monitor {
@@ -55,6 +60,10 @@ class OneAnswer implements Monitor {
       steps: [earlierStep, step],
       nodes: [node],
     };
+  }
+
+  hasJudged(): boolean {
+    return this.answerSteps.size > 0;
   }
 }
 
