@@ -1,6 +1,7 @@
 import { deepEqual, equal, match } from "node:assert/strict";
-import type { Moment, Observation } from "../types.ts";
-import { allDone, allDoneWithin, type TaskLog } from "./all_done.ts";
+import { withCalmPeriods } from "@/tests/support/with_calm_periods.ts";
+import type { Moment, Observation, Violation } from "../types.ts";
+import { allDoneWithin, type TaskLog } from "./all_done.ts";
 
 /** Commands must be answered. */
 class CommandLog implements TaskLog {
@@ -26,17 +27,18 @@ const command = (id: string): Observation => ({
 const reply = (id: string): Observation => ({ kind: "reply", id, result: "ok" });
 const settle: Observation = { kind: "settle", forMs: 500 };
 
-function watch(...observations: readonly Observation[]) {
-  const monitor = allDone(new CommandLog());
+function watch(...observations: readonly Observation[]): Violation | undefined {
+  const monitor = withCalmPeriods(allDoneWithin(new CommandLog(), 500));
   let timeMs = 100;
-  observations.forEach((observation, index) => {
-    monitor.observe({ node: "n1", step: index + 1, timeMs }, observation);
+  for (const [index, observation] of observations.entries()) {
+    const violation = monitor.observe({ node: "n1", step: index + 1, timeMs }, observation);
+    if (violation !== undefined) return violation;
     if (observation.kind === "settle") timeMs += observation.forMs;
-  });
-  return monitor.finish?.();
+  }
+  return monitor.finish();
 }
 
-Deno.test("allDone() reports the first task that is not done at the end of a fair run", () => {
+Deno.test("allDoneWithin() reports the first task that is not done at the end of a fair run", () => {
   deepEqual(watch(command("c1"), command("c2"), reply("c1"), settle), {
     message:
       "n1 never answered c2 (step 2), although there were no faults for 500 ms after step 4.",
@@ -46,14 +48,14 @@ Deno.test("allDone() reports the first task that is not done at the end of a fai
   });
 });
 
-Deno.test("allDone() counts the whole time without faults, even if commands arrive in between", () => {
+Deno.test("allDoneWithin() counts from the command, or from the end of the faults after it", () => {
   const crash: Observation = { kind: "crash", losesUnsynced: false };
 
-  match(watch(settle, command("c1"), settle)!.message, /no faults for 1000 ms after step 1\.$/);
+  match(watch(settle, command("c1"), settle)!.message, /no faults for 500 ms after step 3\.$/);
   match(watch(settle, command("c1"), crash, settle)!.message, /for 500 ms after step 4\.$/);
 });
 
-Deno.test("allDone() accepts late answers, and runs that end with faults", () => {
+Deno.test("allDoneWithin() accepts answers at the deadline, and runs that end with faults", () => {
   equal(watch(command("c1"), settle, reply("c1")), undefined);
   equal(watch(command("c1")), undefined);
   equal(watch(settle, command("c1"), { kind: "crash", losesUnsynced: false }), undefined);
@@ -68,9 +70,11 @@ const calm = (forMs: number): Observation => ({ kind: "settle", forMs });
 
 /** Returns whether a run breaks a deadline of 100 ms. Each observation has its time. */
 function isLate(...run: (readonly [number, Observation])[]): boolean {
-  const monitor = allDoneWithin(new CommandLog(), 100);
-  return run.some(([timeMs, seen], step) => monitor.observe({ node: "n1", step, timeMs }, seen)) ||
-    monitor.finish!() !== undefined;
+  const monitor = withCalmPeriods(allDoneWithin(new CommandLog(), 100));
+  return run.some(([timeMs, seen], index) =>
+    monitor.observe({ node: "n1", step: index + 1, timeMs }, seen)
+  ) ||
+    monitor.finish() !== undefined;
 }
 
 Deno.test("an answer after the deadline is late, however long the run is", () => {
@@ -89,7 +93,7 @@ Deno.test("a command after the faults gets the full time, and does not extend it
 Deno.test("the backlog at the end of the faults decides how much extra time a program gets", () => {
   const watchUntil = (answerMs: number) => {
     const log = Object.assign(new CommandLog(), { countExtraMs: (): number => 50 * log.open.size });
-    const monitor = allDoneWithin(log, 100);
+    const monitor = withCalmPeriods(allDoneWithin(log, 100));
     monitor.observe({ node: "n1", step: 1, timeMs: 0 }, ASKED);
     monitor.observe({ node: "", step: 2, timeMs: 0 }, calm(500));
     return monitor.observe({ node: "n1", step: 3, timeMs: answerMs }, ANSWERED);
@@ -106,29 +110,28 @@ Deno.test("time after the fair part does not count", () => {
 /** Returns the violation of a deadline of 100 ms that holds under load, with 50 ms for a third task. */
 function watchUnderLoad(...run: (readonly [number, Observation])[]): string | undefined {
   const log = Object.assign(new CommandLog(), {
-    keepsDeadlines: true,
     countExtraMs: (): number => log.open.size > 2 ? 50 : 0,
   });
-  const monitor = allDoneWithin(log, 100);
-  const violations = run.map(([timeMs, seen], step) =>
-    monitor.observe({ node: "n1", step, timeMs }, seen)
+  const monitor = withCalmPeriods(allDoneWithin(log, 100));
+  const violations = run.map(([timeMs, seen], index) =>
+    monitor.observe({ node: "n1", step: index + 1, timeMs }, seen)
   );
-  return (violations.find(Boolean) ?? monitor.finish!())?.message;
+  return (violations.find(Boolean) ?? monitor.finish())?.message;
 }
 
 const LOADED = [[0, command("c1")], [0, calm(60)], [60, command("c2")], [60, calm(500)]] as const;
 
-Deno.test("with `keepsDeadlines`, each task keeps its own deadline while commands arrive", () => {
+Deno.test("each task keeps its own deadline while commands arrive", () => {
   equal(watchUnderLoad(...LOADED, [100, reply("c1")], [160, reply("c2")]), undefined);
-  match(watchUnderLoad(...LOADED, [101, reply("c1")])!, /c1 .* 100 ms after step 1\.$/);
-  match(watchUnderLoad(...LOADED, [100, reply("c1")])!, /c2 .* 100 ms after step 3\.$/);
-  equal(isLate(...LOADED, [160, reply("c1")], [160, reply("c2")]), false);
+  match(watchUnderLoad(...LOADED, [101, reply("c1")])!, /c1 .* 100 ms after step 2\.$/);
+  match(watchUnderLoad(...LOADED, [100, reply("c1")])!, /c2 .* 100 ms after step 4\.$/);
+  equal(isLate(...LOADED, [160, reply("c1")], [160, reply("c2")]), true);
 });
 
 Deno.test("a backlog that grows under load gives older tasks extra time, too", () => {
   const run = LOADED.toSpliced(3, 0, [60, command("c3")] as never);
 
-  match(watchUnderLoad(...run)!, /c1 .* 150 ms after step 1\.$/);
+  match(watchUnderLoad(...run)!, /c1 .* 150 ms after step 2\.$/);
 });
 
 Deno.test("a deadline starts again after time that is not fair, which shrinking may leave", () => {

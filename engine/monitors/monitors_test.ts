@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { withCalmPeriods } from "@/tests/support/with_calm_periods.ts";
 import type { Data, Monitor, Observation, Violation } from "../types.ts";
 import { applyInOrder } from "./apply_in_order.ts";
 import { canonicalText } from "./canonical_text.ts";
@@ -34,12 +35,13 @@ function apply(node: string, index: number, command: Data = index): Seen {
 }
 
 /** Passes observations to a monitor, by default one per step, and returns the first violation. */
-function watch(monitor: Monitor, seen: readonly Seen[]): Violation | undefined {
+function watch(watched: Monitor, seen: readonly Seen[]): Violation | undefined {
+  const monitor = withCalmPeriods(watched);
   for (const [index, { node, timeMs = index, step = index + 1, observation }] of seen.entries()) {
     const violation = monitor.observe({ node, step, timeMs }, observation);
     if (violation !== undefined) return violation;
   }
-  return monitor.finish?.();
+  return monitor.finish();
 }
 
 Deno.test("canonicalText() is the same for values with the same content", () => {

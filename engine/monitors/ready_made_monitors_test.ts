@@ -155,6 +155,37 @@ for (const [name, [monitor, script]] of Object.entries(MONITORS)) {
   });
 }
 
+/** A run in which `CarelessRegister` is lucky, and keeps every property. */
+const LUCKY = `command n1 ${WRITE_1}\ndeliver all\ncommand n2 ${READ}\nsettle 100ms
+  command n1 ${WRITE_2}\nsettle 1000ms\ncommand n2 ${READ}`;
+
+const readNothing = (): undefined => undefined;
+
+/** Each monitor, with a callback that never matches, as after a typo. */
+const BLIND_MONITORS: Record<string, () => Monitor> = {
+  allDoneWithin: () => allDoneWithin({ observe: readNothing, findOpenTask: readNothing }, 500),
+  causalDelivery: () => causalDelivery({ read: readNothing }),
+  convergence: () => convergence({ read: readNothing }),
+  durability: () => durability({ readPromise: readNothing, readEffect: readApplied }),
+  eventually: () => eventually({ ...PROGRESS, isAsked: () => false }),
+  exactlyOnce: () => exactlyOnce({ read: readNothing }),
+  linearizable: () => linearizable({ ...REGISTER, readCommand: readNothing }),
+  monotonicReads: () => monotonicReads({ read: readNothing }),
+};
+
+for (const [name, [monitor]] of Object.entries(MONITORS)) {
+  Deno.test(`${name}() passes a check only after it has seen its situation`, () => {
+    // `applyInOrder` has no callback, so it gets a run without entries.
+    const blind = name === "applyInOrder"
+      ? runCheck(monitor, `command n1 ${READ}`)
+      : runCheck(BLIND_MONITORS[name], LUCKY);
+
+    assert.equal(monitor().hasJudged!(), false);
+    assert.deepEqual([blind.verdict, blind.isUnreached], ["not run", true]);
+    assert.equal(runCheck(monitor, LUCKY).verdict, "passed");
+  });
+}
+
 Deno.test("linearizable() passes a search in which one node has all operations", () => {
   const monitor = () =>
     linearizable({
@@ -203,7 +234,6 @@ Deno.test("a monitor refuses options with which it could never fail", () => {
     [() => eventually({ ...PROGRESS, isGood }), /isGood is async/],
     [() => convergence(readApplied as never), /convergence: read is undefined/],
     [() => linearizable({ ...REGISTER, model: registerModel as never }), /model is not a model/],
-    [() => linearizable({ ...REGISTER, stepsPerOperationMax: 0 }), /is 0, not a positive number/],
   ];
 
   for (const [create, message] of refusals) assert.throws(create, message);

@@ -1,4 +1,5 @@
 import { equal, match } from "node:assert/strict";
+import { withCalmPeriods } from "@/tests/support/with_calm_periods.ts";
 import type { Data, NodeId } from "../types.ts";
 import { withBrokenLink } from "./broken_link.ts";
 
@@ -8,7 +9,7 @@ const HEARTBEAT = { type: "AppendEntries", term: 1, prevLogTerm: 1, entries: [] 
 function explain(indices: readonly number[], answers: readonly boolean[]): string | undefined {
   const awaited = { what: "apply it", name: "apply", nodes: ["n2"], sinceStep: 0 };
   const stall = withBrokenLink({ message: "", steps: [], nodes: ["n1", "n2"], awaited }, "");
-  const finder = stall.investigate!(stall);
+  const finder = withCalmPeriods(stall.investigate!(stall));
   let step = 0;
   const transmit = (from: NodeId, to: NodeId, message: Data) => {
     finder.observe({ node: from, step: ++step, timeMs: 0 }, { kind: "send", to, message });
@@ -21,7 +22,7 @@ function explain(indices: readonly number[], answers: readonly boolean[]): strin
       transmit("n2", "n1", { type: "AppendEntriesReply", term: 1, success });
     }
   }
-  return finder.finish!()?.message;
+  return finder.finish()?.message;
 }
 
 Deno.test("withBrokenLink() blames a leader only if it keeps retrying where it was refused", () => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Data, Observation } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { followerPromises } from "./follower_promises.ts";
 
 const gets = (message: Data): Observation => ({ kind: "deliver", from: "n2", message });
@@ -28,7 +29,7 @@ function judge(...run: Observation[]): string[] {
   let step = 0;
   return run.flatMap((seen) => {
     if (seen.kind !== "send" && seen.kind !== "apply") step++;
-    const moment = { node: "n1", step, timeMs: 25 * step };
+    const moment = { node: "n1", step, timeMs: 25 * step, calm: CalmPeriod.NONE };
     return monitors.filter(({ monitor }) => monitor.observe(moment, seen)).map(({ name }) => name);
   });
 }

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Data, Violation } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { RAFT_ADAPTER } from "./raft_adapter.ts";
 import { readRaft } from "./raft_message.ts";
 import { raftMessageShape } from "./raft_message_shape.ts";
@@ -22,7 +23,7 @@ const APPEND = {
 };
 
 function send(message: Data): Violation | undefined {
-  const moment = { node: "n1", step: 7, timeMs: 0 };
+  const moment = { node: "n1", step: 7, timeMs: 0, calm: CalmPeriod.NONE };
   return raftMessageShape().observe(moment, { kind: "send", to: "n2", message });
 }
 

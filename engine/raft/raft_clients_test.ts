@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { withCalmPeriods } from "@/tests/support/with_calm_periods.ts";
 import type { Command, Data, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { acknowledgedCommandsPersist } from "./acknowledged_commands_persist.ts";
 import { answerAfterApply } from "./answer_after_apply.ts";
@@ -64,12 +65,13 @@ const says = (term: number, success: boolean): Seen => [
   { kind: "send", to: "n2", message: { type: "AppendEntriesReply", term, success } },
 ];
 
-function watch(monitor: Monitor, seen: readonly Seen[]): Violation | undefined {
+function watch(watched: Monitor, seen: readonly Seen[]): Violation | undefined {
+  const monitor = withCalmPeriods(watched);
   for (const [index, [node, observation, timeMs = 0]] of seen.entries()) {
     const violation = monitor.observe({ node, step: index + 1, timeMs }, observation);
     if (violation !== undefined) return violation;
   }
-  return monitor.finish?.();
+  return monitor.finish();
 }
 
 Deno.test("applyLog() allows gaps only at entries without a command", () => {

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
+import { withCalmPeriods } from "@/tests/support/with_calm_periods.ts";
 import type { Data, Monitor, Observation, Violation } from "../types.ts";
+import { CalmPeriod } from "../world/calm_period.ts";
 import { commitByMajority } from "./commit_by_majority.ts";
 import { electionSafety } from "./election_safety.ts";
 import { leaderAppendOnly } from "./leader_append_only.ts";
@@ -45,7 +47,8 @@ function append(
   return { kind: "append", term, previousIndex, previousTerm, entries: listed };
 }
 
-function watch(monitor: Monitor, seen: readonly Seen[]): Violation | undefined {
+function watch(watched: Monitor, seen: readonly Seen[]): Violation | undefined {
+  const monitor = withCalmPeriods(watched);
   for (const [index, [node, observation]] of seen.entries()) {
     const violation = monitor.observe({ node, step: index + 1, timeMs: 100 * index }, observation);
     if (violation !== undefined) return violation;
@@ -81,7 +84,7 @@ Deno.test("oneVotePerTerm() allows repeating a vote, and a new vote in another t
 
 Deno.test("oneVotePerTerm() reports a vote that was sent to two candidates at once", () => {
   const monitor = oneVotePerTerm(ADAPTER);
-  const moment = { node: "n3", step: 7, timeMs: 0 };
+  const moment = { node: "n3", step: 7, timeMs: 0, calm: CalmPeriod.NONE };
   monitor.observe(moment, { kind: "send", to: "n1", message: vote(2) });
 
   assert.equal(
@@ -151,7 +154,7 @@ Deno.test("termMonotone() allows a node to ignore a vote request with a higher t
 
 Deno.test("termMonotone() expects a node without a leader to adopt the term of a candidate that it rejects", () => {
   const judge = (heardMs: number) => {
-    const monitor = termMonotone(ADAPTER, { countsRequests: true });
+    const monitor = withCalmPeriods(termMonotone(ADAPTER, { countsRequests: true }));
     const request: RaftMessage = { kind: "vote request", term: 9 };
     const refusal: RaftMessage = { kind: "vote", term: 1, granted: false };
     monitor.observe({ node: "n1", step: 1, timeMs: heardMs }, receives("n1", "n2", append(1))[1]);
@@ -171,7 +174,7 @@ Deno.test("termMonotone() allows a node to handle its messages slightly late", (
   const told: Observation = { kind: "deliver", from: "n2", message: append(9) };
   const acts: Observation = { kind: "send", to: "n2", message: accepted(1) };
   const judge = (step: number, timeMs: number) => {
-    const monitor = termMonotone(ADAPTER);
+    const monitor = withCalmPeriods(termMonotone(ADAPTER));
     monitor.observe({ node: "n1", step: 1, timeMs: 0 }, told);
     return monitor.observe({ node: "n1", step, timeMs }, acts);
   };
@@ -183,7 +186,7 @@ Deno.test("termMonotone() allows a node to handle its messages slightly late", (
 
 Deno.test("termMonotone() allows more time if the node's timers are overdue", () => {
   const judge = (overdueMs: number) => {
-    const monitor = termMonotone(ADAPTER);
+    const monitor = withCalmPeriods(termMonotone(ADAPTER));
     const received: Observation = { kind: "deliver", from: "n2", message: append(9) };
     monitor.observe({ node: "n1", step: 1, timeMs: 0 }, received);
     const reply: Observation = { kind: "send", to: "n2", message: accepted(1) };
@@ -219,7 +222,7 @@ Deno.test("termMonotone() distinguishes a forgotten term from a reply with the w
 
 Deno.test("termMonotone() accepts one late reply with the term of its decision", () => {
   const judge = (replyMs: number, ...between: readonly Seen[]) => {
-    const monitor = termMonotone(ADAPTER);
+    const monitor = withCalmPeriods(termMonotone(ADAPTER));
     const seen = [
       sends("n1", "n2", append(5)),
       receives("n1", "n3", append(5)),
@@ -282,7 +285,7 @@ Deno.test("leaderAuthority() mentions a rejection that has just arrived, and vot
   /** n1 acts as the leader in the step in which it receives a reply. */
   const judge = (reply: RaftMessage, term: number) => {
     const monitor = leaderAuthority(ADAPTER, 5);
-    const moment = { node: "n1", step: 2, timeMs: 0 };
+    const moment = { node: "n1", step: 2, timeMs: 0, calm: CalmPeriod.NONE };
     monitor.observe({ ...moment, step: 1 }, receives("n1", "n3", vote(2))[1]);
     monitor.observe(moment, receives("n1", "n3", reply)[1]);
     return monitor.observe(moment, sends("n1", "n2", append(term))[1])?.message ?? "";
@@ -313,7 +316,7 @@ Deno.test("leaderAuthority() names votes of an earlier term only if they complet
   /** n1 leads term 2 in the step in which it receives n2's vote. */
   const judge = (nodeCount: number) => {
     const monitor = leaderAuthority(ADAPTER, nodeCount);
-    const moment = { node: "n1", step: 4, timeMs: 0 };
+    const moment = { node: "n1", step: 4, timeMs: 0, calm: CalmPeriod.NONE };
     assert.equal(
       watch(monitor, [request(1), receives("n1", "n3", vote(1)), request(2)]),
       undefined,
@@ -338,7 +341,7 @@ Deno.test("leaderAuthority() blames no old vote for what a timer sent", () => {
     sends("n1", "n2", append(1)),
     request(2),
   ];
-  const moment = { node: "n1", step: 5, timeMs: 0 };
+  const moment = { node: "n1", step: 5, timeMs: 0, calm: CalmPeriod.NONE };
 
   assert.equal(watch(monitor, seen), undefined);
   monitor.observe(moment, { kind: "fire", timer: "heartbeat" });

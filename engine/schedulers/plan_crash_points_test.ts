@@ -1,5 +1,5 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
-import { allDone, type TaskLog } from "../monitors/all_done.ts";
+import { allDoneWithin, type TaskLog } from "../monitors/all_done.ts";
 import type { Scenario } from "../suite.ts";
 import type { Context, Node } from "../types.ts";
 import { trustedGuest } from "../world/trusted_guest.ts";
@@ -53,7 +53,7 @@ function findFailure(carryOut: (context: Context) => void) {
       },
       findOpenTask: () => isOpen ? { words: "n2 never replied", step: 1 } : undefined,
     };
-    return allDone(log);
+    return allDoneWithin(log, 500);
   };
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats };

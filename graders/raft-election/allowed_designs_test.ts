@@ -3,14 +3,17 @@ import assert from "node:assert/strict";
 import type { Monitor, Observation } from "@/engine/mod.ts";
 import { cluster } from "@/exercises/raft-election/cluster.ts";
 import { LATE_VOTES_IGNORED } from "@/exercises/raft-election/late_votes_ignored.ts";
+import { withCalmPeriods } from "@/tests/support/with_calm_periods.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
 import { STABLE_LEADER } from "@/exercises/raft-election/stable_leader.ts";
 
 type Event = readonly [timeMs: number, node: string, observation: Observation];
 
-function isViolated(monitor: Monitor, events: readonly Event[]): boolean {
-  return events.some(([timeMs, node, observation], step) =>
-    monitor.observe({ node, step, timeMs, overdueMs: -Infinity }, observation) !== undefined
+function isViolated(watched: Monitor, events: readonly Event[]): boolean {
+  const monitor = withCalmPeriods(watched);
+  return events.some(([timeMs, node, observation], index) =>
+    monitor.observe({ node, step: index + 1, timeMs, overdueMs: -Infinity }, observation) !==
+      undefined
   );
 }
 

@@ -1,11 +1,12 @@
 // hidden: truthlab-hidden-7f3a
 import assert from "node:assert/strict";
 import { createTransaction, DECIDED_WITHIN_MS } from "@/exercises/two-phase-commit/transactions.ts";
+import { withCalmPeriods } from "@/tests/support/with_calm_periods.ts";
 import { noCommitForgotten } from "./forgotten_commits.ts";
 
 /** The coordinator alone commits t1, erases it at step 4, saves some more, and crashes. */
 function judge(laterSaveCount: number) {
-  const monitor = noCommitForgotten(undefined, { nodes: ["n1", "n2"] });
+  const monitor = withCalmPeriods(noCommitForgotten(undefined, { nodes: ["n1", "n2"] }));
   const observations = [
     { kind: "command", command: createTransaction("t1") },
     { kind: "save", key: "open", value: ["t1"] },
