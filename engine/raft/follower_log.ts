@@ -125,7 +125,10 @@ class FollowerLog implements Monitor {
   hasOtherMistake = false;
   readonly rules = new FollowerRules();
   readonly crashes = new LastCrashes();
-  /** True once the follower has applied an entry, or given an answer, that `aspect` is about. */
+  /**
+   * True once the follower has applied an entry, or given an answer, that `aspect` is about. Stays
+   * false in a search, where it would multiply the states.
+   */
   hasSeenAspect = false;
   // The next fields are only used in the messages of violations. They do not change in a search,
   // which has no step numbers.
@@ -349,7 +352,7 @@ class FollowerLog implements Monitor {
     const hasLaterTerm = !message.success && message.term > append.term;
     if (hasLaterTerm && expected !== false) return this.forgetAppend(unansweredAppend);
     if (expected === undefined) return;
-    this.hasSeenAspect ||= this.isOwnAspect(unansweredAppend);
+    this.hasSeenAspect ||= step > 0 && this.isOwnAspect(unansweredAppend);
     if (expected === message.success) return;
     const position = append.previousIndex === 0
       ? "from the beginning of the log"
@@ -460,7 +463,7 @@ class FollowerLog implements Monitor {
   private checkApply(step: number, index: number, command: unknown): Violation | undefined {
     this.lastApplied = Math.max(this.lastApplied, index);
     if (this.aspect !== "applies") return;
-    this.hasSeenAspect = true;
+    this.hasSeenAspect ||= step > 0;
     // An old leader's commits are real. The mistake is to listen to that leader.
     const { isFromOldLeader, append } = this.unansweredAppend ?? {};
     this.hasOtherMistake = isFromOldLeader === true && index <= (append?.leaderCommit ?? 0);

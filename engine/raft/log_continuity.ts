@@ -20,6 +20,7 @@ class LogContinuity implements Monitor {
   /** By node: log positions (index and term) that it may have. */
   readonly heldPositions = new Map<string, Set<number>>();
   readonly unanswered = new UnansweredAppends();
+  /** Stays false in a search, where it would multiply the states. */
   hasSeenContinuation = false;
 
   constructor(readonly adapter: RaftAdapter) {}
@@ -57,7 +58,8 @@ class LogContinuity implements Monitor {
 
   private checkAcceptance({ node, step }: Moment, term: number): Violation | undefined {
     const acceptedAppends = this.unanswered.removeAccepted(node, term);
-    this.hasSeenContinuation ||= acceptedAppends.some(({ previousIndex }) => previousIndex > 0);
+    this.hasSeenContinuation ||= step > 0 &&
+      acceptedAppends.some(({ previousIndex }) => previousIndex > 0);
     const held = this.heldPositions.get(node);
     const isHeld = ({ previousIndex, previousTerm }: UnansweredAppend) =>
       previousIndex === 0 || held?.has(placeOf(previousIndex, previousTerm));

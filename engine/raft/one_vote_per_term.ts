@@ -73,8 +73,10 @@ class OneVotePerTerm implements Monitor {
     }
   }
 
+  /** A node that has voted has been asked for its vote. Scripted peers vote without being asked. */
   hasJudged(): boolean {
-    return this.votes.size > 0;
+    const asked = new Set([...this.requests.keys()].map((key) => key.split(" ")[0]));
+    return [...this.votes.values()].some((votes) => !asked.isDisjointFrom(votes));
   }
 
   /** Describes a vote that was requested in an older term than the one it was sent with. */

@@ -14,12 +14,19 @@ export function raftMessageShape(): Monitor {
 }
 
 class RaftMessageShape implements Monitor {
-  readonly observedKinds = selectKinds("send");
+  readonly observedKinds = selectKinds("send", "command");
   hasSeenMessage = false;
+  /**
+   * Scripted peers send when they get a command, so such a step says nothing about the program. In
+   * a search, which has only step 0, no step does.
+   */
+  commandStep = 0;
 
   observe({ node, step }: Moment, observation: Observation): Violation | undefined {
+    if (observation.kind === "command") this.commandStep = step;
     if (observation.kind !== "send") return;
-    this.hasSeenMessage ||= readRaft(RAFT_ADAPTER, observation.message) !== undefined;
+    this.hasSeenMessage ||= step !== this.commandStep &&
+      readRaft(RAFT_ADAPTER, observation.message) !== undefined;
     const shapeError = findShapeError(observation.message, node);
     if (shapeError === undefined) return;
     return {

@@ -63,6 +63,8 @@ class TermMonotone implements Monitor {
   readonly crashes = new LastCrashes();
   /** By node: requests that it may still answer. */
   readonly requests = new Map<NodeId, OpenRequest[]>();
+  /** True once a node has answered a request. Scripted peers send terms whatever the program does. */
+  hasSeenAnswer = false;
 
   constructor(readonly adapter: RaftAdapter, readonly countsRequests: boolean) {}
 
@@ -85,7 +87,7 @@ class TermMonotone implements Monitor {
   }
 
   hasJudged(): boolean {
-    return this.sent.size > 0;
+    return this.hasSeenAnswer;
   }
 
   private receive(moment: Moment, from: NodeId, { kind, term }: RaftMessage): void {
@@ -131,6 +133,7 @@ class TermMonotone implements Monitor {
     const { node, step, timeMs, overdueMs = 0 } = moment;
     const isReply = kind === "vote" || kind === "append reply";
     const isLate = isReply && this.isLateReply(moment, to, message);
+    this.hasSeenAnswer ||= isLate;
     const sent = this.sent.get(node);
     if (sent !== undefined && sent.term > term && !isLate) {
       const crash = this.crashes.describeCrashSince(node, sent.step);

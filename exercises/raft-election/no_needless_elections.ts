@@ -37,7 +37,6 @@ class NoNeedlessElections implements Monitor {
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs: ms } = moment;
-    this.hasHadLeader ||= this.lastContacts.size > 0;
     if (observation.kind === "crash") this.forgetLeader(node);
     if (observation.kind !== "send" && observation.kind !== "deliver") return;
     const message = readMessage(observation.message);
@@ -62,7 +61,7 @@ class NoNeedlessElections implements Monitor {
   }
 
   hasJudged(): boolean {
-    return this.hasHadLeader || this.lastContacts.size > 0;
+    return this.hasHadLeader;
   }
 
   private findUnansweredHeartbeats(node: NodeId): LeaderContact[] {
@@ -72,7 +71,9 @@ class NoNeedlessElections implements Monitor {
   }
 
   private recordContact(node: NodeId, contact: LeaderContact | undefined): void {
-    if (contact !== undefined) this.lastContacts.set(node, contact);
+    if (contact === undefined) return;
+    this.lastContacts.set(node, contact);
+    this.hasHadLeader = true;
   }
 
   private forgetLeader(node: NodeId): void {

@@ -543,11 +543,11 @@ export function messageShape(): Monitor {
 }
 
 class MessageShape implements Monitor {
-  readonly observedKinds = selectKinds("send");
   readonly otherMessages = raftMessageShape();
+  readonly observedKinds = selectKinds(this.otherMessages);
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
-    if (observation.kind !== "send") return;
+    if (observation.kind !== "send") return this.otherMessages.observe(moment, observation);
     const message = Object(observation.message) as Partial<InstallSnapshot>;
     if (message.type !== "InstallSnapshot") return this.otherMessages.observe(moment, observation);
     const { node, step } = moment;
