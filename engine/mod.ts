@@ -111,6 +111,7 @@ export { type ClientContext, planSwarm, type SwarmSetup } from "./schedulers/pla
 export { planWalks } from "./schedulers/plan_walks.ts";
 export { runScript, type ScenarioScript } from "./schedulers/script.ts";
 export { awaitReaction } from "./schedulers/script/patience.ts";
+export { sendLast } from "./schedulers/send_last.ts";
 export { scriptedPlan } from "./schedulers/scripted_plan.ts";
 export { drawByMagnitude, SHORT_OUTAGE_MS_MAX } from "./schedulers/swarm/fault_mix.ts";
 export { MANY_COMMANDS_MIN } from "./schedulers/swarm/pace.ts";

@@ -1,5 +1,6 @@
 import type {
   AwaitedCallOptions,
+  Clients,
   Moment,
   Monitor,
   NodeId,
@@ -8,6 +9,7 @@ import type {
   Violation,
 } from "../types.ts";
 import { CalmPeriod } from "../world/calm_period.ts";
+import type { Random } from "../world/random.ts";
 import { assertCallbacks, assertDuration } from "./assert_options.ts";
 import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
 
@@ -42,7 +44,7 @@ export interface TaskLog {
   /** Returns the time that `allDoneWithin` adds for the current backlog. Default: 0. */
   countExtraMs?(): number;
   /** Creates the clients that send a new command at the end of a run: see `Progress`. */
-  readonly createClients?: Progress["createClients"];
+  createClients?(context: { readonly random: Random }): Clients;
   /** Has no effect: a task always keeps its deadline while further commands arrive. */
   readonly keepsDeadlines?: boolean;
 }
@@ -112,7 +114,11 @@ class AllDoneWithin implements Monitor {
 
   describeProgress(): Progress {
     const { withinMs, log } = this;
-    return { recoveryMs: withinMs, commandMs: withinMs, createClients: log.createClients };
+    return {
+      recoveryMs: withinMs,
+      commandMs: withinMs,
+      createClients: log.createClients?.bind(log),
+    };
   }
 
   private settle({ step, timeMs, calm }: Moment, isNewCalm: boolean): void {

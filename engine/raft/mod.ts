@@ -30,6 +30,7 @@ export {
   passSeconds,
   proposeUnreplicated,
   replicate,
+  withoutWaiting,
 } from "./script_steps.ts";
 export { withMoreHeartbeats, withPowerFailures } from "./script_variants.ts";
 

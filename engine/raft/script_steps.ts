@@ -53,6 +53,11 @@ export function passSeconds(verb: "run" | "settle", seconds: number): string {
   return `${verb} 1000ms\n`.repeat(seconds);
 }
 
+/** Removes from the lines of a peer's message the time for an answer. */
+export function withoutWaiting(messageScript: string): string {
+  return messageScript.replace(/^await .*\n/m, "");
+}
+
 /**
  * Turns the lines of one message to n1 into lines in which n1 crashes after some effects of its
  * handler, and restarts.

@@ -106,9 +106,7 @@ export class ShortReigns extends SteeredNetwork implements Steering {
     if (!hasRefused()) return;
     if (this.#hasCrashes && random.chance(0.3)) this.restart(node);
     for (const other of this.nodes) this.block(other, node);
-    const timers = [...world.states[node].timers.values()];
-    const timeoutMs = Math.max(0, ...timers.map(({ atMs }) => atMs - world.nowMs));
-    this.#runUntil(Math.min(timeoutMs, SHORT_OUTAGE_MS_MAX), () => false);
+    this.#runUntil(Math.min(world.findLastTimerMs(node), SHORT_OUTAGE_MS_MAX), () => false);
     this.#connect(this.nodes);
   }
 

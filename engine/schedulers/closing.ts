@@ -2,7 +2,7 @@ import { OUTAGE_MS_MAX } from "../declared_world.ts";
 import type { Ending } from "../suite.ts";
 import { isStandIn } from "../with_stand_ins.ts";
 import type { Random } from "../world/random.ts";
-import type { World } from "../world/world.ts";
+import type { SentCommand, World } from "../world/world.ts";
 import { runFor } from "./script/events.ts";
 import type { AddressedCommand, CommandSource } from "./swarm/clients.ts";
 
@@ -50,8 +50,10 @@ export class Closing {
       commands.hasLeaders ? commands.findLeader() !== undefined : commands.backlog === 0;
     for (let count = 0; count < PROBES_MAX; count++) {
       if (!this.#settleUntil(isReady, this.#ending.recoveryMs / PROBES_MAX)) return false;
-      if (!this.#sendNext()) return false;
-      if (this.#settleUntil(() => commands.backlog === 0, PROBE_MS)) return true;
+      const id = this.#sendNext();
+      if (id === undefined) return false;
+      const isServed = (): boolean => commands.isAnswered(id) && commands.backlog === 0;
+      if (this.#settleUntil(isServed, PROBE_MS)) return true;
     }
     return false;
   }
@@ -64,13 +66,20 @@ export class Closing {
     const world = this.#world;
     const { recoveryMs, commandMs } = this.#ending;
     const calmFromMs = world.currentCalm?.startMs ?? world.nowMs;
-    const late = world.commands.find(({ timeMs }) => timeMs >= calmFromMs + recoveryMs);
+    const late = this.findLateCommand();
     if (late !== undefined) return this.#settleTo(late.timeMs + (commandMs ?? 0));
     this.#settleTo(Math.max(calmFromMs, world.commands.at(-1)?.timeMs ?? 0) + recoveryMs);
     if (commandMs === undefined || world.isOver) return;
     const { step } = world;
     for (const next of this.#commands.takeAfterRecovery(this.#room)) this.#send(next);
     if (world.step > step) this.#settleTo(world.nowMs + commandMs);
+  }
+
+  /** Returns the first command that the run has sent after the time for its recovery. */
+  findLateCommand(): SentCommand | undefined {
+    const { commands, currentCalm } = this.#world;
+    const recoveredMs = (currentCalm?.startMs ?? Infinity) + this.#ending.recoveryMs;
+    return commands.find(({ timeMs }) => timeMs >= recoveredMs);
   }
 
   #cutPower(losesUnsynced: boolean): void {
@@ -99,16 +108,16 @@ export class Closing {
     for (let ms = 0; ms < CUT_OFF_MS_MAX && (findLeader() ?? leader) === leader; ms += SLICE_MS) {
       runFor(world, SLICE_MS);
     }
-    if (this.#sendNext()) runFor(world, NEW_REIGN_MS);
+    if (this.#sendNext() !== undefined) runFor(world, NEW_REIGN_MS);
   }
 
-  /** Leaves room for the commands of `recover`. */
-  #sendNext(): boolean {
+  /** Returns the command's id. Leaves room for the commands of `recover`. */
+  #sendNext(): string | undefined {
     const commands = this.#commands;
     const hasRoom = !this.#world.isOver && this.#room > 2 * this.#world.nodes.length;
     const next = hasRoom ? commands.take(commands.findLeader()) : undefined;
     if (next !== undefined) this.#send(next);
-    return next !== undefined;
+    return next?.command.id;
   }
 
   #send({ node, command }: AddressedCommand): void {

@@ -4,6 +4,7 @@ import { isStandIn } from "../with_stand_ins.ts";
 import { Random } from "../world/random.ts";
 import type { RunEnding, World } from "../world/world.ts";
 import { Closing } from "./closing.ts";
+import { sendLast } from "./send_last.ts";
 import { CommandSource } from "./swarm/clients.ts";
 
 /**
@@ -26,11 +27,12 @@ export function createEnding(ending: Ending, seed: number): RunEnding {
         return;
       }
       close(world, (closing, hasLeaders) => {
-        if (world.currentCalm === undefined && ending.isHard) {
+        // A script that has stopped may have been about to end its faults.
+        if (world.currentCalm === undefined && world.miss === undefined) {
           closing.addLastFault(random);
-          if (hasLeaders && closing.servesSoon()) return;
         }
-        closing.recover();
+        const mayBeBrief = ending.isHard && hasLeaders && closing.findLateCommand() === undefined;
+        if (!mayBeBrief || !closing.servesSoon()) closing.recover();
       });
     },
   };
@@ -40,8 +42,6 @@ function repeatLastCommand(world: World, ending: Ending): Clients {
   const values = Object.values(ending.world?.values ?? {});
   const hasUniqueValues = values.some((each) => "isUnique" in each && each.isUnique);
   const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
-  const repeated = last === undefined || hasUniqueValues
-    ? []
-    : [{ node: last.node, client: last.command.client, body: last.command.body }];
-  return { next: () => undefined, afterRecovery: () => repeated };
+  if (last === undefined || hasUniqueValues) return sendLast();
+  return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
 }

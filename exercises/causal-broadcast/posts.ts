@@ -3,6 +3,7 @@ import {
   type BroadcastEvent,
   CalmPeriod,
   causalDelivery,
+  type Clients,
   type Context,
   type Data,
   type Moment,
@@ -17,6 +18,7 @@ import {
   type RunContext,
   type Scenario,
   selectKinds,
+  sendLast,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -157,6 +159,10 @@ class DeliveryLog implements TaskLog {
   deliveryCount = 0;
 
   constructor(readonly nodes: readonly NodeId[]) {}
+
+  createClients(): Clients {
+    return sendLast({ node: this.nodes[0], body: { id: "m999", text: "Anybody there?" } });
+  }
 
   get isLarge(): boolean {
     return this.backlog > WORLD.values.backlog.max;

@@ -1,6 +1,7 @@
 import {
   allDoneWithin,
   canonicalText,
+  type Clients,
   type Data,
   formatValue,
   type Moment,
@@ -9,6 +10,7 @@ import {
   type Observation,
   type OpenTask,
   selectKinds,
+  sendLast,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -217,6 +219,10 @@ class JobLog implements TaskLog {
   readonly unreadableMessages = new Map<NodeId, string>();
   /** By worker: the furthest stage of its current line without faults, and when that began. */
   readonly stages = new Map<NodeId, { readonly index: number; readonly step: number }>();
+
+  createClients(): Clients {
+    return sendLast({ node: "n3", body: "line 999" });
+  }
 
   observe({ node, step, timeMs, calm }: Moment, observation: Observation): void {
     if (observation.kind === "command") {

@@ -6,6 +6,8 @@ import {
   type MonitorFactory,
   type NodeId,
   type Observation,
+  type Progress,
+  sendLast,
   type Violation,
 } from "@/engine/mod.ts";
 import type { Command } from "./api.ts";
@@ -52,6 +54,10 @@ class ViewAcknowledged extends DeadlineMonitor {
 
   hasJudged(): boolean {
     return this.hasSeenBackup;
+  }
+
+  describeProgress(): Progress {
+    return { recoveryMs: RECOVERED_WITHIN_MS };
   }
 
   protected findMissed(untilMs: number): Violation | undefined {
@@ -108,6 +114,19 @@ class EveryCommandAnswered extends DeadlineMonitor {
 
   hasJudged(): boolean {
     return this.hasMetDeadline;
+  }
+
+  /** Each server gets a read, since any of them may be the primary by then. */
+  describeProgress(): Progress {
+    const reads = this.views.nodes.slice(1).map((node, index) => {
+      const body: Command = { id: `c${901 + index}`, op: "get", key: "cart" };
+      return { node, id: body.id, body };
+    });
+    return {
+      recoveryMs: RECOVERED_WITHIN_MS,
+      commandMs: ANSWERED_WITHIN_MS,
+      createClients: () => sendLast(...reads),
+    };
   }
 
   protected findMissed(untilMs: number): Violation | undefined {

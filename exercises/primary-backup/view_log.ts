@@ -13,7 +13,7 @@ export class ViewLog {
   /** By server: the last step at which it lost the role of primary, although it had not crashed. */
   readonly deposedSteps = new Map<NodeId, number>();
 
-  constructor(nodes: readonly NodeId[]) {
+  constructor(readonly nodes: readonly NodeId[]) {
     this.record = createFirstRecord(nodes.slice(1));
   }
 

@@ -26,7 +26,8 @@ export type PeerInstruction =
 
 /**
  * A scripted peer, which sends only what the script says, in the dialect of the program. Like a real
- * node, it sends a reply only if it has received a request for it.
+ * node, it sends a reply only if it has received a request for it. The program answers the message
+ * types that it has added. Otherwise, a program with pre-votes would never become a candidate.
  */
 export class ElectionPeer implements Node {
   /** Vote requests that it has received, one for each term. */
@@ -55,7 +56,7 @@ export class ElectionPeer implements Node {
     } else if (type === "RequestVote") {
       this.#requests.RequestVoteReply.set(term, message);
       if (this.asked.at(-1)?.term !== term) this.asked.push({ from, term });
-    }
+    } else if (!Object.hasOwn(this.#requests, type)) this.answer(from, message);
   }
 
   onCommand(command: Command): void {
@@ -75,7 +76,7 @@ export class ElectionPeer implements Node {
   }
 
   /** Answers a message as the learner's program would. */
-  protected answer(from: NodeId, message: Data): void {
+  private answer(from: NodeId, message: Data): void {
     for (const answer of this.#dialect.answer(from, message)) this.context.send(from, answer);
   }
 

@@ -6,6 +6,7 @@ import {
   type Monitor,
   type NodeId,
   type Observation,
+  type Progress,
   type Violation,
 } from "@/engine/mod.ts";
 import { joinNames, judgeEachCalm, RAFT_CALLS, RAFT_TIMING } from "@/engine/raft/mod.ts";
@@ -53,6 +54,10 @@ class ElectionProgress implements Monitor {
   /** A single node agrees with itself, whatever it does. */
   hasJudged(): boolean {
     return this.hasAgreed && this.leaderAgreement.heartbeatStep > 0;
+  }
+
+  describeProgress(): Progress {
+    return { recoveryMs: progressMsMax };
   }
 
   private startAfresh(): void {

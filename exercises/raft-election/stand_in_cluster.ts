@@ -62,6 +62,8 @@ export class StandInCluster {
     // A node that has just started, or heard from a leader, may ignore requests for its vote. It
     // goes by its clock, or by a timer.
     if (type !== "AppendEntries") node.skip(electionMsMax);
+    // A refused pre-vote looks like any answer. With pre-votes, a timeout leaves the term as it is.
+    if (type !== "AppendEntries" && type !== "RequestVote") node.wait(electionMsMax, () => false);
     const answers = ask();
     if (answers.length > 0 || type !== "RequestVote") return answers;
     node.wait(electionMsMax);

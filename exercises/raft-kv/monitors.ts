@@ -16,11 +16,12 @@ import {
   type Observation,
   type Progress,
   type RetriedWrite,
+  sendLast,
   type Violation,
 } from "@/engine/mod.ts";
 import { joinNames, judgeEachCalm } from "@/engine/raft/mod.ts";
 import type { Command, Put } from "./api.ts";
-import { ANSWERED_WITHIN_MS, type Cluster } from "./cluster.ts";
+import { ANSWERED_WITHIN_MS, type Cluster, createGet, RETRY_AFTER_FAULTS_MS } from "./cluster.ts";
 import { ELECTION_TIMEOUT_MS, readSentMessage } from "./raft.ts";
 
 /** Maximum number of writes in the picture of a wrong read. */
@@ -417,6 +418,15 @@ class EveryCommandAnswered implements Monitor {
 
   hasJudged(): boolean {
     return this.listDueRequests().length > 0;
+  }
+
+  describeProgress(): Progress {
+    const reads = this.aliveNodes.map((node) => ({ node, body: createGet("c999") }));
+    return {
+      recoveryMs: RETRY_AFTER_FAULTS_MS,
+      commandMs: ANSWERED_WITHIN_MS,
+      createClients: () => sendLast(...reads),
+    };
   }
 
   private listDueRequests(): Request[] {

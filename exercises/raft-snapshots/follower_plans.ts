@@ -1,6 +1,6 @@
 /** The public runs in which n1 runs the learner's program, and its leader follows a script. */
 import { type NodeId, type Plan, scriptedPlan, scriptPeerMessage } from "@/engine/mod.ts";
-import { crashInHandler } from "@/engine/raft/mod.ts";
+import { crashInHandler, withoutWaiting } from "@/engine/raft/mod.ts";
 import { createAssignment, executeCommand, oneNodeScenario } from "./state_machine.ts";
 
 /** Writes the script lines of n2's messages to one follower. */
@@ -44,6 +44,11 @@ function createPlan(name: string, ...lines: readonly string[]): Plan {
   return scriptedPlan(name, oneNodeScenario, `${lines.join("")}settle 100ms`);
 }
 
+/** The deadline for an answer counts only in a calm period, so one must follow at once. */
+function answerInCalm(messageScript: string): string {
+  return `${withoutWaiting(messageScript)}settle 60ms\n`;
+}
+
 /** No message here is an InstallSnapshot, or starts before an entry that n1 has applied. */
 export const OWN_SNAPSHOT_PLANS: readonly Plan[] = [
   createPlan(
@@ -79,19 +84,19 @@ export const OWN_SNAPSHOT_PLANS: readonly Plan[] = [
   ),
 ];
 
-/** The deadline for the answer counts only after a `settle`. A follower may need it to apply. */
+/** A follower may need the first `settle` to apply. */
 export const APPLIED_SNAPSHOT_PLAN: Plan = createPlan(
   "a snapshot of entries that are applied",
   leader.append(0, 3, 3),
   "settle 60ms\n",
-  leader.snapshot(2),
+  answerInCalm(leader.snapshot(2)),
   leader.append(3, 4, 4),
 );
 
 export const FIRST_SNAPSHOT_PLAN: Plan = createPlan(
   "a snapshot for an empty log",
   "settle 10ms\n",
-  leader.snapshot(4),
+  answerInCalm(leader.snapshot(4)),
   leader.append(4, 5, 5),
 );
 

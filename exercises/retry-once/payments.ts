@@ -1,5 +1,6 @@
 import {
   allDoneWithin,
+  type Clients,
   type Command,
   type Context,
   type Data,
@@ -12,6 +13,7 @@ import {
   type OpenTask,
   type Scenario,
   selectKinds,
+  sendLast,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -193,6 +195,10 @@ class OrderLog implements TaskLog {
   readonly confirmedIds = new Set<string>();
 
   constructor(readonly goal: "charged" | "confirmed") {}
+
+  createClients(): Clients {
+    return sendLast({ node: "n2", body: { number: "A999", cents: 350 } });
+  }
 
   observe({ node, step }: Moment, observation: Observation): void {
     if (observation.kind === "command") {

@@ -5,22 +5,24 @@ import {
   type Monitor,
   type MonitorFactory,
   type Observation,
+  type Progress,
   selectKinds,
+  sendLast,
   type Violation,
 } from "@/engine/mod.ts";
 import type { Command, Config, GroupId } from "./api.ts";
-import { ANSWERED_WITHIN_MS, ARRIVED_WITHIN_MS, type Cluster } from "./cluster.ts";
+import { ANSWERED_WITHIN_MS, ARRIVED_WITHIN_MS, type Cluster, createGet } from "./cluster.ts";
 import { describeCommand, readClientCommand, sortSteps } from "./commands.ts";
 import { readPublishedConfig } from "./controller.ts";
 import { SHUT_DOWN } from "./group_server.ts";
 
 /** Checks that owners answer when all groups run, and all shards have had time to arrive. */
 export const ownersAnswer: MonitorFactory = (_, scenario) =>
-  new ProgressMonitor([(scenario as Cluster).firstConfig], "at rest");
+  new ProgressMonitor(scenario as Cluster, "at rest");
 
 /** Checks that owners serve the shards that stay, while others move or a group is shut down. */
 export const ownersKeepServing: MonitorFactory = (_, scenario) =>
-  new ProgressMonitor([(scenario as Cluster).firstConfig], "in motion");
+  new ProgressMonitor(scenario as Cluster, "in motion");
 
 /**
  * "at rest" if all shards have had time to arrive, and all groups run. After a shutdown, that includes
@@ -64,7 +66,13 @@ class ProgressMonitor implements Monitor {
   readonly unservedShards = new Set<number>();
   hasSeenAnswer = false;
 
-  constructor(readonly configs: Config[], readonly judgedPhase: Phase) {}
+  readonly configs: Config[];
+  readonly groups: readonly GroupId[];
+
+  constructor({ firstConfig, nodes }: Cluster, readonly judgedPhase: Phase) {
+    this.configs = [firstConfig];
+    this.groups = nodes.slice(1);
+  }
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     const { node, step, timeMs } = moment;
@@ -95,6 +103,20 @@ class ProgressMonitor implements Monitor {
 
   hasJudged(): boolean {
     return this.hasSeenAnswer && this.calm.countMs(0) > 0;
+  }
+
+  /** Each group gets a read of the first shard, since any of them may own it by then. */
+  describeProgress(): Progress | undefined {
+    if (this.judgedPhase === "in motion") return undefined;
+    const reads = this.groups.map((node, index) => {
+      const body = createGet(`c${901 + index}`);
+      return { node, id: body.id, body };
+    });
+    return {
+      recoveryMs: ARRIVED_WITHIN_MS,
+      commandMs: ANSWERED_WITHIN_MS,
+      createClients: () => sendLast(...reads),
+    };
   }
 
   /** Draws the conclusions from the calm time before `nowMs`. */

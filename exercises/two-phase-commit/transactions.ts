@@ -1,5 +1,6 @@
 import {
   allDoneWithin,
+  type Clients,
   type Command,
   type Context,
   type Data,
@@ -13,6 +14,7 @@ import {
   type OpenTask,
   type Scenario,
   selectKinds,
+  sendLast,
   type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
@@ -261,6 +263,10 @@ export class OutcomeLog implements TaskLog {
   readonly open = new Map<string, { readonly step: number; readonly missing: Set<NodeId> }>();
 
   constructor(readonly nodes: readonly NodeId[]) {}
+
+  createClients(): Clients {
+    return sendLast({ node: COORDINATOR_ID, body: null });
+  }
 
   observe({ node, step }: Moment, observation: Observation): void {
     if (observation.kind === "command") {

@@ -80,7 +80,6 @@ const PLANS: readonly Plan[] = [
     work: 130_000,
     setUp: drawCouncil,
     createClients: ({ random }) => ({ next: () => ({ node: "n1", body: random.pick(ORDERS) }) }),
-    recovery: { forMs: OBEYED_WITHIN_MS },
   }),
 ];
 

@@ -494,7 +494,7 @@ const SWARM_PLAN = planSwarm(WORLD, {
       }),
     };
   },
-  recovery: { forMs: DELIVERED_WITHIN_MS, steadyCommandsMax: 12 },
+  recovery: { steadyCommandsMax: 12 },
 });
 
 const PLANS: readonly Plan[] = [

@@ -487,7 +487,7 @@ const PLANS: readonly Plan[] = [
     work: 125_000,
     setUp: (nodes) => ({ nodes, spawn }),
     createClients,
-    recovery: { forMs: ADDED_WITHIN_MS, steadyCommandsMax: 8 },
+    recovery: { steadyCommandsMax: 8 },
   }),
 ];
 

@@ -202,7 +202,7 @@ const SWARM = planSwarm(WORLD, {
     next: () => ({ body: { value: values.text(WORLD.values.value) } }),
   }),
   // Each proposal may interrupt a ballot, so they leave time for several retries in between.
-  recovery: { forMs: ANSWER_MS, steadyCommandsMax: 4 },
+  recovery: { steadyCommandsMax: 4 },
 });
 
 const RECOVERING_PLANS: readonly Plan[] = [

@@ -11,11 +11,7 @@ import {
   type Scenario,
 } from "@/engine/mod.ts";
 import type { Command } from "@/exercises/primary-backup/api.ts";
-import {
-  ANSWERED_WITHIN_MS,
-  clusterOf,
-  RECOVERED_WITHIN_MS,
-} from "@/exercises/primary-backup/cluster.ts";
+import { clusterOf } from "@/exercises/primary-backup/cluster.ts";
 import { ViewLog } from "@/exercises/primary-backup/view_log.ts";
 import { WORLD } from "@/exercises/primary-backup/world.ts";
 import { Workload } from "@/exercises/primary-backup/workload.ts";
@@ -25,7 +21,6 @@ export const SWARM_PLAN: Plan = planSwarm(WORLD, {
   setUp: (nodes) => clusterOf(nodes),
   createClients: (context) => new StoreClients(context),
   warmUpMs: 80,
-  recovery: { forMs: RECOVERED_WITHIN_MS, thenMs: ANSWERED_WITHIN_MS, steadyCommandsMax: 40 },
 });
 
 /** Clients that mostly find the primary, and sometimes ask the one before it. */

@@ -8,7 +8,7 @@ import {
   withStandIns,
 } from "@/engine/mod.ts";
 import type { Request } from "@/exercises/quorum-register/api.ts";
-import { ANSWERED_WITHIN_MS, type Cluster, spawn } from "@/exercises/quorum-register/register.ts";
+import { type Cluster, spawn } from "@/exercises/quorum-register/register.ts";
 import { WORLD } from "@/exercises/quorum-register/world.ts";
 
 /** Clocks jump only before the first command, which the swarm's initial clock offsets cover. */
@@ -22,7 +22,6 @@ export const SWARM_PLAN: Plan = planSwarm({ ...WORLD, faults }, {
     return withStandIns({ nodes, silentNodes, spawn }, silentNodes);
   },
   createClients,
-  recovery: { forMs: ANSWERED_WITHIN_MS, steadyCommandsMax: 40 },
 });
 
 const UNIQUE_VALUES = { ...WORLD.values.value, isUnique: true };

@@ -15,7 +15,7 @@ import {
   withStandIns,
 } from "@/engine/mod.ts";
 import { type Heir, inheritChecks, type ScriptedRun } from "@/engine/raft/mod.ts";
-import { cluster, readMessage } from "@/exercises/raft-election/cluster.ts";
+import { cluster, type ElectionScenario, readMessage } from "@/exercises/raft-election/cluster.ts";
 import { Dialect } from "@/exercises/raft-election/dialect.ts";
 import { ElectionPeer } from "@/exercises/raft-election/election_peer.ts";
 import { ELECTION_PROGRESS } from "@/exercises/raft-election/election_progress.ts";
@@ -24,7 +24,6 @@ import type { RequestType } from "@/exercises/raft-election/stand_in_cluster.ts"
 import { ACCURATE_VOTE_REQUESTS } from "./accurate_vote_requests.ts";
 import { suite } from "./grader.ts";
 import { LEADER_COMPLETENESS } from "./leader_completeness.ts";
-import { PreVotePeer, type PreVoteScenario } from "./pre_vote_cluster.ts";
 
 /**
  * Checks that do not watch the heir's swarm. Two must know the nodes' logs, which only scripts
@@ -61,19 +60,16 @@ export function inheritElectionChecks(own: readonly Check[], heir: ElectionHeir)
  * Returns the `spawn` of a later exercise's cluster in which n1 runs the program. Unlike
  * `ScriptedPeer`, its peers send the fields that the program adds to messages.
  */
-export function spawnAmongPeers(
-  heir: Speaker,
-  Peer: typeof ElectionPeer = ElectionPeer,
-): Scenario["spawn"] {
-  return withStandIns(heir, (id) => id !== "n1", spawnPeer(heir, Peer)).spawn;
+export function spawnAmongPeers(heir: Speaker): Scenario["spawn"] {
+  return withStandIns(heir, (id) => id !== "n1", spawnPeer(heir)).spawn;
 }
 
 type Speaker = Pick<ElectionHeir, "spawn" | "plainTypes">;
 
-function spawnPeer(heir: Speaker, Peer: typeof ElectionPeer): Scenario["spawn"] {
+function spawnPeer(heir: Speaker): Scenario["spawn"] {
   const { spawn, plainTypes = ["RequestVote", "AppendEntries"] } = heir;
   return (context, program) =>
-    new Peer(context, new Dialect(context, { program, spawn }, plainTypes));
+    new ElectionPeer(context, new Dialect(context, { program, spawn }, plainTypes));
 }
 
 function adaptToInitialLog(create: MonitorFactory): MonitorFactory {
@@ -90,10 +86,9 @@ function adaptToInitialLog(create: MonitorFactory): MonitorFactory {
  * cannot be done in a cluster without scripted peers.
  */
 function adaptRun(run: ScriptedRun, heir: ElectionHeir): ScriptedRun | undefined {
-  const { logs, scriptedPeers, answersPreVotes } = run.scenario as PreVoteScenario;
-  const Peer = answersPreVotes ? PreVotePeer : ElectionPeer;
+  const { logs, scriptedPeers } = run.scenario as ElectionScenario;
   const heirScenario = { ...run.scenario, spawn: heir.spawn };
-  const scenario = withStandIns(heirScenario, scriptedPeers, spawnPeer(heir, Peer));
+  const scenario = withStandIns(heirScenario, scriptedPeers, spawnPeer(heir));
   if ([...logs.values()].every((log) => log.length === 0)) return { ...run, scenario };
   if (!scriptedPeers.includes("n2")) return undefined;
   return { scenario, script: scriptInitialLog("n2", logs.get("n1")!) + run.script };

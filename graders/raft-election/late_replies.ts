@@ -5,6 +5,7 @@
  * they carry the same ids as the new requests of a program that counts from 0 again.
  */
 import type { Plan, ScenarioScript } from "@/engine/mod.ts";
+import { cluster } from "@/exercises/raft-election/cluster.ts";
 import {
   createPlan,
   POWER_CUT_N1,
@@ -14,7 +15,6 @@ import {
   scriptWinningVotes,
   START_ELECTION,
 } from "@/exercises/raft-election/peer_steps.ts";
-import { preVoteCluster } from "./pre_vote_cluster.ts";
 
 /** Longer than a node in any role may stay quiet. */
 export const SILENCE = "settle 1000ms";
@@ -38,7 +38,7 @@ export const LATE_REPLY_PLANS: readonly Plan[] = Object.entries(ROLES).flatMap((
   // A leader learns of a later term before it stands again, so these answers are of term 8.
   createPlan(
     `late answers to heartbeats for a ${role}`,
-    preVoteCluster(3),
+    cluster(3, { programs: 1 }),
     scriptHeartbeat("n3", 7),
     START_ELECTION,
     scriptWinningVotes("n2"),
@@ -54,5 +54,5 @@ export const LATE_REPLY_PLANS: readonly Plan[] = Object.entries(ROLES).flatMap((
 
 function planLateVotes(name: string, between: readonly ScenarioScript[], isGranted: boolean): Plan {
   const votes = scriptVotes("n2 n3", isGranted, 1);
-  return createPlan(name, preVoteCluster(3), STAND_IN_TERM_9, ...between, votes, SILENCE);
+  return createPlan(name, cluster(3, { programs: 1 }), STAND_IN_TERM_9, ...between, votes, SILENCE);
 }

@@ -19,7 +19,6 @@ import {
   START_ELECTION,
   WAIT_FOR_ELECTION,
 } from "@/exercises/raft-election/peer_steps.ts";
-import { preVoteCluster } from "./pre_vote_cluster.ts";
 
 /** Longer than a candidate may wait before it tries again. */
 const WAIT_FOR_RETRY = "settle 1000ms";
@@ -47,7 +46,12 @@ function createSetbackPlan(name: string, scriptSetback: (term: number) => Scenar
     { length: SETBACK_COUNT },
     (_, turn) => `${WAIT_FOR_ELECTION}\n${scriptSetback(100 * (turn + 1))}`,
   );
-  return createPlan(`${name}, again and again`, preVoteCluster(3), ...setbacks, USUAL_WORK_SCRIPT);
+  return createPlan(
+    `${name}, again and again`,
+    cluster(3, { programs: 1 }),
+    ...setbacks,
+    USUAL_WORK_SCRIPT,
+  );
 }
 
 /**
@@ -55,7 +59,7 @@ function createSetbackPlan(name: string, scriptSetback: (term: number) => Scenar
  * before without ever getting an answer.
  */
 export const LATE_LEADER_PLANS: readonly Plan[] = [
-  createPlan("terms in the thousands", preVoteCluster(3), USUAL_WORK_SCRIPT),
+  createPlan("terms in the thousands", cluster(3, { programs: 1 }), USUAL_WORK_SCRIPT),
   createSetbackPlan("a candidate is refused", () => scriptVotes("n2 n3", false)),
   createSetbackPlan("a candidate loses power", () => POWER_CUT_N1),
   createSetbackPlan(
@@ -81,7 +85,7 @@ export const LONG_FAULT_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "a leader hears nothing for twenty seconds",
-    preVoteCluster(2),
+    cluster(2, { programs: 1 }),
     WAIT_FOR_ELECTION,
     scriptWinningVotes("n2"),
     passSeconds("settle", 20),

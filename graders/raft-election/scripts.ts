@@ -18,7 +18,6 @@ import {
   WAIT_FOR_ELECTION,
   WAIT_FOR_PAPER_TIMEOUT,
 } from "@/exercises/raft-election/peer_steps.ts";
-import { preVoteCluster } from "./pre_vote_cluster.ts";
 
 const oneNodeScenario = cluster(3, { programs: 1 });
 /** n1's log ends with entry 3 of term 2. */
@@ -68,7 +67,7 @@ export const VOTER_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "a voter becomes a candidate, and is asked again",
-    preVoteCluster(3),
+    oneNodeScenario,
     WAIT_FOR_ELECTION,
     scriptVoteRequest("n2", 50),
     START_ELECTION,
@@ -126,7 +125,7 @@ export const VOTER_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "higher terms in answers",
-    preVoteCluster(3),
+    oneNodeScenario,
     LEAD_FIRST,
     scriptHeartbeat("n3", 5),
     scriptMessage("n2", { type: "AppendEntriesReply", term: 9, success: false }),
@@ -244,7 +243,7 @@ export const TIMER_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "answers of an old term keep coming",
-    preVoteCluster(3),
+    oneNodeScenario,
     LEAD_FIRST,
     scriptHeartbeat("n3", 9),
     scriptRepeatedMessage("n3", { type: "RequestVoteReply", term: 3, voteGranted: false }),
@@ -266,14 +265,14 @@ export const TIMER_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "another candidate of the same term won",
-    preVoteCluster(3),
+    oneNodeScenario,
     WAIT_FOR_ELECTION,
     scriptInstruction("n2", { lead: true }),
     "settle 2000ms",
   ),
   createPlan(
     "a leader is deposed by one who cannot win",
-    preVoteCluster(3, [1, 1, 2]),
+    cluster(3, { programs: 1, logs: [[1, 1, 2]] }),
     WAIT_FOR_ELECTION,
     scriptWinningVotes("n2"),
     "settle 100ms",
@@ -282,7 +281,7 @@ export const TIMER_PLANS: readonly Plan[] = [
   ),
   createPlan(
     "a leader hears from a leader of an old term",
-    preVoteCluster(3),
+    oneNodeScenario,
     scriptVoteRequest("n2", 50),
     WAIT_FOR_ELECTION,
     scriptWinningVotes("n2"),
@@ -298,7 +297,7 @@ export const TIMER_PLANS: readonly Plan[] = [
   ].map((message) =>
     createPlan(
       `a leader is deposed by one ${message.type}, and then nobody speaks`,
-      preVoteCluster(3, [1]),
+      cluster(3, { programs: 1, logs: [[1]] }),
       WAIT_FOR_ELECTION,
       scriptVotes("n2"),
       // The first vote may come between two elections.
@@ -319,7 +318,7 @@ export const TIMER_PLANS: readonly Plan[] = [
     ) =>
       createPlan(
         `a candidate ${outcome}, and a rival of its term keeps asking`,
-        preVoteCluster(3),
+        oneNodeScenario,
         WAIT_FOR_ELECTION,
         script,
         scriptInstruction("n3", { compete: true }),
@@ -360,59 +359,59 @@ function createMajorityPlans(when: string, wait: ScenarioScript): Plan[] {
   return [
     createPlan(
       `no vote of one other (${when})`,
-      preVoteCluster(2),
+      cluster(2, { programs: 1 }),
       wait,
       scriptVotes("n2", false),
     ),
     createPlan(
       `one vote of two others (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptWinningVotes("n2"),
       "settle 300ms",
     ),
     createPlan(
       `two refusals (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptVotes("n2 n3", false),
       "settle 100ms",
     ),
     createPlan(
       `one vote of three others (${when})`,
-      preVoteCluster(4),
+      cluster(4, { programs: 1 }),
       wait,
       scriptVotes("n2"),
     ),
     createPlan(
       `two votes of three others (${when})`,
-      preVoteCluster(4),
+      cluster(4, { programs: 1 }),
       wait,
       scriptWinningVotes("n2 n3"),
       "settle 300ms",
     ),
     createPlan(
       `one vote of four others, which comes twice (${when})`,
-      preVoteCluster(5),
+      cluster(5, { programs: 1 }),
       wait,
       scriptVotes("n2 n2 n2"),
       scriptVotes("n3", false),
     ),
     createPlan(
       `two votes of five others (${when})`,
-      preVoteCluster(6),
+      cluster(6, { programs: 1 }),
       wait,
       scriptVotes("n2 n3"),
     ),
     createPlan(
       `two votes of six others (${when})`,
-      preVoteCluster(7),
+      cluster(7, { programs: 1 }),
       wait,
       scriptVotes("n2 n3"),
     ),
     createPlan(
       `three votes of six others (${when})`,
-      preVoteCluster(7),
+      cluster(7, { programs: 1 }),
       wait,
       scriptWinningVotes("n2 n3 n4"),
       "settle 300ms",
@@ -428,7 +427,7 @@ function createLateVotePlans(when: string, wait: ScenarioScript): Plan[] {
   return [
     createPlan(
       `votes of the election before (${when})`,
-      preVoteCluster(5),
+      cluster(5, { programs: 1 }),
       wait,
       scriptVotes("n2 n3 n4", true, 1),
       wait,
@@ -438,7 +437,7 @@ function createLateVotePlans(when: string, wait: ScenarioScript): Plan[] {
     // If the program has pre-votes, n2 grants one. It must not be counted together with n3's vote.
     createPlan(
       `a late vote, after a timeout that only one peer has heard of (${when})`,
-      preVoteCluster(5),
+      cluster(5, { programs: 1 }),
       wait,
       "cut n1 > n3 n4 n5",
       "run 700ms",
@@ -447,7 +446,7 @@ function createLateVotePlans(when: string, wait: ScenarioScript): Plan[] {
     ),
     createPlan(
       `votes for one who follows a leader by now (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptHeartbeat("n2", 50),
       scriptVotes("n3"),
@@ -456,7 +455,7 @@ function createLateVotePlans(when: string, wait: ScenarioScript): Plan[] {
     ),
     createPlan(
       `votes for one who has voted for another since (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptVoteRequest("n2", 50),
       scriptVotes("n3"),
@@ -465,14 +464,14 @@ function createLateVotePlans(when: string, wait: ScenarioScript): Plan[] {
     // A node that counts a moment later may find the vote still in its queue.
     createPlan(
       `a vote, and right after it a candidate of a later term (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptVotes("n3"),
       scriptVoteRequest("n2", 50),
     ),
     createPlan(
       `votes for one who has crashed since (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       POWER_CUT_N1,
       scriptVotes("n2 n3"),
@@ -492,7 +491,7 @@ function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
   return [
     createPlan(
       `one vote of two others, and the other when it leads (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       scriptFollowers("n2", "n3"),
       wait,
       scriptWinningVotes("n2"),
@@ -502,7 +501,7 @@ function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
     ),
     createPlan(
       `two votes of four others, and two more when it leads (${when})`,
-      preVoteCluster(5),
+      cluster(5, { programs: 1 }),
       scriptFollowers("n2", "n3", "n4", "n5"),
       wait,
       scriptWinningVotes("n2 n3"),
@@ -512,7 +511,7 @@ function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
     ),
     createPlan(
       `a leader hears of a higher term in an answer (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptWinningVotes("n2"),
       "settle 100ms",
@@ -521,7 +520,7 @@ function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
     ),
     createPlan(
       `a leader hears of a higher term in a refused vote (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptWinningVotes("n2"),
       "settle 100ms",
@@ -530,7 +529,7 @@ function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
     ),
     createPlan(
       `a leader is asked for its vote in a higher term (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptWinningVotes("n2"),
       "settle 100ms",
@@ -540,7 +539,7 @@ function createLeaderPlans(when: string, wait: ScenarioScript): Plan[] {
     ),
     createPlan(
       `a leader hears from the leader of a higher term (${when})`,
-      preVoteCluster(3),
+      oneNodeScenario,
       wait,
       scriptWinningVotes("n2"),
       "settle 100ms",

@@ -25,7 +25,6 @@ function planElectionSwarm(name: string, world: DeclaredWorld): Plan {
     name,
     work: 60_000,
     setUp: ({ length }, random) => cluster(length, { logs: drawLogs(length, random) }),
-    recovery: { forMs: WORLD.deadlines.recovery.ms },
   });
 }
 

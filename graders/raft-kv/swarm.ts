@@ -11,12 +11,7 @@ import {
   type Random,
 } from "@/engine/mod.ts";
 import type { Command } from "@/exercises/raft-kv/api.ts";
-import {
-  ANSWERED_WITHIN_MS,
-  type Cluster,
-  clusterOf,
-  RETRY_AFTER_FAULTS_MS,
-} from "@/exercises/raft-kv/cluster.ts";
+import { type Cluster, clusterOf } from "@/exercises/raft-kv/cluster.ts";
 import {
   ELECTION_TIMEOUT_MS,
   HEARTBEAT_INTERVAL_MS,
@@ -43,7 +38,6 @@ export const SWARM_PLAN: Plan = planSwarm(WORLD, {
   setUp,
   createClients: (context) => new StoreClients(context, context.random.pick(MIXES)),
   warmUpMs: ELECTION_TIMEOUT_MS,
-  recovery: { forMs: RETRY_AFTER_FAULTS_MS, thenMs: ANSWERED_WITHIN_MS },
 });
 
 const { commands } = WORLD;

@@ -8,6 +8,7 @@ import {
   proposeUnreplicated,
   withMoreHeartbeats,
 } from "@/engine/raft/mod.ts";
+import { planLateSaves } from "@/exercises/raft-persistence/late_save_plans.ts";
 import { planMostCommands } from "@/graders/raft-replication/cluster_scripts.ts";
 import { electInVain, heartbeat, replicate } from "@/graders/raft-replication/leader_steps.ts";
 
@@ -163,6 +164,14 @@ export const CLUSTER_PLANS = [
   ...CRASH_PLANS,
   ...CRASH_PLANS.map(withMoreHeartbeats),
 ];
+
+/** n1 syncs five entries, which the next leader cuts. What it knew of its disk no longer holds. */
+export const CUT_LEADER_PLANS: readonly Plan[] = planLateSaves(
+  "a leader whose log was cut",
+  elect("n1", "n2", "n3") + [1, 2, 3, 4, 5].map((body) => `command n1 ${body}\n`).join("") +
+    "urge n1 > n2\n".repeat(2) + dropInFlight("n1", "n2 n3") + elect("n2", "n3") +
+    replicate("n2", "n1 n3", "x"),
+);
 
 const LONG_LOG_SCRIPT = Array.from(
   { length: 130 },

@@ -36,7 +36,12 @@ import {
 import { planLogSwarm } from "@/graders/raft-replication/log_swarm.ts";
 import { AppliedEntriesKept } from "./applied_entries_kept.ts";
 import { planFollowerEdges, planLeaderEdges } from "./batch_edges.ts";
-import { CLUSTER_PLANS, LONG_LOG_PLAN, RECOVERY_PLANS } from "./cluster_scripts.ts";
+import {
+  CLUSTER_PLANS,
+  CUT_LEADER_PLANS,
+  LONG_LOG_PLAN,
+  RECOVERY_PLANS,
+} from "./cluster_scripts.ts";
 import { withDestroyedCommands } from "./destroyed_commands.ts";
 import {
   EVERY_LENGTH_PLAN,
@@ -89,7 +94,12 @@ const SWARM = planLogSwarm(WORLD);
 /** The cluster must still work after each of these runs. */
 const ENDED_PLANS = [...CLUSTER_PLANS, ...RANDOM_PLANS, SWARM];
 
-const ALL_CLUSTER_PLANS = [...ENDED_PLANS, ...LATE_SAVE_PLANS, ...SEARCH_PLANS];
+const ALL_CLUSTER_PLANS = [
+  ...ENDED_PLANS,
+  ...LATE_SAVE_PLANS,
+  ...CUT_LEADER_PLANS,
+  ...SEARCH_PLANS,
+];
 const RESTARTED_FOLLOWER_PLANS = FOLLOWER_PLANS.flatMap(withPowerFailures);
 const ONE_NODE_PLANS = [...VOTE_PLANS, ...LOG_PLANS, ...REAPPLY_PLANS, ...RESTARTED_FOLLOWER_PLANS];
 

@@ -247,14 +247,23 @@ const ENTRY_BEFORE_VOTE_SCRIPT = `
  * n1 leads again, with old entries that nobody else has. If it sends them in batches, the first
  * ones have no entry of its new term.
  */
-const scriptManyOldEntries = (count: number) => `
+const scriptManyOldEntries = (count: number, reign = elect("n1", "n2") + heartbeat("n1", "n2")) => `
   ${campaign("n1", "n2")}
   ${scriptCommands(count)}
   ${dropInFlight("n1", "n2 n3")}
   ${campaign("n3", "n2")}
   ${dropInFlight("n3", "n1 n2")}
-  ${elect("n1", "n2")}
-  ${heartbeat("n1", "n2")}
+  ${reign}
+`;
+
+/** n2 gets only n1's oldest message, so a leader that sends ahead has one batch confirmed at a time. */
+const ONE_ROUND_TRIP_SCRIPT = `
+  urge n1 > n2 ?
+  deliver n1>n2 ?
+  drop n1>n2 all ?
+  await n2 > n1
+  deliver n2>n1 all ?
+  await n1
 `;
 
 /** n2 replaces three entries whose clients wait at n1. Then n1 leads, and fills their places. */
@@ -371,6 +380,11 @@ export const CLUSTER_PLANS: readonly Plan[] = [
     "a new leader comes between entries and their answer",
     fiveNodeScenario,
     LEADER_BEFORE_ANSWER_SCRIPT,
+  ),
+  scriptedPlan(
+    "six entries of an old term, one message at a time",
+    threeNodeScenario,
+    scriptManyOldEntries(6, campaign("n1", "n2") + ONE_ROUND_TRIP_SCRIPT.repeat(12)),
   ),
   NINTH_TERM_PLAN,
   withMoreHeartbeats(NINTH_TERM_PLAN),

@@ -150,6 +150,15 @@ export const KEPT_ENTRY_PLANS: readonly Plan[] = [
     scriptAppendEntries("n3", 2, START_OF_LOG, [a]),
     scriptAppendEntries("n3", 2, [3, 2]),
   ),
+  // After many stale refusals, a new leader's last retry may overtake the others.
+  ...Object.entries({ "no entries": [], "one old entry": [b] }).map(([content, entries]) =>
+    createPlan(
+      `a new leader's first message starts early, and has ${content}`,
+      scriptFirstEntries(1, [a, b, c, d]),
+      scriptAppendEntries("n3", 2, [1, 1], entries),
+      scriptAppendEntries("n3", 2, [4, 1]),
+    )
+  ),
 ];
 
 /**

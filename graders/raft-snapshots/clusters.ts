@@ -27,6 +27,7 @@ import {
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
 import { ODD_BODIES, REPAIRABLE_BACKLOG } from "@/graders/raft-replication/log_swarm.ts";
 import { spawnWithSilentNode } from "@/graders/raft-replication/progress_scripts.ts";
+import { CATCH_UP_PLANS } from "./second_faults.ts";
 
 const threeNodeScenario = cluster(3);
 
@@ -288,6 +289,20 @@ const FIRST_SNAPSHOT_PLANS: readonly Plan[] = Object.entries({
 export const CLUSTER_PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
   ...FIRST_SNAPSHOT_PLANS,
+  ...CATCH_UP_PLANS,
+  // Leaders that begin with an entry of their own need one command less.
+  ...[3, 4].map((count) =>
+    scriptedPlan(
+      `${count} commands leave every log empty, and all nodes crash`,
+      threeNodeScenario,
+      `${ELECT_N1_SCRIPT}${scriptCommands("n1", 1, count)}run 400ms
+      crash n1
+      crash n2
+      crash n3
+      run 20ms
+      settle 100ms`,
+    )
+  ),
   scriptedPlan(
     "a candidate crashes after it has won",
     threeNodeScenario,

@@ -1,6 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 /** A snapshot or its answer arrives in a later term, and must stop none of n1's timers. */
 import type { Plan } from "@/engine/mod.ts";
+import { cluster } from "@/exercises/raft-election/cluster.ts";
 import {
   createPlan,
   scriptHeartbeat,
@@ -11,11 +12,10 @@ import {
 import { ScriptedLeader } from "@/exercises/raft-snapshots/follower_plans.ts";
 import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
 import { SILENCE } from "@/graders/raft-election/late_replies.ts";
-import { preVoteCluster, PreVotePeer } from "@/graders/raft-election/pre_vote_cluster.ts";
 import { SPEAKER } from "./one_node.ts";
 
 /** Its peers answer a snapshot as the learner's program would. */
-const scenario = { ...preVoteCluster(3), spawn: spawnAmongPeers(SPEAKER, PreVotePeer) };
+const scenario = { ...cluster(3, { programs: 1 }), spawn: spawnAmongPeers(SPEAKER) };
 
 const OLD_SNAPSHOT = new ScriptedLeader(1, [1, 1, 1, 1, 1]).snapshot(5);
 

@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 /** Runs in which n1 has a snapshot, or is still working on one, when newer state arrives. */
 import { type Plan, scriptedPlan } from "@/engine/mod.ts";
-import { crashInHandler } from "@/engine/raft/mod.ts";
+import { crashInHandler, withoutWaiting } from "@/engine/raft/mod.ts";
 import { ScriptedLeader } from "@/exercises/raft-snapshots/follower_plans.ts";
 import { oneNodeScenario } from "@/exercises/raft-snapshots/state_machine.ts";
 
@@ -57,10 +57,6 @@ const OVERTAKEN_PLANS = Object.entries(OVERTAKING_MESSAGES).flatMap(([name, line
 });
 
 export const SECOND_SNAPSHOT_PLANS: readonly Plan[] = [...OVERTAKEN_PLANS, ...TORN_PLANS];
-
-function withoutWaiting(lines: string): string {
-  return lines.replace(/^await .*\n/m, "");
-}
 
 function createPlan(name: string, script: string): Plan {
   return scriptedPlan(name, oneNodeScenario, `${script}settle 100ms`);

@@ -313,7 +313,6 @@ const PLANS: readonly Plan[] = [
         },
       }),
     }),
-    recovery: { forMs: CONFIRMED_WITHIN_MS, steadyCommandsMax: 40 },
   }),
 ];
 

@@ -1,10 +1,6 @@
 // hidden: truthlab-hidden-7f3a
 import { type Plan, planSwarm } from "@/engine/mod.ts";
-import {
-  ANSWERED_WITHIN_MS,
-  ARRIVED_WITHIN_MS,
-  createCluster,
-} from "@/exercises/sharded-store/cluster.ts";
+import { createCluster } from "@/exercises/sharded-store/cluster.ts";
 import { CONFIGS_MAX, SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { Workload } from "@/exercises/sharded-store/workload.ts";
 
@@ -34,6 +30,6 @@ export const SWARM_PLAN: Plan = planSwarm(
         ],
       };
     },
-    recovery: { forMs: ARRIVED_WITHIN_MS, thenMs: ANSWERED_WITHIN_MS, steadyCommandsMax: 24 },
+    recovery: { steadyCommandsMax: 24 },
   },
 );

@@ -403,7 +403,6 @@ function createSwarm(name: string, faults: readonly Fault[], work: number): Plan
         countOpen: () => log.open.size,
       };
     },
-    recovery: { forMs: DECIDED_WITHIN_MS, steadyCommandsMax: 40 },
   });
 }
 

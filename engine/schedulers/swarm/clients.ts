@@ -65,6 +65,10 @@ export class CommandSource {
     return this.#clients.findLeader !== undefined;
   }
 
+  isAnswered(id: string): boolean {
+    return !this.#openIds.has(id);
+  }
+
   findLeader(): number | undefined {
     const leader = this.#clients.findLeader?.();
     return leader === undefined ? undefined : this.#world.indexOf(leader);

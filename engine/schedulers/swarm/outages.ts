@@ -64,6 +64,21 @@ export class Outages {
     this.#begin(kind, this.#drawNode(actingNode), this.#drawDurationMs());
   }
 
+  /** A node may restart, and then hears nothing until its timers have fired. */
+  deafen(node: number, faults: readonly Fault[]): void {
+    const world = this.#world;
+    if (!faults.includes("partition") || world.nowMs < this.#noPartitionsUntilMs) return;
+    if (faults.includes("crash") && this.#random.chance(0.5)) {
+      world.crash(node, faults.includes("power failure"));
+      world.restart(node);
+    }
+    if (world.isOver) return;
+    const from = [...world.nodes.keys()].filter((other) => other !== node);
+    const forMs = Math.min(world.findLastTimerMs(node) + 1, SHORT_OUTAGE_MS_MAX);
+    world.cut(from, [node]);
+    this.#plannedHeals.push(world.plan("heal", node, forMs, { from, to: [node] }));
+  }
+
   /** Begins the run's long outage. */
   beginLong(kind: Fault, actingNode: number, forMs: number): void {
     const node = this.#drawNode(actingNode);

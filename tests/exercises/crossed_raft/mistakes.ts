@@ -76,7 +76,11 @@ export const MISTAKES: Record<string, Record<string, Mistake>> = {
     },
     "a leader counts its own copy before the sync": {
       edits: [[OWN_COPY, "[this.lastIndex()].concat"]],
-      whyHarmless: (uses) => savesAtOnce(uses) && "Each entry is saved as soon as it is appended.",
+      whyHarmless(uses) {
+        if (savesAtOnce(uses)) return "Each entry is saved as soon as it is appended.";
+        return ["ticker", "batches", "late replies"].every(uses) && !uses("slow disk") &&
+          "Entries are sent only in a tick, and that tick syncs them.";
+      },
       stage: 4,
     },
     "a follower confirms entries before it saves them": {
@@ -105,6 +109,10 @@ export const MISTAKES: Record<string, Record<string, Mistake>> = {
           `"RequestVoteReply", voteGranted });\nthis.persist();`,
         ],
       ],
+      whyHarmless: (uses) =>
+        uses("loyalty") && uses("slow disk") && !uses("pre-vote") &&
+        "The vote waits until its term is saved. After a restart, the node ignores candidates " +
+          "until it starts a later term.",
     },
   },
   "raft-snapshots": {

@@ -24,14 +24,13 @@ export function createCluster(nodes: readonly string[]): Scenario {
 }
 
 const CLUSTER = createCluster(["n1", "n2", "n3"]);
-const SETTLE = `settle ${WORLD.deadlines.answer.ms}ms`;
 
+// The engine ends each run of `ANSWERED`: all faults end, and a new command must be answered in time.
 export const TWO_COMMANDS = scriptedPlan(
   "two commands",
   CLUSTER,
   `command n2 {"count":1}
-  command n3 {"count":1}
-  ${SETTLE}`,
+  command n3 {"count":1}`,
 );
 
 const SERVER_CRASH = scriptedPlan(
@@ -42,7 +41,7 @@ const SERVER_CRASH = scriptedPlan(
   crash n1
   restart n1
   command n3 {"count":5}
-  ${SETTLE}`,
+  run 500ms`,
 );
 
 // Learners design the messages, so a line about one ends in `?`: it is skipped if there is none.
@@ -51,15 +50,14 @@ const DUPLICATED_REQUEST = scriptedPlan(
   CLUSTER,
   `command n2 {"count":10}
   duplicate n2>n1?
-  ${SETTLE}`,
+  run 500ms`,
 );
 
 const LOST_REQUEST = scriptedPlan(
   "a request is lost",
   CLUSTER,
   `command n2 {"count":10}
-  drop n2>n1?
-  ${SETTLE}`,
+  drop n2>n1?`,
 );
 
 export const suite: Suite = {

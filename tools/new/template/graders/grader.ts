@@ -15,8 +15,6 @@ const SWARM = planSwarm(WORLD, {
       body: { count: values.number(WORLD.values.count) },
     }),
   }),
-  // Progress is only checked in this time without faults, so it must be as long as the deadline.
-  recovery: { forMs: WORLD.deadlines.answer.ms },
 });
 
 export const suite: Suite = {
