@@ -70,7 +70,8 @@ export function runPlan(
     guest ??= renewGuest();
     return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
   });
-  return { judged, ...result, checks, found, undecided };
+  result.judged?.forEach((isJudged, index) => judged[index] ||= isJudged);
+  return { ...result, checks, found, judged, undecided };
 }
 
 function hasJudged(monitor: Monitor, world: World): boolean {

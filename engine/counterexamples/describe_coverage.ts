@@ -4,6 +4,9 @@ const SCENARIOS_NAMED_MAX = 3;
 /** The coverage line of a script that has missed its situation. */
 export const MISSED_SCENARIO = "1 scenario that took another course";
 
+/** Ends the coverage line of the random runs that follow a search. */
+export const AFTER_SEARCH = "after the search's limit";
+
 /** Patterns of the coverage lines of scripts and of random runs. */
 const SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
 const RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;

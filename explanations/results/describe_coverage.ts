@@ -1,3 +1,4 @@
+import { AFTER_SEARCH } from "@/engine/counterexamples/describe_coverage.ts";
 import { formatCount } from "@/lib/format_count.ts";
 
 const RANDOM_RUNS_PATTERN = /^([\d,]+) (?:random schedules|schedules by priority)/;
@@ -35,6 +36,10 @@ export function describeWeakenedSearch(checks: readonly { readonly coverage: str
   if (parts.some((part) => part.includes(GUESSING_SEARCH_TEXT))) {
     return "The search may have skipped some orders of events, since it could not read all of " +
       "the nodes' state. A function in a field or a generator can cause this.";
+  }
+  if (parts.some((part) => part.endsWith(AFTER_SEARCH))) {
+    return "The search reached its limit before it had tried every order of events, and went on " +
+      "with random runs.";
   }
   const isPartial = parts.some((part) => PARTIAL_SEARCH_PATTERN.test(part));
   return isPartial ? "The search covered only some orders of events." : "";

@@ -97,7 +97,7 @@ export function prepareSearch(options: SearchStartOptions, mode: NodeCopyMode): 
 }
 
 /** A search may deliver any message, so cuts and pauses must not block it later. */
-function removeCutsAndPauses(world: World): void {
+export function removeCutsAndPauses(world: World): void {
   const all = world.nodes.map((_, index) => index);
   const isCut = all.some((from) => all.some((to) => world.isCut(from, to)));
   if (isCut) world.heal(all, all);
