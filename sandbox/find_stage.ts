@@ -1,5 +1,6 @@
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { runSuite } from "@/engine/run_suite.ts";
+import { hasHeld } from "@/engine/scoring/has_held.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
 import { splitSuite } from "@/lib/stages/split_suite.ts";
@@ -22,9 +23,9 @@ export function findStage(suite: Suite, stages: readonly Stage[], guest: Guest):
   for (let round = 0; round < SEEDS_MAX && events < EVENTS_MAX; round++) {
     const options = { seed: PUBLIC_CHECK_SEED + round, keepsScripts: "all" } as const;
     for (const [index, part] of passed.entries()) {
-      const { verdict, stats } = runSuite(part, guest, options);
+      const { checks, stats } = runSuite(part, guest, options);
       events += stats.events;
-      if (verdict === "passed") continue;
+      if (checks.every(hasHeld)) continue;
       passed = passed.slice(0, index);
       break;
     }

@@ -8,9 +8,10 @@ import { assertKnownSlugs, readExerciseFolders } from "./check/exercise_folders.
 import { gradePrograms, listTestPrograms, type TestProgram } from "./check/grade_programs.ts";
 import { startWorkerPool } from "./check/worker_pool.ts";
 import { catchWrongPrograms } from "./gate/catch_wrong_programs.ts";
-import type { TaskJob } from "./gate/check_task.ts";
+import type { TaskJob, TaskResult } from "./gate/check_task.ts";
 import { isBuiltIn } from "./gate/checkout.ts";
 import { chooseSample, listChangedExercises, VARIANTS_MAX } from "./gate/choose_sample.ts";
+import { describeReach } from "./gate/measure_reach.ts";
 import { listUsers } from "./gate/permissions.ts";
 import { checkPoints } from "./score/check_points.ts";
 import { shufflePrograms } from "./score/sample_programs.ts";
@@ -27,11 +28,14 @@ const HELP = `Checks that the graders still judge the known programs correctly, 
   --thorough  also check the explanation of each failure, and grade every solution in Python and
               every variant that a task names
 
-First, each task must agree with its variants, its stages and its grader's runs. Next, a plan must
-catch each wrong program by the check that it names, in a run that can happen. Then TypeScript's
-solutions, and a sample of the other programs, are graded like submissions. The sample has all
-solutions and up to ${VARIANTS_MAX} variants of the exercises that differ from the upstream branch. If no file
-differs, the last commit counts as the change.
+First, each task must agree with its variants, its stages and its grader's runs. With the solution,
+every check and script must reach its situation. For each variant, the gate prints the share of
+scripts that do.
+
+Next, a plan must catch each wrong program by the check that it names, in a run that can happen.
+Then TypeScript's solutions, and a sample of the other programs, are graded like submissions. The
+sample has all solutions and up to ${VARIANTS_MAX} variants of the exercises that differ from the upstream
+branch. If no file differs, the last commit counts as the change.
 
 Exit code: 0 passed, 1 a task or a verdict was wrong, ${EXIT_USAGE} wrong usage.`;
 
@@ -85,10 +89,15 @@ function readTasks(programs: readonly TestProgram[]): Promise<TaskJob[]> {
 }
 
 async function checkTasks(tasks: readonly TaskJob[]): Promise<string[]> {
-  const pool = startWorkerPool<TaskJob, string[]>(
+  const pool = startWorkerPool<TaskJob, TaskResult>(
     new URL("./gate/task_worker.ts", import.meta.url),
   );
-  return (await pool.run(tasks).finally(pool.close)).flat();
+  const results = await pool.run(tasks).finally(pool.close);
+  const lines = results.flatMap(({ reach }, index) =>
+    reach.size === 0 ? [] : describeReach(tasks[index].slug, reach)
+  );
+  if (lines.length > 0) console.log(`Scripts that reach their situation:\n${lines.join("\n")}`);
+  return results.flatMap(({ complaints }) => complaints);
 }
 
 async function sampleByChanges(

@@ -119,7 +119,6 @@ export class PctRun {
       chain.priority = this.#changePoints.get(this.steps) ?? chain.priority;
       this.#collectMessages();
     }
-    this.#requeue();
     if (settleMs > 0 && !world.isOver) this.#settle(settleMs);
     world.finish();
   }
@@ -141,17 +140,6 @@ export class PctRun {
       }
       chain.messages[index] = item;
       this.#undeliveredCount++;
-    }
-  }
-
-  /** Returns undelivered messages and timers to the world's queue, for `settle`. */
-  #requeue(): void {
-    const { queue, states } = this.world;
-    for (const chain of this.#chains) {
-      for (const message of chain.messages.slice(chain.next)) queue.push(message);
-    }
-    for (const { timers } of states) {
-      for (const timer of timers.values()) queue.push(timer);
     }
   }
 

@@ -1,5 +1,6 @@
 import type { Scoring } from "../suite.ts";
 import type { Action, CheckResult, Counterexample } from "../types.ts";
+import { hasHeld } from "./has_held.ts";
 
 const POINTS_MAX = 100;
 /** Points that each check costs if it fails or runs out. */
@@ -40,7 +41,7 @@ export function awardPoints(
 ): { readonly score: number; readonly scoreReason: string } {
   const hasPassedAll = checks.every(({ verdict }) => verdict === "passed");
   if (hasPassedAll) return { score: POINTS_MAX, scoreReason: "Every check passed." };
-  const open = checks.filter(({ verdict, isUnreached }) => verdict !== "passed" && !isUnreached);
+  const open = checks.filter((check) => !hasHeld(check));
   if (open.length === 0) {
     return doesBasicWork ? { score: POINTS_MAX, scoreReason: "No check failed." } : NO_BASIC_WORK;
   }

@@ -42,6 +42,10 @@ export class MessagesInFlight {
     return this.#byLink[from * this.#nodeCount + to];
   }
 
+  list(): PendingEvent[] {
+    return this.#byLink?.flatMap((link) => [...link.values()]) ?? this.#unsorted.filter(isInFlight);
+  }
+
   #sortIn(message: PendingEvent): void {
     this.#byLink![message.from * this.#nodeCount + message.node].set(message.ordinal, message);
   }

@@ -1,3 +1,6 @@
+import { hasHeld } from "@/engine/scoring/has_held.ts";
+import type { CheckResult } from "@/engine/types.ts";
+
 /** The help that a learner can get, from the least to the most. */
 export const RUNGS = ["question", "idea", "steps", "code"] as const;
 export type Rung = typeof RUNGS[number];
@@ -14,7 +17,7 @@ interface Standing {
 }
 
 export interface FinishedRun {
-  readonly checks: readonly { readonly verdict: string }[];
+  readonly checks: readonly Pick<CheckResult, "verdict" | "isUnreached">[];
   readonly stages?: { readonly passedCount: number };
 }
 
@@ -31,7 +34,7 @@ export class FailedRuns {
    */
   add({ checks, stages }: FinishedRun, program: { source: string; isGiven: boolean }): number {
     const { source, isGiven } = program;
-    const failedCount = checks.filter(({ verdict }) => verdict !== "passed").length;
+    const failedCount = checks.filter((check) => !hasHeld(check)).length;
     const run = { source, failedCount, passedCount: stages?.passedCount ?? 0 };
     const last = this.#last;
     this.#last = run;

@@ -3,6 +3,7 @@ import { recordDemo } from "@/engine/counterexamples/record_demo.ts";
 import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { runSuite, type SuiteOptions } from "@/engine/run_suite.ts";
+import { hasHeld } from "@/engine/scoring/has_held.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
@@ -78,10 +79,12 @@ function runInOrder(parts: readonly Suite[], stages: readonly Stage[], guest: Gu
       showsEndlessRun: true,
     });
     stats = addStats(stats, result.stats);
-    const checks = [
-      ...new Map([...passedChecks, ...result.checks].map((each) => [each.name, each])).values(),
-    ];
-    if (result.verdict !== "passed") return { passedCount, checks, passedChecks, stats };
+    const byName = new Map(passedChecks.map((each) => [each.name, each]));
+    for (const each of result.checks) {
+      if (!each.isUnreached || !byName.has(each.name)) byName.set(each.name, each);
+    }
+    const checks = [...byName.values()];
+    if (!result.checks.every(hasHeld)) return { passedCount, checks, passedChecks, stats };
     passedChecks = checks;
   }
   return { passedCount: parts.length, checks: passedChecks, passedChecks, stats };
@@ -89,23 +92,23 @@ function runInOrder(parts: readonly Suite[], stages: readonly Stage[], guest: Gu
 
 /** Finds the earliest stage with a failure, given the results of all these stages together. */
 function blameStage(parts: readonly Suite[], { checks, stats }: SeedsResult): StagesRun {
-  const findStage = ({ name, verdict, counterexample }: CheckResult): number => {
+  const findStage = (result: CheckResult): number => {
+    const { name, counterexample } = result;
     const index = parts.findIndex((part) =>
       part.checks.some((check) =>
         (name === check.name || name === NO_EXCEPTION.name) &&
-        (verdict === "passed" ||
+        (hasHeld(result) ||
           listPlans([check]).some((plan) => plan.name === counterexample?.plan))
       )
     );
     // A result without a run does not say which plan it comes from.
     return index < 0 ? parts.length - 1 : index;
   };
-  const hasPassed = ({ verdict }: CheckResult) => verdict === "passed";
-  const passedCount = Math.min(...checks.filter((each) => !hasPassed(each)).map(findStage));
+  const passedCount = Math.min(...checks.filter((each) => !hasHeld(each)).map(findStage));
   return {
     passedCount,
     checks: checks.filter((each) => findStage(each) <= passedCount),
-    passedChecks: checks.filter((each) => hasPassed(each) && findStage(each) < passedCount),
+    passedChecks: checks.filter((each) => hasHeld(each) && findStage(each) < passedCount),
     stats,
   };
 }

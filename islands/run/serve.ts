@@ -8,7 +8,7 @@ import { handleReplayRequest } from "@/engine/counterexamples/replay_request.ts"
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { recordWalk } from "@/engine/schedulers/run_scenario.ts";
 import { runSuite } from "@/engine/run_suite.ts";
-import { findWorstOutcome } from "@/engine/scoring/find_worst_outcome.ts";
+import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { Suite } from "@/engine/suite.ts";
 import type { CheckResult, Output } from "@/engine/types.ts";
 import { readWarningsField } from "@/engine/world/guest.ts";
@@ -209,7 +209,7 @@ function runPublicChecks(
     const output = checks.some(({ counterexample }) => counterexample !== null)
       ? undefined
       : recordSampleOutput(suite, { guest, seed: PUBLIC_CHECK_SEED, slug: suite.slug, stats });
-    const verdict = findWorstOutcome(checks);
+    const { verdict } = scoreResults({}, { checks });
     return {
       kind: "done",
       ...output && { output },

@@ -5,6 +5,7 @@ import { orderChecks } from "@/components/failure/order_checks.ts";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { ProgramWarnings } from "@/components/ProgramWarnings.tsx";
 import { describeFailure } from "@/explanations/results/describe_failure.ts";
+import { hasHeld } from "@/engine/scoring/has_held.ts";
 import type { CheckResult, Output, SourcePosition } from "@/engine/types.ts";
 import type { ProgramWarning } from "@/engine/world/guest.ts";
 import { describeDeepCheck, describeFindingEffect } from "@/lib/deep_check_state.ts";
@@ -118,7 +119,7 @@ function WaysIn({ slug, hasAccount }: Workspace["exercise"]) {
 /** Says why a result has not passed, for screen readers. Empty if no check gives a reason. */
 export function describeFirstFailure(status: RunStatus): string {
   const first = listOrderedChecks(status).at(0);
-  return first === undefined || first.verdict === "passed" ? "" : describeFailure(first);
+  return first === undefined || hasHeld(first) ? "" : describeFailure(first);
 }
 
 function listOrderedChecks(status: RunStatus): CheckResult[] {

@@ -1,5 +1,7 @@
+import { describeWeakenedSearch } from "@/explanations/results/describe_coverage.ts";
 import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
+import { hasHeld } from "@/engine/scoring/has_held.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import { createGradingHeadline } from "../live/create_grading_headline.ts";
 import { isRecheck, isSavedTest } from "./list_checks.ts";
@@ -95,7 +97,7 @@ function createRanHeadline(
       const summary = `${resultsText[0].toUpperCase()}${resultsText.slice(1)}`;
       if (verdict !== "passed") {
         // If only a saved test fails, the stage has passed, and must not stand beside a red cross.
-        return stageHeadline !== undefined && publicChecks.some((each) => each.verdict !== "passed")
+        return stageHeadline !== undefined && !publicChecks.every(hasHeld)
           ? { title: stageHeadline, detail: summary, verdict }
           : { title: summary, detail: "", verdict };
       }
@@ -136,11 +138,12 @@ function createGradedHeadline(
     showsPoints && `${score} of 100 points.`,
     showsPoints && verdict !== "passed" && scoreReason,
     submission.scoreNote,
+    verdict === "passed" && describeWeakenedSearch(checks),
   ].filter(Boolean).join(" ");
   const resultsText = describeResults("hidden checks", checks);
   switch (verdict) {
     case "passed":
-      return { title: `Passed: ${resultsText.replace(/ passed$/, "")}`, detail, verdict };
+      return { title: `Passed: ${resultsText.replace(" passed", "")}`, detail, verdict };
     case "not gradable":
       return { title: "The program cannot be graded", detail: "It is stored.", verdict };
     case "failed":
@@ -169,8 +172,7 @@ function describeSavedTests(
   publicChecks: readonly CheckResult[],
 ): string {
   if (savedTests.length === 0) return "";
-  const didPass = ({ verdict }: CheckResult) => verdict === "passed";
-  if (savedTests.every(didPass) && !publicChecks.every(didPass)) return "";
+  if (savedTests.every(hasHeld) && !publicChecks.every(hasHeld)) return "";
   if (savedTests.length > 1) return `, ${describeResults("saved tests", savedTests)}`;
   const [{ verdict }] = savedTests;
   return `, the saved test ${verdict === "passed" ? "passed" : UNPASSED_TEXTS[verdict]}`;

@@ -150,6 +150,7 @@ function toPublicCheck(check: CheckResult): CheckResult {
     counterexample: counterexample === null ? null : toPublicCounterexample(counterexample),
     coverage,
     ...position && { position },
+    ...check.isUnreached && { isUnreached: true },
   };
 }
 

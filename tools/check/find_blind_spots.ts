@@ -1,10 +1,22 @@
 import { listPlans } from "@/engine/check_plans.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { runPlan } from "@/engine/run_plan.ts";
 import { findEnding } from "@/engine/schedulers/find_ending.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { sortPlansByCost } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import type { Check, Plan, RunContext, ScriptedPlan, Suite } from "@/engine/suite.ts";
 import type { Guest } from "@/engine/world/guest.ts";
+import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+
+/** Returns the errors of `findBlindSpots` for both suites of an exercise, with their folders. */
+export function findBlindSpotsOfExercise(hidden: Suite, examples: Suite, solution: Guest): string[] {
+  const { slug } = hidden;
+  return [
+    ...findBlindSpots(hidden, solution, HIDDEN_SUITE_SEED).map((text) => `graders/${slug}: ${text}`),
+    ...findBlindSpots(examples, solution, PUBLIC_CHECK_SEED)
+      .map((text) => `exercises/${slug}: ${text}`),
+  ];
+}
 
 /**
  * Runs a suite on its solution. Returns an error for each script that misses its situation, and for

@@ -3,12 +3,11 @@
  * worker since lockdown freezes all built-in objects.
  */
 import "@/sandbox/inner/lockdown.ts";
-import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
-import { findBlindSpots } from "./find_blind_spots.ts";
+import { findBlindSpotsOfExercise } from "./find_blind_spots.ts";
 import { findSearchProblems } from "./find_search_problems.ts";
 import type { TestProgram } from "./grade_programs.ts";
 import { loadHiddenSuite } from "./load_hidden_suite.ts";
@@ -25,10 +24,7 @@ workerScope.onmessage = async ({ data: { slug, source, path } }) => {
     const solution = createGuest(source, suite.exports);
     workerScope.postMessage([
       ...findSearchProblems(suite, solution, HIDDEN_SUITE_SEED),
-      ...findBlindSpots(suite, solution, HIDDEN_SUITE_SEED)
-        .map((problem) => `graders/${slug}: ${problem}`),
-      ...findBlindSpots(examples.suite, solution, PUBLIC_CHECK_SEED)
-        .map((problem) => `exercises/${slug}: ${problem}`),
+      ...findBlindSpotsOfExercise(suite, examples.suite, solution),
     ]);
   } catch (error) {
     if (!(error instanceof GuestError)) throw error;

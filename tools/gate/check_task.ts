@@ -9,9 +9,11 @@ import { splitSuite } from "@/lib/stages/split_suite.ts";
 import { findStage } from "@/sandbox/find_stage.ts";
 import { parseStages } from "@/server/exercises/parse_stages.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import { findBlindSpotsOfExercise } from "../check/find_blind_spots.ts";
 import { checkVerdict, type TestProgram } from "../check/grade_programs.ts";
 import { loadProgram } from "../check/load_program.ts";
 import { checkLimits } from "./check_limits.ts";
+import { measureReach } from "./measure_reach.ts";
 import { checkPermissions, listUsers } from "./permissions.ts";
 import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
 
@@ -24,26 +26,45 @@ export interface TaskJob {
   readonly programs: readonly TestProgram[];
 }
 
+export interface TaskResult {
+  /** One for each way in which the task and its two suites disagree. */
+  readonly complaints: readonly string[];
+  /** By right design: the share of the scripts that reach their situation. */
+  readonly reach: ReadonlyMap<string, number>;
+}
+
 /** The least share of an exercise's TypeScript mutants that must fail one of its stages. */
 const CAUGHT_SHARES_MIN: Readonly<Record<string, number>> = {
   "primary-backup": 0.85,
   "sharded-store": 0.85,
 };
 
-/** Returns a complaint for each way in which a task and its two suites disagree. */
-export async function checkTask(job: TaskJob): Promise<string[]> {
+export async function checkTask(job: TaskJob): Promise<TaskResult> {
   const { slug, path, readme, programs } = job;
   const { suite: examples } = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
   const suite = await loadHiddenSuite(slug);
   const guest = await loadProgram(suite, programs.find(({ kind }) => kind === "solution")!);
   const stats = { schedules: 0, events: 0, states: 0 };
-  return [
+  const complaints = [
+    ...findBlindSpotsOfExercise(suite, examples, guest),
     ...checkPermissions(readme, programs).map((complaint) => `${path}: ${complaint}`),
     ...await checkUsersPassRun(job, examples),
     ...checkLimits(suite, { guest, seed: HIDDEN_SUITE_SEED, slug, stats }),
     ...checkLastStage(job, examples),
     ...await checkCaughtShare(job, examples),
   ];
+  return { complaints, reach: await measureDesigns(job, suite) };
+}
+
+/** The designs are the right programs in TypeScript. Those in other languages are translations. */
+async function measureDesigns({ programs }: TaskJob, suite: Suite): Promise<Map<string, number>> {
+  const shares = new Map<string, number>();
+  for (const program of programs) {
+    if (program.language || !["solution", "variant"].includes(program.kind)) continue;
+    const share = measureReach(suite, await loadProgram(suite, program), HIDDEN_SUITE_SEED);
+    if (share !== undefined) shares.set(program.path, share);
+  }
+  return shares;
 }
 
 async function checkUsersPassRun(

@@ -54,7 +54,11 @@ export function formatWarnings(
 
 /** Counts the checks that did not pass, says why some are undecided, and explains the points. */
 function summarize({ verdict, reason, checks, scoreReason }: SubmissionVerdict): string {
-  if (verdict === "passed") return joinLines([reason, describeWeakenedSearch(checks)]);
+  if (verdict === "passed") {
+    const unjudged = checks.filter(({ isUnreached }) => isUnreached)
+      .map(({ name, message }) => `${name}: ${message}`);
+    return joinLines([reason, ...unjudged, describeWeakenedSearch(checks)]);
+  }
   if (checks.length === 0) return reason;
   return joinLines([
     `${describeResults("checks", checks)}.`,

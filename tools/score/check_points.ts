@@ -18,7 +18,8 @@ export function checkPoints(
 ): string[] {
   if (scoring === undefined) return [];
   const { safetyRules } = scoring;
-  const rules = checks.filter(({ name }) => safetyRules === "all" || safetyRules.includes(name));
+  const rules = checks.filter(({ name }) => safetyRules === "all" || safetyRules.includes(name))
+    .filter(({ isUnreached }) => !isUnreached);
   const isUnsafe = rules.some((rule) => rule.verdict === "failed");
   const failsOnlyAfterFaults = verdict === "failed" &&
     rules.every((rule) => rule.verdict === "passed") &&

@@ -455,13 +455,15 @@ function roundTimes(times: PhaseTimes): PhaseTimes {
   return Object.fromEntries(entries) as unknown as PhaseTimes;
 }
 
+const NOTHING_JUDGED = "The program does too little for the checks to judge it.";
+
 function toGradingResult(outcome: VerifiedOutcome): GradingResult {
   const emptyResult = { score: 0, checks: [], stats: { schedules: 0, events: 0, states: 0 } };
   switch (outcome.kind) {
     case "done": {
       const { verdict, score, scoreReason, checks, warnings, stats } = outcome;
       const stoppedCheck = checks.find((check) => check.verdict === "ran out");
-      const reason = verdict === "ran out" ? stoppedCheck?.message ?? "" : "";
+      const reason = verdict === "ran out" ? stoppedCheck?.message ?? NOTHING_JUDGED : "";
       return { verdict, reason, score, scoreReason, checks, warnings, stats };
     }
     case "not gradable": {

@@ -1,4 +1,5 @@
 import { NO_EXCEPTION } from "@/engine/no_exception.ts";
+import { hasHeld } from "@/engine/scoring/has_held.ts";
 import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { CheckResult } from "@/engine/types.ts";
 import type { JobOutcome } from "@/sandbox/child.ts";
@@ -242,11 +243,6 @@ function validateResults(results: CompletedJob, summary: SuiteSummary) {
     counterexample !== null && counterexample.check !== name
   );
   return mismatched && `The counterexample of ${mismatched.name} belongs to another check`;
-}
-
-/** A check that never had its situation costs nothing either, so it needs the same confirmation. */
-function hasHeld({ verdict, isUnreached }: CheckResult): boolean {
-  return verdict === "passed" || (verdict === "not run" && isUnreached === true);
 }
 
 function listResultsToConfirm({ checks, doesBasicWork }: CompletedJob): ResultsToConfirm {
