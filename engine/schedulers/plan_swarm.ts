@@ -229,7 +229,10 @@ class SwarmRuns<Setup extends SwarmSetup> {
     const kind = index < FIRST_SMALL_RUNS ? "small" : this.#chooseKind();
     const constants = this.#constants;
     const random = new Random(seed, "size");
-    const size = drawRunSize(kind, world, random, constants);
+    const drawn = drawRunSize(kind, world, random, constants);
+    // A small budget has few runs with many commands, so the first goes to the limit.
+    const isLargest = kind === "many commands" && !this.#workByKind.has(kind);
+    const size = isLargest ? { ...drawn, commandCount: world.commands!.countMax } : drawn;
     const mayRecover = this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work &&
       (index + 1) % BRIEF_END_INTERVAL !== 0;
     const recovers = kind === "small" ? mayRecover : kind !== "steered";

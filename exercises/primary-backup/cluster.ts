@@ -40,15 +40,18 @@ export const RECOVER = `settle ${RECOVERED_WITHIN_MS}ms`;
 /** Gives the servers all the time that they may take to answer. */
 export const AWAIT_ANSWERS = `settle ${ANSWERED_WITHIN_MS}ms`;
 
+/** Lets a slow design take the time that the task gives it for a new view and an answer. */
+const IN_TIME = `within ${RECOVERED_WITHIN_MS + ANSWERED_WITHIN_MS}ms`;
+
 /** The first lines of most scripts: both servers have a confirmed write. */
 export const FIRST_WRITE = `run 500ms
   ${append("n2", "c1", "+1")}
   run 500ms
-  # @expect n2 reply {"id": "c1"}`;
+  expect n2 reply {"id": "c1"} ${IN_TIME}`;
 
-/** Returns a comment which says that the view service has just made a server the primary. */
+/** Returns a line which says that the view service has just made a server the primary. */
 export function expectPrimary(server: NodeId): string {
-  return `# @expect n1 save {"value": {"view": {"primary": "${server}"}}}`;
+  return `expect n1 save {"value": {"view": {"primary": "${server}"}}} ${IN_TIME}`;
 }
 
 /** Returns lines in which a primary crashes, and its backup has time to take over. */
@@ -58,7 +61,7 @@ export function failOver(primary: NodeId, backup: NodeId): string {
 
 /** Returns lines in which a server gets a read, and has time to answer it. */
 export function read(server: NodeId, id: string): string {
-  return `${get(server, id)}\nrun 500ms\n# @expect ${server} reply {"id": "${id}"}`;
+  return `${get(server, id)}\nrun 500ms\nexpect ${server} reply {"id": "${id}"} ${IN_TIME}`;
 }
 
 export function get(server: NodeId, id: string, key = "cart"): string {

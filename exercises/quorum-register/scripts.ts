@@ -118,10 +118,10 @@ export const VERSION_SCRIPTS: readonly Plan[] = [
   plan("an old write arrives late", [
     writeLater("n1", "Cem"),
     "exchange n1 n2",
-    "# @expect n1 reply",
+    "expect n1 reply",
     writeLater("n2", "Ben"),
     "exchange n2 n3",
-    "# @expect n2 reply",
+    "expect n2 reply",
     "exchange n1 n3",
     `# @expect n3 deliver {"message": {"store": {"value": "Cem"}}}`,
     read("n3"),
@@ -177,14 +177,14 @@ const UNFINISHED_WRITE = [
   "drop n1>n2 all?",
   "drop n1>n3 all?",
 ];
-const READ_WITHOUT_N1 = [read("n3"), "exchange n2 n3", "# @expect n3 reply"];
+const READ_WITHOUT_N1 = [read("n3"), "exchange n2 n3", "expect n3 reply"];
 
 export const WRITE_BACK_SCRIPTS: readonly Plan[] = [
   plan("two reads during an unfinished write", [
     ...UNFINISHED_WRITE,
     read("n2"),
     "exchange n1 n2",
-    `# @expect n2 reply {"result": "Ana"}`,
+    `expect n2 reply {"result": "Ana"}`,
     ...READ_WITHOUT_N1,
   ]),
   // Among three nodes, the writer and a reader that keeps what it hears are a majority already.
@@ -198,7 +198,7 @@ export const WRITE_BACK_SCRIPTS: readonly Plan[] = [
     "run 1000ms",
     read("n5"),
     "run 1000ms",
-    `# @expect n5 reply {"result": null}`,
+    `expect n5 reply {"result": null}`,
   ], FIVE_NODES),
   plan("a read's second round is slow", [
     ...UNFINISHED_WRITE,
@@ -253,7 +253,7 @@ const TWO_READS = [
   "deliver all",
   read("n2"),
   "exchange n2 n3",
-  "# @expect n2 reply",
+  "expect n2 reply",
   ...READ_WITHOUT_N1,
 ];
 const N1_WRITES_TWICE = [

@@ -64,9 +64,12 @@ export function scriptWinningVotes(nodes: string): ScenarioScript {
   return `${scriptVotes(nodes)}\n${expectLeader("n1")}`;
 }
 
+/** A winner may take 50 ms to count its last vote, and 100 ms more to send a heartbeat. */
+const FIRST_HEARTBEAT_MS_MAX = 150;
+
 /** Returns a line which states that a node's last message is one that only a leader sends. */
 export function expectLeader(node: NodeId): ScenarioScript {
-  return `expect ${node} send {"message": {"leaderId": "${node}"}}\n`;
+  return `expect ${node} send {"message": {"leaderId": "${node}"}} within ${FIRST_HEARTBEAT_MS_MAX}ms\n`;
 }
 
 export function scriptInstruction(node: NodeId, instruction: PeerInstruction): ScenarioScript {

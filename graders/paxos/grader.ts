@@ -40,7 +40,7 @@ function expectSent(node: NodeId, message: Partial<Message>): string {
 }
 
 function expectAnswer(node: NodeId, result: string): string {
-  return `# @expect ${node} reply ${JSON.stringify({ result })}`;
+  return `expect ${node} reply ${JSON.stringify({ result })}`;
 }
 
 // ---- Runs in which all nodes come back ----------------------------------------------------------

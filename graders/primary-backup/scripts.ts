@@ -152,7 +152,7 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
   ...OUTAGES_MS.flatMap((ms) => planOutages(`for ${ms} ms`, `linger ${ms}ms\n${READ_IN_TIME}`)),
   ...planOutages(
     "before a failover",
-    `${LONG_OUTAGE}\ncrash n2\nrun 1000ms\n${get("n3", "c3")}\nrun 500ms`,
+    `linger ${WORLD.outageMsMax - 1_500}ms\ncrash n2\nrun 1000ms\n${get("n3", "c3")}\nrun 500ms`,
   ),
   scriptedPlan(
     "clocks jump back while messages are lost",

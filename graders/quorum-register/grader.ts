@@ -112,7 +112,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     `
     command n1 {"op":"write","value":"Ana"}
     run 300ms
-    # @expect n1 reply
+    expect n1 reply
     command n3 {"op":"read"}
     `,
   ),
@@ -123,7 +123,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     partition n1 n2 | n3
     command n1 {"op":"write","value":"Ana"}
     run 600ms
-    # @expect n1 reply
+    expect n1 reply
     heal
     command n3 {"op":"read"}
     `,
@@ -136,14 +136,14 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     partition n1 n2 | n3
     command n1 {"op":"write","value":"Ana"}
     run 600ms
-    # @expect n1 reply
+    expect n1 reply
     command n2 {"op":"write","value":"Ben"}
     run 600ms
-    # @expect n2 reply
+    expect n2 reply
     heal
     command n3 {"op":"write","value":"Cem"}
     run 600ms
-    # @expect n3 reply
+    expect n3 reply
     command n1 {"op":"read"}
     `,
   ),
@@ -167,7 +167,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     command n1 {"op":"write","value":"Ana"}
     command n1 {"op":"write","value":"Ben"}
     run 300ms
-    # @expect n1 reply
+    expect n1 reply
     command n2 {"op":"read"}
     run 300ms
     command n3 {"op":"read"}
@@ -184,7 +184,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     await n1 > n2?
     command n1 {"op":"write","value":"Ana"}
     ${"await n1 > n3?\nexchange n1 n3?\n".repeat(2)}
-    # @expect n1 reply
+    expect n1 reply
     command n2 {"op":"read"}
     deliver n1>n2?
     # @expect n2 deliver {"message": {"copy": {"value": null}}}
@@ -207,10 +207,10 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     partition n1 | n2 n3
     command n2 {"op":"read"}
     run 600ms
-    # @expect n2 reply {"result": "Ana"}
+    expect n2 reply {"result": "Ana"}
     command n2 {"op":"write","value":"Ben"}
     run 5000ms
-    # @expect n2 reply {"result": "Ben"}
+    expect n2 reply {"result": "Ben"}
     settle ${ANSWERED_WITHIN_MS}ms
     command n3 {"op":"read"}
     `,
@@ -230,7 +230,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
       `
       command n1 {"op":"write","value":"Ana"}
       run 300ms
-      # @expect n1 reply
+      expect n1 reply
       command n1 {"op":"write","value":${JSON.stringify(value)}}
       run 300ms
       command n2 {"op":"read"}

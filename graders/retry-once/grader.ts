@@ -143,7 +143,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n2>n1?
     await n1 > n2
     deliver n1>n2?
-    # @expect n2 reply
+    expect n2 reply
     ${PAY_ORDER_A2}
     await n2 > n1
     deliver n2>n1#3?

@@ -139,7 +139,7 @@ function scriptDecision(outcome: Outcome): string {
     deliver n1>n2?
     deliver n3>n1?
     deliver n2>n1?
-    # @expect n1 reply {"result":"${outcome}"}
+    expect n1 reply {"result":"${outcome}"}
   `;
 }
 
@@ -148,7 +148,7 @@ const ONLY_N2_COMMITS_SCRIPT = `
   ${scriptDecision("commit")}
   drop n1>n3 all?
   deliver n1>n2?
-  # @expect n2 reply {"result":"commit"}
+  expect n2 reply {"result":"commit"}
 `;
 
 const NO_FAULT_PLANS: readonly Plan[] = [
@@ -265,7 +265,7 @@ const IDLE_RESTART_PLANS: readonly Plan[] = [["n1"], ["n2"], THREE_NODES].flatMa
       `
       command n1 id=t1 null
       run 1000ms
-      # @expect n2 reply {"id":"t1"}
+      expect n2 reply {"id":"t1"}
       ${nodes.map((node) => `crash ${node}\nrestart ${node}`).join("\n")}
       command n1 id=t2 null
       settle ${DECIDED_WITHIN_MS}ms

@@ -1,9 +1,13 @@
 import { formatData } from "../../world/format_data.ts";
 import type { Moment, Observation } from "../../types.ts";
 import type { World } from "../../world/world.ts";
+import { runFor } from "./events.ts";
 import { giveTime } from "./patience.ts";
 
-const EXPECTATION = /^(?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?$/;
+const EXPECTATION = /^(?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?(?: within (?<ms>\d+)ms)?$/;
+
+/** Time between two looks at a run that goes on until an expectation holds. */
+const SLICE_MS = 10;
 
 /**
  * Judges the `expect` lines, by which a script says that it has reached its situation. Keeps each
@@ -18,12 +22,15 @@ export class Expectations {
 
   /** Gives a node time to do what is expected, and returns how the run differs from it, if it does. */
   findDifference(world: World, expectation: string): string | undefined {
-    const { node, kind, fields = "{}" } = EXPECTATION.exec(expectation)?.groups ?? {};
+    const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
     if (!world.nodes.includes(node)) return 'expected "expect NODE KIND", and then fields as JSON';
     const key = `${node} ${kind}`;
     const expected: unknown = JSON.parse(fields);
     const isDone = (): boolean => hasFields(this.#observations.get(key), expected);
-    const holds = giveTime(world, world.indexOf(node), { isDone });
+    const untilMs = world.nowMs + Number(ms);
+    giveTime(world, world.indexOf(node), { isDone });
+    while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, SLICE_MS);
+    const holds = isDone();
     const last = this.#observations.get(key);
     this.#observations.delete(key);
     if (holds) return undefined;
