@@ -56,14 +56,14 @@ const lateWorkerPlan = createScriptedPlan(
   ${OUTLAST_LEASE}
   command n4 "milk"
   run 200ms
-  expect n4 reply
+  expect n4 reply within 500ms
   `,
 );
 
 const N3_GETS_LOCK = `${OUTLAST_LEASE}\ncommand n3 "tea"\ndeliver n3>n1?\ndeliver n1>n3?\n${
   expectAnswer("granted", "n3")
 }`;
-const N3_ADDS_LINE = `${N3_GETS_LOCK}\nexchange n2 n3\nexpect n3 reply`;
+const N3_ADDS_LINE = `${N3_GETS_LOCK}\nexchange n2 n3\nexpect n3 reply within 500ms`;
 
 const N3_RELEASES = `${N3_ADDS_LINE}\ndeliver n3>n1?`;
 const N4_ASKS = `command n4 "milk"\ndeliver n4>n1?`;

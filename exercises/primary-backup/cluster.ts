@@ -43,11 +43,15 @@ export const AWAIT_ANSWERS = `settle ${ANSWERED_WITHIN_MS}ms`;
 /** Lets a slow design take the time that the task gives it for a new view and an answer. */
 const IN_TIME = `within ${RECOVERED_WITHIN_MS + ANSWERED_WITHIN_MS}ms`;
 
+/** Waits until the backup can take over. */
+export const AWAIT_ACKNOWLEDGMENT = `expect n1 save {"value": {"isAcknowledged": true}} ${IN_TIME}`;
+
 /** The first lines of most scripts: both servers have a confirmed write. */
 export const FIRST_WRITE = `run 500ms
   ${append("n2", "c1", "+1")}
   run 500ms
-  expect n2 reply {"id": "c1"} ${IN_TIME}`;
+  expect any reply {"id": "c1"} ${IN_TIME}
+  ${AWAIT_ACKNOWLEDGMENT}`;
 
 /** Returns a line which says that the view service has just made a server the primary. */
 export function expectPrimary(server: NodeId): string {
@@ -56,12 +60,12 @@ export function expectPrimary(server: NodeId): string {
 
 /** Returns lines in which a primary crashes, and its backup has time to take over. */
 export function failOver(primary: NodeId, backup: NodeId): string {
-  return `crash ${primary}\nrun 1000ms\n${expectPrimary(backup)}`;
+  return `${AWAIT_ACKNOWLEDGMENT}\ncrash ${primary}\nrun 1000ms\n${expectPrimary(backup)}`;
 }
 
 /** Returns lines in which a server gets a read, and has time to answer it. */
 export function read(server: NodeId, id: string): string {
-  return `${get(server, id)}\nrun 500ms\nexpect ${server} reply {"id": "${id}"} ${IN_TIME}`;
+  return `${get(server, id)}\nrun 500ms\nexpect any reply {"id": "${id}"} ${IN_TIME}`;
 }
 
 export function get(server: NodeId, id: string, key = "cart"): string {

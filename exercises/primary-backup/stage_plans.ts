@@ -1,6 +1,7 @@
 import { type NodeId, type Plan, scriptedPlan, withStandIns } from "@/engine/mod.ts";
 import {
   append,
+  AWAIT_ACKNOWLEDGMENT,
   AWAIT_ANSWERS,
   cluster,
   expectPrimary,
@@ -23,9 +24,11 @@ const readCart = (server: NodeId) => ask(get(server, "c9"));
 const ROUND = "run 150ms";
 /** Enough for the view service to miss a server's pings, and to announce a new view. */
 const SILENCE = "run 350ms";
-const FIRST_WRITE = `run 50ms\n${ask(tea("n2"))}`;
+const FIRST_WRITE = `run 50ms\n${ask(tea("n2"))}\n${AWAIT_ACKNOWLEDGMENT}`;
 const RESTART_BACKUP = "crash n3\nrestart n3";
-const REPLACE_PRIMARY = `partition n1 | n2\n${SILENCE}\n${expectPrimary("n3")}`;
+const REPLACE_PRIMARY = `${AWAIT_ACKNOWLEDGMENT}\npartition n1 | n2\n${SILENCE}\n${
+  expectPrimary("n3")
+}`;
 /** The view service replaces n2, while messages between the servers stay in the network. */
 const PROMOTE_AT_ONCE = `deliver n2>n1 all?\ntimeout n1 ${nameSilenceTimer("n2")}\nexchange n1 n3`;
 /** The replaced n2 learns of its new role before anything from it reaches n3. */
@@ -328,5 +331,5 @@ function ask(...commands: readonly string[]): string {
 }
 
 function takeOver(primary: NodeId, backup: NodeId): string {
-  return `crash ${primary}\n${SILENCE}\n${expectPrimary(backup)}`;
+  return `${AWAIT_ACKNOWLEDGMENT}\ncrash ${primary}\n${SILENCE}\n${expectPrimary(backup)}`;
 }

@@ -70,7 +70,9 @@ export function ask(group: GroupId, ...commands: readonly Command[]): string {
 
 /** Like `ask`, where a script needs the answer to reach its state. */
 export function complete(group: GroupId, command: Command): string {
-  return `${ask(group, command)}expect ${group} reply {"id": "${command.id}"}\n`;
+  const expectation =
+    `expect ${group} reply {"id": "${command.id}"} within ${ANSWERED_WITHIN_MS}ms`;
+  return `${ask(group, command)}${expectation}\n`;
 }
 
 /** Like `send`, and waits without faults until the answers are due. */

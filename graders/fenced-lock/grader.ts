@@ -213,14 +213,14 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     "a write arrives minutes after the next worker is done",
     `${scriptReadAndPause("n3", "tea")}command n4 "milk"
     linger ${OUTAGE_MS_MAX - 200}ms
-    expect n4 reply
+    expect n4 reply within 500ms
     ${LATE_WRITE_SCRIPT}`,
   ),
   createScriptedPlan(
     "a write arrives after the next worker is done",
     `${scriptReadAndPause("n3", "tea")}command n4 "milk"
     run 2500ms
-    expect n4 reply
+    expect n4 reply within 500ms
     ${LATE_WRITE_SCRIPT}`,
   ),
   createScriptedPlan(
@@ -230,7 +230,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
   createScriptedPlan(
     "the lock service crashes between two leases",
     `command n3 "tea"\nrun 300ms
-    expect n3 reply
+    expect n3 reply within 500ms
     crash n1\nrestart n1\ncommand n4 "milk"`,
   ),
   createScriptedPlan(
@@ -246,7 +246,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
     deliver n2>n4?
     deliver n4>n2?
     deliver n2>n4?
-    expect n4 reply
+    expect n4 reply within 500ms
     deliver n3>n2 all?
     ${expectAnswer("refused", "n3")}
     command n4 "rice"
@@ -293,7 +293,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
       `the storage restarts with only unusual line ${index + 1} in its file`,
       `command n3 ${JSON.stringify(line)}
       run 2500ms
-      expect n3 reply
+      expect n3 reply within 500ms
       crash n2
       restart n2
       command n4 "milk"`,

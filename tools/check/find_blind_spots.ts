@@ -9,10 +9,16 @@ import type { Guest } from "@/engine/world/guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 
 /** Returns the errors of `findBlindSpots` for both suites of an exercise, with their folders. */
-export function findBlindSpotsOfExercise(hidden: Suite, examples: Suite, solution: Guest): string[] {
+export function findBlindSpotsOfExercise(
+  hidden: Suite,
+  examples: Suite,
+  solution: Guest,
+): string[] {
   const { slug } = hidden;
   return [
-    ...findBlindSpots(hidden, solution, HIDDEN_SUITE_SEED).map((text) => `graders/${slug}: ${text}`),
+    ...findBlindSpots(hidden, solution, HIDDEN_SUITE_SEED).map((text) =>
+      `graders/${slug}: ${text}`
+    ),
     ...findBlindSpots(examples, solution, PUBLIC_CHECK_SEED)
       .map((text) => `exercises/${slug}: ${text}`),
   ];

@@ -6,33 +6,35 @@ import { giveTime } from "./patience.ts";
 
 const EXPECTATION = /^(?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?(?: within (?<ms>\d+)ms)?$/;
 
-/** Time between two looks at a run that goes on until an expectation holds. */
-const SLICE_MS = 10;
+/** Stands for a node, if the task does not say which one acts. */
+const ANY_NODE = "any";
 
 /**
  * Judges the `expect` lines, by which a script says that it has reached its situation. Keeps each
- * node's last observation of each kind, until an expectation has used it.
+ * node's last observation of each kind, until an expectation has used it. What is saved stays true.
  */
 export class Expectations {
   readonly #observations = new Map<string, Observation>();
 
   observe({ node }: Moment, observation: Observation): undefined {
     this.#observations.set(`${node} ${observation.kind}`, observation);
+    this.#observations.set(`${ANY_NODE} ${observation.kind}`, observation);
   }
 
   /** Gives a node time to do what is expected, and returns how the run differs from it, if it does. */
   findDifference(world: World, expectation: string): string | undefined {
     const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
-    if (!world.nodes.includes(node)) return 'expected "expect NODE KIND", and then fields as JSON';
+    const isKnown = node === ANY_NODE || world.nodes.includes(node);
+    if (!isKnown) return 'expected "expect NODE KIND", and then fields as JSON';
     const key = `${node} ${kind}`;
     const expected: unknown = JSON.parse(fields);
     const isDone = (): boolean => hasFields(this.#observations.get(key), expected);
     const untilMs = world.nowMs + Number(ms);
-    giveTime(world, world.indexOf(node), { isDone });
-    while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, SLICE_MS);
+    if (node !== ANY_NODE) giveTime(world, world.indexOf(node), { isDone });
+    while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, 1);
     const holds = isDone();
     const last = this.#observations.get(key);
-    this.#observations.delete(key);
+    if (kind !== "save") this.#observations.delete(key);
     if (holds) return undefined;
     return last === undefined ? `${node} has no new ${kind}` : `the last is ${formatData(last)}`;
   }
