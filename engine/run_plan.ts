@@ -38,8 +38,12 @@ export function runPlan(
   suiteContext: RunContext,
   options: RunPlanOptions = {},
 ): PlanOutcome {
-  const runContext = { ...suiteContext, ending: findEnding(suite, plan, suiteContext) };
-  const { isWanted = () => true, monitorSeed, renewGuest = () => runContext.guest } = options;
+  const { isWanted = () => true, monitorSeed, renewGuest = () => suiteContext.guest } = options;
+  const ending = findEnding(suite, plan, {
+    ...suiteContext,
+    seed: monitorSeed ?? suiteContext.seed,
+  });
+  const runContext = { ...suiteContext, ending };
   const checks = listChecksOf(suite.checks, plan).filter(isWanted);
   const indexes = new WeakMap<Monitor, number>();
   const monitors = checks.map((check, index): MonitorFactory => (context, scenario) => {

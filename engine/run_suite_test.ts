@@ -344,7 +344,9 @@ Deno.test("runSuite() with `moreRuns` changes the seed of random plans, but not 
       stepsMax: 10,
       spawn: (context: Context) => ({ onStart: () => void numbers.push(context.random()) }),
     });
-    const monitor = ({ seed }: RunContext) => (seeds.add(seed), { observe: () => undefined });
+    const monitor = (
+      { seed }: RunContext,
+    ) => (seeds.add(seed), { observe: () => undefined, hasJudged: () => true });
     const script = scriptedPlan("script", createScenario(draws.script), "run 1ms");
     const walks = planWalks("walks", createScenario(draws.walks), 3);
     const checks = [

@@ -18,7 +18,7 @@ const accept = (name: string, ...plans: Plan[]): Check => ({
   name,
   promise: "Anything goes.",
   plans,
-  monitor: () => ({ observe: () => undefined }),
+  monitor: () => ({ observe: () => undefined, hasJudged: () => true }),
 });
 const forbidCrashes = (name: string, ...plans: Plan[]): Check => ({
   ...accept(name, ...plans),
@@ -38,8 +38,16 @@ Deno.test("a public plan fails the hidden check of its name, as its own monitor 
   assert.deepEqual(results.map(({ name, verdict }) => `${name} ${verdict}`), [
     "up failed",
     "other passed",
+    "public-only failed",
   ]);
   assert.equal(findPlan(suite, results[0].counterexample!)?.plan.name, "a fault (public)");
+});
+
+Deno.test("a second call adds nothing", () => {
+  const examples = createSuite(accept("up", crash), accept("public-only", crash));
+  const once = withPublicPlans(createSuite(accept("up", pause)), examples);
+
+  assert.deepEqual(withPublicPlans(once, examples), once);
 });
 
 Deno.test("a hidden plan keeps its monitor, also if a public plan has the same scenario", () => {

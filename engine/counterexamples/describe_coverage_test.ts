@@ -35,7 +35,7 @@ Deno.test("describeCoverage() lists a few scenarios, counts many, and adds up ra
   equal(describeCoverage([a, walks[0], b]), `${a}; ${b}; 40 random schedules (1,200 events)`);
   equal(
     describeCoverage([a, b, c, d, ...walks, departed, "all 9 states"]),
-    `4 scenarios; 42 random schedules (1,260 events); ${departed}; all 9 states`,
+    `4 scenarios; ${departed}; 42 random schedules (1,260 events); all 9 states`,
   );
   equal(describeCoverage([]), "");
 });

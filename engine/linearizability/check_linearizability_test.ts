@@ -81,9 +81,20 @@ Deno.test("checkLinearizability() returns unknown if it reaches its step limit",
     { length: 12 },
     (_, index) => op(`w${index}`, write(index), [index, 99 + index]),
   );
-  history.push(op("r", read, [200, 201], "none"));
+  history.push(op("r1", read, [200, 201], 1), op("r2", read, [202, 203], 2));
 
   assert.equal(checkLinearizability(registerModel(), history, 500).verdict, "unknown");
+});
+
+Deno.test("checkLinearizability() needs few steps if a value is read long after its write began", () => {
+  // The first write must come last. Any order of the other twenty would fail only at the read.
+  const others = Array.from(
+    { length: 20 },
+    (_, index) => op(`w${index}`, write(index), [2 + index, 100 + index]),
+  );
+  const history = [op("w", write("last"), [1, 50]), ...others, op("r", read, [200, 201], "last")];
+
+  assert.equal(checkLinearizability(registerModel(), history, 5_000).verdict, "ok");
 });
 
 Deno.test("checkLinearizability() checks each key of a store separately", () => {

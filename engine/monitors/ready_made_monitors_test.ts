@@ -1,5 +1,6 @@
 /** Uses each ready-made monitor as an author would: in a suite, with only the required options. */
 import assert from "node:assert/strict";
+import { type CounterInput, counterModel } from "../linearizability/model.ts";
 import { checkCounterexample } from "@/tools/check/grade_programs.ts";
 import {
   allDoneWithin,
@@ -17,6 +18,7 @@ import {
   type Moment,
   type Monitor,
   monotonicReads,
+  type Node,
   type Observation,
   type OpenTask,
   type Plan,
@@ -237,4 +239,30 @@ Deno.test("a monitor refuses options with which it could never fail", () => {
   ];
 
   for (const [create, message] of refusals) assert.throws(create, message);
+});
+
+Deno.test("a history that linearizable() cannot decide runs out, and does not pass", () => {
+  const additions = Array.from({ length: 25 }, (_, index) => ({ kind: "add", by: 2 ** index }));
+  const script = [...additions, { kind: "read" }]
+    .map((body) => `command n1 ${JSON.stringify(body)}`).join("\n");
+  const spawn = (context: Context): Node => ({
+    onCommand: ({ id, body }: Command<CounterInput>) => {
+      if (body.kind === "read") context.reply(id, -1);
+    },
+  });
+  const monitor = () =>
+    linearizable({
+      model: counterModel(),
+      readCommand: ({ body }) => body as CounterInput,
+      readAnswer: (output) => ({ kind: "done", output }),
+    });
+  const plans = [scriptedPlan("open additions", { nodes: ["n1"], spawn, stepsMax: 30 }, script)];
+  const checks = [{ name: "one-counter", promise: "", monitor, plans }];
+
+  const result = runSuite({ slug: "test", exports: {}, checks }, trustedGuest(() => ({})), {
+    seed: 1,
+  });
+
+  assert.equal(result.verdict, "ran out");
+  assert.match(result.checks[1].message, /gave up on a run with 26 operations/);
 });

@@ -15,9 +15,14 @@ function listFailed(ownPlan: typeof calm): string[] {
     .map(([name, plan]) => ({ name, promise: "", monitor, plans: [plan] }));
   const checks = addBackstops(own, { plans: [second], names: ["a", "b"] });
   return runSuite({ slug: "test", exports: {}, checks }, trustedGuest(() => ({})), { seed: 1 })
-    .checks.filter(({ verdict }) => verdict !== "passed").map(({ name }) => name);
+    .checks.filter(({ verdict }) => verdict === "failed")
+    .map(({ name, isBackstop }) => isBackstop ? `${name} as a backstop` : name);
 }
 
-Deno.test("addBackstops() fails one check, and only if no other has failed", () => {
-  assert.deepEqual([calm, first, second].map(listFailed), [["a"], ["own"], ["own"]]);
+Deno.test("addBackstops() fails the same checks whether or not another has failed", () => {
+  const backstops = ["a as a backstop", "b as a backstop"];
+
+  assert.deepEqual(listFailed(calm), backstops);
+  assert.deepEqual(listFailed(first), ["own", ...backstops]);
+  assert.deepEqual(listFailed(second), ["own", ...backstops]);
 });

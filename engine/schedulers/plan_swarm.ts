@@ -274,7 +274,8 @@ class SwarmRuns<Setup extends SwarmSetup> {
 
   #recordWork({ kind, recovers }: SizedSpec, run: SwarmRun | undefined): void {
     // A program that is too wasteful for one large run would use up the time on others, too.
-    if (run === undefined) this.#shares.delete(kind);
+    if (run === undefined && kind === "small") this.#steadyWork = Infinity;
+    else if (run === undefined) this.#shares.delete(kind);
     const work = run?.world.work ?? RUN_WORK_MAX[kind];
     this.#work += work;
     this.#workByKind.set(kind, (this.#workByKind.get(kind) ?? 0) + work);
@@ -299,7 +300,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
     const runContext = { ...this.#options.runContext, ending: undefined };
     const { seed } = spec;
     const scenario = scenarioOf(seed);
-    const isLarge = spec.kind !== "small";
+    const isLarge = spec.kind !== "small" || (spec.steadyCount ?? 0) > 0;
     try {
       const run = new SwarmRun({
         declared: world,

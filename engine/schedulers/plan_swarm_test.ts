@@ -56,7 +56,7 @@ function createSuite(
   isBug: Sender["isBug"],
   world: DeclaredWorld = WORLD,
   monitor = noBug,
-  steadyCommandsMax = 0,
+  steadyCommandsMax?: number,
 ): Suite {
   const plan = planSwarm(world, {
     work: 60_000,
@@ -183,21 +183,14 @@ Deno.test("clients keep to the backlog and to the number of commands", () => {
   }
 
   equal(largestBacklog, WORLD.commands.backlogMax);
-  ok(mostCommands > 100 && mostCommands <= WORLD.commands.countMax, `${mostCommands} commands`);
+  ok(mostCommands === WORLD.commands.countMax, `${mostCommands} commands`);
 });
 
-Deno.test("no commands arrive in the first part of a recovery, unless the swarm asks for them", () => {
-  const settles = observeRuns(WORLD).flat().filter((each) => each.kind === "settle");
-
-  deepEqual(new Set(settles.map(({ forMs }) => forMs)), new Set([1_000]));
-});
-
-Deno.test("steady commands show starvation, in a shrunk run that a correct program passes", () => {
+Deno.test("steady commands show starvation by default, in a shrunk run that a correct program passes", () => {
   const world = { ...WORLD, faults: ["loss"] } as const;
   const monitor: MonitorFactory = () => {
     const open = new Map<string, OpenTask>();
     return allDoneWithin({
-      keepsDeadlines: true,
       findOpenTask: () => open.values().next().value,
       observe({ step }, seen) {
         if (seen.kind === "command") open.set(seen.command.id, { words: "No answer", step });
@@ -209,10 +202,10 @@ Deno.test("steady commands show starvation, in a shrunk run that a correct progr
     for (const id of tries.keys()) context.setTimer(id, 100);
     return false;
   };
-  const grade = (steadyMax: number) =>
+  const grade = (steadyMax?: number) =>
     runSuite(createSuite(postponeRetries, world, monitor, steadyMax), guest, { seed: 1 }).checks[1];
 
-  const claim = grade(30).counterexample!;
+  const claim = grade().counterexample!;
 
   equal(grade(0).verdict, "passed");
   const scenario = listPlans(createSuite(() => false, world).checks)[0].scenarioOf!(claim.seed);

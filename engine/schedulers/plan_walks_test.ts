@@ -26,9 +26,9 @@ function drawRuns(
   return drawn;
 }
 
-Deno.test("a sample contains only runs that are also made after a failure", () => {
+Deno.test("a sample contains only runs that are also made once the points are settled", () => {
   const allRuns = drawRuns({});
-  const runsAfterFailure = drawRuns({ hasFailed: true });
+  const runsAfterFailure = drawRuns({ isSettled: true });
 
   equal(allRuns.size, RUNS);
   equal(runsAfterFailure.size, RUNS / 2);

@@ -297,8 +297,8 @@ Deno.test("exchange waits for a node that syncs at its next tick, but only once 
     return world.step;
   };
 
-  // The command, and then a message and a tick for each node.
-  equal(stepsOf(true), 5);
+  // The command, a message and a tick for each node, and a last tick in case n1 has more to say.
+  equal(stepsOf(true), 6);
   ok(stepsOf(false) < 10);
 });
 
@@ -328,4 +328,22 @@ Deno.test("runScript() lingers like it runs, until the nodes get too busy", () =
   equal(world.nowMs, 300_000);
   equal(world.step < 15_000, true);
   deepEqual(world.states.map(({ isPaused }) => isPaused), [false, false, true]);
+});
+
+Deno.test("a line waits for a late answer, and an expectation for as long as it says", () => {
+  const missOf = (delayMs: number, script: string) => {
+    const spawn = (context: Context): Node => ({
+      onCommand: () => context.setTimer("work", delayMs),
+      onTimer: () => context.send("n2", "done"),
+    });
+    const guest = trustedGuest(() => ({}));
+    const world = new World({ nodes: ["n1", "n2"], spawn, guest, seed: 1 });
+    runScript(world, `command n1 {}\n${script}`);
+    return world.miss;
+  };
+
+  equal(missOf(ANSWER_MS_MAX, "deliver n1>n2\nexpect n2 deliver"), undefined);
+  throws(() => missOf(ANSWER_MS_MAX + 1, "deliver n1>n2"), ScriptError);
+  equal(missOf(300, "expect any deliver within 400ms"), undefined);
+  ok(missOf(300, "expect any deliver within 200ms")?.includes("does not hold"));
 });

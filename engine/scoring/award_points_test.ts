@@ -79,3 +79,32 @@ Deno.test("arePointsSettled() holds exactly if no other result can change the po
     }
   }
 });
+
+Deno.test("awardPoints() charges nothing for a check without a situation", () => {
+  const checks = [
+    { name: "alive", verdict: "passed", counterexample: null },
+    { name: "safe", verdict: "not run", isUnreached: true, counterexample: null },
+  ] as const;
+  const scoreIf = (doesBasicWork: boolean) =>
+    awardPoints({ safetyRules: ["safe"] }, { checks, doesBasicWork }).score;
+
+  assert.deepEqual([true, false].map(scoreIf), [100, 0]);
+});
+
+Deno.test("awardPoints() never gives less once a mistake is mended, also with backstops", () => {
+  const failures = [["alive", false], ["fast", false], ["tidy", true], ["safe", true]] as const;
+  const scoreOf = (mask: number) => {
+    const checks = failures.map(([name, isBackstop], index) => ({
+      name,
+      verdict: mask >> index & 1 ? "failed" as const : "passed" as const,
+      counterexample: null,
+      ...isBackstop && { isBackstop },
+    }));
+    return awardPoints({ safetyRules: ["safe"] }, { checks, doesBasicWork: true }).score;
+  };
+
+  for (let mask = 0; mask < 16; mask++) {
+    for (const mended of [1, 2, 4, 8]) assert.ok(scoreOf(mask & ~mended) >= scoreOf(mask));
+  }
+  assert.deepEqual([0b0100, 0b0101, 0b0111].map(scoreOf), [80, 80, 60]);
+});

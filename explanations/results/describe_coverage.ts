@@ -33,16 +33,16 @@ export function describeCoverage(coverage: string): string {
 /** Says that the searches of a passing program have not covered everything, or returns "". */
 export function describeWeakenedSearch(checks: readonly { readonly coverage: string }[]): string {
   const parts = checks.flatMap(({ coverage }) => coverage.split("; "));
-  if (parts.some((part) => part.includes(GUESSING_SEARCH_TEXT))) {
-    return "The search may have skipped some orders of events, since it could not read all of " +
-      "the nodes' state. A function in a field or a generator can cause this.";
-  }
-  if (parts.some((part) => part.endsWith(AFTER_SEARCH))) {
-    return "The search reached its limit before it had tried every order of events, and went on " +
-      "with random runs.";
-  }
-  const isPartial = parts.some((part) => PARTIAL_SEARCH_PATTERN.test(part));
-  return isPartial ? "The search covered only some orders of events." : "";
+  const has = (text: string): boolean => parts.some((part) => part.includes(text));
+  const limit = has(AFTER_SEARCH)
+    ? "The search reached its limit, and went on with random runs."
+    : "The search covered only some orders of events.";
+  return [
+    parts.some((part) => PARTIAL_SEARCH_PATTERN.test(part)) && limit,
+    has(GUESSING_SEARCH_TEXT) &&
+    "It may have skipped some orders of events, since it could not read all of the nodes' state. " +
+      "A function in a field or a generator can cause this.",
+  ].filter(Boolean).join(" ");
 }
 
 /** Takes the numbers of states in the searches that finished, and in those that did not. */

@@ -48,10 +48,10 @@ Deno.test("describeCoverage() does not say every order if a search has stopped e
     planSearch(`${statesMax}`, SCENARIO, { bounds: {}, boundsInWords: "no faults", statesMax })
   );
 
-  assert.match(describeCoverage(coverageOf(searches)), /^some orders of events in small clusters/);
+  assert.match(describeCoverage(coverageOf(searches)), / runs? and some orders of events in small/);
   assert.match(
     describeWeakenedSearch([{ coverage: coverageOf(searches) }]),
-    /some orders of events/,
+    /reached its limit, and went on with random runs/,
   );
   assert.equal(describeWeakenedSearch([{ coverage: coverageOf([searches[0]]) }]), "");
 });

@@ -184,7 +184,7 @@ function suiteWithSeeds(...seeds: readonly number[]): Suite {
     const run: Plan["run"] = (runContext, monitors) =>
       runContext.seed === wanted
         ? plan.run(runContext, monitors)
-        : { found: monitors.map(() => undefined), coverage: "" };
+        : { found: monitors.map(() => undefined), judged: [true], coverage: "" };
     return { ...check, plans: [{ ...plan, name: `plan ${index}`, run }] };
   });
   return { ...suite, checks };

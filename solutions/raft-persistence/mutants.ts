@@ -212,6 +212,50 @@ export default {
       this.becomeFollower();`,
     ]],
   },
+  flushed_index_survives_a_cut: {
+    fails: "leader-completeness",
+    why: "A leader counts itself up to its flushed index, which cutting the log does not lower.",
+    edits: [
+      [
+        "  private commitIndex = 0;",
+        `  private flushed = 0;
+  private isFlushing = false;
+  private commitIndex = 0;`,
+      ],
+      [
+        `    this.log = saved.log;
+  }`,
+        `    this.log = saved.log;
+    context.sync();
+    this.flushed = this.log.length;
+  }`,
+      ],
+      [
+        `    else if (this.role === "leader") this.sendAppends();`,
+        `    else if (name === "flush") {
+      this.isFlushing = false;
+      this.context.sync();
+      this.flushed = Math.max(this.flushed, this.log.length);
+      if (this.role === "leader") this.advanceCommit();
+    }
+    else if (this.role === "leader") this.sendAppends();`,
+      ],
+      [
+        `    this.persist();
+    this.sendAppends();`,
+        `    this.context.write("state", { term: this.term, votedFor: this.votedFor, log: this.log });
+    if (!this.isFlushing) this.context.setTimer("flush", 40);
+    this.isFlushing = true;
+    this.sendAppends();`,
+      ],
+      ["matches.push(this.log.length);", "matches.push(Math.min(this.flushed, this.log.length));"],
+      [
+        `    this.context.save("state", { term: this.term, votedFor: this.votedFor, log: this.log });`,
+        `    this.context.save("state", { term: this.term, votedFor: this.votedFor, log: this.log });
+    this.flushed = Math.max(this.flushed, this.log.length);`,
+      ],
+    ],
+  },
   forgets_cuts: {
     fails: "keeps-its-log",
     why: "It saves entries one by one, but never deletes those that were removed from the log.",

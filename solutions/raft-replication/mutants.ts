@@ -2,6 +2,37 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  rolls_back_for_a_new_leader: {
+    fails: "keeps-what-agrees",
+    why: "A follower cuts its log at a new leader's first message, before it looks for a conflict.",
+    edits: [
+      [
+        "  private log: Entry[] = [];",
+        `  private log: Entry[] = [];
+  private followedTerm = 0;`,
+      ],
+      [
+        "entries: this.log.slice(prevLogIndex),",
+        "entries: this.log.slice(prevLogIndex, prevLogIndex + 8),",
+      ],
+      [
+        `    this.matchIndex[from] = Math.max(this.matchIndex[from], matchIndex);
+    this.nextIndex[from] = this.matchIndex[from] + 1;`,
+        `    this.matchIndex[from] = Math.max(this.matchIndex[from], matchIndex);
+    const hasMoved = this.nextIndex[from] <= this.matchIndex[from];
+    this.nextIndex[from] = this.matchIndex[from] + 1;
+    if (hasMoved && this.nextIndex[from] <= this.log.length) this.sendAppend(from);`,
+      ],
+      [
+        "        this.append(prevLogIndex, entries);",
+        `        if (this.followedTerm < this.term) {
+          this.log.length = Math.min(this.log.length, Math.max(prevLogIndex, this.commitIndex));
+        }
+        this.followedTerm = this.term;
+        this.append(prevLogIndex, entries);`,
+      ],
+    ],
+  },
   waits_for_known_followers: {
     fails: "majority-is-enough",
     why: "A leader commits nothing while a follower that has once confirmed an entry lacks it.",

@@ -22,6 +22,111 @@ const APPLY_LATER = [
 ] as const;
 
 export default {
+  candidate_refuses_snapshot: {
+    fails: "catches-up",
+    why: "A follower that times out while it waits for a snapshot refuses it from then on.",
+    edits: [
+      [
+        `    this.role = "candidate";`,
+        `    this.role = "candidate";
+    if (this.isWaiting) return this.resetElectionTimer();`,
+      ],
+      [
+        `type: "AppendEntries",`,
+        `type: "AppendEntries", ...{ firstIndex: this.snapshot.index + 1 },`,
+      ],
+      [
+        `
+  private onAppendEntries(from: NodeId, message: AppendEntries): void {`,
+        `
+  private isWaiting = false;
+  private onAppendEntries(from: NodeId, message: AppendEntries): void {`,
+      ],
+      [
+        "      } else matchIndex = this.lastIndex();",
+        `      } else matchIndex = this.lastIndex();
+      this.isWaiting = !success && this.lastIndex() + 1 < Object(message).firstIndex;`,
+      ],
+      [
+        `    let matchIndex = 0;
+    if (message.term === this.term) {`,
+        `    let matchIndex = 0;
+    if (message.term === this.term && this.role === "follower") {
+      this.isWaiting = false;`,
+      ],
+    ],
+  },
+  empties_log_before_install: {
+    fails: "up-to-date",
+    why: "It empties its log when a snapshot arrives, and installs the snapshot 20 ms later.",
+    edits: [
+      [
+        "  private log: Entry[] = [];",
+        `  private log: Entry[] = [];
+  private incoming: [NodeId, Snapshot, number] | undefined;`,
+      ],
+      [
+        `    if (name === "election") this.startElection();`,
+        `    if (name === "election") this.startElection();
+    else if (name === "install") this.finishInstall();`,
+      ],
+      [
+        `        this.log = this.termAt(index) === term ? this.entriesAfter(index) : [];
+        this.snapshot = { index, term, state };
+        this.persist();
+        this.restore();`,
+        `        if (this.termAt(index) === term) this.commit(index);
+        else {
+          if (this.incoming !== undefined) return;
+          this.log.length = this.lastApplied - this.snapshot.index;
+          this.persist();
+          this.incoming = [from, { index, term, state }, this.term];
+          return this.context.setTimer("install", 20);
+        }`,
+      ],
+      [
+        `
+  // ---- The log ----`,
+        `
+  private finishInstall(): void {
+    const [leader, snapshot, term] = this.incoming!;
+    this.incoming = undefined;
+    if (term !== this.term) return;
+    if (snapshot.index > this.commitIndex) {
+      this.log = this.termAt(snapshot.index) === snapshot.term ? this.entriesAfter(snapshot.index) : [];
+      this.snapshot = snapshot;
+      this.persist();
+      this.restore();
+    }
+    this.context.send(leader, { type: "InstallSnapshotReply", term, matchIndex: snapshot.index });
+  }
+
+  // ---- The log ----`,
+      ],
+    ],
+  },
+  ignores_snapshot_below_applied: {
+    fails: "answers-snapshots",
+    why: "A snapshot below the applied index gets no answer.",
+    edits: [[
+      "      matchIndex = index;",
+      `      matchIndex = index;
+      if (index < this.lastApplied) return;`,
+    ]],
+  },
+  never_stands_with_an_empty_log: {
+    fails: "catches-up",
+    why:
+      "A node that restarts with a snapshot and an empty log waits for a leader before it stands.",
+    edits: [[
+      `  onStart(): void {
+    this.resetElectionTimer();
+  }`,
+      `  onStart(): void {
+    if (this.snapshot.index === 0 || this.log.length > 0) this.resetElectionTimer();
+  }`,
+    ]],
+  },
   passes_on_snapshot_with_old_term: {
     fails: "snapshot-fits",
     why: "It sends an installed snapshot with the term in which it received that snapshot.",

@@ -5,9 +5,11 @@ import { filterPlans, listPlans } from "@/engine/check_plans.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { suite as examples } from "@/exercises/causal-broadcast/examples.ts";
 import { suite } from "@/graders/causal-broadcast/grader.ts";
+import { suite as paxos } from "@/graders/paxos/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
-import { checkLastStage, checkSubmitIncludesRun } from "@/tools/gate/check_task.ts";
+import { checkLastStage } from "@/tools/gate/check_task.ts";
 import { findImpossibilities } from "@/tools/gate/find_impossibilities.ts";
+import { describeReach, measureReach } from "@/tools/gate/measure_reach.ts";
 import { scriptedPlan, type Suite } from "@/engine/mod.ts";
 
 const keepScripts = ({ checks, ...rest }: Suite): Suite => ({
@@ -34,9 +36,18 @@ Deno.test("a counterexample cannot lose a message in a network that loses none",
   ]);
 });
 
-Deno.test("Submit needs the runs of Run", () => {
-  assert.equal(checkSubmitIncludesRun(suite, examples).length, 0);
-  assert.equal(checkSubmitIncludesRun(keepScripts(suite), examples).length, 1);
+Deno.test("the gate reports the share of scripts that a design reaches", () => {
+  const reachOf = (path: string) =>
+    measureReach(paxos, createGuest(Deno.readTextFileSync(path), paxos.exports), 1)!;
+  const shares = new Map([
+    ["the solution", reachOf("solutions/paxos/solution.ts")],
+    ["the starter", reachOf("exercises/paxos/starter.ts")],
+  ]);
+
+  assert.match(
+    describeReach(paxos.slug, shares),
+    /100 % with 1 of 2 right designs\n +\d\d? % with the starter$/,
+  );
 });
 
 Deno.test("a task with a recipe needs random runs", () => {

@@ -32,6 +32,7 @@ function showAllKinds(name: string, monitor: Monitor): Monitor {
       assert.ok(isIgnored, `The monitor of ${name} reacts to "${kind}": add it to observedKinds`);
     },
     finish: () => monitor.finish?.(),
+    describeProgress: () => monitor.describeProgress?.(),
   };
 }
 
