@@ -359,7 +359,7 @@ export interface Monitor {
   describeProgress?(): Progress | undefined;
 }
 
-/** A task's promise of progress: see `endRun`. */
+/** A task's promise of progress: see `createEnding`. */
 export interface Progress {
   /** Time that the cluster gets once the faults have ended. Default: the world's longest deadline. */
   readonly recoveryMs?: number;
