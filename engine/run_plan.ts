@@ -3,6 +3,7 @@ import { findEnding } from "./schedulers/find_ending.ts";
 import type { Check, MonitorFactory, Plan, PlanResult, RunContext, Suite } from "./suite.ts";
 import type { Monitor } from "./types.ts";
 import { type Guest, LimitExceededError } from "./world/guest.ts";
+import { UndecidedError } from "./world/undecided_error.ts";
 import type { World } from "./world/world.ts";
 
 /** The result of a plan for the checks of a suite. */
@@ -46,11 +47,16 @@ export function runPlan(
   const runContext = { ...suiteContext, ending };
   const checks = listChecksOf(suite.checks, plan).filter(isWanted);
   const indexes = new WeakMap<Monitor, number>();
-  const monitors = checks.map((check, index): MonitorFactory => (context, scenario) => {
-    const seeded = monitorSeed === undefined ? context : { ...context, seed: monitorSeed };
-    const monitor = check.monitor(seeded, scenario);
-    indexes.set(monitor, index);
-    return monitor;
+  /** The monitors that have called the program themselves, which leaves no trace in the world. */
+  const askingIndexes = new Set<number>();
+  const monitors = checks.map((check, index): MonitorFactory => {
+    const watchCalls = createCallWatcher(() => askingIndexes.add(index));
+    return (context, scenario) => {
+      const [guest, seed] = [watchCalls(context.guest), monitorSeed ?? context.seed];
+      const monitor = check.monitor({ ...context, guest, seed }, scenario);
+      indexes.set(monitor, index);
+      return monitor;
+    };
   });
   const violatedIndexes = new Set<number | undefined>();
   const onViolation = (monitor: Monitor): void => void violatedIndexes.add(indexes.get(monitor));
@@ -60,7 +66,8 @@ export function runPlan(
     for (const monitor of world.monitors) {
       const index = indexes.get(monitor);
       if (index === undefined) continue;
-      judged[index] ||= hasJudged(monitor, world);
+      judged[index] ||= monitor.hasJudged?.() ??
+        ((world.hasEffects || askingIndexes.has(index)) && world.miss === undefined);
       undecided[index] ??= world.undecided.get(monitor);
     }
     runContext.onFinish?.(world);
@@ -78,10 +85,18 @@ export function runPlan(
   return { ...result, checks, found, judged, undecided };
 }
 
-function hasJudged(monitor: Monitor, world: World): boolean {
-  // A monitor with `finish` may question the program itself, which leaves no trace in the world.
-  const hasMaterial = world.hasEffects || monitor.finish !== undefined;
-  return monitor.hasJudged?.() ?? (hasMaterial && world.miss === undefined);
+/** Returns a function that wraps a program, once, so that each call into it is reported. */
+function createCallWatcher(onCall: () => void): (guest: Guest) => Guest {
+  let last: { readonly guest: Guest; readonly wrapper: Guest } | undefined;
+  return (guest) => {
+    if (last?.guest === guest) return last.wrapper;
+    const enter = (): void => {
+      onCall();
+      guest.enter();
+    };
+    last = { guest, wrapper: { ...guest, enter } };
+    return last.wrapper;
+  };
 }
 
 function runUntilLimit(
@@ -91,8 +106,11 @@ function runUntilLimit(
 ): PlanResult & Pick<PlanOutcome, "limit"> {
   try {
     return plan.run(runContext, monitors);
-  } catch (limit) {
-    if (!(limit instanceof LimitExceededError)) throw limit;
-    return { found: [], coverage: `a part of "${plan.name}"`, limit };
+  } catch (error) {
+    const part = { found: [], coverage: `a part of "${plan.name}"` };
+    if (error instanceof LimitExceededError) return { ...part, limit: error };
+    // A monitor has given up in the middle of a run, or in a search.
+    if (error instanceof UndecidedError) return { ...part, cutOff: error.message };
+    throw error;
   }
 }

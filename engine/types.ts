@@ -351,8 +351,8 @@ export interface Monitor {
   finish?(): Violation | undefined;
   /**
    * Returns whether the run had the situation that this monitor judges, such as an answer to a read. A
-   * check passes only if one of its runs had. Default, also for undefined: the nodes did something, and
-   * the run's script reached its own situation.
+   * check passes only if one of its runs had. Default, also for undefined: the nodes did something or
+   * the monitor called the program, and the run's script reached its own situation.
    */
   hasJudged?(): boolean | undefined;
   /** Returns what a monitor of progress needs at the end of each run. The engine provides that. */

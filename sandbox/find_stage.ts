@@ -23,9 +23,10 @@ export function findStage(suite: Suite, stages: readonly Stage[], guest: Guest):
   for (let round = 0; round < SEEDS_MAX && events < EVENTS_MAX; round++) {
     const options = { seed: PUBLIC_CHECK_SEED + round, keepsScripts: "all" } as const;
     for (const [index, part] of passed.entries()) {
-      const { checks, stats } = runSuite(part, guest, options);
+      const { verdict, checks, stats } = runSuite(part, guest, options);
       events += stats.events;
-      if (checks.every(hasHeld)) continue;
+      // As in Run, only the first seed must lead to something that the stage can judge.
+      if (round === 0 ? verdict === "passed" : checks.every(hasHeld)) continue;
       passed = passed.slice(0, index);
       break;
     }

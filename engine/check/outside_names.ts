@@ -29,8 +29,9 @@ const PLACE = String
   .raw`(?<![.#\p{L}\p{N}_$])(${NAME.source})((?:\.get\([^()]*\)|\??\.#?[\w$]+|\[[^\]]*\]+)*)`;
 const CHANGING_CALL = /\.(?:add|clear|delete|pop|push|set|shift|splice|unshift)\(/.source;
 const OPERATOR = /\s*(?:\+\+|--|(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>]))/.source;
+const CALLS = new RegExp(`${PLACE}${CHANGING_CALL}`, "gu");
 const WRITES = [
-  new RegExp(`${PLACE}(?:${CHANGING_CALL}|${OPERATOR})`, "gu"),
+  new RegExp(`${PLACE}${OPERATOR}`, "gu"),
   new RegExp(String.raw`(?:\+\+|--|\bdelete\s)${PLACE}`, "gu"),
 ];
 
@@ -43,11 +44,19 @@ export function listOutsideNames(source: string): string[] {
   return withoutOwnNames(code.match(VARIABLE) ?? [], code);
 }
 
-/** Lists the outside variables that the code changes, unless it does so through an alias. */
-export function listOutsideWrites(source: string): string[] {
+/**
+ * Lists the outside variables that the code changes, unless it does so through an alias.
+ *
+ * @param isCollection says whether methods such as `add` change a variable.
+ */
+export function listOutsideWrites(
+  source: string,
+  isCollection: (name: string) => boolean = () => true,
+): string[] {
   const code = simplify(source);
   const writes = WRITES.flatMap((pattern) => [...code.matchAll(pattern)]);
-  return withoutOwnNames(writes.map(([, name]) => name), code);
+  const calls = [...code.matchAll(CALLS)].filter(([, name]) => isCollection(name));
+  return withoutOwnNames([...calls, ...writes].map(([, name]) => name), code);
 }
 
 /** Removes comments, the text of strings, and the names of a class's fields and methods. */

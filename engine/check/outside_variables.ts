@@ -61,7 +61,10 @@ export class OutsideVariables {
       const scopes = this.#reader.readScopes(at);
       const exists = (name: string): boolean =>
         scopes.length === 0 || scopes.some(({ object }) => name in object);
-      const variable = listOutsideWrites(readSource(at))
+      // `add` and `set` of another class may return a new value. If not, the change will show.
+      const isCollection = (name: string): boolean =>
+        mayBeCollection(scopes.map(({ object }) => Reflect.get(object, name)).find(Boolean));
+      const variable = listOutsideWrites(readSource(at), isCollection)
         .find((name) => exists(name) && !this.#harmless.includes(name));
       if (variable !== undefined) throw createChangeError(`${id} changes`, variable);
     }
@@ -94,7 +97,7 @@ export class OutsideVariables {
     }
     const prototype = Object.getPrototypeOf(value);
     const Class: unknown = typeof value === "function" ? prototype : prototype?.constructor;
-    this.#reach(["class", Class], origin);
+    this.#reach(["[[Class]]", Class], origin);
     if (this.#harmless.includes(origin.variable)) return;
     const parts = this.#listParts(value);
     for (const part of parts) this.#reach(part, origin);
@@ -110,6 +113,7 @@ export class OutsideVariables {
     const code = readSource(user);
     const names = listOutsideNames(code).filter((name) => !this.#harmless.includes(name));
     const before = this.#readVariables(user, names);
+    if (names.includes("globalThis")) this.#recordGlobals(id);
     for (const [variable, value] of before) {
       this.#reach([variable, value], { id, variable, code });
       if (typeof value === "function" && !this.#isLibrary(value)) this.assertNoWrites(id, value);
@@ -118,6 +122,15 @@ export class OutsideVariables {
       for (const [name, value] of this.#readVariables(user, names)) {
         if (Object.is(value, before.get(name))) continue;
         throw createChangeError(`${id} sees changes to`, name);
+      }
+    });
+  }
+
+  #recordGlobals(id: NodeId): void {
+    const before = describeGlobals();
+    this.#assertions.push(() => {
+      if (describeGlobals() !== before) {
+        throw createChangeError(`${id} sees changes to`, "globalThis");
       }
     });
   }
@@ -135,6 +148,8 @@ export class OutsideVariables {
 
   /** Calls no getter. */
   #listParts(value: object): Part[] {
+    // A URL fills its caches when it is read.
+    if (value instanceof URL) return [["href", value.href]];
     const parts = Reflect.ownKeys(value).map((key): Part => {
       const field = Object.getOwnPropertyDescriptor(value, key);
       return [String(key), field?.get ?? field?.value];
@@ -155,6 +170,21 @@ export class OutsideVariables {
     if (location === undefined || this.#ownScriptIds.has(location.scriptId)) return false;
     return this.#reader.isLibrary(location.scriptId);
   }
+}
+
+const COLLECTIONS = [Object, Array, Map, Set, WeakMap, WeakSet, Uint8Array];
+
+/** Returns true also for a value that is unknown. */
+function mayBeCollection(value: unknown): boolean {
+  return typeof value !== "object" || COLLECTIONS.some((Class) => value?.constructor === Class);
+}
+
+/** Leaves out the values of objects, since the runtime loads many of its own on first use. */
+function describeGlobals(): string {
+  return Object.keys(globalThis).map((key) => {
+    const { value = {} } = Object.getOwnPropertyDescriptor(globalThis, key)!;
+    return `${key} ${Object(value) === value ? "" : String(value)}`;
+  }).join();
 }
 
 function isBound(code: unknown): boolean {

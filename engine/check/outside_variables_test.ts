@@ -71,6 +71,34 @@ test("a clock or a source of random numbers that was saved before the check is r
   }
 });
 
+test("a write through an alias of globalThis is refused", () => {
+  const count = () => {
+    const shared = globalThis as { runCount?: number };
+    shared.runCount = (shared.runCount ?? 0) + 1;
+  };
+
+  assertBothThrow({ nodes: { a: createNode(count) } }, /`globalThis`, which is outside/);
+  Reflect.deleteProperty(globalThis, "runCount");
+});
+
+test("nodes may use a constant date, URL or immutable number", () => {
+  class Amount {
+    constructor(readonly cents: number) {}
+    add(cents: number) {
+      return new Amount(this.cents + cents);
+    }
+  }
+  const [epoch, url, zero] = [new Date(0), new URL("https://example.com/?a=1"), new Amount(0)];
+  class Reading extends Starter {
+    text = "";
+    override onMessage() {
+      this.text = `${epoch.getTime()} ${url.searchParams.get("a")} ${zero.add(1).cents}`;
+    }
+  }
+
+  assertBothPass({ nodes: { a: Reading }, always: anything });
+});
+
 test("nodes may read constants and use modules, and properties may write to variables", () => {
   const limits = new Map([["a", { max: 1 }]]);
   let count = 0;

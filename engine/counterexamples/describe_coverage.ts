@@ -2,7 +2,7 @@
 const SCENARIOS_NAMED_MAX = 3;
 
 /** The coverage line of a script that has missed its situation. */
-export const MISSED_SCENARIO = "1 scenario that took another course";
+export const MISSED_SCENARIO = "1 scenario that went differently";
 
 /** Ends the coverage line of the random runs that follow a search. */
 export const AFTER_SEARCH = "after the search's limit";
@@ -39,7 +39,7 @@ export function describeCoverage(lines: readonly string[]): string {
 
 function formatMissed(count: number): string[] {
   if (count === 0) return [];
-  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that took another course`];
+  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that went differently`];
 }
 
 /** Formats the sums of alternating counts: schedules at even indices, their events at odd ones. */

@@ -21,7 +21,7 @@ export function findEnding(
   if (progress === undefined || recoveryMs === undefined) return undefined;
   const { basicWork = {}, otherBasicWork = {} } = suite.scoring ?? {};
   const isBasic = [basicWork, otherBasicWork].flatMap(Object.values).includes(plan.name);
-  const isHard = (suite.isHidden || plan.kind === "swarm") && !plan.isPublic && !isBasic;
+  const isHard = (plan.kind === "swarm" || (suite.isHidden === true && !plan.isPublic)) && !isBasic;
   // A public run must end the same in Submit, where it may have another name.
   const planName = isHard ? plan.name : "";
   return { ...progress, recoveryMs, planName, world, isHard };

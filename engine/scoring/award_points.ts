@@ -31,7 +31,8 @@ interface ScoredCheck extends Pick<CheckResult, "name" | "verdict" | "isUnreache
  * Applies the rule for points. A program gets 0 until it does the basic work. Then it gets 100, less
  * 20 for each check that fails or runs out, but at least 40. It keeps half if it breaks a main safety
  * rule. While one is undecided, it gets 20: the least that an unsafe program gets. A check that never
- * had its situation costs nothing, and failed backstops count only if no other check has failed.
+ * had its situation costs nothing, and failed backstops cost their 20 points only if no other
+ * check has failed.
  *
  * The reason names no check, since a class may hide their names.
  */
@@ -48,7 +49,8 @@ export function awardPoints(
   const openRules = open.filter((check) => isSafetyRule(scoring, check));
   const costly = open.filter(({ verdict }) => verdict !== "not run");
   // If every failure on display needs a fault, the learner could not tell why basic work is missing.
-  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
+  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault) &&
+    !checks.some(({ isUnreached }) => isUnreached);
   if (!doesBasicWork && !failsOnlyAfterFaults) return NO_BASIC_WORK;
   const failures = open.filter(({ verdict }) => verdict === "failed");
   const isSettled = arePointsSettled(scoring, { checks: failures, doesBasicWork });

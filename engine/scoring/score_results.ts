@@ -13,9 +13,9 @@ export interface ScoredVerdict {
 }
 
 /**
- * Computes verdict and score from the results of a suite's checks. A right design may avoid a check's
- * situation, but not all of them, and not the basic work. A program that does has run out of checks
- * that could judge it.
+ * Computes verdict and score from the results of a suite's checks. A program can pass with unjudged
+ * checks. If that leaves it without points, because no check or no basic run has judged it, its verdict
+ * is "ran out".
  */
 export function scoreResults(
   { scoring }: Pick<Suite, "scoring">,

@@ -40,8 +40,8 @@ export function describeWeakenedSearch(checks: readonly { readonly coverage: str
   return [
     parts.some((part) => PARTIAL_SEARCH_PATTERN.test(part)) && limit,
     has(GUESSING_SEARCH_TEXT) &&
-    "It may have skipped some orders of events, since it could not read all of the nodes' state. " +
-      "A function in a field or a generator can cause this.",
+    "The search may have skipped some orders of events, since it could not read all of the " +
+      "nodes' state. A function in a field or a generator can cause this.",
   ].filter(Boolean).join(" ");
 }
 

@@ -89,7 +89,7 @@ const RANDOM_PLANS: readonly Plan[] = [
   ),
 ];
 
-const SWARM = planLogSwarm(WORLD);
+const SWARM = planLogSwarm(WORLD, 150_000);
 
 /** The cluster must still work after each of these runs. */
 const ENDED_PLANS = [...CLUSTER_PLANS, ...RANDOM_PLANS, SWARM];

@@ -28,7 +28,7 @@ const LOG_OPTIONS: Omit<RaftSwarmOptions<SwarmSetup>, "work"> = {
 };
 
 /** Creates the swarm of a Raft whose state machine takes any command. */
-export function planLogSwarm(world: LogWorld): Plan {
+export function planLogSwarm(world: LogWorld, work: number): Plan {
   const commands = { ...world.commands, backlogMax: REPAIRABLE_BACKLOG };
-  return planRaftSwarm({ ...world, commands }, { ...LOG_OPTIONS, work: 150_000 });
+  return planRaftSwarm({ ...world, commands }, { ...LOG_OPTIONS, work });
 }

@@ -18,9 +18,9 @@ const FIVE_GROUPS = createCluster(
 const CROWDED_GROUPS = createCluster(["n2", "n3"], ["n2", "n2", "n3", "n3"]);
 
 const AUDIT_PLANS: readonly Plan[] = [
-  planMoves("two groups", TWO_GROUPS, "audit", 70),
+  planMoves("two groups", TWO_GROUPS, "audit", 55),
   planMoves("two groups with four shards", CROWDED_GROUPS, "audit", 35),
-  planMoves("three groups", THREE_GROUPS, "audit", 50),
+  planMoves("three groups", THREE_GROUPS, "audit", 40),
   planMoves("five groups", FIVE_GROUPS, "audit", 10),
 ];
 
@@ -28,9 +28,9 @@ const RECOVERY_PLANS: readonly Plan[] = [
   planMoves("two groups repeat a move", TWO_GROUPS, "repeatMove", 15),
   planMoves("three groups repeat a move", THREE_GROUPS, "repeatMove", 5),
   planMoves("new leaders repeat a move", TWO_GROUPS, "repeatAfterRestart", 10),
-  planMoves("two groups recover", TWO_GROUPS, "recoverFromTrouble", 50),
-  planMoves("two groups with four shards recover", CROWDED_GROUPS, "recoverFromTrouble", 60),
-  planMoves("three groups recover", THREE_GROUPS, "recoverFromTrouble", 25),
+  planMoves("two groups recover", TWO_GROUPS, "recoverFromTrouble", 25),
+  planMoves("two groups with four shards recover", CROWDED_GROUPS, "recoverFromTrouble", 40),
+  planMoves("three groups recover", THREE_GROUPS, "recoverFromTrouble", 12),
   planMoves("five groups recover", FIVE_GROUPS, "recoverFromTrouble", 5),
   planMoves("a long outage among two groups", TWO_GROUPS, "stallMove", 12),
   planMoves("a long outage among three groups", THREE_GROUPS, "stallMove", 8),

@@ -79,12 +79,13 @@ function runInOrder(parts: readonly Suite[], stages: readonly Stage[], guest: Gu
       showsEndlessRun: true,
     });
     stats = addStats(stats, result.stats);
+    const hasPassed = result.verdict === "passed";
     const byName = new Map(passedChecks.map((each) => [each.name, each]));
     for (const each of result.checks) {
-      if (!each.isUnreached || !byName.has(each.name)) byName.set(each.name, each);
+      if (!hasPassed || !each.isUnreached || !byName.has(each.name)) byName.set(each.name, each);
     }
     const checks = [...byName.values()];
-    if (!result.checks.every(hasHeld)) return { passedCount, checks, passedChecks, stats };
+    if (!hasPassed) return { passedCount, checks, passedChecks, stats };
     passedChecks = checks;
   }
   return { passedCount: parts.length, checks: passedChecks, passedChecks, stats };

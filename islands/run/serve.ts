@@ -209,7 +209,10 @@ function runPublicChecks(
     const output = checks.some(({ counterexample }) => counterexample !== null)
       ? undefined
       : recordSampleOutput(suite, { guest, seed: PUBLIC_CHECK_SEED, slug: suite.slug, stats });
-    const { verdict } = scoreResults({}, { checks });
+    const scored = scoreResults({}, { checks });
+    // A stage in which no check could judge has not passed, although none has failed.
+    const isStuck = staging !== undefined && result.stages!.passedCount < staging.current;
+    const verdict = isStuck && scored.verdict === "passed" ? "ran out" : scored.verdict;
     return {
       kind: "done",
       ...output && { output },

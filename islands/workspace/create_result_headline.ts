@@ -96,6 +96,10 @@ function createRanHeadline(
         describeSavedTests(savedTests, publicChecks);
       const summary = `${resultsText[0].toUpperCase()}${resultsText.slice(1)}`;
       if (verdict !== "passed") {
+        if (checks.every(hasHeld)) {
+          const detail = "Your program does too little so far for these checks to judge it.";
+          return { title: stageHeadline ?? summary, detail, verdict: "not run" };
+        }
         // If only a saved test fails, the stage has passed, and must not stand beside a red cross.
         return stageHeadline !== undefined && !publicChecks.every(hasHeld)
           ? { title: stageHeadline, detail: summary, verdict }

@@ -1,4 +1,4 @@
-import { deepEqual, match } from "node:assert/strict";
+import { deepEqual, match, throws } from "node:assert/strict";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Command, Context } from "@/engine/types.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
@@ -40,7 +40,7 @@ Deno.test("only a node's last observation of a kind counts, and only once", () =
 
 Deno.test("a script that ends before its state is rejected, and so is a malformed comment", () => {
   match(findMissed("deliver n1>n2", "# @expect n2 deliver"), /Line 1: .* cannot happen/);
-  match(findMissed("# @expect n1"), /expected "expect NODE KIND"/);
+  throws(() => findMissed("# @expect n1"), /Line 1: expected "expect NODE KIND"/);
 });
 
 Deno.test("a check that judges nothing is rejected, with the cause", () => {

@@ -25,7 +25,7 @@ export class Expectations {
   findDifference(world: World, expectation: string): string | undefined {
     const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
     const isKnown = node === ANY_NODE || world.nodes.includes(node);
-    if (!isKnown) return 'expected "expect NODE KIND", and then fields as JSON';
+    if (!isKnown) throw new SyntaxError('expected "expect NODE KIND", and then fields as JSON');
     const key = `${node} ${kind}`;
     const expected: unknown = JSON.parse(fields);
     const isDone = (): boolean => hasFields(this.#observations.get(key), expected);
