@@ -1,12 +1,52 @@
 // Generated from engine/mod.ts by `deno task pack --engine`. Do not edit.
 /**
- * The engine's basic types: node, message, timer, context, action, schedule, trace, check, verdict
- * and counterexample.
- *
- * The terms are those of the Raft paper (Ongaro and Ousterhout, USENIX ATC 2014) and of DSLabs
- * (Michael et al., EuroSys 2019): a node is an object with synchronous handlers, and can only use
- * its context.
+ * A part of a run without faults, in which every timer fires on time. Only there does a missing event
+ * prove anything: elsewhere, time may jump from one action to the next. It consists of one `settle`,
+ * or of several with neither a fault nor any time between them.
  */
+export declare class CalmPeriod {
+	/** The step of its first `settle`. */
+	readonly startStep: number;
+	readonly startMs: number;
+	/** The end of its last `settle` so far, which may lie ahead. */
+	readonly endMs: number;
+	/** Stands for the time before a run's first `settle`. It contains no moment. */
+	static readonly NONE: CalmPeriod;
+	constructor(
+	/** The step of its first `settle`. */
+	startStep: number, startMs: number, 
+	/** The end of its last `settle` so far, which may lie ahead. */
+	endMs: number);
+	/**
+	 * Returns how many of the milliseconds from `fromMs` to `untilMs` belong to the period; 0 or less if
+	 * none do. Default for `untilMs`: the period's end.
+	 */
+	countMs(fromMs: number, untilMs?: number): number;
+}
+/**
+ * The engine's only source of random numbers: xoroshiro128+ (Blackman and Vigna, 2018, by
+ * pure-rand), seeded through splitmix32 so that neighboring seeds give unrelated streams.
+ */
+export declare class Random {
+	#private;
+	/** The same seed and stream name give the same numbers on every platform. */
+	constructor(seed: number, stream?: string);
+	/** Returns an integer from 0 to 2^32 - 1. */
+	uint32(): number;
+	/**
+	 * Returns a number in [0, 1) with 32 random bits. That is enough for delays and probabilities, at
+	 * half the cost of 53 bits.
+	 */
+	unit(): number;
+	/** Returns an integer from `min` to `max`, both included. */
+	between(min: number, max: number): number;
+	/** Returns true with the given probability. Draws no number if the result is certain. */
+	chance(probability: number): boolean;
+	/** Returns a random item. */
+	pick<Item>(items: readonly Item[]): Item;
+	/** Returns a copy in random order (Fisher and Yates). */
+	shuffle<Item>(items: readonly Item[]): Item[];
+}
 /** The name of a node, such as `n1`. */
 export type NodeId = string;
 /**
@@ -221,6 +261,11 @@ export interface Moment {
 	 * paused or the schedule did not follow time. Absent in a search.
 	 */
 	readonly overdueMs?: number;
+	/**
+	 * The latest calm period, which may be over. A new one begins where its `startStep` is this step.
+	 * The object never changes, so a monitor can keep it for `finish`.
+	 */
+	readonly calm: CalmPeriod;
 }
 /** Evidence that a property does not hold. */
 export interface Violation {
@@ -337,8 +382,63 @@ export interface Monitor {
 	 * `moment` is reused: copy the values you need.
 	 */
 	observe(moment: Moment, observation: Observation): Violation | undefined;
-	/** Called at the end of the run, for properties of whole runs. */
+	/**
+	 * Called at the end of the run, for properties of whole runs.
+	 *
+	 * @throws UndecidedError if the monitor gives up.
+	 */
 	finish?(): Violation | undefined;
+	/**
+	 * Returns whether the run had the situation that this monitor judges, such as an answer to a read. A
+	 * check passes only if one of its runs had. Default, also for undefined: the nodes did something or
+	 * the monitor called the program, and the run's script reached its own situation.
+	 */
+	hasJudged?(): boolean | undefined;
+	/** Returns what a monitor of progress needs at the end of each run. The engine provides that. */
+	describeProgress?(): Progress | undefined;
+}
+/** A task's promise of progress: see `createEnding`. */
+export interface Progress {
+	/** Time that the cluster gets once the faults have ended. Default: the world's longest deadline. */
+	readonly recoveryMs?: number;
+	/** Time that it gets for a new command after that. Default: it gets no new command. */
+	readonly commandMs?: number;
+	/**
+	 * Creates the clients that send this command outside of a swarm. Default: the run's last command is
+	 * sent again under a new id, unless the world has unique values.
+	 */
+	readonly createClients?: (context: {
+		readonly random: Random;
+	}) => Clients;
+}
+/** The clients of one run. They decide what to send, and the engine decides when. */
+export interface Clients {
+	/** Returns the next command, or undefined if no client has one at the moment. */
+	next(): ClientCommand | undefined;
+	/** Sees every observation of the run, such as the answers. */
+	observe?(moment: Moment, observation: Observation): void;
+	/**
+	 * Returns the size of the backlog. Default: the number of commands whose ids have not been
+	 * answered with `reply`.
+	 */
+	countOpen?(): number;
+	/**
+	 * Returns the commands to send when the cluster has recovered from all faults. Default: a few
+	 * more of `next`.
+	 */
+	afterRecovery?(): readonly ClientCommand[];
+	/** For a protocol in which one node leads: returns that node, if there is one at the moment. */
+	findLeader?(): NodeId | undefined;
+}
+/** A command that a client sends. */
+export interface ClientCommand {
+	readonly body: Data;
+	/** Default: any node that can handle it. */
+	readonly node?: NodeId;
+	/** Default: c1, c2 and so on. */
+	readonly id?: string;
+	/** Default: "client". */
+	readonly client?: string;
 }
 type ObservedKinds = number;
 declare const TRACE_VERSION = 1;
@@ -683,6 +783,10 @@ interface CheckResult {
 	readonly counterexample: Counterexample | null;
 	/** Set if the check failed, but its counterexample was left out for its size. */
 	readonly isTooLongToShow?: true;
+	/** Set if the check is "not run" because none of its runs had its situation. It costs no points. */
+	readonly isUnreached?: true;
+	/** Set if the check failed only in runs that it watches as a backstop: see `MonitoredPlan`. */
+	readonly isBackstop?: true;
 	/** The proved bounds, or the number of sampled runs. */
 	readonly coverage: string;
 	/** If the check ran out: the place at which the program exceeded the limit. */
@@ -801,6 +905,11 @@ export interface CheckOptions<Classes extends NodeClasses = NodeClasses, Crashes
 	readonly settleMs?: number;
 	/** Number of states at which a search gives up, and throws. Default: 200,000. */
 	readonly statesMax?: number;
+	/**
+	 * Names of variables outside the nodes that may change, since they never affect what a node does,
+	 * such as a log. For a static field, name its class.
+	 */
+	readonly harmlessVariables?: readonly string[];
 	/** Replaces the search with random runs. The same seed gives the same runs. */
 	readonly random?: {
 		readonly runs: number;
@@ -816,8 +925,6 @@ export interface CheckSummary {
 	readonly states: number;
 	/** Number of random runs. 0 for a search. */
 	readonly runs: number;
-	/** Present if the nodes have state that the search cannot see: why it may have missed some runs. */
-	readonly incomplete?: string;
 }
 /**
  * Checks the properties of a protocol in every order of its messages, timers and faults, or in
@@ -830,8 +937,8 @@ export interface CheckSummary {
  *     });
  *
  * @throws CheckError with the diagram of a short run in which a property is false or a handler
- * throws. Throws another Error if there is no such run to show: the search is incomplete, the nodes
- * are not deterministic, or a `sometimes` property is never true.
+ * throws. Throws another Error if there is no such run to show: the search is incomplete, a node
+ * uses something outside the simulator, or a `sometimes` property is never true.
  */
 export declare function check<Classes extends NodeClasses, Crashes extends number = 0>(options: CheckOptions<Classes, Crashes>): CheckSummary;
 /**
@@ -1245,6 +1352,10 @@ export interface PendingEvent {
 	readonly from: number;
 	/** For a message, its position on the link, from 1. */
 	readonly ordinal: number;
+	/** True for a message to the sender of the one that was being handled. */
+	readonly isReply: boolean;
+	/** The delay with which a timer was set. */
+	readonly delayMs: number;
 	/** Name of a timer. */
 	readonly name: string;
 	/** Payload of a message, or a command. For `heal`, the links to heal. */
@@ -1255,30 +1366,6 @@ export interface PendingEvent {
 	isGone: boolean;
 	/** False once a scheduler has taken the event from the queue, for example to hold it back. */
 	isQueued?: boolean;
-}
-/**
- * The engine's only source of random numbers: xoroshiro128+ (Blackman and Vigna, 2018, by
- * pure-rand), seeded through splitmix32 so that neighboring seeds give unrelated streams.
- */
-export declare class Random {
-	#private;
-	/** The same seed and stream name give the same numbers on every platform. */
-	constructor(seed: number, stream?: string);
-	/** Returns an integer from 0 to 2^32 - 1. */
-	uint32(): number;
-	/**
-	 * Returns a number in [0, 1) with 32 random bits. That is enough for delays and probabilities, at
-	 * half the cost of 53 bits.
-	 */
-	unit(): number;
-	/** Returns an integer from `min` to `max`, both included. */
-	between(min: number, max: number): number;
-	/** Returns true with the given probability. Draws no number if the result is certain. */
-	chance(probability: number): boolean;
-	/** Returns a random item. */
-	pick<Item>(items: readonly Item[]): Item;
-	/** Returns a copy in random order (Fisher and Yates). */
-	shuffle<Item>(items: readonly Item[]): Item[];
 }
 interface HandlerEnvironment {
 	/** Time of the process's own clock. */
@@ -1333,11 +1420,25 @@ interface WorldOptions {
 	readonly recorder?: WorldRecorder;
 	/** Called with each monitor that reports a violation. */
 	readonly onViolation?: (monitor: Monitor) => void;
+	readonly ending?: RunEnding;
+	/** Called when the monitors have judged the end of the run. */
+	readonly onFinish?: (world: World) => void;
 	/**
 	 * Maximum number of steps in one `settle`, without idle ones; after that, it skips to its end.
 	 * Used for replays while shrinking. Default: no limit but `SETTLE_STEPS_MAX`.
 	 */
 	readonly settleStepsMax?: number;
+}
+interface RunEnding {
+	/** Ends the faults, and gives the cluster all of its time to recover and to serve a new command. */
+	recover(world: World): void;
+	/** Continues the run before the monitors judge its end. */
+	end(world: World): void;
+}
+interface SentCommand {
+	readonly node: NodeId;
+	readonly command: Command;
+	readonly timeMs: number;
 }
 interface WorldRecorder {
 	beginStep(world: World, previousStep: number): void;
@@ -1408,6 +1509,15 @@ export declare class World {
 	cutOff: string | undefined;
 	/** True while a `settle` runs. */
 	isSettling: boolean;
+	/** True once a node has done anything with its context. */
+	hasEffects: boolean;
+	/** Why the run's script has not reached its situation, if it has not. */
+	miss: string | undefined;
+	readonly commands: SentCommand[];
+	readonly ending: RunEnding | undefined;
+	readonly monitors: readonly Monitor[];
+	/** The monitors that have given up on this run, with their reasons. */
+	readonly undecided: Map<Monitor, string>;
 	constructor(options: WorldOptions);
 	/** Returns the index of a node, or -1. */
 	indexOf(id: NodeId): number;
@@ -1420,6 +1530,8 @@ export declare class World {
 	messagesOn(from: number, to: number): ReadonlyMap<number, PendingEvent>;
 	/** True if nothing more can be learned from this run. */
 	get isOver(): boolean;
+	/** The calm period that lasts until now, if there is one. */
+	get currentCalm(): CalmPeriod | undefined;
 	/** True if the run ended because it had too many steps, or a handler too much data. */
 	get isTooLarge(): boolean;
 	/**
@@ -1429,6 +1541,12 @@ export declare class World {
 	get work(): number;
 	/** Returns the time of a node's own clock. */
 	localNowMs(node: number): number;
+	/** Returns the time until all of a node's timers are due. */
+	findLastTimerMs(node: number): number;
+	/** Returns the number of messages that a node has sent. */
+	countSent(node: number): number;
+	/** Shows an observer all observations while a function runs. */
+	watch<Result>(observer: Pick<Monitor, "observe">, run: () => Result): Result;
 	/** Sets the function that gets the id of each answered command. For walks, which have no observer. */
 	watchReplies(onReply: (id: string) => void): void;
 	/** Adds an event to the queue that happens `inMs` from now. */
@@ -1471,7 +1589,7 @@ export declare class World {
 	limitSteps(): () => boolean;
 	/** Advances virtual time. Never moves it back. */
 	advanceTo(timeMs: number): void;
-	/** Notifies the monitors that the run is over, unless it ended too early to judge. */
+	/** Ends the run, and notifies the monitors, unless it was stopped too early to judge. */
 	finish(): void;
 	/** Returns a name that identifies a message in flight, even after the schedule has changed. */
 	nameOf(message: PendingEvent): MessageName;
@@ -1530,6 +1648,8 @@ export interface Suite {
 	readonly checks: readonly Check[];
 	/** The basic work and main safety rules. Without them, the score is the share of passed checks. */
 	readonly scoring?: Scoring;
+	/** True for the suite of Submit, with the public runs: see `withPublicPlans`. */
+	readonly isHidden?: boolean;
 	/** The exercise's limits and faults. "What if" offers only these faults. Default: all. */
 	readonly world?: DeclaredWorld;
 	/** Runs to watch after a program has passed. */
@@ -1593,6 +1713,11 @@ export interface Check {
 export interface MonitoredPlan {
 	readonly plan: Plan;
 	readonly monitor: MonitorFactory;
+	/**
+	 * True if these runs only catch programs that would otherwise pass. One mistake often breaks several
+	 * rules there, so such a failure adds nothing to the number of failed checks: see `awardPoints`.
+	 */
+	readonly isBackstop?: boolean;
 }
 /** A cluster with its workload and its faults. Together with a seed, it determines a run. */
 export interface Scenario {
@@ -1658,6 +1783,8 @@ export interface ScriptedPlan extends Plan {
 export interface PlanResult {
 	/** For each monitor, the first run in which it reported a violation. */
 	readonly found: readonly (FailingRun | undefined)[];
+	/** For each monitor, whether it has seen its situation. Default: the engine asks after each run. */
+	readonly judged?: readonly boolean[];
 	/** The first run in which the program threw an exception. */
 	readonly exception?: FailingRun;
 	/**
@@ -1670,6 +1797,8 @@ export interface PlanResult {
 	 * It does not change a verdict.
 	 */
 	readonly unfinished?: string;
+	/** Why a script did not reach its situation: see `World.miss`. */
+	readonly miss?: string;
 	/** The extent of the proof or sample, such as "40 random schedules (1200 events)". */
 	readonly coverage: string;
 }
@@ -1686,16 +1815,31 @@ export interface RunContext {
 	readonly slug: string;
 	/** Work done so far. Each plan adds to it. */
 	readonly stats: Stats;
-	/** True once a check has failed. Plans then do less, since they can only find further bugs. */
-	readonly hasFailed?: boolean;
+	/** True once further failures cannot change the points. Plans then do less. */
+	readonly isSettled?: boolean;
 	/** If set, plans repeat only a few of their random runs, and searches are skipped. */
 	readonly sample?: Sample;
 	/** Factor for the budgets of swarms. Default: 1. */
 	readonly effort?: number;
 	/** Called with each monitor that reports a violation, in any run. */
 	readonly onViolation?: (monitor: Monitor) => void;
+	/** How each run of the plan ends, if its checks promise progress. `runPlan` sets it. */
+	readonly ending?: Ending;
+	/** Called with each run whose end the monitors have judged. */
+	readonly onFinish?: (world: World) => void;
 	/** Creates a recorder for each run that has none, given the run's seed. */
 	readonly createRecorder?: (seed: number) => Recorder;
+}
+interface Ending extends Progress {
+	readonly recoveryMs: number;
+	/** Together with the seed, it determines the random choices. */
+	readonly planName: string;
+	readonly world?: DeclaredWorld;
+	/**
+	 * False for the public runs and the basic work, which a half-written program must be able to pass.
+	 * They get no further fault.
+	 */
+	readonly isHard: boolean;
 }
 interface Sample {
 	/**
@@ -1715,6 +1859,13 @@ export declare class CheckError extends Error {
 	get counterexample(): Counterexample;
 	/** Opens the run in a local site's viewer. Undefined if the run has no steps, or is too large. */
 	get link(): string | undefined;
+}
+/**
+ * Thrown by a monitor's `finish` if it gives up on a run. The check can then still fail in another
+ * run, but no longer pass. The message is for the learner.
+ */
+export declare class UndecidedError extends Error {
+	name: string;
 }
 type Kind = Observation["kind"];
 /**
@@ -1931,13 +2082,17 @@ export interface SuiteResult {
  */
 export declare function runSuite(suite: Suite, guest: Guest, options: SuiteOptions): SuiteResult;
 /**
- * Adds the plans of each public check to the hidden check of the same name. They keep their public
- * monitor, and the seed that Run tries first. A public check without such a partner is left out.
+ * Returns the suite of Submit, which includes the runs of Run. Grading calls this for every exercise,
+ * and a second call adds nothing.
+ *
+ * The plans of each public check go to the hidden check of the same name. They keep their public
+ * monitor, and the seed that Run tries first. A public check without such a partner comes last, as a
+ * backstop.
  *
  * @param ownMonitors names of hidden checks that judge these plans with their own monitor, because
  * the public one also fails for mistakes that belong to other checks.
  */
-export declare function withPublicPlans(hidden: Suite, examples: Suite, ownMonitors?: readonly string[]): Suite;
+export declare function withPublicPlans(hidden: Suite, examples?: Pick<Suite, "checks">, ownMonitors?: readonly string[]): Suite;
 /**
  * Returns a scenario in which some nodes don't run the learner's program.
  *
@@ -1980,8 +2135,10 @@ export declare function deliverChosen(world: World, { from, to, isChosen }: Mess
  *     deliver all                  delivers all messages, including those sent in response
  *     urge n1 > n2                 fires n1's timers until it sends n2 a message
  *     await n1 > n2                gives n1 time to answer the message it just received from n2
- *     await n1                     fires a short timer that n1 just set instead of sending anything
+ *     await n1                     gives n1 time to act on its last step, unless it has sent something
  *     exchange n1 n2               delivers messages among these nodes, including the responses
+ *     elect n1 n2 n3               in Raft: repeats `urge` and `exchange` until the first node leads
+ *     campaign n1 n2 n3            like `elect`, but the new leader's messages are lost
  *     partition n1 | n2 n3         cuts all links between the groups
  *     cut n1 > n2 n3               cuts links in one direction
  *     heal                         heals all links (`heal n1 > n2`: one direction of one link)
@@ -1990,27 +2147,28 @@ export declare function deliverChosen(world: World, { from, to, isChosen }: Mess
  *     skew n1 +500ms               makes n1's clock jump
  *     command n1 {"op":"put"}      sends a client's command, as JSON
  *     settle 2000ms                heals all links, restarts all nodes, then runs fairly
+ *     settle                       the same, for the task's deadline; then a new command follows
+ *     expect n1 reply {"id":"c1"}  waits for n1's next observation of this kind, with these fields
  *
- * Three additions make a line more exact:
+ * These additions make a line more exact:
  *
  *     deliver n1>n2#3              the third message ever sent on the link, as traces name it
  *     command n1 id=t1 client=a 5  a command with this id and client
  *     timeout n1, crash after 1    the node loses power after one effect of the handler (also for
  *                                  `deliver n1>n2`, `command` and `restart`)
+ *     expect any reply within 9ms  the cluster runs until one of its nodes does so, but no longer
+ *
+ * A line that needs a node's reaction waits for it: see `script/patience.ts`.
  */
 export type ScenarioScript = string;
 /**
  * Runs a script on a world. A line that cannot happen (no such message, a node that is down) is an
- * error unless it ends in `?`, so that a script never silently skips a line.
+ * error unless it ends in `?`, so that a script never silently skips a line. After a lost election or
+ * an unmet `expect`, the script goes on, but has missed its situation: see `World.miss`.
  *
  * @throws SyntaxError if a line cannot be parsed, ScriptError if it cannot happen.
  */
 export declare function runScript(world: World, script: ScenarioScript): void;
-/**
- * Lets a node that collects its work in batches begin with it: if its last step sent nothing, fires
- * the first timer that this step set, unless that takes longer than an answer may.
- */
-export declare function awaitReaction(world: World, node: number): void;
 interface OpenCommandLog {
 	readonly open: {
 		readonly size: number;
@@ -2118,15 +2276,16 @@ export interface SearchPlan extends SearchLimits {
 	/** Constant result of `random()` during the search. Default: 0.5. */
 	readonly dice?: number;
 	/**
-	 * Maximum number of states if another check has already failed. A full search would prove nothing
-	 * then, and further mistakes show early or not at all.
+	 * Maximum number of states once other failures have settled the points. A full search would prove
+	 * nothing then, and further mistakes show early or not at all.
 	 */
 	readonly statesMaxOnceFailed?: number;
 }
 /**
  * Creates a plan that tries every schedule within its bounds: every order in which messages can
  * arrive, and every moment at which a timer can fire or a node can crash. Replays each failure in
- * the simulator (`World`), and reports only those that happen there, too.
+ * the simulator (`World`), and reports only those that happen there, too. If the search reaches a
+ * limit first, random runs within the same bounds follow.
  *
  * Its runs throw a `NotSearchableError` if a monitor keeps state outside its fields, or depends on
  * the time.
@@ -2150,33 +2309,6 @@ export declare class ValueDraws {
 	number(values: NumberValues): number;
 	text(values: TextValues): string;
 }
-/** The clients of one run of the swarm. They decide what to send, and the swarm decides when. */
-export interface Clients {
-	/** Returns the next command, or undefined if no client has one at the moment. */
-	next(): ClientCommand | undefined;
-	/** Sees every observation of the run, such as the answers. */
-	observe?(moment: Moment, observation: Observation): void;
-	/**
-	 * Returns the size of the backlog. Default: the number of commands whose ids have not been
-	 * answered with `reply`.
-	 */
-	countOpen?(): number;
-	/**
-	 * Returns the commands to send when the cluster has recovered from all faults. Default: a few
-	 * more of `next`, after every long fault and in half of the other runs.
-	 */
-	afterRecovery?(): readonly ClientCommand[];
-}
-/** A command that a swarm's client sends. */
-export interface ClientCommand {
-	readonly body: Data;
-	/** Default: `pickNode()`. */
-	readonly node?: NodeId;
-	/** Default: c1, c2 and so on. */
-	readonly id?: string;
-	/** Default: "client". */
-	readonly client?: string;
-}
 /** The means by which clients draw their commands. */
 export interface ClientContext<Setup> {
 	readonly scenario: Setup;
@@ -2198,7 +2330,11 @@ declare class CommandSource {
 	/** True if a command has no answer yet, or the clients count it as open. */
 	get hasOpen(): boolean;
 	get backlog(): number;
-	observe(moment: Moment, observation: Observation): void;
+	/** True if the protocol has leaders, which the clients recognize. */
+	get hasLeaders(): boolean;
+	isAnswered(id: string): boolean;
+	findLeader(): number | undefined;
+	observe(moment: Moment, observation: Observation): undefined;
 	/**
 	 * Returns a command that its node can handle now, if there is one and the backlog has room.
 	 *
@@ -2209,11 +2345,8 @@ declare class CommandSource {
 	forget({ id }: Command): void;
 	/** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
 	focusOnOldest(): void;
-	/**
-	 * Yields the commands for the recovered cluster. Send each before asking for the next. `chance` is
-	 * the probability that clients without `afterRecovery` have any.
-	 */
-	takeAfterRecovery(countMax: number, chance?: number): Generator<AddressedCommand>;
+	/** Yields up to `countMax` commands for the recovered cluster. Send each before asking for the next. */
+	takeAfterRecovery(countMax: number): Generator<AddressedCommand>;
 }
 interface AddressedCommand {
 	/** Index of the node. */
@@ -2236,7 +2369,7 @@ interface SwarmRunSpec {
 	readonly messageFaults?: readonly MessageFault[];
 	/** If set, the long outage is of this kind, has its full length, and is the only fault. */
 	readonly outage?: Fault;
-	/** True if the run ends with a recovery. */
+	/** False if the run may end as soon as the cluster has served a new command: see `Closing`. */
 	readonly recovers: boolean;
 	/** Number of commands that arrive at equal intervals after the faults, if any are open then. */
 	readonly steadyCount?: number;
@@ -2244,21 +2377,10 @@ interface SwarmRunSpec {
 	readonly workMax: number;
 	readonly constants: ProgramConstants;
 }
-interface Recovery {
-	/** Time without faults and without new commands. */
-	readonly forMs: number;
-	/** Time after the commands that follow: see `Clients.afterRecovery`. Default: `forMs`. */
-	readonly thenMs?: number;
-	/**
-	 * Some recoveries begin with up to this many more commands of `Clients.next`, spread evenly over
-	 * an additional `forMs`. Monitors see a short `settle` before each. Default: 0.
-	 */
-	readonly steadyCommandsMax?: number;
-}
 interface SwarmRunOptions {
 	readonly declared: DeclaredWorld;
 	readonly spec: SwarmRunSpec;
-	readonly recovery?: Recovery;
+	readonly ending?: Ending;
 	readonly warmUpMs: number;
 	readonly createWorld: (observer: Monitor) => World;
 	readonly createClients: (context: Omit<ClientContext<unknown>, "scenario">) => Clients;
@@ -2267,11 +2389,8 @@ interface SwarmRunOptions {
 }
 interface Steering {
 	observe(moment: Moment, observation: Observation): void;
-	/**
-	 * Runs the part with faults, and leaves nothing held back. Returns false if the cluster is known to
-	 * work again, which saves a recovery: that costs as much as many short runs.
-	 */
-	steer(): boolean;
+	/** Runs the part with faults, and leaves nothing held back. */
+	steer(): void;
 }
 interface SteeringOptions extends Pick<SwarmRunOptions, "declared" | "spec"> {
 	readonly world: World;
@@ -2295,8 +2414,18 @@ interface SwarmOptions<Setup extends SwarmSetup> {
 	readonly createSteering?: SwarmRunOptions["createSteering"];
 	/** Time that the cluster needs before it can handle commands. Default: 0. */
 	readonly warmUpMs?: number;
-	/** Default: runs end while there are faults. */
 	readonly recovery?: Recovery;
+}
+interface Recovery {
+	/** Minimum time without faults. Default: the monitors' deadline, or the world's longest. */
+	readonly forMs?: number;
+	/** Minimum time after the commands that follow. Default: the monitors' deadline, or `forMs`. */
+	readonly thenMs?: number;
+	/**
+	 * The most commands that the task allows during a recovery. Some recoveries begin with a steady
+	 * stream of them, which may starve older ones. Default: `STEADY_COMMANDS_MAX`.
+	 */
+	readonly steadyCommandsMax?: number;
 }
 /**
  * Creates a plan whose runs differ in everything that the world allows: the size of the cluster,
@@ -2311,6 +2440,13 @@ export declare function planSwarm<Setup extends SwarmSetup>(world: DeclaredWorld
  * `engine/world/fault_profile.ts`.
  */
 export declare function planWalks(name: string, scenario: Scenario, runs: number): Plan;
+/**
+ * Lets a node that collects its work in batches begin with it, unless its last step has sent something.
+ * A node that is known to be slow gets all of its time.
+ */
+export declare function awaitReaction(world: World, node: number): void;
+/** Returns clients that send only these commands, once the cluster has recovered: see `Progress`. */
+export declare function sendLast(...commands: readonly ClientCommand[]): Clients;
 /** Creates a plan with one run, given as a script: see `script.ts`. */
 export declare function scriptedPlan(name: string, scenario: Scenario, script: ScenarioScript): ScriptedPlan;
 /** Maximum duration of the outages that every run may have. */
@@ -2502,18 +2638,24 @@ export interface TaskLog {
 	observe(moment: Moment, observation: Observation): void;
 	/** Returns the oldest task that is not done. */
 	findOpenTask(): OpenTask | undefined;
+	/**
+	 * Returns whether the nodes have a task at the moment. Needed if `findOpenTask` reports only tasks
+	 * with a certain cause. Default: whether it finds one.
+	 */
+	hasTask?(): boolean;
 	/** Returns the time that `allDoneWithin` adds for the current backlog. Default: 0. */
 	countExtraMs?(): number;
-	/**
-	 * True if a task keeps its deadline while further commands arrive. Default: each command starts
-	 * the time of all open tasks again.
-	 */
+	/** Creates the clients that send a new command at the end of a run: see `Progress`. */
+	createClients?(context: {
+		readonly random: Random;
+	}): Clients;
+	/** Has no effect: a task always keeps its deadline while further commands arrive. */
 	readonly keepsDeadlines?: boolean;
 }
 /**
  * Checks that each task is done `withinMs` after the faults have ended, or after its command if that
- * came later. Further commands postpone the deadline, unless the log has `keepsDeadlines`. Unlike
- * `allDone`, it gives a slow program no extra time in a longer run.
+ * came later. Further commands don't postpone that deadline. `condition` says what was fair about the
+ * time that the nodes had.
  */
 export declare function allDoneWithin(log: TaskLog, withinMs: number, condition?: string): Monitor;
 interface ApplyOptions {
@@ -2600,8 +2742,6 @@ interface ConvergenceOptions {
  * (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types", SSS 2011).
  * Compares the last value of each node at the end of a run that settled, when every update has
  * reached every replica. `read` must return equal data for values that mean the same.
- *
- * Kept for exercises by other authors. The project's own exercises use `strongConvergence`.
  */
 export declare function convergence(options: ConvergenceOptions): Monitor;
 interface DurabilityOptions {
@@ -2638,8 +2778,7 @@ interface EventuallyOptions {
 }
 /**
  * Progress: after all faults have ended and the network is fair, the expected event happens within
- * the deadline. No protocol can promise this any earlier (Fischer, Lynch and Paterson, JACM 1985),
- * so runs that never settle are not checked.
+ * the deadline. No protocol can promise this any earlier (Fischer, Lynch and Paterson, JACM 1985).
  */
 export declare function eventually(options: EventuallyOptions): Monitor;
 interface ExactlyOnceOptions {
@@ -2675,11 +2814,6 @@ interface LinearizableOptions<State, Input, Output> {
 	readonly describe?: (input: Input, output: Output | undefined) => string;
 	/** Returns undefined if the reply leaves open whether the operation takes effect. */
 	readonly readAnswer: (result: Data, input: Input) => Answer<Output> | undefined;
-	/**
-	 * Limits the search of a run, which counts as linearizable if the steps run out. Default:
-	 * `LINEARIZABILITY_STEPS_MAX` for all operations together.
-	 */
-	readonly stepsPerOperationMax?: number;
 }
 /**
  * Linearizability: the replies that clients get can be explained by executing the operations one

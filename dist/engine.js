@@ -831,6 +831,27 @@ function describeEffect(world, effect, { code, sent }) {
   }
 }
 
+// engine/world/calm_period.ts
+var CalmPeriod = class _CalmPeriod {
+  constructor(startStep, startMs, endMs) {
+    this.startStep = startStep;
+    this.startMs = startMs;
+    this.endMs = endMs;
+  }
+  startStep;
+  startMs;
+  endMs;
+  /** Stands for the time before a run's first `settle`. It contains no moment. */
+  static NONE = new _CalmPeriod(0, Infinity, -1);
+  /**
+   * Returns how many of the milliseconds from `fromMs` to `untilMs` belong to the period; 0 or less if
+   * none do. Default for `untilMs`: the period's end.
+   */
+  countMs(fromMs, untilMs = Infinity) {
+    return Math.min(untilMs, this.endMs) - Math.max(fromMs, this.startMs);
+  }
+};
+
 // engine/world/copy_data.ts
 var DATA_DEPTH_MAX = 100;
 var DATA_PARTS_MAX = 1e5;
@@ -1177,6 +1198,9 @@ var MessagesInFlight = class {
     }
     return this.#byLink[from * this.#nodeCount + to];
   }
+  list() {
+    return this.#byLink?.flatMap((link) => [...link.values()]) ?? this.#unsorted.filter(isInFlight);
+  }
   #sortIn(message) {
     this.#byLink[message.from * this.#nodeCount + message.node].set(message.ordinal, message);
   }
@@ -1388,8 +1412,8 @@ function findTypeField(data) {
 }
 
 // engine/counterexamples/name_node.ts
-function nameNode(trace, id) {
-  const role = findRole(trace, id);
+function nameNode(trace2, id) {
+  const role = findRole(trace2, id);
   return role === void 0 ? id : `${role} ${id}`;
 }
 function findRole({ roles }, id) {
@@ -1427,6 +1451,11 @@ function describeInputs(inputs, nodes) {
   return clauses.length === 0 ? "" : ` In the end, they kept handling ${joinNames(clauses)}.`;
 }
 
+// engine/world/undecided_error.ts
+var UndecidedError = class extends Error {
+  name = "UndecidedError";
+};
+
 // engine/world/world.ts
 var NODES_MAX = 9;
 var IN_FLIGHT_MAX = 2e4;
@@ -1461,6 +1490,15 @@ var World = class {
   cutOff;
   /** True while a `settle` runs. */
   isSettling = false;
+  /** True once a node has done anything with its context. */
+  hasEffects = false;
+  /** Why the run's script has not reached its situation, if it has not. */
+  miss;
+  commands = [];
+  ending;
+  monitors;
+  /** The monitors that have given up on this run, with their reasons. */
+  undecided = /* @__PURE__ */ new Map();
   #options;
   /** By link: its faults. Undefined if all links have the same. */
   #links;
@@ -1472,10 +1510,15 @@ var World = class {
   #listeners;
   /** By node: a time before which none of its timers is due. */
   #earliestDueMs;
-  #moment = { node: "", step: 0, timeMs: 0, overdueMs: -Infinity };
+  #moment = { node: "", step: 0, timeMs: 0, overdueMs: -Infinity, calm: CalmPeriod.NONE };
+  /** True if there was no fault since the last `settle`. */
+  #isFaultless = false;
   /** The last messages and timers that nodes have handled, in no order. */
   #recentInputs = [];
   #inputCount = 0;
+  #observers;
+  /** The sender of the message that is being handled; -1 in other steps. */
+  #sender = -1;
   #onReply;
   #violationCount = 0;
   #nextOrder = 0;
@@ -1498,7 +1541,10 @@ var World = class {
     this.#cuts = new Uint8Array(count * count);
     this.#ordinals = new Int32Array(count * count);
     this.#inFlight = new MessagesInFlight(count);
-    this.#listeners = (options.monitors ?? []).map(createListener);
+    this.ending = options.ending;
+    this.#observers = options.observer === void 0 ? [] : [options.observer];
+    this.monitors = options.monitors ?? [];
+    this.#listeners = this.monitors.map(createListener);
     this.violations = this.#listeners.map(() => void 0);
     this.#earliestDueMs = options.nodes.map(() => Infinity);
     this.states = options.nodes.map((id) => this.#createState(id));
@@ -1527,6 +1573,11 @@ var World = class {
   get isOver() {
     return this.#violationCount === this.violations.length && this.#violationCount > 0 || this.exception !== void 0 || this.cutOff !== void 0;
   }
+  /** The calm period that lasts until now, if there is one. */
+  get currentCalm() {
+    const { calm } = this.#moment;
+    return this.#isFaultless && calm.endMs === this.nowMs ? calm : void 0;
+  }
   /** True if the run ended because it had too many steps, or a handler too much data. */
   get isTooLarge() {
     return this.cutOff !== void 0 || TOO_MUCH_DATA.test(this.exception?.message ?? "");
@@ -1543,6 +1594,28 @@ var World = class {
     const state = this.states[node];
     return Math.floor(state.clockOffsetMs + state.clockRate * this.nowMs);
   }
+  /** Returns the time until all of a node's timers are due. */
+  findLastTimerMs(node) {
+    return Math.max(
+      0,
+      ...[...this.states[node].timers.values()].map(({ atMs }) => atMs - this.nowMs)
+    );
+  }
+  /** Returns the number of messages that a node has sent. */
+  countSent(node) {
+    const { length } = this.nodes;
+    return this.#ordinals.subarray(node * length, (node + 1) * length).reduce((sum, count) => sum + count);
+  }
+  /** Shows an observer all observations while a function runs. */
+  watch(observer, run) {
+    const earlier = this.#observers;
+    this.#observers = [...earlier, observer];
+    try {
+      return run();
+    } finally {
+      this.#observers = earlier;
+    }
+  }
   /** Sets the function that gets the id of each answered command. For walks, which have no observer. */
   watchReplies(onReply) {
     this.#onReply = onReply;
@@ -1557,6 +1630,7 @@ var World = class {
     this.#beginStep(message.node);
     this.#recentInputs[this.#inputCount++ % RECENT_COUNT] = message;
     this.#inFlight.remove(message);
+    this.#sender = message.from;
     const from = this.nodes[message.from];
     this.#options.recorder?.deliver(this, message, unlessChosenLater(torn));
     this.#observe(message.node, { kind: "deliver", from, message: message.payload });
@@ -1564,13 +1638,13 @@ var World = class {
   }
   /** Loses a message. */
   drop(message) {
-    this.#beginStep(-1);
+    this.#beginFault(-1);
     this.#inFlight.remove(message);
     this.#options.recorder?.drop(this, message);
   }
   /** Duplicates a message in the network, and returns the copy. */
   duplicate(message) {
-    this.#beginStep(-1);
+    this.#beginFault(-1);
     this.#options.recorder?.duplicate(this, message);
     const { from, node, payload, causeStep } = message;
     return this.#enqueueMessage(from, node, copyData(payload), causeStep);
@@ -1592,6 +1666,7 @@ var World = class {
   command(node, command, torn) {
     this.#beginStep(node);
     this.#options.recorder?.command(this, node, command, unlessChosenLater(torn));
+    this.commands.push({ node: this.nodes[node], command, timeMs: this.nowMs });
     this.#observe(node, { kind: "command", command });
     this.#run(node, "onCommand", torn, copyData(command));
   }
@@ -1612,7 +1687,7 @@ var World = class {
   }
   /** Pauses a node: its messages and timers wait. */
   pause(node) {
-    this.#beginStep(node);
+    this.#beginFault(node);
     this.#options.recorder?.changeNode(this, "pause", node);
     this.states[node].isPaused = true;
   }
@@ -1623,7 +1698,7 @@ var World = class {
   }
   /** Cuts the one-way links from each node of `from` to each node of `to`. */
   cut(from, to) {
-    this.#beginStep(-1);
+    this.#beginFault(-1);
     this.#options.recorder?.changeLinks(this, "cut", from, to);
     this.#setLinks(from, to, 1);
   }
@@ -1634,7 +1709,7 @@ var World = class {
   }
   /** Makes a node's clock jump. Its timers are not affected: they use a monotonic clock. */
   skew(node, byMs) {
-    this.#beginStep(node);
+    this.#beginFault(node);
     this.#options.recorder?.skew(this, node, byMs);
     this.#observe(node, { kind: "skew", byMs });
     this.states[node].clockOffsetMs += byMs;
@@ -1647,9 +1722,13 @@ var World = class {
   settle(forMs) {
     this.#beginStep(-1);
     this.#options.recorder?.settle(this, forMs);
+    const untilMs = this.nowMs + forMs;
+    if (this.currentCalm === void 0) this.#requeueHeldEvents();
+    const { startStep = this.step, startMs = this.nowMs } = this.currentCalm ?? {};
+    this.#moment.calm = new CalmPeriod(startStep, startMs, untilMs);
+    this.#isFaultless = true;
     this.#observe(-1, { kind: "settle", forMs });
     this.queue.rebuild((pending) => pending.atMs = pending.dueMs);
-    const untilMs = this.nowMs + forMs;
     const mayContinue = this.limitSteps();
     this.isSettling = true;
     this.#cuts.fill(0);
@@ -1689,12 +1768,14 @@ var World = class {
   advanceTo(timeMs) {
     if (timeMs > this.nowMs) this.nowMs = timeMs;
   }
-  /** Notifies the monitors that the run is over, unless it ended too early to judge. */
+  /** Ends the run, and notifies the monitors, unless it was stopped too early to judge. */
   finish() {
+    if (!this.isOver) this.ending?.end(this);
     if (this.exception !== void 0 || this.cutOff !== void 0) return;
     this.#listeners.forEach(({ monitor }, index) => {
       if (this.violations[index] === void 0) this.#report(index, this.#finishMonitor(monitor));
     });
+    this.#options.onFinish?.(this);
   }
   /** Returns a name that identifies a message in flight, even after the schedule has changed. */
   nameOf(message) {
@@ -1706,6 +1787,13 @@ var World = class {
     };
   }
   // ---- Internals ------------------------------------------------------------------------------
+  /** Schedulers take events out of the queue to hold them back. A replay has them all in it. */
+  #requeueHeldEvents() {
+    const timers = this.states.flatMap(({ timers: timers2 }) => [...timers2.values()]);
+    for (const event of [...this.#inFlight.list(), ...timers]) {
+      if (!event.isQueued) this.queue.push(event);
+    }
+  }
   /** Ends the run at a limit. Returns the reason, with what the nodes were doing. */
   #stop(reason) {
     return this.cutOff = reason + describeInputs(this.#recentInputs, this.nodes);
@@ -1718,6 +1806,7 @@ var World = class {
     try {
       return monitor.finish?.();
     } catch (error) {
+      if (error instanceof UndecidedError) return void this.undecided.set(monitor, error.message);
       if (!(error instanceof GuestExceptionError)) throw error;
       const message = `The program threw when it was asked about what ${this.nodes.join(", ")} had done up to step ${this.step}: ${error.message}.`;
       return { message, steps: [this.step], nodes: this.nodes, position: error.position };
@@ -1842,7 +1931,9 @@ var World = class {
       this.#observe(node, effect);
     }
     if (torn !== void 0) recorder?.tear(this, effects.slice(count), torn);
-    if (effects.length > 0) process.effects = [];
+    if (effects.length === 0) return;
+    this.hasEffects = true;
+    process.effects = [];
   }
   #enqueueMessage(from, to, payload, causeStep) {
     const link = this.faultsOn(from, to);
@@ -1871,7 +1962,7 @@ var World = class {
     if (state.timers.size > 1) state.timers.delete(name);
     const atMs = this.nowMs + Math.ceil(delayMs / state.clockRate);
     this.#earliestDueMs[node] = Math.min(this.#earliestDueMs[node], atMs);
-    state.timers.set(name, this.#enqueue("timer", node, atMs, { name, causeStep: this.step }));
+    state.timers.set(name, this.#enqueue("timer", node, atMs, { name, delayMs }));
   }
   #clearTimer(state, name) {
     const timer = state.timers.get(name);
@@ -1888,6 +1979,8 @@ var World = class {
       node,
       from: details.from ?? -1,
       ordinal: details.ordinal ?? 0,
+      isReply: node === this.#sender,
+      delayMs: details.delayMs ?? 0,
       name: details.name ?? "",
       payload: details.payload,
       causeStep: details.causeStep ?? this.step,
@@ -1902,6 +1995,7 @@ var World = class {
     for (const timer of state.timers.values()) timer.isGone = true;
     state.timers.clear();
     state.isPaused = false;
+    this.#isFaultless = false;
     state.process.crash(losesUnsynced);
     this.#observe(node, { kind: "crash", losesUnsynced, isTorn });
   }
@@ -1922,8 +2016,13 @@ var World = class {
       default:
     }
   }
+  #beginFault(node) {
+    this.#isFaultless = false;
+    this.#beginStep(node);
+  }
   #beginStep(node) {
     this.step++;
+    this.#sender = -1;
     if (node < 0) return;
     const state = this.states[node];
     this.#options.recorder?.beginStep(this, state.lastStep);
@@ -1936,14 +2035,16 @@ var World = class {
   }
   #observe(node, observation) {
     const listeners = this.#listeners;
-    const { observer } = this.#options;
-    if (listeners.length === 0 && observer === void 0) return;
+    const observers = this.#observers;
+    if (listeners.length === 0 && observers.length === 0) return;
     const moment = this.#moment;
     moment.node = node < 0 ? "" : this.nodes[node];
     moment.step = this.step;
     moment.timeMs = this.nowMs;
     moment.overdueMs = node < 0 ? -Infinity : this.states[node].overdueMs;
-    observer?.observe(moment, observation);
+    for (let index = 0; index < observers.length; index++) {
+      observers[index].observe(moment, observation);
+    }
     const kind = kindOfObservation(observation);
     for (let index = 0; index < listeners.length; index++) {
       const { monitor, observe, kinds } = listeners[index];
@@ -1969,6 +2070,394 @@ function createListener(monitor) {
 function listLinkFaults(faults, nodes) {
   if (Object.keys(faults.links).length === 0) return void 0;
   return nodes.flatMap((from) => nodes.map((to) => faultsOfLink(faults, from, to)));
+}
+
+// engine/world/scripted_peer.ts
+var ScriptedPeer = class {
+  constructor(context) {
+    this.context = context;
+    markProvided(this);
+  }
+  context;
+  onCommand(command) {
+    const { to, message } = command.body;
+    this.context.send(to, message);
+  }
+};
+function scriptPeerMessage(from, to, message) {
+  return `command ${from} ${JSON.stringify({ to, message })}
+deliver ${from}>${to}
+await ${to} > ${from}
+`;
+}
+
+// engine/with_stand_ins.ts
+var standIns = /* @__PURE__ */ new WeakSet();
+function withStandIns(scenario, nodes, spawnStandIn = () => markProvided({})) {
+  const isChosen = typeof nodes === "function" ? nodes : (id) => nodes.includes(id);
+  const spawn = (context, program) => {
+    if (!isChosen(context.id)) return scenario.spawn(context, program);
+    const standIn = spawnStandIn(context, program);
+    standIns.add(standIn);
+    return standIn;
+  };
+  return { ...scenario, spawn };
+}
+function isStandIn(world, index) {
+  const { provided, process: { node } } = world.states[index];
+  if (node === void 0) return false;
+  return standIns.has(node) || provided !== void 0 && node instanceof ScriptedPeer;
+}
+
+// engine/declared_world.ts
+var FAULTS_EXCEPT_CLOCKS = [
+  "loss",
+  "duplication",
+  "delay",
+  "partition",
+  "pause",
+  "crash",
+  "torn crash",
+  "power failure"
+];
+var OUTAGE_MS_MAX = 3e5;
+var CLOCK_DRIFT_MAX = 0.05;
+function selectTraceFields(world) {
+  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
+}
+function findLongestDeadlineMs(world) {
+  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
+  return times.length === 0 ? void 0 : Math.max(...times);
+}
+
+// engine/schedulers/script/events.ts
+var TIMER_FIRINGS_MAX = 700;
+function runFor(world, forMs) {
+  const untilMs = world.nowMs + forMs;
+  const hasStepsLeft = world.limitSteps();
+  const postponedEvents = [];
+  for (let nextEvent = peekNextEvent(world); nextEvent !== void 0 && !world.isOver; nextEvent = peekNextEvent(world)) {
+    if (nextEvent.atMs > untilMs || !hasStepsLeft()) break;
+    world.queue.pop();
+    if (world.states[nextEvent.node]?.isPaused) {
+      postponedEvents.push(nextEvent);
+      continue;
+    }
+    world.advanceTo(nextEvent.atMs);
+    if (nextEvent.kind === "message") deliverOrDrop(world, nextEvent);
+    else if (nextEvent.kind === "timer") world.fire(nextEvent);
+  }
+  for (const item of postponedEvents) world.queue.push(item);
+  world.advanceTo(untilMs);
+  return true;
+}
+function deliverOrDrop(world, message) {
+  const { node, from } = message;
+  if (world.isCut(from, node) || !world.isRunning(node)) {
+    world.drop(message);
+  } else world.deliver(message);
+}
+function fireNextTimer(world, node, name, torn) {
+  const timers = [...world.states[node].timers.values()].sort(
+    (one, other) => one.atMs - other.atMs
+  );
+  const timer = name === void 0 ? timers[0] : timers.find((each) => each.name === name);
+  if (timer === void 0) return false;
+  const id = world.nodes[node];
+  return perform(world, { kind: "fire", node: id, timer: timer.name, atMs: timer.atMs, torn });
+}
+function urge(world, from, to) {
+  const countMessages = () => messagesOnLink(world, from, to).length;
+  const countBefore = countMessages();
+  for (let count = 0; count < TIMER_FIRINGS_MAX && countMessages() === countBefore; count++) {
+    if (world.isOver || !fireNextTimer(world, from)) return false;
+  }
+  return countMessages() > countBefore;
+}
+function messagesOnLink(world, from, to) {
+  return [...world.messagesOn(from, to).values()].filter(({ isQueued }) => isQueued);
+}
+function listSentSince(world, node, step) {
+  return world.nodes.flatMap((_, to) => messagesOnLink(world, node, to)).filter(({ causeStep }) => causeStep >= step);
+}
+function oldestMessage(world, isChosen) {
+  let oldest;
+  for (const item of world.queue.items) {
+    if (item.kind !== "message" || item.isGone) continue;
+    if (oldest !== void 0 && oldest.order < item.order) continue;
+    if (isChosen(item) && !world.states[item.node].isPaused) oldest = item;
+  }
+  return oldest;
+}
+function peekNextEvent(world) {
+  while (world.queue.peek()?.isGone) world.queue.pop();
+  return world.queue.peek();
+}
+
+// engine/schedulers/closing.ts
+var SLICE_MS = 100;
+var PROBES_MAX = 3;
+var PROBE_MS = 500;
+var CUT_OFF_MS_MAX = 1e3;
+var NEW_REIGN_MS = 100;
+var Closing = class {
+  #world;
+  #ending;
+  #commands;
+  constructor(world, ending, commands) {
+    this.#world = world;
+    this.#ending = ending;
+    this.#commands = commands;
+  }
+  /** Cuts the power of all nodes, cuts the leader off, or does neither. The world must allow it. */
+  addLastFault(random) {
+    const { world: declared, isHard } = this.#ending;
+    if (declared === void 0 || !isHard) return;
+    const { faults, outageMsMax = OUTAGE_MS_MAX } = declared;
+    const fault = random.pick(["none", "crash", "partition"]);
+    if (fault === "none" || !faults.includes(fault)) return;
+    if (fault === "crash") this.#cutPower(faults.includes("power failure"));
+    else if (faults.includes("loss") && outageMsMax >= CUT_OFF_MS_MAX + NEW_REIGN_MS) {
+      this.#cutLeaderOff();
+    }
+  }
+  /**
+   * Ends the faults, and returns true as soon as the cluster has served a new command. That saves most
+   * of a recovery, which is mostly idle heartbeats. It proves nothing if it returns false.
+   */
+  servesSoon() {
+    const commands = this.#commands;
+    const isReady = () => commands.hasLeaders ? commands.findLeader() !== void 0 : commands.backlog === 0;
+    for (let count = 0; count < PROBES_MAX; count++) {
+      if (!this.#settleUntil(isReady, this.#ending.recoveryMs / PROBES_MAX)) return false;
+      const id = this.#sendNext();
+      if (id === void 0) return false;
+      const isServed = () => commands.isAnswered(id) && commands.backlog === 0;
+      if (this.#settleUntil(isServed, PROBE_MS)) return true;
+    }
+    return false;
+  }
+  /**
+   * Ends the faults, gives the cluster all of its time to recover, sends new commands, and gives those
+   * their time. Adds only what the run still lacks.
+   */
+  recover() {
+    const world = this.#world;
+    const { recoveryMs, commandMs } = this.#ending;
+    const calmFromMs = world.currentCalm?.startMs ?? world.nowMs;
+    const late = this.findLateCommand();
+    if (late !== void 0) return this.#settleTo(late.timeMs + (commandMs ?? 0));
+    this.#settleTo(Math.max(calmFromMs, world.commands.at(-1)?.timeMs ?? 0) + recoveryMs);
+    if (commandMs === void 0 || world.isOver) return;
+    const { step } = world;
+    for (const next of this.#commands.takeAfterRecovery(this.#room)) this.#send(next);
+    if (world.step > step) this.#settleTo(world.nowMs + commandMs);
+  }
+  /** Returns the first command that the run has sent after the time for its recovery. */
+  findLateCommand() {
+    const { commands, currentCalm } = this.#world;
+    const recoveredMs = (currentCalm?.startMs ?? Infinity) + this.#ending.recoveryMs;
+    return commands.find(({ timeMs }) => timeMs >= recoveredMs);
+  }
+  #cutPower(losesUnsynced) {
+    const world = this.#world;
+    for (const node of world.nodes.keys()) {
+      if (!world.isOver && world.isRunning(node)) world.crash(node, losesUnsynced);
+    }
+  }
+  /** If the clients know of no leaders, the node that has sent the most stands in for one. */
+  #cutLeaderOff() {
+    const world = this.#world;
+    const commands = this.#commands;
+    const nodes = [...world.nodes.keys()];
+    const busiest = nodes.reduce(
+      (one, other) => world.countSent(other) > world.countSent(one) ? other : one
+    );
+    const findLeader = () => commands.hasLeaders ? commands.findLeader() : busiest;
+    if (nodes.length < 3 || !this.#settleUntil(() => findLeader() !== void 0, CUT_OFF_MS_MAX)) {
+      return;
+    }
+    const leader = findLeader();
+    const others = nodes.filter((node) => node !== leader);
+    world.cut([leader], others);
+    world.cut(others, [leader]);
+    for (let ms = 0; ms < CUT_OFF_MS_MAX && (findLeader() ?? leader) === leader; ms += SLICE_MS) {
+      runFor(world, SLICE_MS);
+    }
+    if (this.#sendNext() !== void 0) runFor(world, NEW_REIGN_MS);
+  }
+  /** Returns the command's id. Leaves room for the commands of `recover`. */
+  #sendNext() {
+    const commands = this.#commands;
+    const hasRoom = !this.#world.isOver && this.#room > 2 * this.#world.nodes.length;
+    const next = hasRoom ? commands.take(commands.findLeader()) : void 0;
+    if (next !== void 0) this.#send(next);
+    return next?.command.id;
+  }
+  #send({ node, command }) {
+    const world = this.#world;
+    if (!world.isOver && !isStandIn(world, node)) world.command(node, command);
+  }
+  /** Number of further commands that the world allows. */
+  get #room() {
+    const countMax = this.#ending.world?.commands?.countMax ?? Infinity;
+    return countMax - new Set(this.#world.commands.map(({ command }) => command.id)).size;
+  }
+  #settleUntil(isDone, forMsMax) {
+    const world = this.#world;
+    for (let ms = 0; ms < forMsMax && !world.isOver; ms += SLICE_MS) {
+      world.settle(SLICE_MS);
+      if (isDone()) return !world.isOver;
+    }
+    return false;
+  }
+  #settleTo(timeMs) {
+    const world = this.#world;
+    if (!world.isOver && world.nowMs < timeMs) world.settle(timeMs - world.nowMs);
+  }
+};
+
+// engine/schedulers/send_last.ts
+function sendLast(...commands) {
+  return { next: () => void 0, afterRecovery: () => commands };
+}
+
+// engine/schedulers/swarm/clients.ts
+var CommandSource = class {
+  /** Index of the node that ran the last handler. */
+  actingNode = 0;
+  #world;
+  #random;
+  #backlogMax;
+  #clients;
+  /** By id of an open command: the index of its node. */
+  #openIds = /* @__PURE__ */ new Map();
+  /** Probability that a command goes to the node that has just acted. */
+  #loyalty;
+  /** A command whose node could not handle it yet. */
+  #waiting;
+  /** Number of the last id. */
+  #count;
+  constructor(world, random, backlogMax, createClients) {
+    this.#world = world;
+    this.#random = random;
+    this.#backlogMax = backlogMax;
+    this.#count = Math.max(
+      0,
+      ...world.commands.map(({ command }) => Number(command.id.slice(1)) || 0)
+    );
+    this.#loyalty = random.pick([0, 0.3, 0.8]);
+    this.#clients = createClients((among) => this.#pickNode(among));
+  }
+  /** True if a command has no answer yet, or the clients count it as open. */
+  get hasOpen() {
+    return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
+  }
+  get backlog() {
+    return this.#clients.countOpen?.() ?? this.#openIds.size;
+  }
+  /** True if the protocol has leaders, which the clients recognize. */
+  get hasLeaders() {
+    return this.#clients.findLeader !== void 0;
+  }
+  isAnswered(id) {
+    return !this.#openIds.has(id);
+  }
+  findLeader() {
+    const leader = this.#clients.findLeader?.();
+    return leader === void 0 ? void 0 : this.#world.indexOf(leader);
+  }
+  observe(moment, observation) {
+    this.#clients.observe?.(moment, observation);
+    if (observation.kind === "reply") this.#openIds.delete(observation.id);
+  }
+  /**
+   * Returns a command that its node can handle now, if there is one and the backlog has room.
+   *
+   * @param node index of the node that gets it. Default: the clients' choice.
+   */
+  take(node) {
+    if (this.backlog >= this.#backlogMax) return void 0;
+    const drawn = this.#waiting ?? this.#address(this.#clients.next());
+    if (drawn === void 0) return void 0;
+    const next = { ...drawn, node: node ?? drawn.node };
+    this.#waiting = this.#canAct(next.node) ? void 0 : next;
+    if (this.#waiting !== void 0) return void 0;
+    this.#openIds.set(next.command.id, next.node);
+    return next;
+  }
+  /** Takes a command out of the backlog, since its node has crashed while handling it. */
+  forget({ id }) {
+    this.#openIds.delete(id);
+  }
+  /** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
+  focusOnOldest() {
+    [this.actingNode = this.actingNode] = this.#openIds.values();
+    this.#loyalty = 1;
+  }
+  /** Yields up to `countMax` commands for the recovered cluster. Send each before asking for the next. */
+  *takeAfterRecovery(countMax) {
+    const ownCommands = this.#clients.afterRecovery?.();
+    if (ownCommands !== void 0) {
+      for (const command of ownCommands) {
+        const isRetry = this.#world.commands.some((sent) => sent.command.id === command.id);
+        if (isRetry || countMax-- > 0) yield this.#address(command);
+      }
+      return;
+    }
+    const count = Math.min(countMax, this.#random.between(1, 3));
+    for (let number = 0; number < count; number++) {
+      const next = this.take();
+      if (next !== void 0) yield next;
+    }
+  }
+  #address(next) {
+    if (next === void 0) return void 0;
+    this.#count++;
+    const { body, node = this.#pickNode(), id = `c${this.#count}`, client = "client" } = next;
+    return { node: this.#world.indexOf(node), command: { id, client, body } };
+  }
+  #pickNode(among = this.#world.nodes) {
+    const ready = among.filter((node) => this.#canAct(this.#world.indexOf(node)));
+    const acting = this.#world.nodes[this.actingNode];
+    if (ready.includes(acting) && this.#random.chance(this.#loyalty)) return acting;
+    return this.#random.pick(ready.length > 0 ? ready : among);
+  }
+  #canAct(node) {
+    return this.#world.isRunning(node) && !this.#world.states[node].isPaused;
+  }
+};
+
+// engine/schedulers/create_ending.ts
+function createEnding(ending, seed) {
+  const random = new Random(seed, `end of ${ending.planName}`);
+  const close = (world, run) => {
+    const clients = ending.createClients?.({ random }) ?? repeatLastCommand(world, ending);
+    const commands = new CommandSource(world, random, Infinity, () => clients);
+    world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
+  };
+  return {
+    recover: (world) => close(world, (closing) => closing.recover()),
+    end(world) {
+      if (world.nodes.some((_, node) => isStandIn(world, node) && world.countSent(node) > 0)) {
+        return;
+      }
+      close(world, (closing, hasLeaders) => {
+        if (world.currentCalm === void 0 && world.miss === void 0) {
+          closing.addLastFault(random);
+        }
+        const mayBeBrief = ending.isHard && hasLeaders && closing.findLateCommand() === void 0;
+        if (!mayBeBrief || !closing.servesSoon()) closing.recover();
+      });
+    }
+  };
+}
+function repeatLastCommand(world, ending) {
+  const values = Object.values(ending.world?.values ?? {});
+  const hasUniqueValues = values.some((each) => "isUnique" in each && each.isUnique);
+  const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
+  if (last === void 0 || hasUniqueValues) return sendLast();
+  return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
 }
 
 // engine/schedulers/recovery_crashes.ts
@@ -2228,6 +2717,7 @@ function replayScenario(options) {
 function createWorld(options) {
   const { runContext: { guest }, scenario: { nodes, spawn, faults }, seed, monitors } = options;
   const { recorder = options.runContext.createRecorder?.(seed), observer, settleStepsMax } = options;
+  const { ending } = options.runContext;
   return new World({
     nodes,
     spawn,
@@ -2238,7 +2728,9 @@ function createWorld(options) {
     recorder,
     observer,
     settleStepsMax,
-    onViolation: options.runContext.onViolation
+    onViolation: options.runContext.onViolation,
+    onFinish: options.runContext.onFinish,
+    ending: ending && createEnding(ending, seed)
   });
 }
 function addRunToStats(options, world) {
@@ -3151,10 +3643,10 @@ function causalSlice(events, steps) {
 var WIDTH_MAX = 100;
 var STEP_WIDTH_MIN = 14;
 var COLUMN_WIDTH_MIN = 12;
-function formatTrace(trace, options = {}) {
+function formatTrace(trace2, options = {}) {
   const { describeNote, formatTyped } = options;
-  const { nodes, events } = trace;
-  const names = nodes.map((id) => nameNode(trace, id));
+  const { nodes, events } = trace2;
+  const names = nodes.map((id) => nameNode(trace2, id));
   const digits = Math.max(3, String(events.at(-1)?.step ?? 0).length);
   const formatHead = ({ step, timeMs }) => `${step === options.culprit ? ">" : " "}${String(step).padStart(digits)}  ${timeMs} ms`;
   const stepWidth = Math.max(
@@ -4101,9 +4593,15 @@ function simplifyAction(action) {
 
 // engine/check/hidden_state.ts
 function createHiddenStateError(cause, evidence) {
+  const detail = evidence === void 0 ? "" : `: ${evidence}`;
   return new Error(
-    `Cannot check these nodes, since the same steps do not always have the same result${evidence === void 0 ? "" : `: ${evidence}`}. Keep a node's state in its own fields, not in variables outside the class. Use the context instead of Math.random() and Date.now(), and change no node in a property.`,
+    `Cannot check these nodes, since the same steps do not always have the same result${detail}. check() saw no change of a variable, and no call of the clock or of Math.random(). Look for a library that keeps state or draws random IDs, and review \`harmlessVariables\`. On Deno, --allow-sys=inspector lets check() see more variables.`,
     { cause }
+  );
+}
+function createChangingPropertyError(evidence = "a node acts differently") {
+  return new Error(
+    `Cannot check these nodes, since a property changes them: ${evidence} after it has run. Let properties only read the nodes. For example, use toSorted() instead of sort().`
   );
 }
 function createUncopyableError(problem) {
@@ -4364,6 +4862,39 @@ function mixBits(number) {
   return mixed ^ mixed >>> 15;
 }
 
+// engine/linearizability/owed_reads.ts
+var OwedReads = class {
+  /** By operation: how it changes the count when it is added to the order. */
+  #changes;
+  #count = 0;
+  constructor(model, operations) {
+    this.#changes = new Int32Array(operations.length);
+    const overwrites = operations.flatMap(
+      ({ input }, index) => model.isRead(input) ? [] : [{ index, state: model.apply(model.initial, input) }]
+    );
+    const sources = [{ index: -1, state: model.initial }, ...overwrites];
+    operations.forEach(({ input, output }, read) => {
+      if (!model.isRead(input)) return;
+      const fitting = sources.filter(({ state }) => model.allows(state, input, output));
+      if (fitting.length === 0) this.#count = Infinity;
+      if (fitting.length !== 1) return;
+      this.#changes[read] = -1;
+      if (fitting[0].index < 0) this.#count++;
+      else this.#changes[fitting[0].index]++;
+    });
+  }
+  /** True if an overwrite would now leave a read without an explanation. */
+  get hasAny() {
+    return this.#count > 0;
+  }
+  add(operation) {
+    this.#count += this.#changes[operation];
+  }
+  remove(operation) {
+    this.#count -= this.#changes[operation];
+  }
+};
+
 // engine/linearizability/history.ts
 var History = class {
   #model;
@@ -4386,6 +4917,7 @@ var History = class {
   #tried;
   /** For each pending operation, the previous one with the same input, or -1. */
   #earlierEqualOperations;
+  #owedReads;
   constructor(model, operations, repeatableWrites = []) {
     this.#model = model;
     this.#repeatableWrites = repeatableWrites;
@@ -4410,6 +4942,14 @@ var History = class {
     this.#tried = new ConfigurationSet(count, this.#pending.length);
     this.#earlierEqualOperations = findEarlierEqualOperations(this.#pending);
   }
+  /**
+   * Like `check`, for a history of only reads and overwrites, none of them repeatable. It takes
+   * quadratic time to prepare, and then avoids most dead ends: see `OwedReads`.
+   */
+  checkRegister(budget) {
+    this.#owedReads = new OwedReads(this.#model, [...this.#completed, ...this.#pending]);
+    return this.check(budget);
+  }
   /** Searches for an order of the operations that explains all responses. */
   check(budget) {
     const count = this.#completed.length;
@@ -4426,6 +4966,7 @@ var History = class {
         if (found !== void 0) {
           stack.push({ place, overwriteIndex: found.overwriteIndex, state });
           state = found.state;
+          this.#owedReads?.add(operation);
           if (operation < count) unorderedCount--;
           if (operation < count) this.#removeEvents(place, operation);
           place = this.#firstCandidate(state);
@@ -4439,6 +4980,7 @@ var History = class {
       if (undone < count) unorderedCount++;
       if (undone < count) this.#restoreEvents(last.place, undone);
       this.#tried.toggle(undone);
+      this.#owedReads?.remove(undone);
       ({ place, state } = last);
       overwriteIndex = last.overwriteIndex + 1;
     }
@@ -4520,6 +5062,7 @@ var History = class {
   #tryAppend(operation, state, firstOverwriteIndex) {
     const model = this.#model;
     const { input, output, returnedAt } = this.#operationByNumber(operation);
+    if (this.#owedReads?.hasAny && !model.isRead(input)) return;
     const isPending = returnedAt === Infinity;
     if (firstOverwriteIndex < 0 && (isPending || model.allows(state, input, output))) {
       const nextState = model.apply(state, input);
@@ -4777,6 +5320,7 @@ function isSame2(one, other) {
 
 // engine/linearizability/check_linearizability.ts
 var LINEARIZABILITY_STEPS_MAX = 1e6;
+var QUICK_STEPS_PER_OPERATION = 20;
 function checkLinearizability(model, operations, stepsMax = LINEARIZABILITY_STEPS_MAX) {
   for (const { input } of operations) assertKnown(model, input);
   const budget = { steps: stepsMax };
@@ -4789,11 +5333,16 @@ function checkLinearizability(model, operations, stepsMax = LINEARIZABILITY_STEP
     if (isRegister && unansweredWrites.length > 0 && isIllegalWithRepeatableWrites(model, part, unansweredWrites, budget)) {
       return { verdict: "illegal", ...minimizeViolation(model, part, unansweredWrites) };
     }
-    const verdict = new History(model, part).check(budget);
+    const verdict = isRegister ? checkRegister(model, part, budget) : new History(model, part).check(budget);
     if (verdict === "illegal") return { verdict, ...minimizeViolation(model, part) };
     if (verdict === "unknown") hasUnknownPart = true;
   }
   return { verdict: hasUnknownPart ? "unknown" : "ok" };
+}
+function checkRegister(model, part, budget) {
+  const steps = Math.min(budget.steps, QUICK_STEPS_PER_OPERATION * part.length);
+  const verdict = new History(model, part).check({ steps });
+  return verdict === "unknown" ? new History(model, part).checkRegister(budget) : verdict;
 }
 function assertKnown(model, input) {
   try {
@@ -4858,13 +5407,13 @@ function unpackBytes(value) {
     return labeled?.type === TYPE ? Uint8Array.from(labeled.content) : void 0;
   });
 }
-function replaceParts(root, replace) {
+function replaceParts(root, replace2) {
   const results = /* @__PURE__ */ new Map();
   const visit = (value) => {
     if (typeof value !== "object" || value === null) return value;
     if (!results.has(value)) {
       results.set(value, value);
-      results.set(value, replace(value) ?? mapContainer(value, visit));
+      results.set(value, replace2(value) ?? mapContainer(value, visit));
     }
     return results.get(value);
   };
@@ -4902,9 +5451,9 @@ var OperationHistory = class {
     if (observation.kind !== "note") return;
     const { label, data } = observation;
     if (label !== "call" && label !== "return") return;
-    const isOpen = this.events.findLast((event) => event.node === node)?.label === "call";
+    const isOpen2 = this.events.findLast((event) => event.node === node)?.label === "call";
     this.insert({ label, node, data });
-    const message = label === "return" && !isOpen ? `${node} noted "return" without an open "call"` : this.findProblem();
+    const message = label === "return" && !isOpen2 ? `${node} noted "return" without an open "call"` : this.findProblem();
     return message === void 0 ? void 0 : { message, steps: [step] };
   }
   /** Sorts adjacent calls, and adjacent returns. Their order would only multiply the states. */
@@ -5110,20 +5659,20 @@ function createCheckError(protocol, failure) {
   const { events } = replayScenario(
     { runContext, scenario, seed, schedule, monitor: monitor(), eventsMax }
   );
-  const trace = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
+  const trace2 = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
   const counterexample = {
     check: property,
     plan: protocol.settings.random.runs > 0 ? "random runs" : "search",
     seed,
     schedule,
     program: "",
-    trace,
+    trace: trace2,
     culprit,
     slice: events.length > 0 ? causalSlice(events, [culprit]) : [],
     sentence: splitViolation(violation, ids)
   };
   const link = createLink(counterexample, message);
-  const diagram = formatTrace(trace, { culprit, rows: foldEvents({ trace, culprit }) }) + (isSettle && world.step > eventsMax ? "\n ..." : "");
+  const diagram = formatTrace(trace2, { culprit, rows: foldEvents({ trace: trace2, culprit }) }) + (isSettle && world.step > eventsMax ? "\n ..." : "");
   const parts = [message, events.length > 0 && diagram, fields, link && describeLink(link)];
   return new CheckError(`${parts.filter(Boolean).join("\n\n")}
 `, {
@@ -5160,6 +5709,7 @@ var DEFAULTS = {
   faults: { crashes: 0, losses: 0, duplicates: 0, timeouts: Infinity },
   settleMs: 1e4,
   statesMax: 2e5,
+  harmlessVariables: [],
   random: { runs: 0, steps: 200, seed: 1 }
 };
 var NUMBER_MAX = 2147483646;
@@ -5167,7 +5717,7 @@ function readOptions(options) {
   const given = withDefaults("the options", options, DEFAULTS);
   const faults = withDefaults("`faults`", given.faults, DEFAULTS.faults);
   const random = withDefaults("`random`", given.random, DEFAULTS.random);
-  const { nodes, linearizable: linearizable2, settleMs, statesMax } = given;
+  const { nodes, linearizable: linearizable2, settleMs, statesMax, harmlessVariables: names } = given;
   const { timeouts, ...others } = faults;
   requireNumbers(timeouts === Infinity ? others : faults, 0);
   requireNumbers({ settleMs, statesMax }, 1);
@@ -5176,6 +5726,9 @@ function readOptions(options) {
   requireFunctions("nodes", nodes, "{ n1: MyClass }");
   for (const kind of PROPERTY_KINDS) {
     requireFunctions(kind, given[kind], '{ "name of the property": (nodes) => true }');
+  }
+  if (!Array.isArray(names) || names.some((name) => typeof name !== "string")) {
+    throw new TypeError('Expected `harmlessVariables` to be a list of names, such as ["log"]');
   }
   if (linearizable2 !== void 0 && typeof Object(linearizable2).allows !== "function") {
     throw new TypeError("Expected `linearizable` to be a model, such as registerModel()");
@@ -5209,73 +5762,202 @@ function isRecord(value) {
   return typeof value === "object" && value !== null && !(Symbol.iterator in value);
 }
 
-// engine/world/trusted_guest.ts
-function trustedGuest(evaluate, source = "") {
-  return {
-    source,
-    instantiate: () => evaluate(),
-    enter() {
-    },
-    leave() {
-    },
-    explain: (thrown) => thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
-  };
+// engine/check/built_ins.ts
+var globals = globalThis;
+function findBuiltInModule(name) {
+  return globals.process?.getBuiltinModule?.(name);
 }
 
-// engine/check/escaped_work.ts
-var CALLED_BY_RUNTIME = /^.*\n.*\n *at (?:.* \()?(?:node|ext):/;
-function watchEscapingWork(run, { isWatching, report }) {
-  const { process } = globalThis;
-  const intercept = (owner, name) => {
-    const original = owner && Reflect.get(owner, name);
-    if (typeof original !== "function") return;
-    Reflect.set(owner, name, (...values) => {
-      const isAllowed = !isWatching() || CALLED_BY_RUNTIME.test(new Error().stack ?? "");
-      if (isAllowed) return original.apply(owner, values);
-      throw report(`called ${name}()`);
+// engine/check/closure_reader.ts
+var MAILBOX = "truthlab.mailbox";
+var LIBRARY_URL = /^(?:node|ext|https?):|[\\/](?:node_modules|deno[\\/]npm)[\\/]/;
+var ClosureReader = class {
+  #session = connect();
+  #libraryIds;
+  read(value) {
+    if (this.#session === void 0) return {};
+    const mailbox = { value, parts: [] };
+    Reflect.set(globalThis, MAILBOX, mailbox);
+    const expression = `globalThis["${MAILBOX}"].value`;
+    const objectId = this.#post("Runtime.evaluate", { expression }).result?.objectId;
+    const { internalProperties = [], privateProperties = [] } = this.#post("Runtime.getProperties", { objectId, ownProperties: true });
+    const properties = [...internalProperties, ...privateProperties];
+    this.#post("Runtime.callFunctionOn", {
+      objectId,
+      functionDeclaration: `(...parts) => { globalThis["${MAILBOX}"].parts = parts; }`,
+      arguments: properties.map(({ value: value2 }) => value2 ?? {})
     });
-    return () => Reflect.set(owner, name, original);
-  };
-  const undos = [
-    ...["setTimeout", "setInterval", "setImmediate", "queueMicrotask"].map((name) => intercept(globalThis, name)),
-    intercept(process, "nextTick"),
-    process?.getBuiltinModule?.("node:v8").promiseHooks?.onInit((_promise, parent) => {
-      if (parent !== void 0 && isWatching()) report("used await or then()");
-    })
-  ];
-  try {
-    return run();
-  } finally {
-    for (const undo of undos) undo?.();
+    Reflect.deleteProperty(globalThis, MAILBOX);
+    return Object.fromEntries(properties.map(({ name }, index) => [name, mailbox.parts[index]]));
   }
+  /** Lists the variables around a function, from the inside out. */
+  readScopes(code) {
+    return Array.from(this.read(code)["[[Scopes]]"] ?? []);
+  }
+  /** Returns whether a script belongs to a package or the runtime. The first call is slow. */
+  isLibrary(scriptId) {
+    if (this.#libraryIds === void 0) {
+      const ids = this.#libraryIds = /* @__PURE__ */ new Set();
+      this.#session?.on("Debugger.scriptParsed", ({ params }) => {
+        if (LIBRARY_URL.test(params.url)) ids.add(params.scriptId);
+      });
+      this.#post("Debugger.enable", {});
+      this.#post("Debugger.disable", {});
+    }
+    return this.#libraryIds.has(scriptId);
+  }
+  close() {
+    this.#session?.disconnect();
+  }
+  #post(method, params) {
+    const process = globals.process;
+    const { nextTick } = process;
+    const tasks = [];
+    let reply = {};
+    process.nextTick = (task) => tasks.push(task);
+    try {
+      this.#session.post(method, params, (_error, result) => reply = result ?? {});
+    } finally {
+      process.nextTick = nextTick;
+    }
+    for (const task of tasks) task();
+    return reply;
+  }
+};
+function connect() {
+  const permission = globals.Deno?.permissions.querySync({ name: "sys", kind: "inspector" });
+  if (permission !== void 0 && permission.state !== "granted") return;
+  try {
+    const session = new (findBuiltInModule("node:inspector")).Session();
+    session.connect();
+    return session;
+  } catch {
+    return void 0;
+  }
+}
+
+// engine/check/outside_names.ts
+var NAME = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
+var STRINGS_AND_COMMENTS = /\/\/.*|\/\*[^]*?\*\/|(["'`])(?:\\.|(?!\1)[^\\])*\1/g;
+var BRACE_OR_MEMBER = new RegExp(
+  String.raw`[{}]|(?<=(?:[{};\n]|\b(?:static|get|set|async)\s)\s*)(?<!=\s*)` + String.raw`${NAME.source}(?=\s*[=;(])`,
+  "gu"
+);
+var VARIABLE = new RegExp(
+  String.raw`(?<![#\p{L}\p{N}_$]|(?<!\.\.)\.)(?!(?<=[{,]\s*)[\w$]+\s*:)${NAME.source}`,
+  "gu"
+);
+var DECLARATIONS = [
+  /\b(?:const|let|var)\b.*?(?:[=;]|\sof\s|\sin\s)/gs,
+  /,\s*[\w$]+\s*=(?!=)/g,
+  /(?<!\b(?:if|for|while|switch)\s*)\([^()]*\)\s*(?:\{|=>)/g,
+  /[\w$]+\s*=>/g
+];
+var PLACE = String.raw`(?<![.#\p{L}\p{N}_$])(${NAME.source})((?:\.get\([^()]*\)|\??\.#?[\w$]+|\[[^\]]*\]+)*)`;
+var CHANGING_CALL = /\.(?:add|clear|delete|pop|push|set|shift|splice|unshift)\(/.source;
+var OPERATOR = /\s*(?:\+\+|--|(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>]))/.source;
+var CALLS = new RegExp(`${PLACE}${CHANGING_CALL}`, "gu");
+var WRITES = [
+  new RegExp(`${PLACE}${OPERATOR}`, "gu"),
+  new RegExp(String.raw`(?:\+\+|--|\bdelete\s)${PLACE}`, "gu")
+];
+var KEYWORDS = ["this", "super", "return", "else", "Reflect"];
+function listOutsideNames(source) {
+  const code = simplify(source);
+  return withoutOwnNames(code.match(VARIABLE) ?? [], code);
+}
+function listOutsideWrites(source, isCollection = () => true) {
+  const code = simplify(source);
+  const writes = WRITES.flatMap((pattern) => [...code.matchAll(pattern)]);
+  const calls = [...code.matchAll(CALLS)].filter(([, name]) => isCollection(name));
+  return withoutOwnNames([...calls, ...writes].map(([, name]) => name), code);
+}
+function simplify(source) {
+  const code = source.replace(
+    STRINGS_AND_COMMENTS,
+    (text, quote2) => quote2 === "`" ? `(${text.match(/(?<=\$\{)[^{}"'`]*/g) ?? ""})+""` : '""'
+  );
+  if (!/^class\b/.test(code)) return code;
+  let depth = 0;
+  return code.replace(BRACE_OR_MEMBER, (text) => {
+    if (text === "{") depth++;
+    else if (text === "}") depth--;
+    else if (depth === 1) return "this.member";
+    return text;
+  });
+}
+function withoutOwnNames(names, code) {
+  const declarations = DECLARATIONS.flatMap((pattern) => code.match(pattern) ?? []);
+  const ownNames = /* @__PURE__ */ new Set([...KEYWORDS, ...declarations.join(" ").match(NAME) ?? []]);
+  return [...new Set(names)].filter((name) => !ownNames.has(name));
+}
+
+// engine/check/call_site.ts
+var CALL = /^ +at (?:.*? \()?(.*:\d+:\d+)\)?$/gm;
+var CALLS_MAX = 50;
+function traceCallers(entry) {
+  const v8Error = Error;
+  const { stackTraceLimit } = v8Error;
+  const trace2 = { stack: "" };
+  v8Error.stackTraceLimit = CALLS_MAX;
+  v8Error.captureStackTrace?.(trace2, entry);
+  v8Error.stackTraceLimit = stackTraceLimit;
+  return trace2.stack;
+}
+function findCallSite(stack) {
+  return Array.from(stack.matchAll(CALL), ([, place]) => place).find((place) => !/^(?:node|ext):/.test(place));
 }
 
 // engine/check/node_guard.ts
 var HANDLERS = ["onStart", "onMessage", "onTimer"];
-var BE_SYNCHRONOUS = "handlers must be synchronous, so wait with a message or with setTimer()";
+var BE_SYNCHRONOUS = "Handlers must be synchronous, so wait with a message or with setTimer()";
 var NodeGuard = class {
   /** The guarded contexts and their functions. */
   #contextParts = /* @__PURE__ */ new WeakSet();
+  /** The context of the node whose constructor or handler is running. */
+  running;
+  /** False if a property calls a handler, rather than the simulator or the search. */
   #isInHandler = false;
-  /** The error for work that has escaped from the running handler. */
-  #escape;
-  #hasAnyEscaped = false;
+  /** The node that has run last. */
+  #lastId;
+  #tasksAfterHandler = [];
+  /** The first reason why the check cannot judge the nodes. */
+  #refusal;
   enterHandler() {
     this.#isInHandler = true;
-    this.#escape = void 0;
   }
+  /** Ends a handler. Throws if it has been refused, even if it has caught that error. */
   leaveHandler() {
     this.#isInHandler = false;
+    this.running = void 0;
+    while (this.#tasksAfterHandler.length > 0) this.#tasksAfterHandler.shift()();
+    if (this.#refusal !== void 0) throw this.#refusal;
   }
-  /** Runs a check. Meanwhile, a handler throws if it leaves work for later. */
-  watch(run) {
-    return watchEscapingWork(run, {
-      isWatching: () => this.#isInHandler,
-      report: (what) => {
-        this.#hasAnyEscaped = true;
-        return this.#escape ??= new TypeError(`A handler ${what}: ${BE_SYNCHRONOUS}`);
-      }
-    });
+  /** Runs a task when the running handler has ended. */
+  afterHandler(task) {
+    this.#tasksAfterHandler.push(task);
+  }
+  /** Runs a function as if no handler were running. */
+  runUnwatched(run) {
+    const { running } = this;
+    this.running = void 0;
+    try {
+      return run();
+    } finally {
+      this.running = running;
+    }
+  }
+  /**
+   * Makes the check throw at the end of the running handler, and returns that error.
+   *
+   * @param stack is a stack trace that shows the line at fault.
+   */
+  refuse(what, remedy, stack = "") {
+    const site = findCallSite(stack);
+    const place = site === void 0 ? "" : ` at ${site}`;
+    return this.#refusal ??= new Error(
+      `Cannot check these nodes: ${this.#lastId} ${what}${place}. ${remedy}.`
+    );
   }
   /** Returns whether a value is a guarded context, or one of its functions. */
   isContextPart(value) {
@@ -5284,9 +5966,9 @@ var NodeGuard = class {
   /** Returns a context that throws outside of handlers, where its effects would be lost. */
   wrapContext(context) {
     const guard = (name, method) => (...values) => {
-      if (this.#isInHandler) return unpackBytes(method(...values.map(packBytes)));
-      if (this.#hasAnyEscaped) return;
-      throw new Error(`${context.id} called ${name}() outside of a handler: ${BE_SYNCHRONOUS}`);
+      if (this.running !== void 0) return unpackBytes(method(...values.map(packBytes)));
+      if (this.#refusal !== void 0) return;
+      throw new Error(`${context.id} called ${name}() outside of a handler. ${BE_SYNCHRONOUS}`);
     };
     const guarded = Object.fromEntries(
       Object.entries(context).map(([name, part]) => [
@@ -5307,8 +5989,14 @@ var NodeGuard = class {
    */
   wrapClass(Class, afterInput) {
     const assertFinished = (name, result) => this.#assertFinished(name, result);
+    let ownContext;
+    const enter = () => {
+      if (this.#isInHandler) this.running = ownContext;
+      this.#lastId = ownContext.id;
+    };
     const guard = (name, handler) => function(...values) {
       if (handler === void 0) throw new TypeError(`Add a method ${name} to ${Class.name}`);
+      enter();
       try {
         assertFinished(name, handler.apply(this, values.map(unpackBytes)));
       } finally {
@@ -5317,8 +6005,9 @@ var NodeGuard = class {
     };
     class Guarded extends Class {
       constructor(context) {
+        ownContext = context;
+        enter();
         super(context);
-        assertFinished("The constructor");
         for (const name of HANDLERS) {
           const field = Object.getOwnPropertyDescriptor(this, name)?.value;
           if (typeof field === "function") Reflect.set(this, name, guard(name, field));
@@ -5330,20 +6019,248 @@ var NodeGuard = class {
       if (handler === void 0 && name === "onStart") continue;
       Reflect.set(Guarded.prototype, name, guard(name, handler));
     }
+    Guarded.prototype.constructor = Class;
     return Guarded;
   }
   #assertFinished(name, result) {
     if (result instanceof Promise) {
-      result.catch(() => {
-      });
-      throw new TypeError(`${name} returned a promise: ${BE_SYNCHRONOUS}`);
+      this.runUnwatched(() => result.catch(() => {
+      }));
+      throw this.refuse(`returned a promise from ${name}()`, BE_SYNCHRONOUS);
     }
     if (/Generator\]$/.test(Object.prototype.toString.call(result))) {
-      throw new TypeError(`${name} returned a generator, which never runs: ${BE_SYNCHRONOUS}`);
+      throw this.refuse(`returned a generator from ${name}()`, BE_SYNCHRONOUS);
     }
-    if (this.#escape !== void 0) throw this.#escape;
   }
 };
+
+// engine/check/runtime_functions.ts
+var START_MS = Date.UTC(2030, 0);
+var USE_CLOCK = "Use setTimer() for a deadline, or Date.now() with `random: { runs: 1000 }`";
+var USE_RANDOM = "Use a fixed value, or Math.random() with `random: { runs: 1000 }`";
+var USE_DISK = "Use the context's save() and load() instead of files";
+function listRuntimeFunctions() {
+  const { process, Deno, Temporal } = globals;
+  const [fs, nodeCrypto] = [findBuiltInModule("node:fs"), findBuiltInModule("node:crypto")];
+  const functions = [];
+  const add = ([prefix, owner], keys, treatment) => {
+    for (const key of keys) {
+      if (owner === void 0 || typeof Reflect.get(owner, key) !== "function") continue;
+      functions.push({ owner, key, name: prefix + key, ...treatment });
+    }
+  };
+  const later = { remedy: BE_SYNCHRONOUS };
+  add(["", globalThis], ["setTimeout", "setInterval", "setImmediate"], later);
+  add(["", globalThis], ["queueMicrotask", "fetch"], later);
+  add(["process.", process], ["nextTick"], later);
+  add(["AbortSignal.", globalThis.AbortSignal], ["timeout"], later);
+  const subtle = globalThis.SubtleCrypto?.prototype;
+  add(["crypto.subtle.", subtle], listKeys2(subtle, /^(?!constructor)/), later);
+  add(["fs.", fs], listKeys2(fs, /Sync$/), { remedy: USE_DISK });
+  add(["Deno.", Deno], listKeys2(Deno, /Sync$/), { remedy: USE_DISK });
+  const clock = { remedy: USE_CLOCK };
+  add(["Date.", Date], ["now"], { ...clock, simulate: readDateMs });
+  add(["", globalThis], ["Date"], { ...clock, simulate: readDateMs });
+  add(["performance.", performance], ["now"], { ...clock, simulate: ({ now }) => now() });
+  add(["process.hrtime.", process?.hrtime], ["bigint"], clock);
+  add(["process.", process], ["hrtime", "uptime"], clock);
+  add(["Temporal.Now.", Temporal?.Now], listKeys2(Temporal?.Now, /^instant$|ISO$/), clock);
+  const dice = { remedy: USE_RANDOM };
+  add(["Math.", Math], ["random"], { ...dice, simulate: ({ random }) => random() });
+  add(["crypto.", crypto], ["getRandomValues"], { ...dice, simulate: fillAtRandom });
+  add(["crypto.", crypto], ["randomUUID"], { ...dice, simulate: createUuid });
+  add(["node:crypto's ", nodeCrypto], listKeys2(nodeCrypto, /^random/), dice);
+  return functions;
+}
+function listKeys2(owner, pattern) {
+  return Object.getOwnPropertyNames(owner ?? {}).filter((key) => pattern.test(key));
+}
+function readDateMs(context) {
+  return START_MS + context.now();
+}
+function fillAtRandom(context, [array]) {
+  const { buffer, byteOffset, byteLength } = array;
+  const bytes = new Uint8Array(buffer, byteOffset, byteLength);
+  bytes.set(bytes.map(() => context.random() * 256));
+  return array;
+}
+function createUuid(context) {
+  const drawDigit = () => Math.floor(context.random() * 16).toString(16);
+  return "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replaceAll("x", drawDigit);
+}
+
+// engine/check/outside_variables.ts
+var NOTICED_FUNCTIONS = /^set[A-Z]|nextTick$/;
+var OWN_HIDDEN_PART = /^#|^\[\[(?:TargetFunction|BoundThis)/;
+var OutsideVariables = class {
+  #reader = new ClosureReader();
+  #harmless;
+  #runtimeFunctions = /* @__PURE__ */ new Map();
+  #ownScriptIds = /* @__PURE__ */ new Set();
+  #seen = /* @__PURE__ */ new Set([globalThis, console]);
+  #queue = [];
+  /** Functions that each throw if a part of the state has changed. */
+  #assertions = [];
+  constructor(harmless) {
+    this.#harmless = harmless;
+    this.#seen.add(globals.process?.stdout).add(globals.process?.stderr);
+    for (const each of listRuntimeFunctions()) {
+      this.#seen.add(each.owner);
+      if (NOTICED_FUNCTIONS.test(each.name)) continue;
+      this.#runtimeFunctions.set(Reflect.get(each.owner, each.key), each);
+    }
+  }
+  /** Records the state around a node's class. Throws if code there writes to a variable. */
+  watch(id, Class) {
+    this.#ownScriptIds.add(this.#reader.read(Class)["[[FunctionLocation]]"]?.scriptId);
+    this.assertNoWrites(id, Class);
+    this.#reach([Class.name, Class], { id, variable: Class.name, code: readSource(Class) });
+    while (this.#queue.length > 0) this.#record(...this.#queue.pop());
+  }
+  /** Throws if the text of a function, or of a class that it extends, writes to a variable. */
+  assertNoWrites(id, code) {
+    for (let at = code; typeof at === "function"; at = Object.getPrototypeOf(at)) {
+      if (at !== code && this.#isLibrary(at)) return;
+      const scopes = this.#reader.readScopes(at);
+      const exists = (name) => scopes.length === 0 || scopes.some(({ object }) => name in object);
+      const isCollection = (name) => mayBeCollection(scopes.map(({ object }) => Reflect.get(object, name)).find(Boolean));
+      const variable = listOutsideWrites(readSource(at), isCollection).find((name) => exists(name) && !this.#harmless.includes(name));
+      if (variable !== void 0) throw createChangeError(`${id} changes`, variable);
+    }
+  }
+  /** Throws if anything has changed since `watch`. This also sees a write through an alias. */
+  assertUnchanged() {
+    for (const assertion of this.#assertions) assertion();
+  }
+  close() {
+    this.#reader.close();
+  }
+  #reach([key, value], origin) {
+    const saved = this.#runtimeFunctions.get(value);
+    const isUsed = origin.code.includes(key) || key === "[[TargetFunction]]";
+    if (saved !== void 0 && isUsed) throw createSavedFunctionError(origin, saved);
+    const isObject = typeof value === "function" || typeof value === "object" && value !== null;
+    if (!isObject || this.#seen.has(value)) return;
+    this.#seen.add(value);
+    this.#queue.push([value, origin]);
+  }
+  #record(value, origin) {
+    if (typeof value === "function") {
+      if (this.#isLibrary(value)) return;
+      this.#recordVariables(value, origin.id);
+    }
+    const prototype = Object.getPrototypeOf(value);
+    const Class = typeof value === "function" ? prototype : prototype?.constructor;
+    this.#reach(["[[Class]]", Class], origin);
+    if (this.#harmless.includes(origin.variable)) return;
+    const parts = this.#listParts(value);
+    for (const part of parts) this.#reach(part, origin);
+    this.#assertions.push(() => {
+      const [before, after] = [parts.flat(), this.#listParts(value).flat()];
+      const isSame3 = before.length === after.length && before.every((part, index) => Object.is(part, after[index]));
+      if (!isSame3) throw createChangeError(`${origin.id} sees changes to`, origin.variable);
+    });
+  }
+  #recordVariables(user, id) {
+    const code = readSource(user);
+    const names = listOutsideNames(code).filter((name) => !this.#harmless.includes(name));
+    const before = this.#readVariables(user, names);
+    if (names.includes("globalThis")) this.#recordGlobals(id);
+    for (const [variable, value] of before) {
+      this.#reach([variable, value], { id, variable, code });
+      if (typeof value === "function" && !this.#isLibrary(value)) this.assertNoWrites(id, value);
+    }
+    this.#assertions.push(() => {
+      for (const [name, value] of this.#readVariables(user, names)) {
+        if (Object.is(value, before.get(name))) continue;
+        throw createChangeError(`${id} sees changes to`, name);
+      }
+    });
+  }
+  #recordGlobals(id) {
+    const before = describeGlobals();
+    this.#assertions.push(() => {
+      if (describeGlobals() !== before) {
+        throw createChangeError(`${id} sees changes to`, "globalThis");
+      }
+    });
+  }
+  #readVariables(user, names) {
+    const scopes = this.#reader.readScopes(user);
+    const variables = /* @__PURE__ */ new Map();
+    for (const name of names) {
+      const scope = scopes.find(({ object }) => name in object);
+      if (scope === void 0 || scope.description === "Global") continue;
+      variables.set(name, Reflect.get(scope.object, name));
+    }
+    return variables;
+  }
+  /** Calls no getter. */
+  #listParts(value) {
+    if (value instanceof URL) return [["href", value.href]];
+    const parts = Reflect.ownKeys(value).map((key) => {
+      const field = Object.getOwnPropertyDescriptor(value, key);
+      return [String(key), field?.get ?? field?.value];
+    });
+    if (value instanceof Date) parts.push(["time", value.getTime()]);
+    if (value instanceof Map || value instanceof Set) {
+      for (const [key, item] of value.entries()) parts.push(["key", key], ["item", item]);
+    }
+    const code = typeof value === "function" ? value : value.constructor;
+    if (!isBound(code) && !readSource(code).includes(".#")) return parts;
+    const hidden = Object.entries(this.#reader.read(value));
+    return [...parts, ...hidden.filter(([key]) => OWN_HIDDEN_PART.test(key))];
+  }
+  #isLibrary(code) {
+    if (readSource(code).endsWith("{ [native code] }")) return !isBound(code);
+    const location = this.#reader.read(code)["[[FunctionLocation]]"];
+    if (location === void 0 || this.#ownScriptIds.has(location.scriptId)) return false;
+    return this.#reader.isLibrary(location.scriptId);
+  }
+};
+var COLLECTIONS = [Object, Array, Map, Set, WeakMap, WeakSet, Uint8Array];
+function mayBeCollection(value) {
+  return typeof value !== "object" || COLLECTIONS.some((Class) => value?.constructor === Class);
+}
+function describeGlobals() {
+  return Object.keys(globalThis).map((key) => {
+    const { value = {} } = Object.getOwnPropertyDescriptor(globalThis, key);
+    return `${key} ${Object(value) === value ? "" : String(value)}`;
+  }).join();
+}
+function isBound(code) {
+  return typeof code === "function" && /^bound /.test(code.name);
+}
+function readSource(code) {
+  return typeof code === "function" ? Function.prototype.toString.call(code) : "";
+}
+function createChangeError(subject, variable) {
+  return new Error(
+    `Cannot check these nodes: ${subject} \`${variable}\`, which is outside its fields. All nodes and runs share such a variable, and it survives crashes. Move the state into a field. ` + describeOption(variable)
+  );
+}
+function createSavedFunctionError({ id, variable }, saved) {
+  const remedy = saved.simulate === void 0 ? saved.remedy : `Call ${saved.name}() directly, so that random runs can simulate it`;
+  return new Error(
+    `Cannot check these nodes: ${id} uses \`${variable}\`, which holds the real ${saved.name}(). ${remedy}. ${describeOption(variable)}`
+  );
+}
+function describeOption(variable) {
+  return `If it never affects what a node does, add \`harmlessVariables: ["${variable}"]\`.`;
+}
+
+// engine/world/trusted_guest.ts
+function trustedGuest(evaluate, source = "") {
+  return {
+    source,
+    instantiate: () => evaluate(),
+    enter() {
+    },
+    leave() {
+    },
+    explain: (thrown) => thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
+  };
+}
 
 // engine/check/protocol.ts
 var FIELD_LENGTH_MAX = 200;
@@ -5388,8 +6305,8 @@ var Protocol = class {
   neverTrue;
   /** True once an operation has returned in some run: see `OperationHistory`. */
   hasReturned = false;
-  /** Describes state that a finished search could not see. */
-  hiddenState;
+  /** For each node, the classes of all objects that a finished search has seen in its fields. */
+  classesByNode = [];
   /** The last exception of a handler or property. */
   thrown;
   /** The prototype of the object that properties get. It rejects unknown names. */
@@ -6626,7 +7543,7 @@ function listBatchesBefore(violation) {
   return batches.reverse();
 }
 function observeBatch(monitor, { node, seen }) {
-  const moment = { node, step: 0, timeMs: 0 };
+  const moment = { node, step: 0, timeMs: 0, calm: CalmPeriod.NONE };
   for (const observation of seen) {
     const violation = monitor.observe(moment, observation);
     if (violation !== void 0) return violation;
@@ -6679,6 +7596,12 @@ var MonitorStore = class {
     this.#hasOrder = hasOrder;
     this.#functions = listFunctions(monitor);
     this.#intern(monitor, void 0);
+  }
+  /** True if the monitor has seen its situation on some path: see `Monitor.hasJudged`. */
+  get hasJudged() {
+    return this.#states.some(
+      ({ original, next }) => original.monitor.hasJudged?.() ?? next.size > 0
+    );
   }
   /**
    * Passes a node's observations to the monitor in one of its stored states. Returns the id of its
@@ -6805,6 +7728,10 @@ var MonitorStates = class {
     this.#observedKinds = monitors.map(kindsOfMonitor);
     this.batches = new BatchStore(selectKinds(...monitors));
     this.#intern(monitors.map(() => 0));
+  }
+  /** Returns for each monitor whether it has seen its situation. */
+  listJudged() {
+    return this.#monitors.map(({ hasJudged }) => hasJudged);
   }
   /** Passes one of the `batches` to all monitors that have not failed. */
   observe(id, batch) {
@@ -7235,6 +8162,10 @@ var Space = class {
       if (prefix[place] !== best[place]) return prefix[place] < best[place];
     }
     return true;
+  }
+  /** Returns for each monitor whether it has seen its situation in the steps so far. */
+  listJudged() {
+    return this.#monitors.listJudged();
   }
   /** Returns the name of the timer in an action. */
   timerName(argument) {
@@ -7805,41 +8736,15 @@ function computeDigest(words, length) {
   digest2[1] = finalizeHash(high ^ low);
 }
 
-// engine/check/find_outside_write.ts
-var NAME = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
-var STRINGS_AND_COMMENTS = /\/\/.*|\/\*[^]*?\*\/|(["'`])(?:\\.|(?!\1)[^\\])*\1/g;
-var DECLARATIONS = [
-  /\b(?:const|let|var)\b.*?(?:[=;]|\sof\s|\sin\s)/gs,
-  /,\s*[\w$]+\s*=(?!=)/g,
-  /(?<!\b(?:if|for|while|switch)\s*)\([^()]*\)\s*(?:\{|=>)/g,
-  /[\w$]+\s*=>/g
-];
-var PLACE = String.raw`(?<![.#\p{L}\p{N}_$])(${NAME.source})((?:\.get\([^()]*\)|\??\.#?[\w$]+|\[[^\]]*\]+)*)`;
-var CHANGING_CALL = /\.(?:add|clear|delete|pop|push|set|shift|splice|unshift)\(/.source;
-var OPERATOR = /\s*(?:\+\+|--|(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>]))/.source;
-var WRITES = [
-  new RegExp(`${PLACE}(?:${CHANGING_CALL}|${OPERATOR})`, "gu"),
-  new RegExp(String.raw`(?:\+\+|--|\bdelete\s)${PLACE}`, "gu")
-];
-var KEYWORDS = ["this", "super", "return", "else", "Reflect"];
-function findOutsideWrite(source, fields) {
-  const code = source.replace(STRINGS_AND_COMMENTS, '""');
-  const declarations = DECLARATIONS.flatMap((pattern) => code.match(pattern) ?? []);
-  const ownNames = [...KEYWORDS, ...declarations.join(" ").match(NAME) ?? []];
-  for (const [text, name, path] of WRITES.flatMap((pattern) => [...code.matchAll(pattern)])) {
-    const declaresField = fields.includes(name) && path === "" && /[\w$]\s*=$/.test(text);
-    if (!declaresField && !ownNames.includes(name)) return name;
-  }
-}
-
 // engine/check/field_inspector.ts
-var COLLECTIONS = [Array, Map, Set, Uint8Array];
+var COLLECTIONS2 = [Array, Map, Set, Uint8Array];
 var FieldInspector = class {
+  /** The classes that `findPrivateMember` has read, and in which it has found none. */
+  classes = /* @__PURE__ */ new Set();
   #id;
   #isShared;
   /** A search tells classes apart by their names. */
   #prototypesByName = /* @__PURE__ */ new Map();
-  #readClasses = /* @__PURE__ */ new Set();
   /** @param isShared returns true for the values that all copies share. */
   constructor(id, isShared) {
     this.#id = id;
@@ -7852,23 +8757,13 @@ var FieldInspector = class {
   /** Describes the first member with a #. A copy fails if it uses one. */
   findPrivateMember(node) {
     return this.#walk(node, (value, path) => {
-      for (let at = Object(value).constructor; at; at = Object.getPrototypeOf(at)) {
-        const name = typeof at === "function" && /this\.(#[\p{L}\p{N}_$]+)/u.exec(`${at}`)?.[1];
-        if (name) return `${path}.${name} is private`;
-      }
-    });
-  }
-  /** Describes the first state that a class keeps outside of ordinary fields. Reads each class once. */
-  findOutsideState(node) {
-    return this.#walk(node, (value, path) => {
       const Class = value.constructor;
-      if (this.#readClasses.has(Class)) return;
-      this.#readClasses.add(Class);
+      if (this.classes.has(Class)) return;
       for (let at = Class; typeof at === "function"; at = Object.getPrototypeOf(at)) {
-        const name = findOutsideWrite(`${at}`, [...Object.keys(value), ...Object.keys(at)]);
-        if (name !== void 0) return `${path} changes ${name}, which is outside its fields`;
+        const name = /this\.(#[\p{L}\p{N}_$]+)/u.exec(`${at}`)?.[1];
+        if (name !== void 0) return `${path}.${name} is private`;
       }
-      return this.findPrivateMember(node);
+      this.classes.add(Class);
     });
   }
   #walk(node, inspect) {
@@ -7884,7 +8779,7 @@ var FieldInspector = class {
   }
   #inspect(value, path) {
     if (typeof value !== "object") return `${path} is a ${typeof value}`;
-    const Collection = COLLECTIONS.find((Class) => value instanceof Class);
+    const Collection = COLLECTIONS2.find((Class) => value instanceof Class);
     if (Collection !== void 0) return inspectCollection(value, Collection, path);
     const prototype = Object.getPrototypeOf(value);
     if (prototype !== Object.prototype && prototype !== null) {
@@ -7948,7 +8843,7 @@ function listParts2(value) {
 // engine/check/search_states.ts
 var DEPTH_MAX3 = 1e3;
 var MESSAGES_MAX = 100;
-var USE_RANDOM = "try random runs with `random: { runs: 1000 }`";
+var USE_RANDOM2 = "try random runs with `random: { runs: 1000 }`";
 function searchStates(protocol) {
   const search2 = new StateSearch(protocol);
   try {
@@ -7979,21 +8874,21 @@ var StateSearch = class {
     const { faults, linearizable: linearizable2, eventually: eventually2, eventuallyAlways } = settings;
     this.#hasLiveness = Object.keys({ ...eventually2, ...eventuallyAlways }).length > 0;
     this.#inspectors = ids.map((id) => new FieldInspector(id, (part) => guard.isContextPart(part)));
-    const originals = /* @__PURE__ */ new WeakSet();
+    const originals2 = /* @__PURE__ */ new WeakSet();
     const classes = ids.map(
       (id, index) => guard.wrapClass(settings.nodes[id], (node) => {
         this.#lastId = id;
-        if (!originals.has(node)) this.#uncopyable ??= this.#inspectors[index].findProblem(node);
+        if (!originals2.has(node)) this.#uncopyable ??= this.#inspectors[index].findProblem(node);
       })
     );
     const spawn = ({ id }) => {
       const node = new classes[ids.indexOf(id)](contexts[ids.indexOf(id)]);
-      originals.add(node);
+      originals2.add(node);
       return node;
     };
     const processes = ids.map((id) => new Process(id, ids, new Random(0)));
     const refuse = (name) => () => {
-      this.#obstacle = `a node calls ${name}(), which has too many results: ${USE_RANDOM}`;
+      this.#obstacle = `a node calls ${name}(), which has too many results: ${USE_RANDOM2}`;
       return 0;
     };
     const contexts = processes.map(
@@ -8039,7 +8934,9 @@ var StateSearch = class {
       }
     }
     runContext.stats.states = this.#table.size;
-    this.#protocol.hiddenState = this.#inspect("findOutsideState");
+    const privateMember = this.#inspect("findPrivateMember");
+    if (privateMember !== void 0) throw createUncopyableError(privateMember);
+    this.#protocol.classesByNode = this.#inspectors.map(({ classes }) => [...classes]);
     this.#protocol.hasReturned ||= this.#listLocals().some(
       ({ transitions }) => [...transitions.values()].some(({ observations }) => observations.some(isReturn))
     );
@@ -8075,7 +8972,7 @@ var StateSearch = class {
       state: (action, words, length) => {
         const { kind, torn } = decodeAction(action);
         if (torn === ENCODED_EFFECTS_MAX - 1) {
-          this.#obstacle = `a handler has ${ENCODED_EFFECTS_MAX} effects or more, too many to crash after each: split it, or ${USE_RANDOM}`;
+          this.#obstacle = `a handler has ${ENCODED_EFFECTS_MAX} effects or more, too many to crash after each: split it, or ${USE_RANDOM2}`;
         }
         if (this.#canSkip(state.row, words, length)) return;
         const index = this.#add(words, length, state, action);
@@ -8155,7 +9052,7 @@ var StateSearch = class {
     const { statesMax } = this.#protocol.settings;
     const giveUp = (limit, advice) => {
       throw createIncompleteError(
-        `there are ${limit}. No run of up to ${depth} steps breaks an \`always\` property. If timers keep firing, set \`faults.timeouts\`. Otherwise ${advice}, or ${USE_RANDOM}`
+        `there are ${limit}. No run of up to ${depth} steps breaks an \`always\` property. If timers keep firing, set \`faults.timeouts\`. Otherwise ${advice}, or ${USE_RANDOM2}`
       );
     };
     if (this.#table.size > statesMax) {
@@ -8176,30 +9073,141 @@ function isDelay(delayMs) {
   return typeof delayMs === "number" && delayMs >= 0 && delayMs <= TIMER_DELAY_MS_MAX;
 }
 
+// engine/check/watch_runtime.ts
+var MAY_BE_SYNCHRONOUS = /REQUEST$|^ZLIB$/;
+function watchRuntime(guard, simulates) {
+  const undos = [
+    ...listRuntimeFunctions().map((each) => intercept(guard, each, simulates)),
+    // Libraries recognize a date by comparing its constructor with the global.
+    replace(Date.prototype, "constructor", Date),
+    ...allowLogging(guard),
+    watchPromises(guard),
+    watchResources(guard)
+  ];
+  return () => undos.forEach((undo) => undo());
+}
+function intercept(guard, target, simulates) {
+  const { owner, key, name, remedy, simulate } = target;
+  const answer = (trap, values) => {
+    if (simulates && simulate !== void 0) return simulate(guard.running, values);
+    const call = trap === "apply" ? name : `new ${name}`;
+    throw guard.refuse(`called ${call}()`, remedy, trace(guard, traps[trap]));
+  };
+  const traps = {
+    apply(original, receiver, values) {
+      if (guard.running === void 0) return Reflect.apply(original, receiver, values);
+      const result = answer("apply", values);
+      return key === "Date" ? new Date(result).toString() : result;
+    },
+    construct(original, values, subclass) {
+      const readsClock = guard.running !== void 0 && values.length === 0;
+      return Reflect.construct(original, readsClock ? [answer("construct", [])] : values, subclass);
+    }
+  };
+  return replace(owner, key, new Proxy(Reflect.get(owner, key), traps));
+}
+function allowLogging(guard) {
+  const allow = (owner, key) => {
+    const original = owner && Reflect.get(owner, key);
+    if (owner === void 0 || typeof original !== "function") return [];
+    const apply = (_, receiver, values) => guard.runUnwatched(() => Reflect.apply(original, receiver, values));
+    return [replace(owner, key, new Proxy(original, { apply }))];
+  };
+  return [
+    ...Object.keys(console).flatMap((key) => allow(console, key)),
+    ...allow(globals.process?.stdout, "write"),
+    ...allow(globals.process?.stderr, "write")
+  ];
+}
+function watchPromises(guard) {
+  const util = findBuiltInModule("node:util");
+  const refuseIfRejected = (promise) => {
+    const text = util.inspect(promise, { depth: 1, colors: false });
+    const reason = /^[^{]*\{\s*<rejected> (.*?)(?: \}|,)?$/m.exec(text)?.[1];
+    if (reason === void 0) return;
+    promise.catch(() => {
+    });
+    guard.refuse(`rejected a promise with ${reason}`, BE_SYNCHRONOUS, text);
+  };
+  const stop = findBuiltInModule("node:v8")?.promiseHooks.createHook({
+    init: function init(_promise, parent) {
+      if (parent === void 0 || guard.running === void 0) return;
+      guard.refuse("used await, then() or I/O", BE_SYNCHRONOUS, trace(guard, init));
+    },
+    settled(promise) {
+      if (guard.running !== void 0) guard.afterHandler(() => refuseIfRejected(promise));
+    }
+  });
+  return () => stop?.();
+}
+function watchResources(guard) {
+  const hook = findBuiltInModule("node:async_hooks")?.createHook({
+    init: function init(_id, type, _triggerId, resource) {
+      if (guard.running === void 0 || type === "PROMISE") return;
+      const stack = trace(guard, init);
+      guard.afterHandler(() => {
+        const hasCallback = "ondone" in resource || "cb" in resource;
+        if (MAY_BE_SYNCHRONOUS.test(type) && !hasCallback) return;
+        if (type === "Timeout") clearTimeout(resource);
+        guard.refuse(`started a timer, task or I/O (${type})`, BE_SYNCHRONOUS, stack);
+      });
+    }
+  });
+  hook?.enable();
+  return () => hook?.disable();
+}
+function trace(guard, entry) {
+  return guard.runUnwatched(() => traceCallers(entry));
+}
+function replace(owner, key, value) {
+  const original = Object.getOwnPropertyDescriptor(owner, key);
+  Reflect.defineProperty(owner, key, { value, writable: true, configurable: true });
+  return () => {
+    if (original === void 0) Reflect.deleteProperty(owner, key);
+    else Reflect.defineProperty(owner, key, original);
+  };
+}
+
 // engine/check/check.ts
 function check(options) {
   const protocol = new Protocol(readOptions(options));
-  protocol.guard.watch(() => {
-    const failure = findFailure(protocol);
-    if (failure !== void 0) throw createCheckError(protocol, failure);
-  });
-  const summary = summarize(protocol);
+  const { nodes, harmlessVariables, random: { runs } } = protocol.settings;
+  const variables = new OutsideVariables(harmlessVariables);
+  try {
+    for (const id of protocol.ids) variables.watch(id, nodes[id]);
+    assertNoFailure(protocol, variables);
+  } finally {
+    variables.close();
+  }
+  const summary = { states: protocol.runContext.stats.states, runs };
   assertAllHappened(protocol, summary);
   return summary;
 }
-function summarize({ runContext, settings, hiddenState }) {
-  const counts = { states: runContext.stats.states, runs: settings.random.runs };
-  if (hiddenState === void 0) return counts;
-  const incomplete = `The search covered the nodes' ordinary fields, but ${hiddenState}. If a node's behavior depends on that, move it into an ordinary field.`;
-  return { ...counts, incomplete };
+function assertNoFailure(protocol, variables) {
+  const restoreRuntime = watchRuntime(protocol.guard, protocol.settings.random.runs > 0);
+  try {
+    const failure = findFailure(protocol);
+    if (failure !== void 0) throw createCheckError(protocol, failure);
+  } finally {
+    restoreRuntime();
+    variables.assertUnchanged();
+  }
+  protocol.classesByNode.forEach((classes, index) => {
+    for (const Class of classes) variables.assertNoWrites(protocol.ids[index], Class);
+  });
 }
 function findFailure(protocol) {
   const before = sampleRuns(protocol, true);
-  const failure = checkStart(protocol) ?? (protocol.settings.random.runs > 0 ? runAtRandom(protocol) : searchStates(protocol) ?? confirmSearch(protocol));
-  const { results } = sampleRuns(protocol, true);
   const { events } = sampleRuns(protocol, false);
-  if (isSame(results, before.results) && isSame(events, before.events)) return failure;
-  throw createHiddenStateError(void 0, describeDifference(before.events, events));
+  const isRepeatable = isSame(events, before.events);
+  if (!isRepeatable && isSame(sampleRuns(protocol, true), before)) {
+    throw createChangingPropertyError(describeDifference(before.events, events));
+  }
+  const failure = checkStart(protocol) ?? (protocol.settings.random.runs > 0 ? runAtRandom(protocol) : searchStates(protocol) ?? confirmSearch(protocol));
+  const after = sampleRuns(protocol, true);
+  if (isRepeatable && isSame(after, before)) return failure;
+  const otherEvents = isRepeatable ? after.events : events;
+  throw createHiddenStateError(void 0, describeDifference(before.events, otherEvents));
 }
 function checkStart(protocol) {
   const { runContext, scenario } = protocol;
@@ -8210,12 +9218,9 @@ function checkStart(protocol) {
   if (world.queue.items.some(({ isGone }) => !isGone)) return void 0;
   throw new Error("Nothing happens: let a node send a message or set a timer in onStart()");
 }
-function assertAllHappened(protocol, { states, runs, incomplete }) {
+function assertAllHappened(protocol, { states, runs }) {
   const extent = runs > 0 ? `${runs} random runs` : `${states} states of the search`;
   const [name] = protocol.neverTrue;
-  if (name !== void 0 && incomplete !== void 0) {
-    throw new Error(`"${name}" is false in the ${extent}. ${incomplete}`);
-  }
   if (name !== void 0) throw new Error(`"${name}" is false in all ${extent}.`);
   if (protocol.settings.linearizable === void 0 || protocol.hasReturned) return;
   throw new Error(
@@ -8242,23 +9247,6 @@ function listCheckHints(hints, name) {
 // engine/exercise_files.ts
 var UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"];
 
-// engine/declared_world.ts
-var FAULTS_EXCEPT_CLOCKS = [
-  "loss",
-  "duplication",
-  "delay",
-  "partition",
-  "pause",
-  "crash",
-  "torn crash",
-  "power failure"
-];
-var OUTAGE_MS_MAX = 3e5;
-var CLOCK_DRIFT_MAX = 0.05;
-function selectTraceFields(world) {
-  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
-}
-
 // engine/check_plans.ts
 function listPlans(checks) {
   return [...new Set(checks.flatMap(({ plans }) => plans.map(planOf)))];
@@ -8272,6 +9260,9 @@ function listChecksOf(checks, plan) {
     if (entry === void 0) return [];
     return isPlan(entry) ? check2 : { ...check2, monitor: entry.monitor };
   });
+}
+function isBackstopOf({ plans }, plan) {
+  return plans.some((entry) => !isPlan(entry) && entry.plan === plan && entry.isBackstop);
 }
 function filterPlans(check2, isKept) {
   return { ...check2, plans: check2.plans.filter((entry) => isKept(planOf(entry))) };
@@ -8289,14 +9280,14 @@ function scenarioOfRun(plan, seed) {
 }
 
 // engine/counterexamples/intercept_calls.ts
-function interceptCalls(guest, exports, intercept) {
+function interceptCalls(guest, exports, intercept2) {
   let objectCount = 0;
   function wrapMember(owner, key, object) {
     const member = Reflect.get(owner, key);
     if (typeof member !== "function") return member;
     return (...values) => {
       const proceed = () => Reflect.apply(member, owner, values);
-      return intercept({ name: String(key), values, object, proceed });
+      return intercept2({ name: String(key), values, object, proceed });
     };
   }
   function wrapClass(type) {
@@ -8364,9 +9355,9 @@ function copyValue(value) {
 // engine/counterexamples/add_calls.ts
 var CALLS_LENGTH_MAX = 5e4;
 var CHECK_CALLS_MAX = 40;
-function addCalls(trace, options) {
-  if (!Object.values(trace.provided ?? {}).some(({ isLibrary }) => isLibrary)) return trace;
-  const events = [...trace.events];
+function addCalls(trace2, options) {
+  if (!Object.values(trace2.provided ?? {}).some(({ isLibrary }) => isLibrary)) return trace2;
+  const events = [...trace2.events];
   let lengthLeft = CALLS_LENGTH_MAX;
   const add = (step, field, calls = []) => {
     const { length } = JSON.stringify(calls);
@@ -8375,13 +9366,13 @@ function addCalls(trace, options) {
     events[step - 1] = { ...events[step - 1], [field]: calls };
   };
   const namedSteps = options.violation?.steps.toReversed() ?? [];
-  const nodeCalls = unlessProgramFails(() => recordNodeCalls(trace.events, options));
+  const nodeCalls = unlessProgramFails(() => recordNodeCalls(trace2.events, options));
   add(namedSteps[0], "checkCalls", unlessProgramFails(() => recordCheckCalls(options)));
   const stepsFromBothEnds = events.flatMap(({ step }) => [step, events.length + 1 - step]);
   for (const step of /* @__PURE__ */ new Set([...namedSteps, ...stepsFromBothEnds])) {
     add(step, "calls", nodeCalls?.[step - 1]);
   }
-  return { ...trace, events };
+  return { ...trace2, events };
 }
 function recordNodeCalls(events, options) {
   const { runContext, exports, schedule } = options;
@@ -9166,20 +10157,20 @@ function buildFailureReport(options) {
     ...firstNaN && { firstNaN },
     ...JSON.stringify(start).length <= START_LENGTH_MAX && { start }
   }, repeatable);
-  const trace = addCalls({
+  const trace2 = addCalls({
     ...counterexample.trace,
     nodes: listLanes(counterexample, namedNodes),
     ...selectTraceFields(declaredWorld),
     events: abridgeEvents(counterexample)
   }, { ...repeatable, monitor, exports, violation });
-  const lastStep = trace.events.length;
+  const lastStep = trace2.events.length;
   const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
   return {
     name: check2.name,
     promise: check2.promise,
     verdict: "failed",
     message: `${violation.message} ${check2.promise}`,
-    counterexample: { ...counterexample, trace, ...output && { output } },
+    counterexample: { ...counterexample, trace: trace2, ...output && { output } },
     coverage: ""
   };
 }
@@ -9219,8 +10210,8 @@ function readStallDetails({ awaited, harmStep, stuckSteps, underlyingCheck }, ev
   };
 }
 function extendToStall(counterexample, run) {
-  const { trace, culprit, stall, namedSteps = [] } = counterexample;
-  if (stall === void 0 || culprit > trace.events.length) return counterexample;
+  const { trace: trace2, culprit, stall, namedSteps = [] } = counterexample;
+  if (stall === void 0 || culprit > trace2.events.length) return counterexample;
   const { exchanges = [], nodes, requestStep = 0 } = stall;
   const stepMax = Math.min(Math.max(culprit, requestStep) + STALL_EVENTS_MAX, EVENTS_MAX);
   const steps = [
@@ -9228,12 +10219,12 @@ function extendToStall(counterexample, run) {
     ...nodes.flatMap(({ handlers }) => handlers.map(({ step }) => step))
   ].filter((step) => step <= stepMax);
   const lastStep = Math.min(stepMax, stall.lastStep);
-  const events = lastStep > trace.events.length ? recordEventsUntil(lastStep, run) : trace.events;
+  const events = lastStep > trace2.events.length ? recordEventsUntil(lastStep, run) : trace2.events;
   const extend = (shownSteps, length = 0) => ({
     ...counterexample,
     trace: {
-      ...trace,
-      events: events.slice(0, Math.max(trace.events.length, length, ...shownSteps))
+      ...trace2,
+      events: events.slice(0, Math.max(trace2.events.length, length, ...shownSteps))
     },
     namedSteps: [.../* @__PURE__ */ new Set([...namedSteps, ...shownSteps])]
   });
@@ -9253,18 +10244,18 @@ function findLastNews(events) {
   return Math.max(0, ...[...bySort.values()].map(([first]) => first.step));
 }
 function listLanes(counterexample, namedNodes) {
-  const { trace, stall, sentence = [] } = counterexample;
-  if (COUNT_OF_NODES.test(joinSentence(sentence))) return [...trace.nodes];
+  const { trace: trace2, stall, sentence = [] } = counterexample;
+  if (COUNT_OF_NODES.test(joinSentence(sentence))) return [...trace2.nodes];
   const named = [
     ...namedNodes,
     ...stall?.nodes.map(({ node }) => node) ?? [],
     ...stall?.exchanges?.flatMap(({ from, to }) => [from, ...to]) ?? [],
-    ...listExplainedSteps(counterexample).flatMap((step) => trace.events[step - 1]?.effects.flatMap(({ to }) => to ?? []) ?? [])
+    ...listExplainedSteps(counterexample).flatMap((step) => trace2.events[step - 1]?.effects.flatMap(({ to }) => to ?? []) ?? [])
   ];
-  const involved = trace.nodes.filter(
-    (node) => trace.events.some((event) => eventInvolvesNode(event, node))
+  const involved = trace2.nodes.filter(
+    (node) => trace2.events.some((event) => eventInvolvesNode(event, node))
   );
-  return trace.nodes.filter(
+  return trace2.nodes.filter(
     (node) => involved.length === 0 || involved.includes(node) || named.includes(node)
   );
 }
@@ -9275,16 +10266,28 @@ function eventInvolvesNode({ node, from, message }, other) {
 
 // engine/counterexamples/describe_coverage.ts
 var SCENARIOS_NAMED_MAX = 3;
+var MISSED_SCENARIO = "1 scenario that went differently";
+var AFTER_SEARCH = "after the search's limit";
 var SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
 var RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
 function describeCoverage(lines) {
   const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
   const randomRunCounts = lines.flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? []).map(Number);
   const otherLines = lines.filter(
-    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line)
+    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) && line !== MISSED_SCENARIO
   );
+  const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
   const parts = scenarios.length > SCENARIOS_NAMED_MAX ? [`${scenarios.length} scenarios`] : scenarios;
-  return [...parts, ...formatRandomRuns(randomRunCounts), ...otherLines].join("; ");
+  return [
+    ...parts,
+    ...formatMissed(missedCount),
+    ...formatRandomRuns(randomRunCounts),
+    ...otherLines
+  ].join("; ");
+}
+function formatMissed(count) {
+  if (count === 0) return [];
+  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that went differently`];
 }
 function formatRandomRuns(counts) {
   if (counts.length === 0) return [];
@@ -9292,19 +10295,99 @@ function formatRandomRuns(counts) {
   return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
 }
 
+// engine/monitors/combine_monitors.ts
+function combineMonitors(...factories) {
+  return (runContext, scenario) => new CombinedMonitor(factories.map((create) => create(runContext, scenario)));
+}
+var CombinedMonitor = class {
+  constructor(monitors) {
+    this.monitors = monitors;
+    this.observedKinds = selectKinds(...monitors);
+  }
+  monitors;
+  observedKinds;
+  observe(moment, observation) {
+    return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);
+  }
+  finish() {
+    for (const monitor of this.monitors) {
+      const violation = monitor.finish?.();
+      if (violation !== void 0) return violation;
+    }
+  }
+  hasJudged() {
+    const answers = this.monitors.map((monitor) => monitor.hasJudged?.());
+    if (answers.includes(true)) return true;
+    return answers.includes(void 0) ? void 0 : false;
+  }
+  describeProgress() {
+    return combineProgress(this.monitors);
+  }
+};
+function combineProgress(monitors) {
+  const all = monitors.flatMap((monitor) => monitor.describeProgress?.() ?? []);
+  if (all.length === 0) return void 0;
+  const findLongest = (field) => {
+    const times = all.flatMap((progress) => progress[field] ?? []);
+    return times.length === 0 ? void 0 : Math.max(...times);
+  };
+  return {
+    recoveryMs: findLongest("recoveryMs"),
+    commandMs: findLongest("commandMs"),
+    createClients: all.find(({ createClients }) => createClients)?.createClients
+  };
+}
+
+// engine/schedulers/find_ending.ts
+function findEnding(suite, plan, runContext) {
+  if (plan.kind === "search") return void 0;
+  const world = plan.world ?? suite.world;
+  const progress = combineProgress(
+    listChecksOf(suite.checks, plan).map(({ monitor }) => monitor(runContext, plan.scenario))
+  );
+  const recoveryMs = progress?.recoveryMs ?? findLongestDeadlineMs(world);
+  if (progress === void 0 || recoveryMs === void 0) return void 0;
+  const { basicWork = {}, otherBasicWork = {} } = suite.scoring ?? {};
+  const isBasic = [basicWork, otherBasicWork].flatMap(Object.values).includes(plan.name);
+  const isHard = (plan.kind === "swarm" || suite.isHidden === true && !plan.isPublic) && !isBasic;
+  const planName = isHard ? plan.name : "";
+  return { ...progress, recoveryMs, planName, world, isHard };
+}
+
 // engine/run_plan.ts
-function runPlan(suite, plan, runContext, { monitorSeed, renewGuest = () => runContext.guest } = {}) {
-  const checks = listChecksOf(suite.checks, plan);
+function runPlan(suite, plan, suiteContext, options = {}) {
+  const { isWanted = () => true, monitorSeed, renewGuest = () => suiteContext.guest } = options;
+  const ending = findEnding(suite, plan, {
+    ...suiteContext,
+    seed: monitorSeed ?? suiteContext.seed
+  });
+  const runContext = { ...suiteContext, ending };
+  const checks = listChecksOf(suite.checks, plan).filter(isWanted);
   const indexes = /* @__PURE__ */ new WeakMap();
-  const monitors = checks.map((check2, index) => (context, scenario) => {
-    const seeded = monitorSeed === void 0 ? context : { ...context, seed: monitorSeed };
-    const monitor = check2.monitor(seeded, scenario);
-    indexes.set(monitor, index);
-    return monitor;
+  const askingIndexes = /* @__PURE__ */ new Set();
+  const monitors = checks.map((check2, index) => {
+    const watchCalls = createCallWatcher(() => askingIndexes.add(index));
+    return (context, scenario) => {
+      const [guest2, seed] = [watchCalls(context.guest), monitorSeed ?? context.seed];
+      const monitor = check2.monitor({ ...context, guest: guest2, seed }, scenario);
+      indexes.set(monitor, index);
+      return monitor;
+    };
   });
   const violatedIndexes = /* @__PURE__ */ new Set();
   const onViolation = (monitor) => void violatedIndexes.add(indexes.get(monitor));
-  const result = runUntilLimit(plan, { ...runContext, onViolation }, monitors);
+  const judged = checks.map(() => false);
+  const undecided = checks.map(() => void 0);
+  const onFinish = (world) => {
+    for (const monitor of world.monitors) {
+      const index = indexes.get(monitor);
+      if (index === void 0) continue;
+      judged[index] ||= monitor.hasJudged?.() ?? ((world.hasEffects || askingIndexes.has(index)) && world.miss === void 0);
+      undecided[index] ??= world.undecided.get(monitor);
+    }
+    runContext.onFinish?.(world);
+  };
+  const result = runUntilLimit(plan, { ...runContext, onViolation, onFinish }, monitors);
   let guest;
   const found = monitors.map((monitor, index) => {
     if (result.found[index] !== void 0 || !violatedIndexes.has(index)) {
@@ -9313,14 +10396,29 @@ function runPlan(suite, plan, runContext, { monitorSeed, renewGuest = () => runC
     guest ??= renewGuest();
     return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
   });
-  return { ...result, checks, found };
+  result.judged?.forEach((isJudged, index) => judged[index] ||= isJudged);
+  return { ...result, checks, found, judged, undecided };
+}
+function createCallWatcher(onCall) {
+  let last;
+  return (guest) => {
+    if (last?.guest === guest) return last.wrapper;
+    const enter = () => {
+      onCall();
+      guest.enter();
+    };
+    last = { guest, wrapper: { ...guest, enter } };
+    return last.wrapper;
+  };
 }
 function runUntilLimit(plan, runContext, monitors) {
   try {
     return plan.run(runContext, monitors);
-  } catch (limit) {
-    if (!(limit instanceof LimitExceededError)) throw limit;
-    return { found: [], coverage: `a part of "${plan.name}"`, limit };
+  } catch (error) {
+    const part = { found: [], coverage: `a part of "${plan.name}"` };
+    if (error instanceof LimitExceededError) return { ...part, limit: error };
+    if (error instanceof UndecidedError) return { ...part, cutOff: error.message };
+    throw error;
   }
 }
 
@@ -9348,7 +10446,9 @@ function reportEndlessRun(options) {
   const { name, promise } = check2;
   let last;
   const createRecorder = (seed2) => last = new InputRecorder(runContext.guest, seed2);
-  runPlan({ checks: [check2] }, plan, { ...runContext, createRecorder });
+  runPlan(options.suite, plan, { ...runContext, createRecorder }, {
+    isWanted: (each) => each.name === name
+  });
   const loop = last?.world?.cutOff === void 0 ? void 0 : findLoop(last.inputs);
   if (last === void 0 || loop === void 0) return null;
   const { seed } = last;
@@ -9401,23 +10501,31 @@ function describeLoop({ originStep, round, nextStep }, reason) {
   };
 }
 
+// engine/scoring/has_held.ts
+function hasHeld(check2) {
+  return check2.verdict === "passed" || check2.verdict === "not run" && check2.isUnreached === true;
+}
+
 // engine/scoring/award_points.ts
 var POINTS_MAX = 100;
 var POINTS_PER_CHECK = 20;
 var BASIC_POINTS = 40;
 var COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
+var NO_BASIC_WORK = {
+  score: 0,
+  scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
+};
 function awardPoints(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
-  const open = checks.filter(({ verdict }) => verdict !== "passed");
-  if (open.length === 0) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const hasPassedAll = checks.every(({ verdict }) => verdict === "passed");
+  if (hasPassedAll) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const open = checks.filter((check2) => !hasHeld(check2));
+  if (open.length === 0) {
+    return doesBasicWork2 ? { score: POINTS_MAX, scoreReason: "No check failed." } : NO_BASIC_WORK;
+  }
   const openRules = open.filter((check2) => isSafetyRule(scoring, check2));
   const costly = open.filter(({ verdict }) => verdict !== "not run");
-  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault);
-  if (!doesBasicWork2 && !failsOnlyAfterFaults) {
-    return {
-      score: 0,
-      scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
-    };
-  }
+  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault) && !checks.some(({ isUnreached }) => isUnreached);
+  if (!doesBasicWork2 && !failsOnlyAfterFaults) return NO_BASIC_WORK;
   const failures = open.filter(({ verdict }) => verdict === "failed");
   const isSettled = arePointsSettled(scoring, { checks: failures, doesBasicWork: doesBasicWork2 });
   if (!isSettled && openRules.some(({ verdict }) => verdict !== "failed")) {
@@ -9426,7 +10534,9 @@ function awardPoints(scoring, { checks, doesBasicWork: doesBasicWork2 = false })
       scoreReason: `The basic work earns ${BASIC_POINTS} points. Grading stopped before it could judge all main safety rules, which halves that to ${BASIC_POINTS / 2}.`
     };
   }
-  const { points, calculation } = deductPoints(Math.max(1, costly.length));
+  const count = Math.max(1, countCostly(costly));
+  const { points, calculation: deduction } = deductPoints(count);
+  const calculation = count < costly.length ? `Some of these failures often come from one mistake, and count together. ${deduction}` : deduction;
   if (openRules.length > 0) {
     const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
     return { score: points / 2, scoreReason };
@@ -9438,7 +10548,10 @@ function arePointsSettled(scoring, { checks, doesBasicWork: doesBasicWork2 = fal
   if (rules.some(({ verdict }) => verdict === "ran out")) return true;
   const failures = checks.filter(({ verdict }) => verdict === "failed");
   const isUnsafe = rules.length > 0;
-  return doesBasicWork2 ? isUnsafe && failures.length >= COSTLY_CHECKS_MAX : isUnsafe || !failures.every(needsFault);
+  return doesBasicWork2 ? isUnsafe && countCostly(failures) >= COSTLY_CHECKS_MAX : isUnsafe || !failures.every(needsFault);
+}
+function countCostly(checks) {
+  return checks.filter(({ isBackstop }) => !isBackstop).length;
 }
 function isSafetyRule({ safetyRules }, { name }) {
   return safetyRules === "all" || safetyRules.includes(name);
@@ -9470,13 +10583,16 @@ function doesBasicWork(suite, guest, seed) {
   const stats = { schedules: 0, events: 0, states: 0 };
   const runContext = { guest, seed, slug: suite.slug, stats };
   return [basicWork, otherBasicWork].some(
-    (work) => work !== void 0 && passesAll(listBasicRuns(suite, work), runContext)
+    (work) => work !== void 0 && passesAll(suite, work, runContext)
   );
 }
-function passesAll(runs, runContext) {
-  return runs.every(({ check: check2, plan }) => {
-    const { found, exception, cutOff, limit } = runPlan({ checks: [check2] }, plan, runContext);
-    return [found[0], exception, cutOff, limit].every((setback) => setback === void 0);
+function passesAll(suite, work, runContext) {
+  return listBasicRuns(suite, work).every(({ check: check2, plan }) => {
+    const result = runPlan(suite, plan, runContext, {
+      isWanted: ({ name }) => name === check2.name
+    });
+    const { found: [run], judged: [hasJudged], undecided: [doubt], exception, cutOff, limit } = result;
+    return hasJudged && [run, doubt, exception, cutOff, limit].every((each) => each === void 0);
   });
 }
 function doesBasicWorkWithinLimit(suite, guest, { seed, workMax = SUITE_WORK_MAX }) {
@@ -9503,11 +10619,14 @@ function findWorstOutcome(results) {
 
 // engine/scoring/score_results.ts
 function scoreResults({ scoring }, results) {
-  const verdict = findWorstOutcome(results.checks);
-  return scoring === void 0 ? { verdict, score: computePercentPassed(results) } : { verdict, ...awardPoints(scoring, results) };
+  const { checks } = results;
+  const points = scoring === void 0 ? { score: computePercentPassed(results) } : awardPoints(scoring, results);
+  const worst = findWorstOutcome(checks);
+  const isUnjudged = points.score === 0 && checks.some(({ isUnreached }) => isUnreached);
+  return { verdict: worst === "passed" && isUnjudged ? "ran out" : worst, ...points };
 }
 function computePercentPassed({ checks }) {
-  const own = checks.filter(({ name }) => name !== NO_EXCEPTION.name);
+  const own = checks.filter(({ name, isUnreached }) => name !== NO_EXCEPTION.name && !isUnreached);
   const passed = own.filter(({ verdict }) => verdict === "passed");
   return own.length === 0 ? 0 : Math.floor(100 * passed.length / own.length);
 }
@@ -9519,6 +10638,7 @@ var COUNTEREXAMPLES_BYTES_MAX = 195e4;
 var RESERVED_BYTES = 15e4;
 var SMALL_COUNTEREXAMPLE_BYTES_MAX = 1e5;
 var TOO_LONG_TO_SHOW = "This run is too large to show here.";
+var UNREACHED = "Not judged: what this check looks at never happened in the runs of this program.";
 function runSuite(suite, guest, options) {
   setNotation(guest.notation);
   return new SuiteRun(suite, guest, options).run();
@@ -9541,6 +10661,10 @@ var SuiteRun = class {
    * By check: why one of its runs was stopped early. The check can still fail, but no longer pass.
    */
   #cutOffs = /* @__PURE__ */ new Map();
+  /** Names of the checks that have seen their situation: see `Monitor.hasJudged`. */
+  #judged = /* @__PURE__ */ new Set();
+  /** By check: its first failure as a backstop. A failure in its own plans takes precedence. */
+  #backstopFailures = /* @__PURE__ */ new Map();
   /** Number of events in all plans except searches. */
   #eventsRun = 0;
   /** Size of all counterexamples, as JSON. */
@@ -9573,7 +10697,7 @@ var SuiteRun = class {
     const names = [NO_EXCEPTION.name, ...this.#checks.map((check2) => check2.name)];
     const checks = names.map((name) => this.#results.get(name));
     const { stats } = this.#runContext;
-    const asksForBasicWork = this.#suite.scoring !== void 0 && findWorstOutcome(checks) !== "passed";
+    const asksForBasicWork = this.#suite.scoring !== void 0 && checks.some(({ verdict: verdict2 }) => verdict2 !== "passed");
     const results = {
       checks,
       ...asksForBasicWork && { doesBasicWork: this.#doesBasicWork() }
@@ -9591,6 +10715,10 @@ var SuiteRun = class {
     if (this.#stopsForPoints()) return true;
     if (this.#eventsRun <= FAILED_EVENTS_MAX) return false;
     if (this.#cutOffs.size > 0) return true;
+    return this.#isSettled();
+  }
+  /** Plans may do less only then. Otherwise, one mistake could hide another that costs more. */
+  #isSettled() {
     return this.#suite.scoring === void 0 ? this.#hasFailed() : this.#arePointsSettled();
   }
   #stopsForPoints() {
@@ -9601,7 +10729,7 @@ var SuiteRun = class {
     if (scoring === void 0 || !this.#hasFailed()) return false;
     const stopped = this.#checks.filter(({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)).map((check2) => createRanOutResult(check2, ""));
     const checks = [...this.#results.values(), ...stopped].filter(
-      ({ verdict }) => verdict !== "passed"
+      ({ verdict }) => verdict === "failed" || verdict === "ran out"
     );
     return arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
   }
@@ -9642,9 +10770,10 @@ var SuiteRun = class {
   #collectResult(plan, checks) {
     const { guest, hasWorkLeft } = this.#limited;
     const { seed, moreRuns } = this.#options;
-    const runContext = { ...this.#runContext, guest, hasFailed: this.#hasFailed(), ...moreRuns };
+    const runContext = { ...this.#runContext, guest, isSettled: this.#isSettled(), ...moreRuns };
     const eventsBefore = runContext.stats.events;
-    const result = runPlan({ checks }, plan, runContext, {
+    const result = runPlan(this.#suite, plan, runContext, {
+      isWanted: ({ name }) => checks.some((check2) => check2.name === name),
       monitorSeed: runContext.seed === seed ? void 0 : seed,
       renewGuest: () => limitWork(this.#runContext.guest, this.#workMax).guest
     });
@@ -9655,19 +10784,30 @@ var SuiteRun = class {
     const isComplete = result.exception === void 0 && result.limit === void 0;
     result.checks.forEach((check2, index) => {
       this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
+      if (result.judged[index]) this.#judged.add(check2.name);
       const run = result.found[index];
-      if (run === void 0 && result.cutOff !== void 0) {
-        this.#cutOffs.set(check2.name, { reason: result.cutOff, plan });
-      }
-      if (run !== void 0) {
-        if (!this.#stopsForPoints()) this.#report(this.#explain(plan, check2, run));
-      } else if (isComplete && this.#lastPlans.get(check2.name) === plan) {
-        this.#reportPassed(check2);
-      }
+      const reason = result.cutOff ?? result.undecided[index];
+      if (run !== void 0) this.#recordFailure(plan, check2, run);
+      else if (reason !== void 0) this.#cutOffs.set(check2.name, { reason, plan });
+      else if (isComplete && this.#lastPlans.get(check2.name) === plan) this.#reportHeld(check2);
+      if (this.#lastPlans.get(check2.name) === plan) this.#reportBackstopFailure(check2);
     });
     if (result.exception !== void 0) {
       this.#report(this.#explain(plan, NO_EXCEPTION, result.exception));
     }
+  }
+  #recordFailure(plan, check2, run) {
+    if (this.#stopsForPoints()) return;
+    const explain = () => this.#explain(plan, check2, run);
+    if (!isBackstopOf(check2, plan)) this.#report(explain());
+    else if (!this.#backstopFailures.has(check2.name)) {
+      this.#backstopFailures.set(check2.name, explain);
+    }
+  }
+  #reportBackstopFailure({ name }) {
+    const explain = this.#backstopFailures.get(name);
+    if (explain === void 0 || this.#results.has(name) || this.#stopsForPoints()) return;
+    this.#report({ ...explain(), ...!this.#cutOffs.has(name) && { isBackstop: true } });
   }
   /** Shrinks a failing run and describes it for the learner. */
   #explain(plan, check2, run) {
@@ -9705,7 +10845,7 @@ var SuiteRun = class {
     if (!this.#options.showsEndlessRun || reason === TOO_MUCH_WORK_MESSAGE) return result;
     const { world: declaredWorld, exports } = this.#suite;
     const runContext = { ...this.#runContext, stats: { ...this.#runContext.stats } };
-    const options = { runContext, plan, check: check2, declaredWorld, exports, reason };
+    const options = { suite: this.#suite, runContext, plan, check: check2, declaredWorld, exports, reason };
     return { ...result, counterexample: reportEndlessRun(options) };
   }
   /** Removes the counterexample of a failure if there is no room for it. The check still fails. */
@@ -9727,13 +10867,20 @@ var SuiteRun = class {
     this.#counterexamplesBytes += bytes;
     return failure;
   }
-  #reportPassed(check2) {
-    if (this.#cutOffs.has(check2.name)) return;
-    const coverage = describeCoverage(this.#coverageOf(check2));
-    this.#report({ ...createEmptyResult(check2), verdict: "passed", coverage });
+  /** Reports a check that has held in its last plan. */
+  #reportHeld(check2) {
+    if (this.#cutOffs.has(check2.name) || this.#backstopFailures.has(check2.name)) return;
+    const result = {
+      ...createEmptyResult(check2),
+      coverage: describeCoverage(this.#coverageOf(check2))
+    };
+    if (this.#judged.has(check2.name) || this.#options.sample !== void 0) {
+      this.#report({ ...result, verdict: "passed" });
+    } else this.#report({ ...result, verdict: "not run", message: UNREACHED, isUnreached: true });
   }
   /** Reports the checks that no plan has decided. */
   #reportUndecided() {
+    this.#checks.forEach((check2) => this.#reportBackstopFailure(check2));
     const stoppedCheck = this.#checks.find(
       ({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)
     );
@@ -9787,25 +10934,31 @@ function createRanOutResult(check2, message) {
 var PUBLIC_CHECK_SEED = 1;
 
 // engine/with_public_plans.ts
-function withPublicPlans(hidden, examples, ownMonitors = []) {
-  const hiddenNames = new Set(listPlans(hidden.checks).map(({ name }) => name));
+var originals = /* @__PURE__ */ new WeakMap();
+function withPublicPlans(hidden, examples = { checks: [] }, ownMonitors = []) {
+  const hiddenPlans = listPlans(hidden.checks);
+  const hiddenNames = new Set(hiddenPlans.map(({ name }) => name));
   const copies = new Map(
-    listPlans(examples.checks).map((plan) => [plan, copyPlan(plan, hiddenNames)])
+    listPlans(examples.checks).map((plan) => [
+      plan,
+      hiddenPlans.find((each) => originals.get(each) === plan) ?? copyPlan(plan, hiddenNames)
+    ])
   );
+  const listAdded = (example, ownPlans) => listMonitoredPlans(example).filter(({ plan }) => !ownPlans.includes(plan) && !ownPlans.includes(copies.get(plan))).map(({ plan, monitor }) => ({ plan: copies.get(plan), monitor: withPublicSeed(monitor) }));
   const checks = hidden.checks.map((check2) => {
     const example = examples.checks.find(({ name }) => name === check2.name);
     if (example === void 0) return check2;
-    const ownPlans = listPlans([check2]);
-    const added = listMonitoredPlans(example).filter(({ plan }) => !ownPlans.includes(plan)).map(({ plan, monitor }) => ({
-      plan: copies.get(plan),
-      monitor: ownMonitors.includes(check2.name) ? check2.monitor : withPublicSeed(monitor)
-    }));
+    const added = listAdded(example, listPlans([check2])).map((entry) => ownMonitors.includes(check2.name) ? entry.plan : entry);
     return { ...check2, plans: [...check2.plans, ...added] };
   });
-  return { ...hidden, checks };
+  const backstops = examples.checks.filter(({ name }) => !checks.some((check2) => check2.name === name)).map((example) => ({
+    ...example,
+    plans: listAdded(example, []).map((entry) => ({ ...entry, isBackstop: true }))
+  }));
+  return { ...hidden, isHidden: true, checks: [...checks, ...backstops] };
 }
 function copyPlan(plan, hiddenNames) {
-  return {
+  const copy = {
     ...plan,
     // Counterexamples refer to a plan by its name.
     name: hiddenNames.has(plan.name) ? `${plan.name} (public)` : plan.name,
@@ -9815,16 +10968,11 @@ function copyPlan(plan, hiddenNames) {
       return plan.run({ ...runContext, seed }, monitors);
     }
   };
+  originals.set(copy, plan);
+  return copy;
 }
 function withPublicSeed(monitor) {
   return (runContext, scenario) => monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario);
-}
-
-// engine/with_stand_ins.ts
-function withStandIns(scenario, nodes, spawnStandIn = () => markProvided({})) {
-  const isStandIn = typeof nodes === "function" ? nodes : (id) => nodes.includes(id);
-  const spawn = (context, program) => isStandIn(context.id) ? spawnStandIn(context, program) : scenario.spawn(context, program);
-  return { ...scenario, spawn };
 }
 
 // engine/world/assert_methods.ts
@@ -9926,8 +11074,8 @@ function describeChange(before, after, depth) {
   if (typeof before !== "object" || typeof after !== "object") return "changed";
   const size = sizeOf(after);
   const growth = Math.sign(size - sizeOf(before));
-  const hasFields = depth > 0 && size <= FIELDS_MAX2 && (growth === 0 || !Array.isArray(after));
-  const changes = (hasFields ? Object.keys(after) : []).filter((field) => Object.hasOwn(before, field)).flatMap((field) => {
+  const hasFields2 = depth > 0 && size <= FIELDS_MAX2 && (growth === 0 || !Array.isArray(after));
+  const changes = (hasFields2 ? Object.keys(after) : []).filter((field) => Object.hasOwn(before, field)).flatMap((field) => {
     const change = describeChange(
       Reflect.get(before, field),
       Reflect.get(after, field),
@@ -9946,45 +11094,308 @@ function withoutNumbers(name) {
   return name.replace(/\d+/g, "#");
 }
 
-// engine/schedulers/script.ts
-var EXCHANGED_MESSAGES_MAX = 300;
-var DELIVERED_MESSAGES_MAX = 2e3;
-var TIMER_FIRINGS_MAX = 700;
+// engine/schedulers/script/patience.ts
 var ANSWER_MS_MAX = 50;
+var slowRuns = /* @__PURE__ */ new WeakSet();
+function markSlow(world) {
+  slowRuns.add(world);
+}
+function isSlow(world) {
+  return slowRuns.has(world);
+}
+function awaitMessage(world, node) {
+  const { lastStep } = world.states[node];
+  const isDone = () => listSentSince(world, node, lastStep).length > 0;
+  return giveTime(world, node, { isDone });
+}
+function awaitAnswer(world, node, asker) {
+  const { lastStep } = world.states[node];
+  const untilMs = world.nowMs + ANSWER_MS_MAX;
+  const isDone = () => messagesOnLink(world, node, asker).some(({ causeStep }) => causeStep >= lastStep);
+  if (!giveTime(world, node, { isDone, firesAllTimers: true })) world.advanceTo(untilMs);
+}
+function awaitReaction(world, node) {
+  if (isSlow(world)) giveTime(world, node, { isDone: () => false });
+  else awaitMessage(world, node);
+}
+function deliverAndCrash(world, message, effectCount) {
+  const { node } = message;
+  const firstStep = world.step + 1;
+  let workLeft = effectCount;
+  let hasSent = false;
+  const crash = (effects) => {
+    hasSent = effects.some(({ kind }) => kind === "send");
+    if (world.step === firstStep && (hasSent || effectCount === 0)) return effectCount;
+    const last = effects.findIndex(({ kind }) => !kind.endsWith("Timer") && --workLeft === 0);
+    return last < 0 ? void 0 : last + 1;
+  };
+  world.deliver(message, crash);
+  giveTime(world, node, { isDone: () => hasSent, crash });
+  if (!world.isOver && world.isRunning(node)) world.crash(node, !world.faults.tornKeepsCache);
+}
+function giveTime(world, node, wait) {
+  const { isDone, firesAllTimers, crash } = wait;
+  const state = world.states[node];
+  const untilMs = world.nowMs + ANSWER_MS_MAX;
+  const hasStepsLeft = world.limitSteps();
+  while (!isDone() && !world.isOver && world.isRunning(node) && !state.isPaused) {
+    const [next] = [...state.timers.values(), ...messagesOnLink(world, node, node)].filter(
+      ({ atMs, delayMs }) => atMs <= untilMs && (firesAllTimers || delayMs <= ANSWER_MS_MAX)
+    ).sort((one, other) => one.atMs - other.atMs || one.order - other.order);
+    if (next === void 0) break;
+    if (!hasStepsLeft()) throw new EndlessRunError("fuel", world.cutOff);
+    world.advanceTo(next.atMs);
+    if (next.kind === "timer") world.fire(next, crash);
+    else deliverOrDrop(world, next);
+  }
+  return isDone();
+}
+
+// engine/schedulers/script/exchange.ts
+var EXCHANGED_MESSAGES_MAX = 300;
+var QUICK_MS_MAX = 30;
+var WAITS_MAX2 = 12;
+function exchange(world, group, isLost = () => false) {
+  new Exchange(world, group).run(isLost);
+}
+var Exchange = class {
+  #world;
+  #group;
+  #handledSteps = /* @__PURE__ */ new Set();
+  /** The nodes that have got a message, and sent nothing since. Each may expect an answer or not. */
+  #silent = /* @__PURE__ */ new Map();
+  #waitCounts;
+  /** By sender: the last message to the first node. */
+  #lastToFirst = /* @__PURE__ */ new Map();
+  constructor(world, group) {
+    this.#world = world;
+    this.#group = group;
+    this.#waitCounts = world.nodes.map(() => 0);
+  }
+  run(isLost) {
+    const world = this.#world;
+    const isWithinGroup = ({ from, node }) => this.#group.includes(from) && this.#group.includes(node);
+    const quickUntilMs = world.nowMs + QUICK_MS_MAX;
+    let messagesLeft = EXCHANGED_MESSAGES_MAX;
+    while (!world.isOver && messagesLeft-- > 0) {
+      const event = oldestMessage(world, isWithinGroup) ?? this.#findQuickTimer(quickUntilMs);
+      if (event?.kind === "message" && isLost(event)) world.drop(event);
+      else if (event !== void 0) this.#handle(event);
+      else if (!this.#awaitSilentNode()) return;
+    }
+  }
+  #findQuickTimer(untilMs) {
+    const { states } = this.#world;
+    return this.#group.filter((node) => !states[node].isPaused).flatMap((node) => [...states[node].timers.values()]).filter(({ causeStep, atMs }) => this.#handledSteps.has(causeStep) && atMs <= untilMs).sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
+  }
+  #handle(event) {
+    const world = this.#world;
+    const { node } = event;
+    if (event.kind === "timer") {
+      world.advanceTo(event.atMs);
+      world.fire(event);
+    } else deliverOrDrop(world, event);
+    this.#handledSteps.add(world.step);
+    if (world.states[node].lastStep !== world.step) return;
+    if (listSentSince(world, node, world.step).length > 0) this.#silent.delete(node);
+    else if (event.kind === "message" && !this.#isRepeated(event)) {
+      const owesAnswer = !event.isReply || this.#silent.get(node)?.owesAnswer === true;
+      this.#silent.set(node, { owesAnswer });
+    }
+  }
+  /** The first node's heartbeats never end. Once the answers repeat themselves, it gets no more time. */
+  #isRepeated(message) {
+    if (message.node !== this.#group[0] || !isSlow(this.#world)) return false;
+    const last = this.#lastToFirst.get(message.from);
+    this.#lastToFirst.set(message.from, message);
+    return last !== void 0 && digest(last.payload) === digest(message.payload);
+  }
+  /** Gives one of the silent nodes the time that it may need. Returns false if there is none. */
+  #awaitSilentNode() {
+    const world = this.#world;
+    const [next] = this.#silent;
+    if (next === void 0) return false;
+    const [node, { owesAnswer }] = next;
+    this.#silent.delete(node);
+    if (this.#waitCounts[node]++ >= WAITS_MAX2) return true;
+    const { unsynced } = world.states[node].process;
+    if (!owesAnswer && !isSlow(world)) giveTime(world, node, { isDone: () => unsynced.size === 0 });
+    else if (awaitMessage(world, node)) markSlow(world);
+    return true;
+  }
+};
+
+// engine/schedulers/script/elect.ts
+var PLAIN_ATTEMPTS = 2;
+var ATTEMPTS_AMONG_VOTERS = 4;
+var ATTEMPTS_MAX = 6;
+var STEP_DOWN_MS_MAX = 1300;
+function elect(world, election) {
+  const { candidate, voters, isHeard, mayLose } = election;
+  const others = [...world.nodes.keys()].filter(
+    (node) => node !== candidate && world.states[node].provided === void 0
+  );
+  const reign = new Reign(world.nodes[candidate]);
+  const isLost = ({ from, node, payload }) => {
+    if (!readMessage(payload).isFromLeader) return false;
+    if (from !== candidate) return !voters.includes(from);
+    return !voters.includes(node) || !isHeard && reign.isNew;
+  };
+  const attemptsMax = mayLose ? ATTEMPTS_AMONG_VOTERS : ATTEMPTS_MAX;
+  return world.watch(reign, () => {
+    for (let attempt = 1; attempt <= attemptsMax && !world.isOver; attempt++) {
+      const asked = attempt > ATTEMPTS_AMONG_VOTERS ? others : voters;
+      if (attempt > PLAIN_ATTEMPTS) asked.forEach((voter) => timeOut(world, voter, candidate));
+      if (!urge(world, candidate, voters[0])) return false;
+      exchange(world, [candidate, ...asked], isLost);
+      if (reign.isNew || reign.hasFollower) return true;
+    }
+    return false;
+  });
+}
+function timeOut(world, voter, candidate) {
+  const firstStep = world.step + 1;
+  const untilMs = world.nowMs + STEP_DOWN_MS_MAX;
+  const listRequests = () => listSentSince(world, voter, firstStep).filter(({ payload }) => readMessage(payload).isRequest);
+  const hasDueTimer = () => [...world.states[voter].timers.values()].some(({ atMs }) => atMs <= world.nowMs);
+  for (let count = 0; count < TIMER_FIRINGS_MAX && world.nowMs < untilMs; count++) {
+    const isDone = listRequests().length > 0 && !hasDueTimer();
+    if (world.isOver || isDone || !fireNextTimer(world, voter)) break;
+  }
+  const request = listRequests().findLast(({ node }) => node === candidate);
+  if (!world.isOver && request !== void 0 && canReceive(world, request)) {
+    world.deliver(request);
+    awaitReaction(world, candidate);
+  }
+  for (const node of [voter, candidate]) {
+    for (const message of listSentSince(world, node, firstStep)) {
+      if (!world.isOver) world.drop(message);
+    }
+  }
+}
+var Reign = class {
+  constructor(leader) {
+    this.leader = leader;
+  }
+  leader;
+  isNew = false;
+  hasFollower = false;
+  #askedTerm;
+  #ledTerm;
+  observe({ node }, seen) {
+    if (node !== this.leader || seen.kind !== "send" && seen.kind !== "deliver") return;
+    const { type, term, isFromLeader } = readMessage(seen.message);
+    if (seen.kind === "deliver") {
+      if (type === "AppendEntriesReply" || type === "InstallSnapshotReply") {
+        this.hasFollower = term === this.#ledTerm;
+      }
+    } else if (type === "RequestVote") this.#askedTerm = term;
+    else if (isFromLeader) {
+      this.#ledTerm = term;
+      this.isNew = term === this.#askedTerm;
+    }
+  }
+};
+function readMessage(message) {
+  const { type, term } = message ?? {};
+  const isFromLeader = type === "AppendEntries" || type === "InstallSnapshot";
+  const isReply = typeof type === "string" && type.endsWith("Reply");
+  return { type, term, isFromLeader, isRequest: !isFromLeader && !isReply };
+}
+
+// engine/schedulers/script/expectations.ts
+var EXPECTATION = /^(?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?(?: within (?<ms>\d+)ms)?$/;
+var ANY_NODE = "any";
+var Expectations = class {
+  #observations = /* @__PURE__ */ new Map();
+  observe({ node }, observation) {
+    this.#observations.set(`${node} ${observation.kind}`, observation);
+    this.#observations.set(`${ANY_NODE} ${observation.kind}`, observation);
+  }
+  /** Gives a node time to do what is expected, and returns how the run differs from it, if it does. */
+  findDifference(world, expectation) {
+    const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
+    const isKnown = node === ANY_NODE || world.nodes.includes(node);
+    if (!isKnown) throw new SyntaxError('expected "expect NODE KIND", and then fields as JSON');
+    const key = `${node} ${kind}`;
+    const expected = JSON.parse(fields);
+    const isDone = () => hasFields(this.#observations.get(key), expected);
+    const untilMs = world.nowMs + Number(ms);
+    if (node !== ANY_NODE) giveTime(world, world.indexOf(node), { isDone });
+    while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, 1);
+    const holds = isDone();
+    const last = this.#observations.get(key);
+    if (kind !== "save") this.#observations.delete(key);
+    if (holds) return void 0;
+    return last === void 0 ? `${node} has no new ${kind}` : `the last is ${formatData(last)}`;
+  }
+};
+function hasFields(value, expected) {
+  if (typeof expected !== "object" || expected === null) return value === expected;
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(expected) && value.length !== expected.length) return false;
+  return Object.entries(expected).every(
+    ([key, field]) => hasFields(value[key], field)
+  );
+}
+
+// engine/schedulers/script.ts
+var DELIVERED_MESSAGES_MAX = 2e3;
 var SCRIPT_CLIENT = "story";
-var EXCHANGE_MS_MAX = 30;
 var LINGER_WORK_MAX = 1e4;
 var LINGER_PENDING_MAX = 3500;
 var LINGER_STEP_MS = 5e3;
 function runScript(world, script) {
-  for (const line of parseScript(script)) {
-    if (world.isOver) return;
-    if (!performLine(world, line) && !line.isOptional) {
-      throw new ScriptError(
-        `Line ${line.number}: "${line.text}" cannot happen at step ${world.step}`
-      );
+  const lines = parseScript(script);
+  const expectations = new Expectations();
+  const run = () => lines.forEach((line) => runLine(world, line, expectations));
+  if (lines.some(({ verb }) => verb === EXPECT)) world.watch(expectations, run);
+  else run();
+}
+function runLine(world, line, expectations) {
+  if (world.isOver) return;
+  const describe = (problem) => `Line ${line.number}: "${line.text}" ${problem}`;
+  if (line.verb === EXPECT) {
+    const difference = withLineNumber(line, () => expectations.findDifference(world, line.rest));
+    if (difference !== void 0 && !line.isOptional) {
+      world.miss ??= describe(`does not hold: ${difference}`);
     }
+  } else if (!performLine(world, line) && !line.isOptional) {
+    const problem = describe(`cannot happen at step ${world.step}`);
+    world.miss ??= problem;
+    if (ACTIONS_BY_VERB[line.verb] !== performElection) throw new ScriptError(problem);
   }
 }
 var ScriptError = class extends Error {
   name = "StoryError";
 };
+var EXPECT = "expect";
 var HANDLER_LINE = /^(?:timeout |command |restart |deliver (?!(?:.* )?all$))/;
 var IRREGULAR_SPACE = /[^\S ]| (?!\S)/;
 var ACTIONS_BY_VERB = {
   run: (world, rest) => runFor(world, readMs(rest)),
   linger: (world, rest) => linger(world, readMs(rest)),
-  settle: (world, rest) => {
-    world.settle(readMs(rest));
+  settle: performSettle,
+  timeout: performTimeout,
+  deliver: (world, rest, line) => rest === "all" ? deliverAll(world) : performMessageAction(world, "deliver", line),
+  drop: (world, _, line) => performMessageAction(world, "drop", line),
+  duplicate: (world, _, line) => performMessageAction(world, "duplicate", line),
+  urge: (world, rest) => {
+    const [from, to] = readLink2(world, rest);
+    return urge(world, from, to);
+  },
+  await: (world, rest) => {
+    const [node, asker] = readLink2(world, rest);
+    if (asker === void 0) awaitReaction(world, node);
+    else awaitAnswer(world, node, asker);
     return true;
   },
-  timeout: performTimeout,
-  deliver: (world, rest, torn) => rest === "all" ? deliverAll(world) : performMessageAction(world, "deliver", rest, torn),
-  drop: (world, rest) => performMessageAction(world, "drop", rest),
-  duplicate: (world, rest) => performMessageAction(world, "duplicate", rest),
-  urge: performUrge,
-  await: performAwait,
-  exchange: performExchange,
+  exchange: (world, rest) => {
+    exchange(world, readNodes(world, rest));
+    return true;
+  },
+  elect: performElection,
+  campaign: performElection,
   partition: performPartition,
   cut: (world, rest) => performLinkChange(world, "cut", rest),
   heal: (world, rest) => rest === "" ? healAll2(world) : performLinkChange(world, "heal", rest),
@@ -10020,39 +11431,23 @@ function parseLine(text, number) {
   }
   const words = IRREGULAR_SPACE.test(action) ? action.trim().replace(/\s+/g, " ") : action;
   const [verb] = words.split(" ", 1);
-  if (!Object.hasOwn(ACTIONS_BY_VERB, verb)) {
-    const verbs = Object.keys(ACTIONS_BY_VERB).join(", ");
+  if (!Object.hasOwn(ACTIONS_BY_VERB, verb) && verb !== EXPECT) {
+    const verbs = [...Object.keys(ACTIONS_BY_VERB), EXPECT].join(", ");
     throw new SyntaxError(`Line ${number}: unknown verb "${verb}": expected ${verbs}`);
   }
   const torn = crash === null ? void 0 : Number(crash[2]);
   return { number, text, verb, rest: words.slice(verb.length + 1), isOptional, torn };
 }
 function performLine(world, line) {
+  return withLineNumber(line, () => ACTIONS_BY_VERB[line.verb](world, line.rest, line));
+}
+function withLineNumber(line, perform2) {
   try {
-    return ACTIONS_BY_VERB[line.verb](world, line.rest, line.torn);
+    return perform2();
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     throw new SyntaxError(`Line ${line.number}: ${error.message}`);
   }
-}
-function runFor(world, forMs) {
-  const untilMs = world.nowMs + forMs;
-  const hasStepsLeft = world.limitSteps();
-  const postponedEvents = [];
-  for (let nextEvent = peekNextEvent(world); nextEvent !== void 0 && !world.isOver; nextEvent = peekNextEvent(world)) {
-    if (nextEvent.atMs > untilMs || !hasStepsLeft()) break;
-    world.queue.pop();
-    if (world.states[nextEvent.node]?.isPaused) {
-      postponedEvents.push(nextEvent);
-      continue;
-    }
-    world.advanceTo(nextEvent.atMs);
-    if (nextEvent.kind === "message") deliverOrDrop(world, nextEvent);
-    else if (nextEvent.kind === "timer") world.fire(nextEvent);
-  }
-  for (const item of postponedEvents) world.queue.push(item);
-  world.advanceTo(untilMs);
-  return true;
 }
 function linger(world, forMs) {
   const untilMs = world.nowMs + forMs;
@@ -10069,160 +11464,47 @@ function linger(world, forMs) {
   for (const node of busy) performNodeAction(world, "resume", node);
   return true;
 }
-function peekNextEvent(world) {
-  while (world.queue.peek()?.isGone) world.queue.pop();
-  return world.queue.peek();
+function performSettle(world, rest) {
+  if (rest !== "") world.settle(readMs(rest));
+  else if (world.ending !== void 0) world.ending.recover(world);
+  else world.miss ??= '"settle" needs a time, since no monitor of this plan checks progress';
+  return true;
 }
-function deliverOrDrop(world, message) {
-  const { node, from } = message;
-  if (world.isCut(from, node) || !world.isRunning(node)) {
-    world.drop(message);
-  } else world.deliver(message);
+function performElection(world, rest, { verb, isOptional }) {
+  const [candidate, ...voters] = readNodes(world, rest);
+  if (voters.length === 0) throw new SyntaxError(`expected "${verb} n1 n2"`);
+  return elect(world, { candidate, voters, isHeard: verb === "elect", mayLose: isOptional });
 }
-function performTimeout(world, rest, torn) {
+function performTimeout(world, rest, { torn }) {
   const [id, ...words] = rest.split(" ");
   return fireNextTimer(world, readNode(world, id), words.join(" ") || void 0, torn);
 }
-function fireNextTimer(world, node, name, torn) {
-  const timers = [...world.states[node].timers.values()].sort(
-    (one, other) => one.atMs - other.atMs
-  );
-  const timer = name === void 0 ? timers[0] : timers.find((each) => each.name === name);
-  if (timer === void 0) return false;
-  const id = world.nodes[node];
-  return perform(world, { kind: "fire", node: id, timer: timer.name, atMs: timer.atMs, torn });
-}
-function performUrge(world, rest) {
-  const [from, to] = rest.split(">").map((id) => readNode(world, id.trim()));
-  const countMessages = () => messagesOnLink(world, from, to).length;
-  const countBefore = countMessages();
-  for (let count = 0; count < TIMER_FIRINGS_MAX && countMessages() === countBefore; count++) {
-    if (world.isOver || !fireNextTimer(world, from)) return false;
-  }
-  return countMessages() > countBefore;
-}
-function performAwait(world, rest) {
-  const [from, to] = rest.split(">").map((id) => readNode(world, id.trim()));
-  if (to === void 0) {
-    awaitReaction(world, from);
-    return true;
-  }
-  const sinceStep = world.states[from].lastStep;
-  const untilMs = world.nowMs + ANSWER_MS_MAX;
-  const hasAnswered = () => messagesOnLink(world, from, to).some(({ causeStep }) => causeStep >= sinceStep);
-  if (!giveTimeToAnswer(world, from, hasAnswered)) world.advanceTo(untilMs);
-  return true;
-}
-function giveTimeToAnswer(world, node, isDone) {
-  const untilMs = world.nowMs + ANSWER_MS_MAX;
-  const hasStepsLeft = world.limitSteps();
-  while (!isDone() && !world.isOver && world.isRunning(node)) {
-    const nextEvent = findOwnNextEvent(world, node);
-    if (nextEvent === void 0 || nextEvent.atMs > untilMs) break;
-    if (!hasStepsLeft()) throw new EndlessRunError("fuel", world.cutOff);
-    world.advanceTo(nextEvent.atMs);
-    if (nextEvent.kind === "timer") world.fire(nextEvent);
-    else deliverOrDrop(world, nextEvent);
-  }
-  return isDone();
-}
-function awaitReaction(world, node) {
-  if (world.isOver || !world.isRunning(node)) return;
-  const { lastStep, timers } = world.states[node];
-  const isNew = ({ causeStep }) => causeStep >= lastStep;
-  const [timer] = [...timers.values()].filter(isNew).sort((one, other) => one.atMs - other.atMs);
-  if (timer === void 0 || timer.atMs > world.nowMs + ANSWER_MS_MAX) return;
-  if (hasJustSent(world, node)) return;
-  world.advanceTo(timer.atMs);
-  world.fire(timer);
-}
-function hasJustSent(world, node) {
-  const isNew = ({ causeStep }) => causeStep >= world.states[node].lastStep;
-  return world.nodes.some((_, to) => [...world.messagesOn(node, to).values()].some(isNew));
-}
-function findOwnNextEvent(world, node) {
-  const ownEvents = [...world.states[node].timers.values(), ...messagesOnLink(world, node, node)];
-  return ownEvents.sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
-}
-function performExchange(world, rest) {
-  const group = readNodes(world, rest);
-  const isWithinGroup = ({ from, node }) => group.includes(from) && group.includes(node);
-  const stepsMax = world.step + EXCHANGED_MESSAGES_MAX;
-  const untilMs = world.nowMs + EXCHANGE_MS_MAX;
-  const handledSteps = /* @__PURE__ */ new Set();
-  const syncs = new PendingSyncs(world);
-  while (!world.isOver && world.step < stepsMax) {
-    const message = oldestMessage(world, isWithinGroup);
-    if (message !== void 0) {
-      deliverOrDrop(world, message);
-      handledSteps.add(world.step);
-      syncs.recordDelivery(message.node);
-      continue;
-    }
-    const timer = group.filter((node) => !world.states[node].isPaused).flatMap((node) => [...world.states[node].timers.values()]).filter(({ causeStep, atMs }) => handledSteps.has(causeStep) && atMs <= untilMs).sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
-    if (timer !== void 0) {
-      world.advanceTo(timer.atMs);
-      world.fire(timer);
-      handledSteps.add(world.step);
-    } else if (!syncs.awaitNext()) break;
-  }
-  return true;
-}
-var PendingSyncs = class {
-  constructor(world) {
-    this.world = world;
-  }
-  world;
-  #waiting = /* @__PURE__ */ new Set();
-  /** The nodes that did not sync when they had the time. */
-  #lazy = /* @__PURE__ */ new Set();
-  recordDelivery(node) {
-    const { world } = this;
-    if (world.states[node].lastStep !== world.step || this.#isSynced(node)) return;
-    if (!this.#lazy.has(node) && !hasJustSent(world, node)) this.#waiting.add(node);
-  }
-  /** Gives one of them time to sync. Returns false if there is none. */
-  awaitNext() {
-    const [node] = this.#waiting;
-    if (!this.#waiting.delete(node)) return false;
-    if (!giveTimeToAnswer(this.world, node, () => this.#isSynced(node))) this.#lazy.add(node);
-    return true;
-  }
-  #isSynced(node) {
-    return this.world.states[node].process.unsynced.size === 0;
-  }
-};
-function performMessageAction(world, kind, rest, torn) {
+function performMessageAction(world, kind, { rest, torn, isOptional }) {
   const match = /^(\S+?)\s*>\s*(\S+?)(?:#(\d+)|( all))?$/.exec(rest);
   if (match === null) throw new SyntaxError(`expected "${kind} n1>n2", not "${kind} ${rest}"`);
-  const [, from, to, ordinal, all] = match;
-  const linkMessages = messagesOnLink(world, readNode(world, from), readNode(world, to)).filter((message) => ordinal === void 0 || message.ordinal === Number(ordinal));
-  const chosen = all === void 0 ? linkMessages.slice(0, 1) : linkMessages;
-  return chosen.length > 0 && chosen.every((message) => performOnMessage(world, { kind, atMs: world.nowMs, torn }, message));
-}
-function messagesOnLink(world, from, to) {
-  return [...world.messagesOn(from, to).values()].filter(({ isQueued }) => isQueued);
-}
-function deliverAll(world) {
-  deliverEach(world, DELIVERED_MESSAGES_MAX, () => true);
+  const [, sender, receiver, ordinal, all] = match;
+  const [from, to] = [readNode(world, sender), readNode(world, receiver)];
+  const listMessages2 = () => messagesOnLink(world, from, to).filter((message) => ordinal === void 0 || message.ordinal === Number(ordinal));
+  if (!isOptional || kind !== "drop" && isSlow(world)) {
+    giveTime(world, from, { isDone: () => listMessages2().length > 0 });
+  }
+  const chosen = all === void 0 ? listMessages2().slice(0, 1) : listMessages2();
+  if (chosen.length === 0 || world.isOver) return world.isOver;
+  if (torn === void 0) {
+    return chosen.every((message) => performOnMessage(world, { kind, atMs: world.nowMs }, message));
+  }
+  if (!canReceive(world, chosen[0])) return false;
+  deliverAndCrash(world, chosen[0], torn);
   return true;
 }
-function deliverEach(world, countMax, isChosen) {
-  const stepsMax = world.step + countMax;
+function deliverAll(world) {
+  const stepsMax = world.step + DELIVERED_MESSAGES_MAX;
   while (!world.isOver && world.step < stepsMax) {
-    const message = oldestMessage(world, isChosen);
+    const message = oldestMessage(world, () => true);
     if (message === void 0) break;
     deliverOrDrop(world, message);
   }
-}
-function oldestMessage(world, isChosen) {
-  let oldest;
-  for (const item of world.queue.items) {
-    if (item.kind !== "message" || item.isGone) continue;
-    if (oldest !== void 0 && oldest.order < item.order) continue;
-    if (isChosen(item) && !world.states[item.node].isPaused) oldest = item;
-  }
-  return oldest;
+  return true;
 }
 function performPartition(world, rest) {
   const groups = rest.split("|").map((group) => readNodes(world, group));
@@ -10247,7 +11529,7 @@ function performNodeAction(world, kind, rest) {
   readNode(world, rest);
   return perform(world, { kind, node: rest, atMs: world.nowMs });
 }
-function performRestart(world, node, torn) {
+function performRestart(world, node, { torn }) {
   readNode(world, node);
   return perform(world, { kind: "restart", node, atMs: world.nowMs, torn });
 }
@@ -10263,7 +11545,7 @@ function performSkew(world, rest) {
   const byMs = sign * readMs((by ?? "").replace(/^[+-]/, ""));
   return perform(world, { kind: "skew", node: id, byMs, atMs: world.nowMs });
 }
-function performCommand(world, rest, torn) {
+function performCommand(world, rest, { torn }) {
   const [, node, id = `c${world.step + 1}`, client = SCRIPT_CLIENT, json] = /^(\S*) ?(?:id=(\S+) )?(?:client=(\S+) )?(.*)$/.exec(rest);
   readNode(world, node);
   const command = { id, client, body: readJson(json) };
@@ -10273,6 +11555,9 @@ function readNode(world, id) {
   const index = id === void 0 ? -1 : world.indexOf(id);
   if (index < 0) throw new SyntaxError(`no node "${id}": expected ${world.nodes.join(", ")}`);
   return index;
+}
+function readLink2(world, text) {
+  return text.split(">").map((id) => readNode(world, id.trim()));
 }
 function readNodes(world, text) {
   return text.trim().split(" ").map((id) => readNode(world, id));
@@ -10346,15 +11631,15 @@ ${history.ending}`);
 }
 function runHistory(world, history, log) {
   const copies = [[], []];
-  const originals = /* @__PURE__ */ new Set();
+  const originals2 = /* @__PURE__ */ new Set();
   for (const [index, command] of history.commands.entries()) {
     if (world.work >= WORK_MAX || log.open.size > 0) break;
     runScript(world, command);
     const stepMs = index === 0 ? 1 : STEP_MS;
     for (let ms = 0; log.open.size > 0 && ms < history.waitMsMax && !world.isOver; ms += stepMs) {
       for (const message of index === 0 ? listMessages(world) : []) {
-        if (originals.has(message) || originals.size === COPIED_MESSAGES_MAX) continue;
-        originals.add(message);
+        if (originals2.has(message) || originals2.size === COPIED_MESSAGES_MAX) continue;
+        originals2.add(message);
         for (const set of copies) {
           set.push(world.duplicate(message));
           world.queue.remove(set.at(-1));
@@ -10517,15 +11802,24 @@ function planCrashPoints(name, scenario) {
       const found = monitors.map(() => void 0);
       let end;
       let runCount = 0;
-      const schedules = listSchedules(runContext, scenario);
+      const schedules = listSchedules({ ...runContext, ending: void 0 }, scenario);
       const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
-      for (const schedule of schedules) {
+      for (const planned of schedules) {
         if (end !== void 0 || !found.includes(void 0) || runCount >= runsMax) break;
         const created = monitors.map((monitor) => monitor(runContext, scenario));
         const observer = new RestartLog();
-        const world = createWorld({ runContext, scenario, seed, monitors: created, observer });
-        replay(world, schedule);
-        schedules.push(...tearRestart(schedule, observer));
+        const recorder = runContext.createRecorder?.(seed) ?? new Recorder(runContext.guest, { eventsMax: 0 });
+        const world = createWorld({
+          runContext,
+          scenario,
+          seed,
+          monitors: created,
+          observer,
+          recorder
+        });
+        replay(world, planned);
+        const { schedule } = recorder;
+        schedules.push(...tearRestart(planned, observer));
         runCount++;
         stats.events += world.step;
         world.violations.forEach((violation, index) => {
@@ -10660,7 +11954,6 @@ var PctRun = class {
       chain.priority = this.#changePoints.get(this.steps) ?? chain.priority;
       this.#collectMessages();
     }
-    this.#requeue();
     if (settleMs > 0 && !world.isOver) this.#settle(settleMs);
     world.finish();
   }
@@ -10680,16 +11973,6 @@ var PctRun = class {
       }
       chain.messages[index] = item;
       this.#undeliveredCount++;
-    }
-  }
-  /** Returns undelivered messages and timers to the world's queue, for `settle`. */
-  #requeue() {
-    const { queue, states } = this.world;
-    for (const chain of this.#chains) {
-      for (const message of chain.messages.slice(chain.next)) queue.push(message);
-    }
-    for (const { timers } of states) {
-      for (const timer of timers.values()) queue.push(timer);
     }
   }
   #addChain(kind, node, { eventsLeft = 0, losesUnsynced = false } = {}) {
@@ -10908,6 +12191,69 @@ var PctPlanRuns = class {
   }
 };
 
+// engine/schedulers/plan_walks.ts
+function planWalks(name, scenario, runs) {
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run: (runContext, monitors) => runWalks({ name, scenario, runs, runContext, monitors })
+  };
+}
+var IDLE_STEP_WORK = 0.3;
+function runWalks(options) {
+  const { name, scenario, runContext, monitors } = options;
+  const runsOnlyHalf = runContext.isSettled || runContext.sample !== void 0;
+  const runs = runsOnlyHalf ? Math.ceil(options.runs / 2) : options.runs;
+  const found = monitors.map(() => void 0);
+  const eventsBefore = runContext.stats.events;
+  let exception;
+  let cutOffReason;
+  const { first, runs: count } = runContext.sample ?? { first: 0, runs };
+  let workLeft = runs * (scenario.meanWorkMax ?? Infinity);
+  const offset = workLeft < Infinity ? 0 : first;
+  let run = 0;
+  for (; run < Math.min(count, runs) && workLeft > 0; run++) {
+    if (exception !== void 0 || cutOffReason !== void 0 || !found.includes(void 0)) break;
+    const seed = deriveSeed(runContext.seed, name, (offset + run) % runs);
+    const passingIndexes = monitors.map((_, index) => index).filter(
+      (index) => found[index] === void 0
+    );
+    const world = walkScenario({
+      runContext,
+      scenario,
+      seed,
+      monitors: passingIndexes.map((index) => monitors[index](runContext, scenario))
+    });
+    world.violations.forEach((violation, place) => {
+      if (violation === void 0) return;
+      found[passingIndexes[place]] = createFailingRun(
+        options,
+        seed,
+        monitors[passingIndexes[place]]
+      );
+    });
+    if (world.exception !== void 0) exception = createFailingRun(options, seed);
+    cutOffReason = world.cutOff;
+    workLeft -= world.work - (1 - IDLE_STEP_WORK) * world.idleSteps;
+  }
+  const events = runContext.stats.events - eventsBefore;
+  return {
+    found,
+    exception,
+    cutOff: cutOffReason,
+    coverage: `${run} random schedules (${events} events)`
+  };
+}
+function createFailingRun(options, seed, monitor) {
+  const { runContext, scenario } = options;
+  const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
+  return {
+    seed,
+    schedule: recordWalk({ runContext, scenario, seed, monitors, eventsMax: 0 }).schedule
+  };
+}
+
 // engine/schedulers/search/is_violation_inevitable.ts
 var STATES_MAX = 1e3;
 var DEPTH_MAX5 = 60;
@@ -11055,7 +12401,94 @@ var Suspicions = class {
   }
 };
 
+// engine/schedulers/search/walk_within_bounds.ts
+var STEPS_MAX_CHOICES = [50, 50, 50, 200, 1e3];
+var DISTURBANCE_RATES = [0.03, 0.1, 0.4];
+function walkWithinBounds(world, random, bounds, commands = []) {
+  const walk3 = new BoundedWalk(world, random, bounds, commands);
+  const lastStep = world.step + random.pick(STEPS_MAX_CHOICES);
+  const disturbanceRate = random.pick(DISTURBANCE_RATES);
+  while (!world.isOver && world.step < lastStep) {
+    if (!walk3.step(disturbanceRate)) return;
+  }
+}
+var BoundedWalk = class {
+  constructor(world, random, bounds, commands) {
+    this.world = world;
+    this.random = random;
+    this.bounds = bounds;
+    this.commands = commands;
+    this.#timeoutsLeft = bounds.timeouts;
+    this.#crashesLeft = bounds.crashes ?? 0;
+    this.#duplicatesLeft = bounds.duplicates ?? 0;
+  }
+  world;
+  random;
+  bounds;
+  commands;
+  #timeoutsLeft;
+  #crashesLeft;
+  #duplicatesLeft;
+  #commandsSent = 0;
+  /** Returns false if no step is possible. */
+  step(disturbanceRate) {
+    const { world, random, bounds: { isWithin } } = this;
+    const messages = world.queue.items.filter(
+      (item) => item.kind === "message" && !item.isGone && canReceive(world, item) && (isWithin?.(item.payload) ?? true)
+    );
+    const isDisturbed = messages.length === 0 || random.chance(disturbanceRate);
+    const others = isDisturbed ? this.#listOtherSteps(messages) : [];
+    if (others.length > 0) random.pick(others)();
+    else if (messages.length > 0) world.deliver(random.pick(messages), this.#tear);
+    return others.length + messages.length > 0;
+  }
+  #listOtherSteps(messages) {
+    const steps = this.world.nodes.flatMap((_, node) => this.#listStepsOf(node));
+    if (this.#duplicatesLeft === 0 || messages.length === 0) return steps;
+    return [...steps, () => {
+      this.#duplicatesLeft--;
+      this.world.duplicate(this.random.pick(messages));
+    }];
+  }
+  #listStepsOf(node) {
+    const { world, random } = this;
+    if (!world.isRunning(node)) return [() => world.restart(node, this.#tear)];
+    const steps = [];
+    const timers = [...world.states[node].timers.values()];
+    if (this.#timeoutsLeft > 0 && timers.length > 0) {
+      steps.push(() => {
+        const timer = timers.reduce((first, other) => other.atMs < first.atMs ? other : first);
+        this.#timeoutsLeft--;
+        world.advanceTo(timer.atMs);
+        world.fire(timer, this.#tear);
+      });
+    }
+    if (this.#crashesLeft > 0) {
+      steps.push(() => {
+        this.#crashesLeft--;
+        world.crash(node, random.chance(0.5));
+      });
+    }
+    const next = this.commands.at(this.#commandsSent);
+    if (next !== void 0 && (next.node ?? world.nodes[node]) === world.nodes[node]) {
+      steps.push(() => {
+        this.#commandsSent++;
+        world.command(node, next.command, this.#tear);
+      });
+    }
+    return steps;
+  }
+  #tear = ({ length }) => {
+    const mayTear = this.bounds.isTorn && this.#crashesLeft > 0 && length > 0;
+    if (!mayTear || !this.random.chance(DISTURBANCE_RATES[1])) return void 0;
+    this.#crashesLeft--;
+    return this.random.between(0, length - 1);
+  };
+};
+
 // engine/schedulers/plan_search.ts
+var WORK_PER_STATE = 0.25;
+var RANDOM_RUNS_MAX = 1e3;
 function planSearch(name, scenario, plan) {
   return {
     kind: "search",
@@ -11066,7 +12499,7 @@ function planSearch(name, scenario, plan) {
       monitors: [monitor(prefix.runContext, prefix.scenario)],
       bounds: { timeouts: prefix.scenario.nodes.length }
     })),
-    run: (runContext, monitors) => runContext.sample === void 0 ? new SearchPlanRun(scenario, plan, runContext, monitors).run() : { found: monitors.map(() => void 0), coverage: "no search in a sample" }
+    run: (runContext, monitors) => runContext.sample === void 0 ? new SearchPlanRun(scenario, plan, runContext, monitors).run(name) : { found: monitors.map(() => void 0), coverage: "no search in a sample" }
   };
 }
 var SearchPlanRun = class {
@@ -11074,17 +12507,45 @@ var SearchPlanRun = class {
   #plan;
   #runContext;
   #monitors;
+  #hasReachedLimit = false;
   constructor(scenario, plan, runContext, monitors) {
     this.#scenario = scenario;
     this.#plan = plan;
     this.#runContext = runContext;
     this.#monitors = monitors;
   }
-  run() {
-    const prelude = this.#runPrelude();
+  run(name) {
+    const result = this.#searchFrom(this.#runPrelude());
+    return this.#hasReachedLimit && isOpen(result) ? this.#addRandomRuns(name, result) : result;
+  }
+  get #statesMax() {
+    const { statesMax, statesMaxOnceFailed = statesMax } = this.#plan;
+    return this.#runContext.isSettled ? statesMaxOnceFailed : statesMax;
+  }
+  #addRandomRuns(name, searched) {
+    const { from, bounds, commands } = this.#plan;
+    const scenario = {
+      ...this.#scenario,
+      meanWorkMax: this.#statesMax * WORK_PER_STATE / RANDOM_RUNS_MAX,
+      walk(world, random) {
+        if (from !== void 0) playPrelude(world, from);
+        if (!world.isOver) removeCutsAndPauses(world);
+        walkWithinBounds(world, random, bounds, commands);
+      }
+    };
+    const open = this.#monitors.filter((_, index) => searched.found[index] === void 0);
+    const walked = planWalks(name, scenario, RANDOM_RUNS_MAX).run(this.#runContext, open);
+    const found = walked.found.values();
+    return {
+      ...searched,
+      ...walked,
+      found: searched.found.map((run) => run ?? found.next().value),
+      coverage: `${searched.coverage}; ${walked.coverage} ${AFTER_SEARCH}`
+    };
+  }
+  #searchFrom(prelude) {
     const { result, mode } = this.#exploreFrom(prelude);
-    const isOpen = result.unfinished !== void 0 && result.exception === void 0 && result.cutOff === void 0 && result.found.includes(void 0);
-    if (!isOpen || !comparesInputs(mode)) return result;
+    if (!isOpen(result) || !comparesInputs(mode)) return result;
     try {
       const deeper = this.#exploreFrom(prelude, { ...mode, comparison: "visible state" }).result;
       return {
@@ -11120,17 +12581,19 @@ var SearchPlanRun = class {
     const passingIndexes = hasFailed.flatMap((failed, index) => failed ? [] : [index]);
     const haveAllFailed = passingIndexes.length === 0 && this.#monitors.length > 0;
     if (haveAllFailed) return { found, coverage: `no search${words}: it had failed before` };
-    const { statesMax, statesMaxOnceFailed = statesMax } = this.#plan;
     const { result, suspicions } = this.#search(
       searchStart,
       passingIndexes.map((index) => this.#monitors[index]),
-      { ...this.#plan, statesMax: this.#runContext.hasFailed ? statesMaxOnceFailed : statesMax }
+      { ...this.#plan, statesMax: this.#statesMax }
     );
+    this.#hasReachedLimit ||= !result.isFinished;
     passingIndexes.forEach((monitor, place) => found[monitor] = suspicions.found[place]);
+    const judged = searchStart.space.listJudged();
     const { exception, cutOff, unconfirmedCount } = suspicions;
     const isFinished = result.isFinished && unconfirmedCount === 0 && mode.comparison !== "visible state";
     return {
       found,
+      judged: hasFailed.map((failed, index) => failed || judged[passingIndexes.indexOf(index)]),
       exception,
       cutOff,
       unfinished: prelude.unfinished ?? explainUnfinished(result, unconfirmedCount),
@@ -11187,17 +12650,14 @@ var SearchPlanRun = class {
       monitors: [],
       recorder
     });
-    try {
-      runScript(world, from);
-      return { schedule: recorder.schedule, words: ", from where the script ends" };
-    } catch (error) {
-      if (!(error instanceof ScriptError)) throw error;
-      return {
-        schedule: recorder.schedule,
-        words: `, from where the script stopped (${error.message})`,
-        unfinished: `its script stopped (${error.message}): fix the line, or end it with ?`
-      };
-    }
+    const stop = playPrelude(world, from);
+    const { schedule } = recorder;
+    if (stop === void 0) return { schedule, words: ", from where the script ends" };
+    return {
+      schedule,
+      words: `, from where the script stopped (${stop})`,
+      unfinished: `its script stopped (${stop}): fix the line, or end it with ?`
+    };
   }
   #describe(result, mode, words) {
     const { distinctStates: distinct, isFinished, depth } = result;
@@ -11213,6 +12673,17 @@ var SearchPlanRun = class {
     return `${extentText}, by replaying, since the program hides some of its state`;
   }
 };
+function playPrelude(world, script) {
+  try {
+    runScript(world, script);
+  } catch (error) {
+    if (!(error instanceof ScriptError)) throw error;
+  }
+  return world.miss;
+}
+function isOpen({ unfinished, exception, cutOff, found }) {
+  return unfinished !== void 0 && exception === void 0 && cutOff === void 0 && found.includes(void 0);
+}
 function explainUnfinished(result, unconfirmedCount) {
   if (unconfirmedCount > 0) {
     return "it found failures that do not happen in the simulator, where random() varies and all clocks advance: set `dice`, or check this property without a search";
@@ -11400,96 +12871,6 @@ function drawSmallerSize(size, world, random) {
     longOutageMs: reduce(size.longOutageMs)
   };
 }
-
-// engine/schedulers/swarm/clients.ts
-var CommandSource = class {
-  /** Index of the node that ran the last handler. */
-  actingNode = 0;
-  #world;
-  #random;
-  #backlogMax;
-  #clients;
-  /** By id of an open command: the index of its node. */
-  #openIds = /* @__PURE__ */ new Map();
-  /** Probability that a command goes to the node that has just acted. */
-  #loyalty;
-  /** A command whose node could not handle it yet. */
-  #waiting;
-  #count = 0;
-  constructor(world, random, backlogMax, createClients) {
-    this.#world = world;
-    this.#random = random;
-    this.#backlogMax = backlogMax;
-    this.#loyalty = random.pick([0, 0.3, 0.8]);
-    this.#clients = createClients((among) => this.#pickNode(among));
-  }
-  /** True if a command has no answer yet, or the clients count it as open. */
-  get hasOpen() {
-    return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
-  }
-  get backlog() {
-    return this.#clients.countOpen?.() ?? this.#openIds.size;
-  }
-  observe(moment, observation) {
-    this.#clients.observe?.(moment, observation);
-    if (observation.kind === "reply") this.#openIds.delete(observation.id);
-  }
-  /**
-   * Returns a command that its node can handle now, if there is one and the backlog has room.
-   *
-   * @param node index of the node that gets it. Default: the clients' choice.
-   */
-  take(node) {
-    if (this.backlog >= this.#backlogMax) return void 0;
-    const drawn = this.#waiting ?? this.#address(this.#clients.next());
-    if (drawn === void 0) return void 0;
-    const next = { ...drawn, node: node ?? drawn.node };
-    this.#waiting = this.#canAct(next.node) ? void 0 : next;
-    if (this.#waiting !== void 0) return void 0;
-    this.#openIds.set(next.command.id, next.node);
-    return next;
-  }
-  /** Takes a command out of the backlog, since its node has crashed while handling it. */
-  forget({ id }) {
-    this.#openIds.delete(id);
-  }
-  /** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
-  focusOnOldest() {
-    [this.actingNode = this.actingNode] = this.#openIds.values();
-    this.#loyalty = 1;
-  }
-  /**
-   * Yields the commands for the recovered cluster. Send each before asking for the next. `chance` is
-   * the probability that clients without `afterRecovery` have any.
-   */
-  *takeAfterRecovery(countMax, chance = 0.5) {
-    const ownCommands = this.#clients.afterRecovery?.();
-    if (ownCommands !== void 0) {
-      for (const command of ownCommands) yield this.#address(command);
-      return;
-    }
-    const count = this.#random.chance(chance) ? Math.min(countMax, this.#random.between(1, 3)) : 0;
-    for (let number = 0; number < count; number++) {
-      const next = this.take();
-      if (next !== void 0) yield next;
-    }
-  }
-  #address(next) {
-    if (next === void 0) return void 0;
-    this.#count++;
-    const { body, node = this.#pickNode(), id = `c${this.#count}`, client = "client" } = next;
-    return { node: this.#world.indexOf(node), command: { id, client, body } };
-  }
-  #pickNode(among = this.#world.nodes) {
-    const ready = among.filter((node) => this.#canAct(this.#world.indexOf(node)));
-    const acting = this.#world.nodes[this.actingNode];
-    if (ready.includes(acting) && this.#random.chance(this.#loyalty)) return acting;
-    return this.#random.pick(ready.length > 0 ? ready : among);
-  }
-  #canAct(node) {
-    return this.#world.isRunning(node) && !this.#world.states[node].isPaused;
-  }
-};
 
 // engine/schedulers/holding_network.ts
 var HoldingNetwork = class {
@@ -11767,6 +13148,20 @@ var Outages = class {
     if (kind === "partition" && this.#world.nowMs < this.#noPartitionsUntilMs) return;
     this.#begin(kind, this.#drawNode(actingNode), this.#drawDurationMs());
   }
+  /** A node may restart, and then hears nothing until its timers have fired. */
+  deafen(node, faults) {
+    const world = this.#world;
+    if (!faults.includes("partition") || world.nowMs < this.#noPartitionsUntilMs) return;
+    if (faults.includes("crash") && this.#random.chance(0.5)) {
+      world.crash(node, faults.includes("power failure"));
+      world.restart(node);
+    }
+    if (world.isOver) return;
+    const from = [...world.nodes.keys()].filter((other) => other !== node);
+    const forMs = Math.min(world.findLastTimerMs(node) + 1, SHORT_OUTAGE_MS_MAX);
+    world.cut(from, [node]);
+    this.#plannedHeals.push(world.plan("heal", node, forMs, { from, to: [node] }));
+  }
   /** Begins the run's long outage. */
   beginLong(kind, actingNode, forMs) {
     const node = this.#drawNode(actingNode);
@@ -11972,6 +13367,7 @@ var ValueDraws = class {
 // engine/schedulers/swarm/swarm_run.ts
 var CALM_SHARE = 0.75;
 var AFTER_OUTAGE_WORK = 300;
+var EARLY_SHAPES = 3;
 var LAST_COMMANDS = 3;
 var PATIENCE_MS = 2 * SHORT_OUTAGE_MS_MAX;
 var SwarmRun = class {
@@ -12007,6 +13403,8 @@ var SwarmRun = class {
   /** While commands are spread over the long outage: its end, and their average distance. */
   #steady;
   #lastShape = 0;
+  /** By node: how many shapes of messages were new to it. */
+  #newShapeCounts = [];
   #hasReleasedLate = false;
   // What the last handler did.
   #hasWritten = false;
@@ -12051,14 +13449,13 @@ var SwarmRun = class {
   }
   run() {
     const { world } = this;
-    const { spec, recovery } = this.#options;
-    let { recovers } = spec;
-    if (this.#steering !== void 0) recovers = this.#steering.steer();
+    const { spec, ending } = this.#options;
+    if (this.#steering !== void 0) this.#steering.steer();
     else this.#runFaults(spec.workMax);
     if (spec.outage !== void 0 && !world.isOver) this.#completeOutage();
     this.workWithFaults = world.work;
     this.#network.returnAll();
-    if (recovery !== void 0 && recovers && !world.isOver) this.#recover(recovery);
+    if (ending !== void 0 && !world.isOver) this.#end(ending);
     world.finish();
   }
   #runFaults(workMax) {
@@ -12153,8 +13550,17 @@ var SwarmRun = class {
     handle(torn);
     if (torn !== void 0) this.#outages.planRestart(node);
     if (world.isOver || world.idleSteps > idleSteps) return;
+    if (count === 1 && torn === void 0 && shape === this.#lastShape) this.#maybeDeafen(node);
+    if (world.isOver) return;
     const leastWeight = this.#hasWritten || this.#hasReplied ? 0.25 : 0.03;
     this.#react(node, Math.max(1 / count, leastWeight));
+  }
+  /** A kind of message that a node first gets late in a run is often part of a repair. */
+  #maybeDeafen(node) {
+    const { spec, declared } = this.#options;
+    const count = this.#newShapeCounts[node] = (this.#newShapeCounts[node] ?? 0) + 1;
+    if (count <= EARLY_SHAPES || spec.outage !== void 0 || !this.#random.chance(0.5)) return;
+    this.#outages.deafen(node, declared.faults);
   }
   /**
    * Makes every step count as unusual again. Otherwise a run with many commands would have all its
@@ -12198,27 +13604,25 @@ var SwarmRun = class {
       this.#outages.beginLong(this.#random.pick(kinds), node, longOutageMs);
     } else if (this.#random.chance(0.6)) this.#network.blockShape(this.#lastShape, longOutageMs);
   }
-  #recover({ forMs, thenMs = forMs }) {
+  #end(ending) {
     const { world } = this;
-    const { declared, spec: { commandCount, steadyCount = 0, longOutageMs } } = this.#options;
-    if (steadyCount > 0 && this.#commands.hasOpen) this.#sendSteadily(steadyCount, forMs);
-    if (!world.isOver) world.settle(forMs);
-    if (world.isOver) return;
-    const countMax = (declared.commands?.countMax ?? 0) - commandCount - steadyCount;
-    const chance = longOutageMs > 0 ? 1 : 0.5;
-    const { step } = world;
-    for (const { node, command } of this.#commands.takeAfterRecovery(countMax, chance)) {
-      world.command(node, command);
-      if (world.isOver) return;
+    const { recovers, steadyCount = 0 } = this.#options.spec;
+    const closing = new Closing(world, ending, this.#commands);
+    if (!recovers) {
+      if (this.#options.declared.commands === void 0) return;
+      closing.addLastFault(this.#random);
+      if (closing.servesSoon()) return;
+    } else if (steadyCount > 0 && this.#commands.hasOpen) {
+      this.#sendSteadily(steadyCount, ending.recoveryMs);
     }
-    if (world.step > step) world.settle(thenMs);
+    closing.recover();
   }
   /** Ends the faults, and keeps the cluster busy with new commands, which may starve older ones. */
   #sendSteadily(count, forMs) {
     const { world } = this;
     if (this.#random.chance(0.5)) this.#commands.focusOnOldest();
     for (let number = 0; number < count && !world.isOver; number++) {
-      world.settle(Math.ceil(forMs / count));
+      world.settle(Math.floor((forMs - 1) / count));
       const next = world.isOver ? void 0 : this.#commands.take();
       if (next !== void 0) world.command(next.node, next.command);
     }
@@ -12227,6 +13631,7 @@ var SwarmRun = class {
 };
 
 // engine/schedulers/plan_swarm.ts
+var STEADY_COMMANDS_MAX = 40;
 function planSwarm(world, options) {
   const { name = "swarm", setUp } = options;
   const scenarioOf = (seed) => {
@@ -12269,6 +13674,7 @@ var LONGEST_OUTAGES = [
   ["pause", 0.01]
 ];
 var SHAPES_MAX = 24;
+var BRIEF_END_INTERVAL = 4;
 var RECOVERY_SHARE_MAX = 0.4;
 var STEADY_WORK_SHARE_MAX = 0.06;
 var REDUCING_WORK_MAX = 2e4;
@@ -12284,9 +13690,11 @@ var SwarmRuns = class {
   #recoveryWork = 0;
   #steadyWork = 0;
   #constants;
+  #ending;
   #longestOutagesLeft;
   constructor(options) {
     this.#options = options;
+    this.#ending = chooseEnding(options);
     this.#shares = listRunKinds(options.world, options.createSteering !== void 0);
     const { faults, outageMsMax } = options.world;
     this.#longestOutagesLeft = LONGEST_OUTAGES.filter(
@@ -12296,10 +13704,10 @@ var SwarmRuns = class {
     this.#constants = readProgramConstants(source, literals);
   }
   run() {
-    const { work, monitors, runContext: { hasFailed, sample, effort = 1, stats } } = this.#options;
+    const { work, monitors, runContext: { isSettled, sample, effort = 1, stats } } = this.#options;
     const found = monitors.map(() => void 0);
     const runsMax = sample?.runs ?? Infinity;
-    let workMax = effort * (hasFailed || sample !== void 0 ? work / 4 : work);
+    const workMax = effort * (isSettled || sample !== void 0 ? work / 4 : work);
     let [runCount, eventCount] = [0, 0];
     let end;
     while (runCount < runsMax && !end && found.includes(void 0)) {
@@ -12308,13 +13716,12 @@ var SwarmRuns = class {
       runCount++;
       const watching = monitors.filter((_, index) => found[index] === void 0);
       const run = this.#runOnce(spec, watching);
-      this.#recordWork(spec.kind, run);
+      this.#recordWork(spec, run);
       if (run === void 0) continue;
       const { violations, exception, cutOff, step } = run.world;
       eventCount += step;
       watching.forEach((monitor, place) => {
         if (violations[place] === void 0) return;
-        workMax = Math.min(workMax, Math.max(this.#work, effort * work / 4));
         const index = monitors.findIndex((each, at) => each === monitor && !found[at]);
         found[index] = this.#recordSmallest(spec, run.world.work, monitor);
       });
@@ -12331,11 +13738,15 @@ var SwarmRuns = class {
     const kind = index < FIRST_SMALL_RUNS ? "small" : this.#chooseKind();
     const constants = this.#constants;
     const random = new Random(seed, "size");
-    const size = drawRunSize(kind, world, random, constants);
-    const recovers = kind !== "small" || this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work;
+    const drawn = drawRunSize(kind, world, random, constants);
+    const isLargest = kind === "many commands" && !this.#workByKind.has(kind);
+    const size = isLargest ? { ...drawn, commandCount: world.commands.countMax } : drawn;
+    const mayRecover = this.#recoveryWork <= RECOVERY_SHARE_MAX * this.#work && (index + 1) % BRIEF_END_INTERVAL !== 0;
+    const recovers = kind === "small" ? mayRecover : kind !== "steered";
     const room = (world.commands?.countMax ?? 0) - size.commandCount;
     const isAffordable = recovers && this.#steadyWork <= STEADY_WORK_SHARE_MAX * this.#work;
-    const steadyMax = isAffordable ? Math.min(recovery?.steadyCommandsMax ?? 0, room) : 0;
+    const { steadyCommandsMax = STEADY_COMMANDS_MAX } = recovery ?? {};
+    const steadyMax = isAffordable ? Math.min(steadyCommandsMax, room) : 0;
     const steadyCount = drawSteadyCount(steadyMax, random);
     const workMax = RUN_WORK_MAX[kind];
     const messageFaults = kind === "fault pair" ? drawFaultPair(world, { ...size, shapes: this.#shapes }, random) : void 0;
@@ -12362,13 +13773,14 @@ var SwarmRuns = class {
       (one, other) => usageOf(other) < usageOf(one) ? other : one
     );
   }
-  #recordWork(kind, run) {
-    if (run === void 0) this.#shares.delete(kind);
+  #recordWork({ kind, recovers }, run) {
+    if (run === void 0 && kind === "small") this.#steadyWork = Infinity;
+    else if (run === void 0) this.#shares.delete(kind);
     const work = run?.world.work ?? RUN_WORK_MAX[kind];
     this.#work += work;
     this.#workByKind.set(kind, (this.#workByKind.get(kind) ?? 0) + work);
     if (run === void 0) return;
-    if (kind === "small") this.#recoveryWork += work - run.workWithFaults;
+    if (kind === "small" && recovers) this.#recoveryWork += work - run.workWithFaults;
     this.#steadyWork += run.steadyWork;
     this.#constants = addTimerDelays(this.#constants, run.timerDelaysMs);
     this.#shapes = [.../* @__PURE__ */ new Set([...this.#shapes, ...run.messageShapes])].slice(0, SHAPES_MAX);
@@ -12378,15 +13790,16 @@ var SwarmRuns = class {
    * that wasteful, so such a run counts neither for nor against it.
    */
   #runOnce(spec, monitors, recorder) {
-    const { world, scenarioOf, runContext, recovery, warmUpMs = 0, createClients } = this.#options;
+    const { world, scenarioOf, warmUpMs = 0, createClients } = this.#options;
+    const runContext = { ...this.#options.runContext, ending: void 0 };
     const { seed } = spec;
     const scenario = scenarioOf(seed);
-    const isLarge = spec.kind !== "small";
+    const isLarge = spec.kind !== "small" || (spec.steadyCount ?? 0) > 0;
     try {
       const run = new SwarmRun({
         declared: world,
         spec,
-        recovery,
+        ending: this.#ending,
         warmUpMs,
         createSteering: spec.isSteered ? this.#options.createSteering : void 0,
         createWorld: (observer) => {
@@ -12429,71 +13842,16 @@ var SwarmRuns = class {
 };
 var FIRST_SMALL_RUNS = 8;
 var NO_CLIENTS = { next: () => void 0 };
+function chooseEnding(options) {
+  const { name: planName, world, recovery: { forMs, thenMs } = {}, runContext: { ending } } = options;
+  const leastMs = ending?.recoveryMs ?? forMs ?? findLongestDeadlineMs(world);
+  if (leastMs === void 0) return void 0;
+  const recoveryMs = Math.max(leastMs, forMs ?? 0);
+  const commandMs = Math.max(ending?.commandMs ?? thenMs ?? recoveryMs, thenMs ?? 0);
+  return { planName, world, recoveryMs, commandMs, isHard: ending?.isHard ?? false };
+}
 function withSize(spec, size) {
   return { ...spec, ...size, seed: (spec.seed & ~NODE_COUNT_MASK | size.nodeCount) >>> 0 };
-}
-
-// engine/schedulers/plan_walks.ts
-function planWalks(name, scenario, runs) {
-  return {
-    kind: "walks",
-    name,
-    scenario,
-    run: (runContext, monitors) => runWalks({ name, scenario, runs, runContext, monitors })
-  };
-}
-var IDLE_STEP_WORK = 0.3;
-function runWalks(options) {
-  const { name, scenario, runContext, monitors } = options;
-  const runsOnlyHalf = runContext.hasFailed || runContext.sample !== void 0;
-  const runs = runsOnlyHalf ? Math.ceil(options.runs / 2) : options.runs;
-  const found = monitors.map(() => void 0);
-  const eventsBefore = runContext.stats.events;
-  let exception;
-  let cutOffReason;
-  const { first, runs: count } = runContext.sample ?? { first: 0, runs };
-  let workLeft = runs * (scenario.meanWorkMax ?? Infinity);
-  const offset = workLeft < Infinity ? 0 : first;
-  let run = 0;
-  for (; run < Math.min(count, runs) && workLeft > 0; run++) {
-    if (exception !== void 0 || cutOffReason !== void 0 || !found.includes(void 0)) break;
-    const seed = deriveSeed(runContext.seed, name, (offset + run) % runs);
-    const passingIndexes = monitors.map((_, index) => index).filter(
-      (index) => found[index] === void 0
-    );
-    const world = walkScenario({
-      runContext,
-      scenario,
-      seed,
-      monitors: passingIndexes.map((index) => monitors[index](runContext, scenario))
-    });
-    world.violations.forEach((violation, place) => {
-      if (violation === void 0) return;
-      found[passingIndexes[place]] = createFailingRun(
-        options,
-        seed,
-        monitors[passingIndexes[place]]
-      );
-    });
-    if (world.exception !== void 0) exception = createFailingRun(options, seed);
-    cutOffReason = world.cutOff;
-    workLeft -= world.work - (1 - IDLE_STEP_WORK) * world.idleSteps;
-  }
-  const events = runContext.stats.events - eventsBefore;
-  return {
-    found,
-    exception,
-    cutOff: cutOffReason,
-    coverage: `${run} random schedules (${events} events)`
-  };
-}
-function createFailingRun(options, seed, monitor) {
-  const { runContext, scenario } = options;
-  const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
-  return {
-    seed,
-    schedule: recordWalk({ runContext, scenario, seed, monitors, eventsMax: 0 }).schedule
-  };
 }
 
 // engine/schedulers/scripted_plan.ts
@@ -12509,7 +13867,7 @@ function scriptedPlan(name, scenario, script) {
 }
 function judgeScript(options) {
   const { name, runContext } = options;
-  const { world, deviation } = runScriptOnce(options);
+  const world = runScriptOnce(options);
   runContext.stats.schedules++;
   runContext.stats.events += world.step;
   const hasFailed = world.exception !== void 0 || world.violations.some((violation) => violation !== void 0);
@@ -12518,7 +13876,8 @@ function judgeScript(options) {
     found: world.violations.map((violation) => violation && run),
     exception: world.exception && run,
     cutOff: world.cutOff,
-    coverage: deviation === "" ? `the scenario "${name}"` : `the scenario "${name}" (${deviation})`
+    miss: world.miss,
+    coverage: world.miss === void 0 ? `the scenario "${name}"` : MISSED_SCENARIO
   };
 }
 function recordSchedule(options) {
@@ -12535,18 +13894,13 @@ function runScriptOnce(options, recorder) {
     monitors: monitors.map((monitor) => monitor(runContext, scenario)),
     recorder
   });
-  const deviation = runUntilDeviation(world, script);
-  world.finish();
-  return { world, deviation };
-}
-function runUntilDeviation(world, script) {
   try {
     runScript(world, script);
-    return "";
   } catch (error) {
-    if (error instanceof ScriptError) return error.message;
-    throw error;
+    if (!(error instanceof ScriptError)) throw error;
   }
+  world.finish();
+  return world;
 }
 
 // engine/world/adversarial_node_ids.ts
@@ -12554,25 +13908,6 @@ var ADVERSARIAL_NODE_IDS = [
   ["n1", "n11", "n17", "n33", "n65", "n101", "n129", "n201", "n257"],
   ["n1", "n9", "n13", "n21", "n25", "n51", "n513", "n1001", "n1025"]
 ];
-
-// engine/world/scripted_peer.ts
-var ScriptedPeer = class {
-  constructor(context) {
-    this.context = context;
-    markProvided(this);
-  }
-  context;
-  onCommand(command) {
-    const { to, message } = command.body;
-    this.context.send(to, message);
-  }
-};
-function scriptPeerMessage(from, to, message) {
-  return `command ${from} ${JSON.stringify({ to, message })}
-deliver ${from}>${to}
-await ${to} > ${from}
-`;
-}
 
 // engine/schedulers/steered_network.ts
 var WAITING_MAX = 100;
@@ -12776,44 +14111,54 @@ var AllDoneWithin = class {
   log;
   withinMs;
   condition;
-  needsSettle = true;
   cluster = /* @__PURE__ */ new Set();
   countdowns = [];
   /** The earliest deadline of the countdowns. */
   deadlineMs = Infinity;
-  fairUntilMs = -1;
+  calm = CalmPeriod.NONE;
   hasNewCommand = false;
+  hasHadTask = false;
+  hasMetDeadline = false;
   observe(moment, observation) {
     const { timeMs } = moment;
     const { kind } = observation;
-    const interrupts = kind === "command" || kind === "crash";
+    const isNewCalm = moment.calm.startStep !== this.calm.startStep;
+    const interrupts = kind === "command" || kind === "crash" || isNewCalm;
     while (timeMs > this.deadlineMs || interrupts && timeMs === this.deadlineMs) {
       const violation = this.endCountdown();
       if (violation !== void 0) return violation;
     }
-    if (kind === "settle") this.settle(moment, observation.forMs);
+    if (kind === "settle") this.settle(moment, isNewCalm);
     else if (kind === "start") this.cluster.add(moment.node);
-    else if (kind === "command" && this.log.keepsDeadlines) this.hasNewCommand = true;
-    else if (interrupts) {
-      this.setCountdowns([]);
-      this.fairUntilMs = -1;
-    }
+    else if (kind === "command") this.hasNewCommand = true;
+    else if (kind === "crash") this.setCountdowns([]);
     this.log.observe(moment, observation);
+    this.hasHadTask ||= this.log.hasTask?.() ?? this.log.findOpenTask() !== void 0;
   }
   finish() {
-    while (this.deadlineMs <= this.fairUntilMs) {
+    while (this.deadlineMs <= this.calm.endMs) {
       const violation = this.endCountdown();
       if (violation !== void 0) return violation;
     }
   }
-  settle({ step, timeMs }, forMs) {
-    const continues = timeMs === this.fairUntilMs;
-    this.fairUntilMs = timeMs + forMs;
-    if (continues && !this.hasNewCommand) return;
+  hasJudged() {
+    return this.hasHadTask && this.hasMetDeadline;
+  }
+  describeProgress() {
+    const { withinMs, log } = this;
+    return {
+      recoveryMs: withinMs,
+      commandMs: withinMs,
+      createClients: log.createClients?.bind(log)
+    };
+  }
+  settle({ step, timeMs, calm }, isNewCalm) {
+    this.calm = calm;
+    if (!isNewCalm && !this.hasNewCommand) return;
     this.hasNewCommand = false;
     const extraMs = this.log.countExtraMs?.() ?? 0;
     assertDuration("allDoneWithin", "the result of countExtraMs", extraMs);
-    const running = continues ? this.countdowns : [];
+    const running = isNewCalm ? [] : this.countdowns;
     for (const countdown of running) countdown.extraMs = Math.max(countdown.extraMs, extraMs);
     this.setCountdowns([...running, { step, fromMs: timeMs, extraMs }]);
   }
@@ -12822,8 +14167,12 @@ var AllDoneWithin = class {
     const { countdowns, deadlineMs } = this;
     const ended = countdowns.find((countdown) => this.findDeadlineMs(countdown) === deadlineMs);
     this.setCountdowns(countdowns.filter((countdown) => countdown !== ended));
-    const openTask = this.fairUntilMs < deadlineMs ? void 0 : this.log.findOpenTask();
-    if (openTask === void 0 || this.log.keepsDeadlines && openTask.step > ended.step) return;
+    if (this.calm.endMs < deadlineMs) return;
+    const openTask = this.log.findOpenTask();
+    if (openTask === void 0 || openTask.step > ended.step) {
+      this.hasMetDeadline = true;
+      return;
+    }
     const violation = {
       message: `${openTask.words}, although ${this.condition} for ${this.withinMs + ended.extraMs} ms after step ${ended.step}.`,
       steps: [openTask.step, ended.step],
@@ -12862,9 +14211,11 @@ var ApplyInOrder = class {
   observedKinds = selectKinds("start", "apply");
   /** By node: the steps at which it applied the entries, in order. */
   appliedSteps = /* @__PURE__ */ new Map();
+  hasSeenEntry = false;
   observe({ node, step }, observation) {
     if (observation.kind === "start" && !this.isDurable) this.appliedSteps.delete(node);
     if (observation.kind !== "apply") return;
+    this.hasSeenEntry = true;
     const { index } = observation;
     let steps = this.appliedSteps.get(node);
     if (steps === void 0) this.appliedSteps.set(node, steps = []);
@@ -12887,6 +14238,9 @@ var ApplyInOrder = class {
       steps: [step],
       nodes: [node]
     };
+  }
+  hasJudged() {
+    return this.hasSeenEntry;
   }
 };
 
@@ -12966,6 +14320,10 @@ var CausalDelivery = class {
     }
     known.add(event.id);
   }
+  hasJudged() {
+    const isFromOther = (id, node) => (this.broadcasts.get(id)?.node ?? node) !== node;
+    return [...this.seenIds].some(([node, ids]) => [...ids].some((id) => isFromOther(id, node)));
+  }
   checkDelivery({ node, step }, id, known) {
     const broadcast = this.broadcasts.get(id);
     const missing = broadcast && findMissing(broadcast.causalPast, known);
@@ -12999,28 +14357,6 @@ function reportEarlyDelivery({ node, step, id, missing, reason, author }, receip
   };
 }
 
-// engine/monitors/combine_monitors.ts
-function combineMonitors(...factories) {
-  return (runContext, scenario) => new CombinedMonitor(factories.map((create) => create(runContext, scenario)));
-}
-var CombinedMonitor = class {
-  constructor(monitors) {
-    this.monitors = monitors;
-    this.observedKinds = selectKinds(...monitors);
-  }
-  monitors;
-  observedKinds;
-  observe(moment, observation) {
-    return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);
-  }
-  finish() {
-    for (const monitor of this.monitors) {
-      const violation = monitor.finish?.();
-      if (violation !== void 0) return violation;
-    }
-  }
-};
-
 // engine/monitors/convergence.ts
 function convergence(options) {
   assertCallbacks("convergence", options, ["read"]);
@@ -13031,7 +14367,6 @@ var Convergence = class {
     this.options = options;
   }
   options;
-  needsSettle = true;
   /** By node: its last value, and the step at which it first showed that value. */
   values = /* @__PURE__ */ new Map();
   hasSettled = false;
@@ -13055,6 +14390,12 @@ var Convergence = class {
       nodes: [one[0], other[0]]
     };
   }
+  hasJudged() {
+    return this.hasSettled && this.values.size > 1;
+  }
+  describeProgress() {
+    return {};
+  }
 };
 
 // engine/monitors/durability.ts
@@ -13067,7 +14408,6 @@ var Durability = class {
     this.options = options;
   }
   options;
-  needsSettle = true;
   /** By operation: the node that confirmed it, and the step. */
   acknowledgments = /* @__PURE__ */ new Map();
   /** By node: the operations that have taken effect since it started. */
@@ -13097,6 +14437,12 @@ var Durability = class {
       };
     }
   }
+  hasJudged() {
+    return this.hasSettled && this.acknowledgments.size > 0;
+  }
+  describeProgress() {
+    return {};
+  }
 };
 
 // engine/monitors/eventually.ts
@@ -13110,22 +14456,23 @@ var Eventually = class {
     this.options = options;
   }
   options;
-  needsSettle = true;
   cluster = /* @__PURE__ */ new Set();
-  /** The step at which the fair part of the run began; -1 before. */
-  settledStep = -1;
-  /** Virtual time at which the fair part of the run ends. */
-  fairUntilMs = -1;
+  calm = CalmPeriod.NONE;
   waitingSinceMs = -1;
   waitingSinceStep = -1;
   /** The node at which the waiting began; "" if it began with the end of the faults. */
   askedNode = "";
-  /** Virtual time that passed until the expected event; -1 before it. */
-  tookMs = -1;
+  hasHappened = false;
   observe(moment, observation) {
-    if (observation.kind === "settle") this.settle(moment, observation.forMs);
-    else if (observation.kind === "start") this.cluster.add(moment.node);
-    if (this.settledStep < 0 || this.tookMs >= 0) return;
+    if (observation.kind === "start") this.cluster.add(moment.node);
+    if (this.hasHappened) return;
+    if (moment.calm.startStep !== this.calm.startStep) {
+      const violation = this.finish();
+      if (violation !== void 0) return violation;
+      this.waitingSinceMs = -1;
+    }
+    this.calm = moment.calm;
+    if (moment.timeMs > this.calm.endMs) return;
     const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
@@ -13134,24 +14481,26 @@ var Eventually = class {
     }
     if (this.waitingSinceMs < 0) return;
     if (moment.timeMs - this.waitingSinceMs > withinMs) return this.reportMissingEvent();
-    if (isGood(observation, moment)) this.tookMs = moment.timeMs - this.waitingSinceMs;
+    this.hasHappened = isGood(observation, moment);
   }
   finish() {
-    if (this.waitingSinceMs < 0 || this.tookMs >= 0) return;
-    if (this.fairUntilMs - this.waitingSinceMs >= this.options.withinMs) {
+    if (this.waitingSinceMs < 0 || this.hasHappened) return;
+    if (this.calm.countMs(this.waitingSinceMs) >= this.options.withinMs) {
       return this.reportMissingEvent();
     }
   }
-  settle(moment, forMs) {
-    this.fairUntilMs = moment.timeMs + forMs;
-    if (this.settledStep >= 0) return;
-    this.settledStep = moment.step;
+  hasJudged() {
+    return this.hasHappened;
+  }
+  describeProgress() {
+    const { withinMs, isAsked } = this.options;
+    return { recoveryMs: withinMs, commandMs: isAsked && withinMs };
   }
   reportMissingEvent() {
     const { what, withinMs, withinWords, awaited } = this.options;
     const violation = {
-      message: `There were no faults after step ${this.settledStep}, but in the next ${formatMs(withinMs)} (${withinWords}) it never happened that ${what}.`,
-      steps: [this.settledStep],
+      message: `There were no faults after step ${this.calm.startStep}, but in the next ${formatMs(withinMs)} (${withinWords}) it never happened that ${what}.`,
+      steps: [this.calm.startStep],
       ...awaited && { awaited: { nodes: [], sinceStep: this.waitingSinceStep, ...awaited } }
     };
     return nameAwaitedNodes(violation, this.cluster, this.askedNode);
@@ -13170,6 +14519,7 @@ var ExactlyOnce = class {
   options;
   /** By node: the step at which each operation took effect. */
   effectSteps = /* @__PURE__ */ new Map();
+  hasSeenEffect = false;
   observe({ node, step }, observation) {
     if (observation.kind === "start" && !this.options.isDurable) this.effectSteps.delete(node);
     const id = this.options.read(observation);
@@ -13178,6 +14528,7 @@ var ExactlyOnce = class {
       const expected = "a string or undefined";
       return reportUnreadable({ node, step }, { callback: "read", value: id, expected });
     }
+    this.hasSeenEffect = true;
     let steps = this.effectSteps.get(node);
     if (steps === void 0) this.effectSteps.set(node, steps = /* @__PURE__ */ new Map());
     const earlierStep = steps.get(id);
@@ -13190,20 +14541,19 @@ var ExactlyOnce = class {
       };
     }
   }
+  hasJudged() {
+    return this.hasSeenEffect;
+  }
 };
 
 // engine/monitors/linearizable.ts
 function linearizable(options) {
   assertCallbacks("linearizable", options, ["readCommand", "readAnswer"]);
-  const { model, stepsPerOperationMax: stepsMax } = options;
+  const { model } = options;
   if (typeof model?.apply !== "function" || typeof model.allows !== "function") {
     throw new TypeError(
       "The suite cannot use linearizable: model is not a model, such as registerModel() returns"
     );
-  }
-  if (stepsMax !== void 0 && !(stepsMax > 0)) {
-    const option = { name: "stepsPerOperationMax", value: stepsMax, expected: "a positive number" };
-    throw createOptionError("linearizable", option);
   }
   return new Linearizable(options);
 }
@@ -13233,10 +14583,16 @@ var Linearizable = class {
       calledAt: call.calledAt,
       returnedAt: call.returnedAt
     }));
-    const { model, stepsPerOperationMax } = this.options;
-    const stepsMax = stepsPerOperationMax && stepsPerOperationMax * operations.length;
-    const result = checkLinearizability(model, operations, stepsMax);
+    const result = checkLinearizability(this.options.model, operations);
+    if (result.verdict === "unknown") {
+      throw new UndecidedError(
+        `The checker gave up on a run with ${operations.length} operations: too many of them were open at once, and it found no order that explains their answers.`
+      );
+    }
     return result.verdict === "illegal" ? this.explain(result.operations, result.context, operations) : void 0;
+  }
+  hasJudged() {
+    return [...this.calls.values()].some(({ returnedAt }) => returnedAt !== Infinity);
   }
   explain(conflicting, context, history) {
     const hasOnlyReads = context.length === 0 && conflicting.every(({ input }) => this.options.model.isRead(input));
@@ -13392,6 +14748,9 @@ var MonotonicReads = class {
     }
     this.seen.set(key, { version: currentRead.version, node, step });
   }
+  hasJudged() {
+    return this.seen.size > 0;
+  }
 };
 function isComparable(version) {
   return version === null || version !== void 0 && typeof version !== "object" && !Number.isNaN(version);
@@ -13399,6 +14758,7 @@ function isComparable(version) {
 export {
   ADVERSARIAL_NODE_IDS,
   CLOCK_DRIFT_MAX,
+  CalmPeriod,
   CheckError,
   FAULTS_EXCEPT_CLOCKS,
   GuestExceptionError,
@@ -13414,6 +14774,7 @@ export {
   ScriptedPeer,
   SteeredNetwork,
   UNITS,
+  UndecidedError,
   ValueDraws,
   World,
   allDoneWithin,
@@ -13465,6 +14826,7 @@ export {
   scriptPeerMessage,
   scriptedPlan,
   selectKinds,
+  sendLast,
   trustedGuest,
   withPublicPlans,
   withStandIns
