@@ -23,6 +23,7 @@ export function createEnding(ending: Ending, seed: number): RunEnding {
   return {
     recover: (world) => close(world, (closing) => closing.recover()),
     end(world) {
+      if (ending.isOnRequest) return;
       if (world.nodes.some((_, node) => isStandIn(world, node) && world.countSent(node) > 0)) {
         return;
       }

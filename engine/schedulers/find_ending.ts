@@ -2,6 +2,7 @@ import { listChecksOf } from "../check_plans.ts";
 import { findLongestDeadlineMs } from "../declared_world.ts";
 import { combineProgress } from "../monitors/combine_monitors.ts";
 import type { Ending, Plan, RunContext, Suite } from "../suite.ts";
+import { createEnding } from "./create_ending.ts";
 
 /**
  * Returns how the runs of a plan end, if one of its monitors checks progress. All checks of the suite
@@ -24,5 +25,7 @@ export function findEnding(
   const isHard = (plan.kind === "swarm" || (suite.isHidden === true && !plan.isPublic)) && !isBasic;
   // A public run must end the same in Submit, where it may have another name.
   const planName = isHard ? plan.name : "";
-  return { ...progress, recoveryMs, planName, world, isHard };
+  const isOnRequest = suite.isEarlyStage === true && plan.kind === "script";
+  const ending = { ...progress, recoveryMs, planName, world, isHard, isOnRequest };
+  return { ...ending, createForRun: (seed) => createEnding(ending, seed) };
 }

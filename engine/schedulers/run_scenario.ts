@@ -4,7 +4,6 @@ import type { Monitor, Schedule, Trace, TraceEvent, Violation } from "../types.t
 import { Random } from "../world/random.ts";
 import { Recorder, type RecorderOptions } from "../world/recorder.ts";
 import { World } from "../world/world.ts";
-import { createEnding } from "./create_ending.ts";
 import { walk } from "./walk.ts";
 
 /** Options for a single run of a scenario. */
@@ -90,7 +89,6 @@ export function createWorld(options: RunOptions): World {
   const { runContext: { guest }, scenario: { nodes, spawn, faults }, seed, monitors } = options;
   const { recorder = options.runContext.createRecorder?.(seed), observer, settleStepsMax } =
     options;
-  const { ending } = options.runContext;
   return new World({
     nodes,
     spawn,
@@ -103,7 +101,7 @@ export function createWorld(options: RunOptions): World {
     settleStepsMax,
     onViolation: options.runContext.onViolation,
     onFinish: options.runContext.onFinish,
-    ending: ending && createEnding(ending, seed),
+    ending: options.runContext.ending?.createForRun?.(seed),
   });
 }
 

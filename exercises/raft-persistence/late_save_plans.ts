@@ -12,7 +12,7 @@ const CRASHES: Readonly<Record<string, readonly string[]>> = {
   // A leader that syncs and sends in batches may send the next one as soon as a reply arrives.
   "as it answers a second client": [
     'deliver n1>n3 all ?\ncommand n1 "b"\ndeliver n2>n1 all',
-    CONFIRMATION_SCRIPT,
+    "deliver n1>n2 all\nawait n2 > n1",
     "deliver n2>n1",
   ],
   // A leader that reads its messages in batches may read the second answer with the first.

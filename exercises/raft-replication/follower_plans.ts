@@ -1,6 +1,6 @@
 /** The public runs in which n1 runs the learner's program, and its leaders follow a script. */
 import { type Plan, scriptedPlan, scriptPeerMessage } from "@/engine/mod.ts";
-import { singleNodeWithScriptedPeers } from "@/engine/raft/mod.ts";
+import { singleNodeWithScriptedPeers, withoutWaiting } from "@/engine/raft/mod.ts";
 
 interface Append {
   /** Default: 1. */
@@ -34,10 +34,10 @@ function createPlan(name: string, ...lines: readonly string[]): Plan {
   return scriptedPlan(name, singleNodeWithScriptedPeers, `${lines.join("")}settle 100ms`);
 }
 
-/** The deadline for an answer counts only after a `settle`. */
+/** The deadline for an answer counts only if the message arrives in a calm period. */
 export const FIRST_MESSAGE_PLANS: readonly Plan[] = [
-  createPlan("a first entry", "settle 10ms\n", append({ entries: "a1" })),
-  createPlan("a heartbeat after a gap", "settle 10ms\n", append({ after: [1, 1] })),
+  createPlan("a first entry", "settle 10ms\n", withoutWaiting(append({ entries: "a1" }))),
+  createPlan("a heartbeat after a gap", "settle 10ms\n", withoutWaiting(append({ after: [1, 1] }))),
 ];
 
 /** No run here has a gap or a conflict. */

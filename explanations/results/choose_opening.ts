@@ -10,7 +10,7 @@ export const OUTDATED_OPENING_LEAD =
   "Your challenge: here's what your program did before you changed it.";
 
 /** Learners should be able to follow the run before they know the stage. */
-const EVENT_COUNT_MAX = 60;
+const EVENT_COUNT_MAX = 64;
 const LEADING_SENTENCE_COUNT = 2;
 /** Matches a sentence about an event of the run, or about the harm that could follow. */
 const CAUSE_OR_RISK = /\bstep \d|\bcould\b/;

@@ -8,15 +8,17 @@ import type { Stage } from "./stage.ts";
  */
 export function splitSuite(suite: Suite, stages: readonly Stage[]): Suite[] {
   const findStage = createStageFinder(stages);
-  return stages.map((_, index) =>
-    selectRuns(suite, (check, plan) => findStage(check, plan) === index)
-  );
+  return stages.map((_, index) => ({
+    ...selectRuns(suite, (check, plan) => findStage(check, plan) === index),
+    isEarlyStage: index < stages.length - 1,
+  }));
 }
 
 /** Returns the part of a suite that belongs to its first `count` stages. */
 export function selectFirstStages(suite: Suite, stages: readonly Stage[], count: number): Suite {
   const findStage = createStageFinder(stages);
-  return selectRuns(suite, (check, plan) => findStage(check, plan) < count);
+  const selected = selectRuns(suite, (check, plan) => findStage(check, plan) < count);
+  return { ...selected, isEarlyStage: true };
 }
 
 /** Returns the run to watch after a stage, or undefined if the suite has no such script. */

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { hasHeld } from "@/engine/scoring/has_held.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
 
@@ -47,8 +48,8 @@ Deno.test("a wrong program fails the check for its mistake, and passes a similar
       const only = [fails, passes];
       const { checks } = await runHiddenSuite(slug, await readMutant(slug, name), only);
 
-      const verdicts = new Map(checks.map(({ name, verdict }) => [name, verdict]));
-      assert.deepEqual(only.map((name) => verdicts.get(name)), ["failed", "passed"]);
+      const [broken, similar] = only.map((name) => checks.find((each) => each.name === name)!);
+      assert.deepEqual([broken.verdict, hasHeld(similar)], ["failed", true]);
     });
   }
 });

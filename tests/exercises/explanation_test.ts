@@ -70,7 +70,7 @@ const CAUSES: readonly (readonly [slug: string, program: string, check: string, 
     "causal-broadcast",
     "told_apart_by_text",
     "causes-first",
-    /^n7 delivered m6 at step 7 without delivering mn1 first\. .* n7 received mn1 at step 7\. /,
+    /^(n\d) delivered m\d at step \d+ without delivering (\w+) first\. .* \1 received \2 at step \d+\. /,
   ],
   [
     "causal-broadcast",

@@ -22,7 +22,10 @@ for (const [mutant, broken] of Object.entries(BROKEN_CHECKS)) {
 
     const { checks } = await runHiddenSuite("raft-replication", source, CHECKS);
 
-    const failed = checks.filter(({ verdict }) => verdict === "failed");
+    // In the runs that a check only watches as a backstop, one mistake can break any rule.
+    const failed = checks.filter(({ name, verdict, isBackstop }) =>
+      CHECKS.includes(name) && verdict === "failed" && !isBackstop
+    );
     assert.deepEqual(failed.map(({ name }) => name), [broken]);
   });
 }

@@ -447,7 +447,7 @@ class RaftNode(RaftNode):
   )!;
   const plans = listPlans([check]).filter(({ kind }) => kind === "search").slice(0, 1);
 
-  runSuite({ ...suite, checks: [{ ...check, plans }] }, guest, { seed: 1 });
+  runSuite({ ...suite, scoring: undefined, checks: [{ ...check, plans }] }, guest, { seed: 1 });
 
   assert.ok(counts.length > 10);
   assert.deepEqual(new Set(counts), new Set(["1"]));

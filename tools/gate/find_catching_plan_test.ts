@@ -12,9 +12,10 @@ function search(fails: string, lastPlan?: string) {
       return { found: [], ...result };
     },
   });
+  const monitor = () => ({});
   const checks = [
-    { name: "one", plans: [plan("misses", {}), plan("catches", { found: [{}] })] },
-    { name: "other", plans: [plan("throws", { exception: {} })] },
+    { name: "one", monitor, plans: [plan("misses", {}), plan("catches", { found: [{}] })] },
+    { name: "other", monitor, plans: [plan("throws", { exception: {} })] },
   ];
   return [findCatchingPlan({ checks }, {}, { fails, lastPlan })?.plan.name, ran.join()];
 }
