@@ -1650,6 +1650,11 @@ export interface Suite {
 	readonly scoring?: Scoring;
 	/** True for the suite of Submit, with the public runs: see `withPublicPlans`. */
 	readonly isHidden?: boolean;
+	/**
+	 * True for an early stage of Run. Its scripts end where they are written to: a half-written program
+	 * may not recover yet from what they have done.
+	 */
+	readonly isEarlyStage?: boolean;
 	/** The exercise's limits and faults. "What if" offers only these faults. Default: all. */
 	readonly world?: DeclaredWorld;
 	/** Runs to watch after a program has passed. */
@@ -1840,6 +1845,10 @@ interface Ending extends Progress {
 	 * They get no further fault.
 	 */
 	readonly isHard: boolean;
+	/** True if only a script's own `settle` lines lead to a recovery: see `Suite.isEarlyStage`. */
+	readonly isOnRequest?: boolean;
+	/** Absent if the plan ends its runs itself, with its own clients. */
+	readonly createForRun?: (seed: number) => RunEnding;
 }
 interface Sample {
 	/**

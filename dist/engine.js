@@ -2072,394 +2072,6 @@ function listLinkFaults(faults, nodes) {
   return nodes.flatMap((from) => nodes.map((to) => faultsOfLink(faults, from, to)));
 }
 
-// engine/world/scripted_peer.ts
-var ScriptedPeer = class {
-  constructor(context) {
-    this.context = context;
-    markProvided(this);
-  }
-  context;
-  onCommand(command) {
-    const { to, message } = command.body;
-    this.context.send(to, message);
-  }
-};
-function scriptPeerMessage(from, to, message) {
-  return `command ${from} ${JSON.stringify({ to, message })}
-deliver ${from}>${to}
-await ${to} > ${from}
-`;
-}
-
-// engine/with_stand_ins.ts
-var standIns = /* @__PURE__ */ new WeakSet();
-function withStandIns(scenario, nodes, spawnStandIn = () => markProvided({})) {
-  const isChosen = typeof nodes === "function" ? nodes : (id) => nodes.includes(id);
-  const spawn = (context, program) => {
-    if (!isChosen(context.id)) return scenario.spawn(context, program);
-    const standIn = spawnStandIn(context, program);
-    standIns.add(standIn);
-    return standIn;
-  };
-  return { ...scenario, spawn };
-}
-function isStandIn(world, index) {
-  const { provided, process: { node } } = world.states[index];
-  if (node === void 0) return false;
-  return standIns.has(node) || provided !== void 0 && node instanceof ScriptedPeer;
-}
-
-// engine/declared_world.ts
-var FAULTS_EXCEPT_CLOCKS = [
-  "loss",
-  "duplication",
-  "delay",
-  "partition",
-  "pause",
-  "crash",
-  "torn crash",
-  "power failure"
-];
-var OUTAGE_MS_MAX = 3e5;
-var CLOCK_DRIFT_MAX = 0.05;
-function selectTraceFields(world) {
-  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
-}
-function findLongestDeadlineMs(world) {
-  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
-  return times.length === 0 ? void 0 : Math.max(...times);
-}
-
-// engine/schedulers/script/events.ts
-var TIMER_FIRINGS_MAX = 700;
-function runFor(world, forMs) {
-  const untilMs = world.nowMs + forMs;
-  const hasStepsLeft = world.limitSteps();
-  const postponedEvents = [];
-  for (let nextEvent = peekNextEvent(world); nextEvent !== void 0 && !world.isOver; nextEvent = peekNextEvent(world)) {
-    if (nextEvent.atMs > untilMs || !hasStepsLeft()) break;
-    world.queue.pop();
-    if (world.states[nextEvent.node]?.isPaused) {
-      postponedEvents.push(nextEvent);
-      continue;
-    }
-    world.advanceTo(nextEvent.atMs);
-    if (nextEvent.kind === "message") deliverOrDrop(world, nextEvent);
-    else if (nextEvent.kind === "timer") world.fire(nextEvent);
-  }
-  for (const item of postponedEvents) world.queue.push(item);
-  world.advanceTo(untilMs);
-  return true;
-}
-function deliverOrDrop(world, message) {
-  const { node, from } = message;
-  if (world.isCut(from, node) || !world.isRunning(node)) {
-    world.drop(message);
-  } else world.deliver(message);
-}
-function fireNextTimer(world, node, name, torn) {
-  const timers = [...world.states[node].timers.values()].sort(
-    (one, other) => one.atMs - other.atMs
-  );
-  const timer = name === void 0 ? timers[0] : timers.find((each) => each.name === name);
-  if (timer === void 0) return false;
-  const id = world.nodes[node];
-  return perform(world, { kind: "fire", node: id, timer: timer.name, atMs: timer.atMs, torn });
-}
-function urge(world, from, to) {
-  const countMessages = () => messagesOnLink(world, from, to).length;
-  const countBefore = countMessages();
-  for (let count = 0; count < TIMER_FIRINGS_MAX && countMessages() === countBefore; count++) {
-    if (world.isOver || !fireNextTimer(world, from)) return false;
-  }
-  return countMessages() > countBefore;
-}
-function messagesOnLink(world, from, to) {
-  return [...world.messagesOn(from, to).values()].filter(({ isQueued }) => isQueued);
-}
-function listSentSince(world, node, step) {
-  return world.nodes.flatMap((_, to) => messagesOnLink(world, node, to)).filter(({ causeStep }) => causeStep >= step);
-}
-function oldestMessage(world, isChosen) {
-  let oldest;
-  for (const item of world.queue.items) {
-    if (item.kind !== "message" || item.isGone) continue;
-    if (oldest !== void 0 && oldest.order < item.order) continue;
-    if (isChosen(item) && !world.states[item.node].isPaused) oldest = item;
-  }
-  return oldest;
-}
-function peekNextEvent(world) {
-  while (world.queue.peek()?.isGone) world.queue.pop();
-  return world.queue.peek();
-}
-
-// engine/schedulers/closing.ts
-var SLICE_MS = 100;
-var PROBES_MAX = 3;
-var PROBE_MS = 500;
-var CUT_OFF_MS_MAX = 1e3;
-var NEW_REIGN_MS = 100;
-var Closing = class {
-  #world;
-  #ending;
-  #commands;
-  constructor(world, ending, commands) {
-    this.#world = world;
-    this.#ending = ending;
-    this.#commands = commands;
-  }
-  /** Cuts the power of all nodes, cuts the leader off, or does neither. The world must allow it. */
-  addLastFault(random) {
-    const { world: declared, isHard } = this.#ending;
-    if (declared === void 0 || !isHard) return;
-    const { faults, outageMsMax = OUTAGE_MS_MAX } = declared;
-    const fault = random.pick(["none", "crash", "partition"]);
-    if (fault === "none" || !faults.includes(fault)) return;
-    if (fault === "crash") this.#cutPower(faults.includes("power failure"));
-    else if (faults.includes("loss") && outageMsMax >= CUT_OFF_MS_MAX + NEW_REIGN_MS) {
-      this.#cutLeaderOff();
-    }
-  }
-  /**
-   * Ends the faults, and returns true as soon as the cluster has served a new command. That saves most
-   * of a recovery, which is mostly idle heartbeats. It proves nothing if it returns false.
-   */
-  servesSoon() {
-    const commands = this.#commands;
-    const isReady = () => commands.hasLeaders ? commands.findLeader() !== void 0 : commands.backlog === 0;
-    for (let count = 0; count < PROBES_MAX; count++) {
-      if (!this.#settleUntil(isReady, this.#ending.recoveryMs / PROBES_MAX)) return false;
-      const id = this.#sendNext();
-      if (id === void 0) return false;
-      const isServed = () => commands.isAnswered(id) && commands.backlog === 0;
-      if (this.#settleUntil(isServed, PROBE_MS)) return true;
-    }
-    return false;
-  }
-  /**
-   * Ends the faults, gives the cluster all of its time to recover, sends new commands, and gives those
-   * their time. Adds only what the run still lacks.
-   */
-  recover() {
-    const world = this.#world;
-    const { recoveryMs, commandMs } = this.#ending;
-    const calmFromMs = world.currentCalm?.startMs ?? world.nowMs;
-    const late = this.findLateCommand();
-    if (late !== void 0) return this.#settleTo(late.timeMs + (commandMs ?? 0));
-    this.#settleTo(Math.max(calmFromMs, world.commands.at(-1)?.timeMs ?? 0) + recoveryMs);
-    if (commandMs === void 0 || world.isOver) return;
-    const { step } = world;
-    for (const next of this.#commands.takeAfterRecovery(this.#room)) this.#send(next);
-    if (world.step > step) this.#settleTo(world.nowMs + commandMs);
-  }
-  /** Returns the first command that the run has sent after the time for its recovery. */
-  findLateCommand() {
-    const { commands, currentCalm } = this.#world;
-    const recoveredMs = (currentCalm?.startMs ?? Infinity) + this.#ending.recoveryMs;
-    return commands.find(({ timeMs }) => timeMs >= recoveredMs);
-  }
-  #cutPower(losesUnsynced) {
-    const world = this.#world;
-    for (const node of world.nodes.keys()) {
-      if (!world.isOver && world.isRunning(node)) world.crash(node, losesUnsynced);
-    }
-  }
-  /** If the clients know of no leaders, the node that has sent the most stands in for one. */
-  #cutLeaderOff() {
-    const world = this.#world;
-    const commands = this.#commands;
-    const nodes = [...world.nodes.keys()];
-    const busiest = nodes.reduce(
-      (one, other) => world.countSent(other) > world.countSent(one) ? other : one
-    );
-    const findLeader = () => commands.hasLeaders ? commands.findLeader() : busiest;
-    if (nodes.length < 3 || !this.#settleUntil(() => findLeader() !== void 0, CUT_OFF_MS_MAX)) {
-      return;
-    }
-    const leader = findLeader();
-    const others = nodes.filter((node) => node !== leader);
-    world.cut([leader], others);
-    world.cut(others, [leader]);
-    for (let ms = 0; ms < CUT_OFF_MS_MAX && (findLeader() ?? leader) === leader; ms += SLICE_MS) {
-      runFor(world, SLICE_MS);
-    }
-    if (this.#sendNext() !== void 0) runFor(world, NEW_REIGN_MS);
-  }
-  /** Returns the command's id. Leaves room for the commands of `recover`. */
-  #sendNext() {
-    const commands = this.#commands;
-    const hasRoom = !this.#world.isOver && this.#room > 2 * this.#world.nodes.length;
-    const next = hasRoom ? commands.take(commands.findLeader()) : void 0;
-    if (next !== void 0) this.#send(next);
-    return next?.command.id;
-  }
-  #send({ node, command }) {
-    const world = this.#world;
-    if (!world.isOver && !isStandIn(world, node)) world.command(node, command);
-  }
-  /** Number of further commands that the world allows. */
-  get #room() {
-    const countMax = this.#ending.world?.commands?.countMax ?? Infinity;
-    return countMax - new Set(this.#world.commands.map(({ command }) => command.id)).size;
-  }
-  #settleUntil(isDone, forMsMax) {
-    const world = this.#world;
-    for (let ms = 0; ms < forMsMax && !world.isOver; ms += SLICE_MS) {
-      world.settle(SLICE_MS);
-      if (isDone()) return !world.isOver;
-    }
-    return false;
-  }
-  #settleTo(timeMs) {
-    const world = this.#world;
-    if (!world.isOver && world.nowMs < timeMs) world.settle(timeMs - world.nowMs);
-  }
-};
-
-// engine/schedulers/send_last.ts
-function sendLast(...commands) {
-  return { next: () => void 0, afterRecovery: () => commands };
-}
-
-// engine/schedulers/swarm/clients.ts
-var CommandSource = class {
-  /** Index of the node that ran the last handler. */
-  actingNode = 0;
-  #world;
-  #random;
-  #backlogMax;
-  #clients;
-  /** By id of an open command: the index of its node. */
-  #openIds = /* @__PURE__ */ new Map();
-  /** Probability that a command goes to the node that has just acted. */
-  #loyalty;
-  /** A command whose node could not handle it yet. */
-  #waiting;
-  /** Number of the last id. */
-  #count;
-  constructor(world, random, backlogMax, createClients) {
-    this.#world = world;
-    this.#random = random;
-    this.#backlogMax = backlogMax;
-    this.#count = Math.max(
-      0,
-      ...world.commands.map(({ command }) => Number(command.id.slice(1)) || 0)
-    );
-    this.#loyalty = random.pick([0, 0.3, 0.8]);
-    this.#clients = createClients((among) => this.#pickNode(among));
-  }
-  /** True if a command has no answer yet, or the clients count it as open. */
-  get hasOpen() {
-    return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
-  }
-  get backlog() {
-    return this.#clients.countOpen?.() ?? this.#openIds.size;
-  }
-  /** True if the protocol has leaders, which the clients recognize. */
-  get hasLeaders() {
-    return this.#clients.findLeader !== void 0;
-  }
-  isAnswered(id) {
-    return !this.#openIds.has(id);
-  }
-  findLeader() {
-    const leader = this.#clients.findLeader?.();
-    return leader === void 0 ? void 0 : this.#world.indexOf(leader);
-  }
-  observe(moment, observation) {
-    this.#clients.observe?.(moment, observation);
-    if (observation.kind === "reply") this.#openIds.delete(observation.id);
-  }
-  /**
-   * Returns a command that its node can handle now, if there is one and the backlog has room.
-   *
-   * @param node index of the node that gets it. Default: the clients' choice.
-   */
-  take(node) {
-    if (this.backlog >= this.#backlogMax) return void 0;
-    const drawn = this.#waiting ?? this.#address(this.#clients.next());
-    if (drawn === void 0) return void 0;
-    const next = { ...drawn, node: node ?? drawn.node };
-    this.#waiting = this.#canAct(next.node) ? void 0 : next;
-    if (this.#waiting !== void 0) return void 0;
-    this.#openIds.set(next.command.id, next.node);
-    return next;
-  }
-  /** Takes a command out of the backlog, since its node has crashed while handling it. */
-  forget({ id }) {
-    this.#openIds.delete(id);
-  }
-  /** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
-  focusOnOldest() {
-    [this.actingNode = this.actingNode] = this.#openIds.values();
-    this.#loyalty = 1;
-  }
-  /** Yields up to `countMax` commands for the recovered cluster. Send each before asking for the next. */
-  *takeAfterRecovery(countMax) {
-    const ownCommands = this.#clients.afterRecovery?.();
-    if (ownCommands !== void 0) {
-      for (const command of ownCommands) {
-        const isRetry = this.#world.commands.some((sent) => sent.command.id === command.id);
-        if (isRetry || countMax-- > 0) yield this.#address(command);
-      }
-      return;
-    }
-    const count = Math.min(countMax, this.#random.between(1, 3));
-    for (let number = 0; number < count; number++) {
-      const next = this.take();
-      if (next !== void 0) yield next;
-    }
-  }
-  #address(next) {
-    if (next === void 0) return void 0;
-    this.#count++;
-    const { body, node = this.#pickNode(), id = `c${this.#count}`, client = "client" } = next;
-    return { node: this.#world.indexOf(node), command: { id, client, body } };
-  }
-  #pickNode(among = this.#world.nodes) {
-    const ready = among.filter((node) => this.#canAct(this.#world.indexOf(node)));
-    const acting = this.#world.nodes[this.actingNode];
-    if (ready.includes(acting) && this.#random.chance(this.#loyalty)) return acting;
-    return this.#random.pick(ready.length > 0 ? ready : among);
-  }
-  #canAct(node) {
-    return this.#world.isRunning(node) && !this.#world.states[node].isPaused;
-  }
-};
-
-// engine/schedulers/create_ending.ts
-function createEnding(ending, seed) {
-  const random = new Random(seed, `end of ${ending.planName}`);
-  const close = (world, run) => {
-    const clients = ending.createClients?.({ random }) ?? repeatLastCommand(world, ending);
-    const commands = new CommandSource(world, random, Infinity, () => clients);
-    world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
-  };
-  return {
-    recover: (world) => close(world, (closing) => closing.recover()),
-    end(world) {
-      if (world.nodes.some((_, node) => isStandIn(world, node) && world.countSent(node) > 0)) {
-        return;
-      }
-      close(world, (closing, hasLeaders) => {
-        if (world.currentCalm === void 0 && world.miss === void 0) {
-          closing.addLastFault(random);
-        }
-        const mayBeBrief = ending.isHard && hasLeaders && closing.findLateCommand() === void 0;
-        if (!mayBeBrief || !closing.servesSoon()) closing.recover();
-      });
-    }
-  };
-}
-function repeatLastCommand(world, ending) {
-  const values = Object.values(ending.world?.values ?? {});
-  const hasUniqueValues = values.some((each) => "isUnique" in each && each.isUnique);
-  const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
-  if (last === void 0 || hasUniqueValues) return sendLast();
-  return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
-}
-
 // engine/schedulers/recovery_crashes.ts
 var CRASH_CHANCE = 0.4;
 var DISK_KINDS = ["save", "write", "sync"];
@@ -2717,7 +2329,6 @@ function replayScenario(options) {
 function createWorld(options) {
   const { runContext: { guest }, scenario: { nodes, spawn, faults }, seed, monitors } = options;
   const { recorder = options.runContext.createRecorder?.(seed), observer, settleStepsMax } = options;
-  const { ending } = options.runContext;
   return new World({
     nodes,
     spawn,
@@ -2730,7 +2341,7 @@ function createWorld(options) {
     settleStepsMax,
     onViolation: options.runContext.onViolation,
     onFinish: options.runContext.onFinish,
-    ending: ending && createEnding(ending, seed)
+    ending: options.runContext.ending?.createForRun?.(seed)
   });
 }
 function addRunToStats(options, world) {
@@ -4626,6 +4237,561 @@ function isSame(one, other) {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
+// engine/world/trusted_guest.ts
+function trustedGuest(evaluate, source = "") {
+  return {
+    source,
+    instantiate: () => evaluate(),
+    enter() {
+    },
+    leave() {
+    },
+    explain: (thrown) => thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
+  };
+}
+
+// engine/check/bytes.ts
+var TYPE = "Uint8Array";
+function packBytes(value) {
+  return replaceParts(
+    value,
+    (part) => part instanceof Uint8Array ? addTypeLabel(TYPE, [...part]) : void 0
+  );
+}
+function unpackBytes(value) {
+  return replaceParts(value, (part) => {
+    const labeled = Array.isArray(part) ? void 0 : readTypeLabel(Object.entries(part));
+    return labeled?.type === TYPE ? Uint8Array.from(labeled.content) : void 0;
+  });
+}
+function replaceParts(root, replace2) {
+  const results = /* @__PURE__ */ new Map();
+  const visit = (value) => {
+    if (typeof value !== "object" || value === null) return value;
+    if (!results.has(value)) {
+      results.set(value, value);
+      results.set(value, replace2(value) ?? mapContainer(value, visit));
+    }
+    return results.get(value);
+  };
+  return visit(root);
+}
+function mapContainer(container, map) {
+  const mapList = (parts, rebuild) => {
+    const mapped = parts.map((part) => map(part));
+    return mapped.every((part, index) => Object.is(part, parts[index])) ? container : rebuild(mapped);
+  };
+  if (Array.isArray(container)) return mapList(container, (parts) => parts);
+  if (container instanceof Set) return mapList([...container], (parts) => new Set(parts));
+  if (container instanceof Map) {
+    return mapList([...container], (entries) => new Map(entries));
+  }
+  if (typeof Reflect.get(container, "toJSON") === "function") return container;
+  return mapList(
+    Object.entries(container),
+    (fields) => Object.fromEntries(fields)
+  );
+}
+
+// engine/check/call_site.ts
+var CALL = /^ +at (?:.*? \()?(.*:\d+:\d+)\)?$/gm;
+var CALLS_MAX = 50;
+function traceCallers(entry) {
+  const v8Error = Error;
+  const { stackTraceLimit } = v8Error;
+  const trace2 = { stack: "" };
+  v8Error.stackTraceLimit = CALLS_MAX;
+  v8Error.captureStackTrace?.(trace2, entry);
+  v8Error.stackTraceLimit = stackTraceLimit;
+  return trace2.stack;
+}
+function findCallSite(stack) {
+  return Array.from(stack.matchAll(CALL), ([, place]) => place).find((place) => !/^(?:node|ext):/.test(place));
+}
+
+// engine/check/node_guard.ts
+var HANDLERS = ["onStart", "onMessage", "onTimer"];
+var BE_SYNCHRONOUS = "Handlers must be synchronous, so wait with a message or with setTimer()";
+var NodeGuard = class {
+  /** The guarded contexts and their functions. */
+  #contextParts = /* @__PURE__ */ new WeakSet();
+  /** The context of the node whose constructor or handler is running. */
+  running;
+  /** False if a property calls a handler, rather than the simulator or the search. */
+  #isInHandler = false;
+  /** The node that has run last. */
+  #lastId;
+  #tasksAfterHandler = [];
+  /** The first reason why the check cannot judge the nodes. */
+  #refusal;
+  enterHandler() {
+    this.#isInHandler = true;
+  }
+  /** Ends a handler. Throws if it has been refused, even if it has caught that error. */
+  leaveHandler() {
+    this.#isInHandler = false;
+    this.running = void 0;
+    while (this.#tasksAfterHandler.length > 0) this.#tasksAfterHandler.shift()();
+    if (this.#refusal !== void 0) throw this.#refusal;
+  }
+  /** Runs a task when the running handler has ended. */
+  afterHandler(task) {
+    this.#tasksAfterHandler.push(task);
+  }
+  /** Runs a function as if no handler were running. */
+  runUnwatched(run) {
+    const { running } = this;
+    this.running = void 0;
+    try {
+      return run();
+    } finally {
+      this.running = running;
+    }
+  }
+  /**
+   * Makes the check throw at the end of the running handler, and returns that error.
+   *
+   * @param stack is a stack trace that shows the line at fault.
+   */
+  refuse(what, remedy, stack = "") {
+    const site = findCallSite(stack);
+    const place = site === void 0 ? "" : ` at ${site}`;
+    return this.#refusal ??= new Error(
+      `Cannot check these nodes: ${this.#lastId} ${what}${place}. ${remedy}.`
+    );
+  }
+  /** Returns whether a value is a guarded context, or one of its functions. */
+  isContextPart(value) {
+    return this.#contextParts.has(value);
+  }
+  /** Returns a context that throws outside of handlers, where its effects would be lost. */
+  wrapContext(context) {
+    const guard = (name, method) => (...values) => {
+      if (this.running !== void 0) return unpackBytes(method(...values.map(packBytes)));
+      if (this.#refusal !== void 0) return;
+      throw new Error(`${context.id} called ${name}() outside of a handler. ${BE_SYNCHRONOUS}`);
+    };
+    const guarded = Object.fromEntries(
+      Object.entries(context).map(([name, part]) => [
+        name,
+        // Traces leave out a context, which they recognize by its `random`.
+        typeof part === "function" && name !== "random" ? guard(name, part) : part
+      ])
+    );
+    for (const part of [guarded, ...Object.values(guarded)]) {
+      if (part === guarded || typeof part === "function") this.#contextParts.add(part);
+    }
+    return Object.freeze(guarded);
+  }
+  /**
+   * Returns a subclass whose handlers throw if they are missing, or leave work for later.
+   *
+   * @param afterInput is called when the node has handled a message or a timer, or has thrown.
+   */
+  wrapClass(Class, afterInput) {
+    const assertFinished = (name, result) => this.#assertFinished(name, result);
+    let ownContext;
+    const enter = () => {
+      if (this.#isInHandler) this.running = ownContext;
+      this.#lastId = ownContext.id;
+    };
+    const guard = (name, handler) => function(...values) {
+      if (handler === void 0) throw new TypeError(`Add a method ${name} to ${Class.name}`);
+      enter();
+      try {
+        assertFinished(name, handler.apply(this, values.map(unpackBytes)));
+      } finally {
+        if (name !== "onStart") afterInput?.(this);
+      }
+    };
+    class Guarded extends Class {
+      constructor(context) {
+        ownContext = context;
+        enter();
+        super(context);
+        for (const name of HANDLERS) {
+          const field = Object.getOwnPropertyDescriptor(this, name)?.value;
+          if (typeof field === "function") Reflect.set(this, name, guard(name, field));
+        }
+      }
+    }
+    for (const name of HANDLERS) {
+      const handler = Class.prototype[name];
+      if (handler === void 0 && name === "onStart") continue;
+      Reflect.set(Guarded.prototype, name, guard(name, handler));
+    }
+    Guarded.prototype.constructor = Class;
+    return Guarded;
+  }
+  #assertFinished(name, result) {
+    if (result instanceof Promise) {
+      this.runUnwatched(() => result.catch(() => {
+      }));
+      throw this.refuse(`returned a promise from ${name}()`, BE_SYNCHRONOUS);
+    }
+    if (/Generator\]$/.test(Object.prototype.toString.call(result))) {
+      throw this.refuse(`returned a generator from ${name}()`, BE_SYNCHRONOUS);
+    }
+  }
+};
+
+// engine/check/protocol.ts
+var FIELD_LENGTH_MAX = 200;
+function isReturn(observation) {
+  return observation.kind === "note" && observation.label === "return";
+}
+var Protocol = class {
+  /** @param createHistory is needed for `linearizable`. Figures do without it, and without its code. */
+  constructor(settings, createHistory) {
+    this.settings = settings;
+    this.createHistory = createHistory;
+    const { guard } = this;
+    const ids = this.ids = Object.keys(settings.nodes);
+    const classes = ids.map((id) => guard.wrapClass(settings.nodes[id]));
+    this.neverTrue = new Set(Object.keys(settings.sometimes));
+    this.#unknownNodes = new Proxy({}, {
+      get(target, name) {
+        if (typeof name === "symbol" || name === "toJSON" || name in target) {
+          return Reflect.get(target, name);
+        }
+        throw new TypeError(`There is no node "${name}": the nodes are ${ids.join(", ")}`);
+      }
+    });
+    const spawn = (context) => {
+      const index = ids.indexOf(context.id);
+      return this.running[index] = new classes[index](guard.wrapContext(context));
+    };
+    this.scenario = { nodes: ids, spawn, stepsMax: settings.random.steps };
+    const trusted = trustedGuest(() => ({}));
+    const guest = {
+      ...trusted,
+      enter: () => guard.enterHandler(),
+      leave: () => guard.leaveHandler(),
+      explain: (thrown) => trusted.explain(this.thrown = thrown)
+    };
+    const stats = { schedules: 0, events: 0, states: 0 };
+    this.runContext = { guest, seed: settings.random.seed, slug: "", stats };
+  }
+  settings;
+  createHistory;
+  ids;
+  guard = new NodeGuard();
+  scenario;
+  runContext;
+  /** The nodes of the simulator's current run. `PropertyMonitor` removes those that crash. */
+  running = [];
+  /** Names of the `sometimes` properties that have not been true so far, in any run. */
+  neverTrue;
+  /** True once an operation has returned in some run: see `OperationHistory`. */
+  hasReturned = false;
+  /** For each node, the classes of all objects that a finished search has seen in its fields. */
+  classesByNode = [];
+  /** The last exception of a handler or property. */
+  thrown;
+  /** The prototype of the object that properties get. It rejects unknown names. */
+  #unknownNodes;
+  /** Evaluates `always` and `sometimes` in a state. Returns the first property that fails. */
+  visit(objects) {
+    for (const name in this.settings.always) {
+      const result = this.evaluate("always", name, objects);
+      if (result !== true) return { name, problem: result || "is false" };
+    }
+    for (const name in this.settings.sometimes) {
+      const result = this.evaluate("sometimes", name, objects);
+      if (result === true) this.neverTrue.delete(name);
+      else if (result !== false) return { name, problem: result };
+    }
+  }
+  /** Returns whether a property holds, or else words for why it has no answer. */
+  evaluate(kind, name, objects) {
+    const nodes = Object.create(this.#unknownNodes);
+    this.ids.forEach((id, index) => nodes[id] = objects[index]);
+    try {
+      const result = this.settings[kind][name](nodes);
+      return typeof result === "boolean" ? result : `returned ${result} instead of true or false`;
+    } catch (error) {
+      return `threw ${this.runContext.guest.explain(error)}`;
+    }
+  }
+  /** Returns a line with the fields of each node. */
+  describe(objects) {
+    return this.ids.map((id, index) => {
+      const node = objects[index];
+      if (node === void 0) return `${id} is down, so properties see it as undefined`;
+      const fields = Object.entries(toJson(node, (value) => this.guard.isContextPart(value))).map(([name, value]) => `${JSON.stringify(name)}:${shorten(JSON.stringify(value))}`);
+      return `${id}: {${fields.join()}}`.replaceAll(':"undefined"', ":undefined");
+    }).join("\n");
+  }
+};
+function shorten(text) {
+  return text.length > FIELD_LENGTH_MAX ? `${text.slice(0, FIELD_LENGTH_MAX)}\u2026` : text;
+}
+
+// engine/check/property_monitor.ts
+var SETTLE_STEPS_MAX2 = 5e4;
+var SETTLE_PARTS = 100;
+var PropertyMonitor = class {
+  #protocol;
+  #history;
+  /** Names of the `eventually` properties that have not been true since the faults ended. */
+  #awaited;
+  /** Names of the `eventuallyAlways` properties, and whether each has been true since then. */
+  #lasting;
+  #step = 0;
+  /** The step and time at which the faults ended. */
+  #faultsEnd;
+  #settledMs = 0;
+  /** Time from the end of the faults to the last step. */
+  #stepMs = 0;
+  constructor(protocol) {
+    const { eventually: eventually2, eventuallyAlways } = protocol.settings;
+    this.#protocol = protocol;
+    this.#history = protocol.createHistory?.();
+    this.#awaited = new Set(Object.keys(eventually2));
+    this.#lasting = new Map(Object.keys(eventuallyAlways).map((name) => [name, false]));
+    protocol.running.fill(void 0);
+  }
+  observe(moment, observation) {
+    const { node, step, timeMs } = moment;
+    const sinceFaultsMs = timeMs - (this.#faultsEnd?.timeMs ?? timeMs);
+    const violation = step > this.#step ? this.#checkState(sinceFaultsMs) : void 0;
+    if (violation !== void 0) return violation;
+    this.#step = step;
+    this.#stepMs = sinceFaultsMs;
+    const { running, ids } = this.#protocol;
+    if (observation.kind === "crash") running[ids.indexOf(node)] = void 0;
+    if (observation.kind === "threw") {
+      return this.#report("no handler throws", `${node} threw ${observation.message}`);
+    }
+    if (observation.kind === "settle") {
+      this.#faultsEnd ??= { step, timeMs };
+      this.#settledMs += observation.forMs;
+    }
+    if (isReturn(observation)) this.#protocol.hasReturned = true;
+    const problem = this.#history?.observe(moment, observation)?.message;
+    if (problem !== void 0) return this.#report("the operations are linearizable", problem);
+    const isEndless = step - (this.#faultsEnd?.step ?? step) > SETTLE_STEPS_MAX2;
+    return isEndless ? this.#giveUp() : void 0;
+  }
+  finish() {
+    const { settleMs } = this.#protocol.settings;
+    return this.#checkState(this.#settledMs) ?? (this.#settledMs < settleMs ? void 0 : this.#reportAwaited(`${settleMs} ms`));
+  }
+  /**
+   * Ends the faults in the monitor's world, and waits for the properties about that time. If the run
+   * fails, returns the actions that complete its schedule.
+   */
+  finishRun(world) {
+    if (world.isOver) return [];
+    const { settleMs } = this.#protocol.settings;
+    const atMs = world.nowMs;
+    while (this.#awaited.size > 0 && this.#settledMs < settleMs && !world.isOver) {
+      world.settle(Math.min(Math.ceil(settleMs / SETTLE_PARTS), settleMs - this.#settledMs));
+    }
+    if (this.#awaited.size === 0 && this.#lasting.size > 0) this.#watchLastingProperties(world);
+    world.finish();
+    if (world.violations[0] === void 0) return void 0;
+    const forMs = Math.max(settleMs, this.#settledMs);
+    return this.#faultsEnd === void 0 ? [] : [{ kind: "settle", forMs, atMs }];
+  }
+  /** Runs to the end of `settleMs`. Then runs until all timers have fired, and for `settleMs` more. */
+  #watchLastingProperties(world) {
+    const { settleMs } = this.#protocol.settings;
+    if (!world.isOver) world.settle(settleMs - this.#settledMs);
+    const timers = world.states.flatMap(({ timers: timers2 }) => [...timers2.values()]);
+    const forMs = settleMs + Math.max(0, ...timers.map(({ dueMs }) => dueMs - world.nowMs));
+    if (!world.isOver) world.settle(forMs);
+  }
+  /** @param untilMs the time from the end of the faults to the end of this state. */
+  #checkState(untilMs) {
+    const protocol = this.#protocol;
+    const broken = protocol.visit(protocol.running);
+    if (broken !== void 0) return this.#reportBroken(broken);
+    if (this.#faultsEnd === void 0 || protocol.running.includes(void 0)) return;
+    for (const name of this.#awaited) {
+      const result = protocol.evaluate("eventually", name, protocol.running);
+      if (result === true) this.#awaited.delete(name);
+      else if (result !== false) return this.#reportBroken({ name, problem: result });
+    }
+    const { settleMs } = protocol.settings;
+    for (const [name, hasBeenTrue] of this.#lasting) {
+      const result = protocol.evaluate("eventuallyAlways", name, protocol.running);
+      if (result === true) this.#lasting.set(name, true);
+      else if (result !== false) return this.#reportBroken({ name, problem: result });
+      else if (untilMs > settleMs) {
+        const problem = hasBeenTrue ? `does not stay true: it is false ${Math.max(settleMs, this.#stepMs)} ms later` : `stays false for ${settleMs} ms`;
+        return this.#reportAfterFaults({ name, problem });
+      }
+    }
+  }
+  /** Reports a property that is still open after too many steps. */
+  #giveUp() {
+    const [name] = this.#lasting.keys();
+    const problem = `cannot be watched for more than ${SETTLE_STEPS_MAX2} steps: lower \`settleMs\`, or let fewer short timers fire before the longest one`;
+    return this.#reportAwaited(`${SETTLE_STEPS_MAX2} steps`) ?? (name === void 0 ? void 0 : this.#reportAfterFaults({ name, problem }));
+  }
+  #reportBroken({ name, problem }) {
+    return this.#report(name, `"${name}" ${problem}`);
+  }
+  #report(property, what) {
+    const when = this.#step === 0 ? "At the start" : `At step ${this.#step}`;
+    return this.#createViolation(property, `${when}, ${what.replace(/\.$/, "")}.`, this.#step);
+  }
+  #reportAwaited(duration) {
+    const [name] = this.#awaited;
+    if (name === void 0) return;
+    return this.#reportAfterFaults({ name, problem: `stays false for ${duration}` });
+  }
+  #reportAfterFaults({ name, problem }) {
+    const { step } = this.#faultsEnd;
+    const message = `The faults end at step ${step}, but "${name}" ${problem}.`;
+    return this.#createViolation(name, message, step);
+  }
+  #createViolation(property, message, step) {
+    const fields = this.#protocol.describe(this.#protocol.running);
+    return { property, message, steps: [step], nodes: [], fields };
+  }
+};
+
+// engine/check/check_error.ts
+var SETTLE_STEPS_SHOWN = 8;
+var VIEWER_URL = "http://127.0.0.1:8000/theatre";
+var PRINTED_LINK_LENGTH_MAX = 2e3;
+var CheckError = class extends Error {
+  // These are private, since a runtime prints an error's ordinary fields in full.
+  #counterexample;
+  #link;
+  constructor(message, options) {
+    super(message, options);
+    this.#counterexample = options.counterexample;
+    this.#link = options.link;
+  }
+  /** The failing run, as JSON data. Its `check` is the name of the property. */
+  get counterexample() {
+    return this.#counterexample;
+  }
+  /** Opens the run in a local site's viewer. Undefined if the run has no steps, or is too large. */
+  get link() {
+    return this.#link;
+  }
+};
+function createCheckError(protocol, failure) {
+  const { runContext, scenario, ids } = protocol;
+  const monitor = () => new PropertyMonitor(protocol);
+  const shrunk = shrink({ runContext, scenario, ...failure, monitor });
+  if (shrunk === void 0) return createHiddenStateError(protocol.thrown);
+  const { seed, schedule, world } = shrunk;
+  const violation = shrunk.violation;
+  const { property, message, steps: [culprit], fields } = violation;
+  const isSettle = shrunk.events[culprit - 1]?.kind === "settle";
+  const eventsMax = culprit + (isSettle ? SETTLE_STEPS_SHOWN : 0);
+  protocol.thrown = void 0;
+  const { events } = replayScenario(
+    { runContext, scenario, seed, schedule, monitor: monitor(), eventsMax }
+  );
+  const trace2 = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
+  const counterexample = {
+    check: property,
+    plan: protocol.settings.random.runs > 0 ? "random runs" : "search",
+    seed,
+    schedule,
+    program: "",
+    trace: trace2,
+    culprit,
+    slice: events.length > 0 ? causalSlice(events, [culprit]) : [],
+    sentence: splitViolation(violation, ids)
+  };
+  const link = createLink(counterexample, message);
+  const diagram = formatTrace(trace2, { culprit, rows: foldEvents({ trace: trace2, culprit }) }) + (isSettle && world.step > eventsMax ? "\n ..." : "");
+  const parts = [message, events.length > 0 && diagram, fields, link && describeLink(link)];
+  return new CheckError(`${parts.filter(Boolean).join("\n\n")}
+`, {
+    counterexample,
+    link,
+    ...protocol.thrown !== void 0 && { cause: protocol.thrown }
+  });
+}
+function createLink(run, message) {
+  const { length } = run.trace.events;
+  if (length === 0 || length > EVENTS_MAX) return;
+  const counterexample = { ...run, trace: { ...run.trace, events: abridgeEvents(run) } };
+  const json = JSON.stringify({ promise: `Property: ${run.check}`, message, counterexample });
+  const bytes = new TextEncoder().encode(json);
+  if (bytes.length > SHARED_RUN_BYTES_MAX) return;
+  const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));
+  return `${VIEWER_URL}#${base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")}`;
+}
+function describeLink(link) {
+  const start = "To step through this run, start a Truthlab site and open";
+  return link.length > PRINTED_LINK_LENGTH_MAX ? `${start} this error's \`link\`. It is too long to print.` : `${start}
+${link}`;
+}
+
+// engine/check/options.ts
+var PROPERTY_KINDS = ["always", "sometimes", "eventually", "eventuallyAlways"];
+var DEFAULTS = {
+  nodes: {},
+  always: {},
+  sometimes: {},
+  eventually: {},
+  eventuallyAlways: {},
+  linearizable: void 0,
+  faults: { crashes: 0, losses: 0, duplicates: 0, timeouts: Infinity },
+  settleMs: 1e4,
+  statesMax: 2e5,
+  harmlessVariables: [],
+  random: { runs: 0, steps: 200, seed: 1 }
+};
+var NUMBER_MAX = 2147483646;
+function readOptions(options) {
+  const given = withDefaults("the options", options, DEFAULTS);
+  const faults = withDefaults("`faults`", given.faults, DEFAULTS.faults);
+  const random = withDefaults("`random`", given.random, DEFAULTS.random);
+  const { nodes, linearizable: linearizable2, settleMs, statesMax, harmlessVariables: names } = given;
+  const { timeouts, ...others } = faults;
+  requireNumbers(timeouts === Infinity ? others : faults, 0);
+  requireNumbers({ settleMs, statesMax }, 1);
+  if (options.random !== void 0) requireNumbers({ runs: random.runs, steps: random.steps }, 1);
+  if (!Number.isInteger(random.seed)) throw new TypeError("Expected `seed` to be a whole number");
+  requireFunctions("nodes", nodes, "{ n1: MyClass }");
+  for (const kind of PROPERTY_KINDS) {
+    requireFunctions(kind, given[kind], '{ "name of the property": (nodes) => true }');
+  }
+  if (!Array.isArray(names) || names.some((name) => typeof name !== "string")) {
+    throw new TypeError('Expected `harmlessVariables` to be a list of names, such as ["log"]');
+  }
+  if (linearizable2 !== void 0 && typeof Object(linearizable2).allows !== "function") {
+    throw new TypeError("Expected `linearizable` to be a model, such as registerModel()");
+  }
+  if (!linearizable2 && PROPERTY_KINDS.every((kind) => Object.keys(given[kind]).length === 0)) {
+    throw new TypeError("There is nothing to check: add a property to `always` or `eventually`");
+  }
+  return { ...given, faults, random };
+}
+function withDefaults(what, given, defaults) {
+  const names = Object.keys(defaults).join(", ");
+  if (!isRecord(given)) throw new TypeError(`Expected ${what} to be an object with ${names}`);
+  const unknown = Object.keys(given).find((name) => !Object.hasOwn(defaults, name));
+  if (unknown !== void 0) {
+    throw new TypeError(`Unknown name "${unknown}" in ${what}: expected ${names}`);
+  }
+  const entries = Object.entries(given).filter(([, value]) => value !== void 0);
+  return { ...defaults, ...Object.fromEntries(entries) };
+}
+function requireNumbers(numbers, min) {
+  for (const [name, value] of Object.entries(numbers)) {
+    if (Number.isInteger(value) && value >= min && value <= NUMBER_MAX) continue;
+    throw new RangeError(`Expected \`${name}\` to be a whole number from ${min} to ${NUMBER_MAX}`);
+  }
+}
+function requireFunctions(name, value, example) {
+  if (isRecord(value) && Object.values(value).every((part) => typeof part === "function")) return;
+  throw new TypeError(`Expected \`${name}\` to be an object such as ${example}`);
+}
+function isRecord(value) {
+  return typeof value === "object" && value !== null && !(Symbol.iterator in value);
+}
+
 // engine/monitors/parse_canonical_text.ts
 var STRING = /"(?:[^"\\]|\\.)*"/y;
 var KEY = /"(?:[^"\\]|\\.)*":|[^:,{}]*:/y;
@@ -5393,53 +5559,7 @@ function formatKey(key) {
   return /^[\p{L}_$][\p{L}\p{N}_$]*$/u.test(key) ? key : JSON.stringify(key);
 }
 
-// engine/check/bytes.ts
-var TYPE = "Uint8Array";
-function packBytes(value) {
-  return replaceParts(
-    value,
-    (part) => part instanceof Uint8Array ? addTypeLabel(TYPE, [...part]) : void 0
-  );
-}
-function unpackBytes(value) {
-  return replaceParts(value, (part) => {
-    const labeled = Array.isArray(part) ? void 0 : readTypeLabel(Object.entries(part));
-    return labeled?.type === TYPE ? Uint8Array.from(labeled.content) : void 0;
-  });
-}
-function replaceParts(root, replace2) {
-  const results = /* @__PURE__ */ new Map();
-  const visit = (value) => {
-    if (typeof value !== "object" || value === null) return value;
-    if (!results.has(value)) {
-      results.set(value, value);
-      results.set(value, replace2(value) ?? mapContainer(value, visit));
-    }
-    return results.get(value);
-  };
-  return visit(root);
-}
-function mapContainer(container, map) {
-  const mapList = (parts, rebuild) => {
-    const mapped = parts.map((part) => map(part));
-    return mapped.every((part, index) => Object.is(part, parts[index])) ? container : rebuild(mapped);
-  };
-  if (Array.isArray(container)) return mapList(container, (parts) => parts);
-  if (container instanceof Set) return mapList([...container], (parts) => new Set(parts));
-  if (container instanceof Map) {
-    return mapList([...container], (entries) => new Map(entries));
-  }
-  if (typeof Reflect.get(container, "toJSON") === "function") return container;
-  return mapList(
-    Object.entries(container),
-    (fields) => Object.fromEntries(fields)
-  );
-}
-
 // engine/check/operation_history.ts
-function isReturn(observation) {
-  return observation.kind === "note" && observation.label === "return";
-}
 var OperationHistory = class {
   events = [];
   /** A search would copy a model in a field, but it shares functions. */
@@ -5495,271 +5615,6 @@ function describeOperations(operations) {
     const end = returnedAt === Infinity ? " without an answer" : output === void 0 ? "" : ` and got ${formatData(output)}`;
     return `${link}${client} called ${formatData(input)}${end}`;
   }).join("");
-}
-
-// engine/check/property_monitor.ts
-var SETTLE_STEPS_MAX2 = 5e4;
-var SETTLE_PARTS = 100;
-var PropertyMonitor = class {
-  #protocol;
-  #history;
-  /** Names of the `eventually` properties that have not been true since the faults ended. */
-  #awaited;
-  /** Names of the `eventuallyAlways` properties, and whether each has been true since then. */
-  #lasting;
-  #step = 0;
-  /** The step and time at which the faults ended. */
-  #faultsEnd;
-  #settledMs = 0;
-  /** Time from the end of the faults to the last step. */
-  #stepMs = 0;
-  constructor(protocol) {
-    const { eventually: eventually2, eventuallyAlways, linearizable: linearizable2 } = protocol.settings;
-    this.#protocol = protocol;
-    this.#history = linearizable2 && new OperationHistory(linearizable2);
-    this.#awaited = new Set(Object.keys(eventually2));
-    this.#lasting = new Map(Object.keys(eventuallyAlways).map((name) => [name, false]));
-    protocol.running.fill(void 0);
-  }
-  observe(moment, observation) {
-    const { node, step, timeMs } = moment;
-    const sinceFaultsMs = timeMs - (this.#faultsEnd?.timeMs ?? timeMs);
-    const violation = step > this.#step ? this.#checkState(sinceFaultsMs) : void 0;
-    if (violation !== void 0) return violation;
-    this.#step = step;
-    this.#stepMs = sinceFaultsMs;
-    const { running, ids } = this.#protocol;
-    if (observation.kind === "crash") running[ids.indexOf(node)] = void 0;
-    if (observation.kind === "threw") {
-      return this.#report("no handler throws", `${node} threw ${observation.message}`);
-    }
-    if (observation.kind === "settle") {
-      this.#faultsEnd ??= { step, timeMs };
-      this.#settledMs += observation.forMs;
-    }
-    if (isReturn(observation)) this.#protocol.hasReturned = true;
-    const problem = this.#history?.observe(moment, observation)?.message;
-    if (problem !== void 0) return this.#report("the operations are linearizable", problem);
-    const isEndless = step - (this.#faultsEnd?.step ?? step) > SETTLE_STEPS_MAX2;
-    return isEndless ? this.#giveUp() : void 0;
-  }
-  finish() {
-    const { settleMs } = this.#protocol.settings;
-    return this.#checkState(this.#settledMs) ?? (this.#settledMs < settleMs ? void 0 : this.#reportAwaited(`${settleMs} ms`));
-  }
-  /**
-   * Ends the faults in the monitor's world, and waits for the properties about that time. If the run
-   * fails, returns the actions that complete its schedule.
-   */
-  finishRun(world) {
-    if (world.isOver) return [];
-    const { settleMs } = this.#protocol.settings;
-    const atMs = world.nowMs;
-    while (this.#awaited.size > 0 && this.#settledMs < settleMs && !world.isOver) {
-      world.settle(Math.min(Math.ceil(settleMs / SETTLE_PARTS), settleMs - this.#settledMs));
-    }
-    if (this.#awaited.size === 0 && this.#lasting.size > 0) this.#watchLastingProperties(world);
-    world.finish();
-    if (world.violations[0] === void 0) return void 0;
-    const forMs = Math.max(settleMs, this.#settledMs);
-    return this.#faultsEnd === void 0 ? [] : [{ kind: "settle", forMs, atMs }];
-  }
-  /** Runs to the end of `settleMs`. Then runs until all timers have fired, and for `settleMs` more. */
-  #watchLastingProperties(world) {
-    const { settleMs } = this.#protocol.settings;
-    if (!world.isOver) world.settle(settleMs - this.#settledMs);
-    const timers = world.states.flatMap(({ timers: timers2 }) => [...timers2.values()]);
-    const forMs = settleMs + Math.max(0, ...timers.map(({ dueMs }) => dueMs - world.nowMs));
-    if (!world.isOver) world.settle(forMs);
-  }
-  /** @param untilMs the time from the end of the faults to the end of this state. */
-  #checkState(untilMs) {
-    const protocol = this.#protocol;
-    const broken = protocol.visit(protocol.running);
-    if (broken !== void 0) return this.#reportBroken(broken);
-    if (this.#faultsEnd === void 0 || protocol.running.includes(void 0)) return;
-    for (const name of this.#awaited) {
-      const result = protocol.evaluate("eventually", name, protocol.running);
-      if (result === true) this.#awaited.delete(name);
-      else if (result !== false) return this.#reportBroken({ name, problem: result });
-    }
-    const { settleMs } = protocol.settings;
-    for (const [name, hasBeenTrue] of this.#lasting) {
-      const result = protocol.evaluate("eventuallyAlways", name, protocol.running);
-      if (result === true) this.#lasting.set(name, true);
-      else if (result !== false) return this.#reportBroken({ name, problem: result });
-      else if (untilMs > settleMs) {
-        const problem = hasBeenTrue ? `does not stay true: it is false ${Math.max(settleMs, this.#stepMs)} ms later` : `stays false for ${settleMs} ms`;
-        return this.#reportAfterFaults({ name, problem });
-      }
-    }
-  }
-  /** Reports a property that is still open after too many steps. */
-  #giveUp() {
-    const [name] = this.#lasting.keys();
-    const problem = `cannot be watched for more than ${SETTLE_STEPS_MAX2} steps: lower \`settleMs\`, or let fewer short timers fire before the longest one`;
-    return this.#reportAwaited(`${SETTLE_STEPS_MAX2} steps`) ?? (name === void 0 ? void 0 : this.#reportAfterFaults({ name, problem }));
-  }
-  #reportBroken({ name, problem }) {
-    return this.#report(name, `"${name}" ${problem}`);
-  }
-  #report(property, what) {
-    const when = this.#step === 0 ? "At the start" : `At step ${this.#step}`;
-    return this.#createViolation(property, `${when}, ${what.replace(/\.$/, "")}.`, this.#step);
-  }
-  #reportAwaited(duration) {
-    const [name] = this.#awaited;
-    if (name === void 0) return;
-    return this.#reportAfterFaults({ name, problem: `stays false for ${duration}` });
-  }
-  #reportAfterFaults({ name, problem }) {
-    const { step } = this.#faultsEnd;
-    const message = `The faults end at step ${step}, but "${name}" ${problem}.`;
-    return this.#createViolation(name, message, step);
-  }
-  #createViolation(property, message, step) {
-    const fields = this.#protocol.describe(this.#protocol.running);
-    return { property, message, steps: [step], nodes: [], fields };
-  }
-};
-
-// engine/check/check_error.ts
-var SETTLE_STEPS_SHOWN = 8;
-var VIEWER_URL = "http://127.0.0.1:8000/theatre";
-var PRINTED_LINK_LENGTH_MAX = 2e3;
-var CheckError = class extends Error {
-  // These are private, since a runtime prints an error's ordinary fields in full.
-  #counterexample;
-  #link;
-  constructor(message, options) {
-    super(message, options);
-    this.#counterexample = options.counterexample;
-    this.#link = options.link;
-  }
-  /** The failing run, as JSON data. Its `check` is the name of the property. */
-  get counterexample() {
-    return this.#counterexample;
-  }
-  /** Opens the run in a local site's viewer. Undefined if the run has no steps, or is too large. */
-  get link() {
-    return this.#link;
-  }
-};
-function createCheckError(protocol, failure) {
-  const { runContext, scenario, ids } = protocol;
-  const monitor = () => new PropertyMonitor(protocol);
-  const shrunk = shrink({ runContext, scenario, ...failure, monitor });
-  if (shrunk === void 0) return createHiddenStateError(protocol.thrown);
-  const { seed, schedule, world } = shrunk;
-  const violation = shrunk.violation;
-  const { property, message, steps: [culprit], fields } = violation;
-  const isSettle = shrunk.events[culprit - 1]?.kind === "settle";
-  const eventsMax = culprit + (isSettle ? SETTLE_STEPS_SHOWN : 0);
-  protocol.thrown = void 0;
-  const { events } = replayScenario(
-    { runContext, scenario, seed, schedule, monitor: monitor(), eventsMax }
-  );
-  const trace2 = { version: TRACE_VERSION, slug: "", seed, nodes: ids, events };
-  const counterexample = {
-    check: property,
-    plan: protocol.settings.random.runs > 0 ? "random runs" : "search",
-    seed,
-    schedule,
-    program: "",
-    trace: trace2,
-    culprit,
-    slice: events.length > 0 ? causalSlice(events, [culprit]) : [],
-    sentence: splitViolation(violation, ids)
-  };
-  const link = createLink(counterexample, message);
-  const diagram = formatTrace(trace2, { culprit, rows: foldEvents({ trace: trace2, culprit }) }) + (isSettle && world.step > eventsMax ? "\n ..." : "");
-  const parts = [message, events.length > 0 && diagram, fields, link && describeLink(link)];
-  return new CheckError(`${parts.filter(Boolean).join("\n\n")}
-`, {
-    counterexample,
-    link,
-    ...protocol.thrown !== void 0 && { cause: protocol.thrown }
-  });
-}
-function createLink(run, message) {
-  const { length } = run.trace.events;
-  if (length === 0 || length > EVENTS_MAX) return;
-  const counterexample = { ...run, trace: { ...run.trace, events: abridgeEvents(run) } };
-  const json = JSON.stringify({ promise: `Property: ${run.check}`, message, counterexample });
-  const bytes = new TextEncoder().encode(json);
-  if (bytes.length > SHARED_RUN_BYTES_MAX) return;
-  const base64 = btoa(Array.from(deflateSync(bytes), (byte) => String.fromCharCode(byte)).join(""));
-  return `${VIEWER_URL}#${base64.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "")}`;
-}
-function describeLink(link) {
-  const start = "To step through this run, start a Truthlab site and open";
-  return link.length > PRINTED_LINK_LENGTH_MAX ? `${start} this error's \`link\`. It is too long to print.` : `${start}
-${link}`;
-}
-
-// engine/check/options.ts
-var PROPERTY_KINDS = ["always", "sometimes", "eventually", "eventuallyAlways"];
-var DEFAULTS = {
-  nodes: {},
-  always: {},
-  sometimes: {},
-  eventually: {},
-  eventuallyAlways: {},
-  linearizable: void 0,
-  faults: { crashes: 0, losses: 0, duplicates: 0, timeouts: Infinity },
-  settleMs: 1e4,
-  statesMax: 2e5,
-  harmlessVariables: [],
-  random: { runs: 0, steps: 200, seed: 1 }
-};
-var NUMBER_MAX = 2147483646;
-function readOptions(options) {
-  const given = withDefaults("the options", options, DEFAULTS);
-  const faults = withDefaults("`faults`", given.faults, DEFAULTS.faults);
-  const random = withDefaults("`random`", given.random, DEFAULTS.random);
-  const { nodes, linearizable: linearizable2, settleMs, statesMax, harmlessVariables: names } = given;
-  const { timeouts, ...others } = faults;
-  requireNumbers(timeouts === Infinity ? others : faults, 0);
-  requireNumbers({ settleMs, statesMax }, 1);
-  if (options.random !== void 0) requireNumbers({ runs: random.runs, steps: random.steps }, 1);
-  if (!Number.isInteger(random.seed)) throw new TypeError("Expected `seed` to be a whole number");
-  requireFunctions("nodes", nodes, "{ n1: MyClass }");
-  for (const kind of PROPERTY_KINDS) {
-    requireFunctions(kind, given[kind], '{ "name of the property": (nodes) => true }');
-  }
-  if (!Array.isArray(names) || names.some((name) => typeof name !== "string")) {
-    throw new TypeError('Expected `harmlessVariables` to be a list of names, such as ["log"]');
-  }
-  if (linearizable2 !== void 0 && typeof Object(linearizable2).allows !== "function") {
-    throw new TypeError("Expected `linearizable` to be a model, such as registerModel()");
-  }
-  if (!linearizable2 && PROPERTY_KINDS.every((kind) => Object.keys(given[kind]).length === 0)) {
-    throw new TypeError("There is nothing to check: add a property to `always` or `eventually`");
-  }
-  return { ...given, faults, random };
-}
-function withDefaults(what, given, defaults) {
-  const names = Object.keys(defaults).join(", ");
-  if (!isRecord(given)) throw new TypeError(`Expected ${what} to be an object with ${names}`);
-  const unknown = Object.keys(given).find((name) => !Object.hasOwn(defaults, name));
-  if (unknown !== void 0) {
-    throw new TypeError(`Unknown name "${unknown}" in ${what}: expected ${names}`);
-  }
-  const entries = Object.entries(given).filter(([, value]) => value !== void 0);
-  return { ...defaults, ...Object.fromEntries(entries) };
-}
-function requireNumbers(numbers, min) {
-  for (const [name, value] of Object.entries(numbers)) {
-    if (Number.isInteger(value) && value >= min && value <= NUMBER_MAX) continue;
-    throw new RangeError(`Expected \`${name}\` to be a whole number from ${min} to ${NUMBER_MAX}`);
-  }
-}
-function requireFunctions(name, value, example) {
-  if (isRecord(value) && Object.values(value).every((part) => typeof part === "function")) return;
-  throw new TypeError(`Expected \`${name}\` to be an object such as ${example}`);
-}
-function isRecord(value) {
-  return typeof value === "object" && value !== null && !(Symbol.iterator in value);
 }
 
 // engine/check/built_ins.ts
@@ -5891,148 +5746,6 @@ function withoutOwnNames(names, code) {
   const ownNames = /* @__PURE__ */ new Set([...KEYWORDS, ...declarations.join(" ").match(NAME) ?? []]);
   return [...new Set(names)].filter((name) => !ownNames.has(name));
 }
-
-// engine/check/call_site.ts
-var CALL = /^ +at (?:.*? \()?(.*:\d+:\d+)\)?$/gm;
-var CALLS_MAX = 50;
-function traceCallers(entry) {
-  const v8Error = Error;
-  const { stackTraceLimit } = v8Error;
-  const trace2 = { stack: "" };
-  v8Error.stackTraceLimit = CALLS_MAX;
-  v8Error.captureStackTrace?.(trace2, entry);
-  v8Error.stackTraceLimit = stackTraceLimit;
-  return trace2.stack;
-}
-function findCallSite(stack) {
-  return Array.from(stack.matchAll(CALL), ([, place]) => place).find((place) => !/^(?:node|ext):/.test(place));
-}
-
-// engine/check/node_guard.ts
-var HANDLERS = ["onStart", "onMessage", "onTimer"];
-var BE_SYNCHRONOUS = "Handlers must be synchronous, so wait with a message or with setTimer()";
-var NodeGuard = class {
-  /** The guarded contexts and their functions. */
-  #contextParts = /* @__PURE__ */ new WeakSet();
-  /** The context of the node whose constructor or handler is running. */
-  running;
-  /** False if a property calls a handler, rather than the simulator or the search. */
-  #isInHandler = false;
-  /** The node that has run last. */
-  #lastId;
-  #tasksAfterHandler = [];
-  /** The first reason why the check cannot judge the nodes. */
-  #refusal;
-  enterHandler() {
-    this.#isInHandler = true;
-  }
-  /** Ends a handler. Throws if it has been refused, even if it has caught that error. */
-  leaveHandler() {
-    this.#isInHandler = false;
-    this.running = void 0;
-    while (this.#tasksAfterHandler.length > 0) this.#tasksAfterHandler.shift()();
-    if (this.#refusal !== void 0) throw this.#refusal;
-  }
-  /** Runs a task when the running handler has ended. */
-  afterHandler(task) {
-    this.#tasksAfterHandler.push(task);
-  }
-  /** Runs a function as if no handler were running. */
-  runUnwatched(run) {
-    const { running } = this;
-    this.running = void 0;
-    try {
-      return run();
-    } finally {
-      this.running = running;
-    }
-  }
-  /**
-   * Makes the check throw at the end of the running handler, and returns that error.
-   *
-   * @param stack is a stack trace that shows the line at fault.
-   */
-  refuse(what, remedy, stack = "") {
-    const site = findCallSite(stack);
-    const place = site === void 0 ? "" : ` at ${site}`;
-    return this.#refusal ??= new Error(
-      `Cannot check these nodes: ${this.#lastId} ${what}${place}. ${remedy}.`
-    );
-  }
-  /** Returns whether a value is a guarded context, or one of its functions. */
-  isContextPart(value) {
-    return this.#contextParts.has(value);
-  }
-  /** Returns a context that throws outside of handlers, where its effects would be lost. */
-  wrapContext(context) {
-    const guard = (name, method) => (...values) => {
-      if (this.running !== void 0) return unpackBytes(method(...values.map(packBytes)));
-      if (this.#refusal !== void 0) return;
-      throw new Error(`${context.id} called ${name}() outside of a handler. ${BE_SYNCHRONOUS}`);
-    };
-    const guarded = Object.fromEntries(
-      Object.entries(context).map(([name, part]) => [
-        name,
-        // Traces leave out a context, which they recognize by its `random`.
-        typeof part === "function" && name !== "random" ? guard(name, part) : part
-      ])
-    );
-    for (const part of [guarded, ...Object.values(guarded)]) {
-      if (part === guarded || typeof part === "function") this.#contextParts.add(part);
-    }
-    return Object.freeze(guarded);
-  }
-  /**
-   * Returns a subclass whose handlers throw if they are missing, or leave work for later.
-   *
-   * @param afterInput is called when the node has handled a message or a timer, or has thrown.
-   */
-  wrapClass(Class, afterInput) {
-    const assertFinished = (name, result) => this.#assertFinished(name, result);
-    let ownContext;
-    const enter = () => {
-      if (this.#isInHandler) this.running = ownContext;
-      this.#lastId = ownContext.id;
-    };
-    const guard = (name, handler) => function(...values) {
-      if (handler === void 0) throw new TypeError(`Add a method ${name} to ${Class.name}`);
-      enter();
-      try {
-        assertFinished(name, handler.apply(this, values.map(unpackBytes)));
-      } finally {
-        if (name !== "onStart") afterInput?.(this);
-      }
-    };
-    class Guarded extends Class {
-      constructor(context) {
-        ownContext = context;
-        enter();
-        super(context);
-        for (const name of HANDLERS) {
-          const field = Object.getOwnPropertyDescriptor(this, name)?.value;
-          if (typeof field === "function") Reflect.set(this, name, guard(name, field));
-        }
-      }
-    }
-    for (const name of HANDLERS) {
-      const handler = Class.prototype[name];
-      if (handler === void 0 && name === "onStart") continue;
-      Reflect.set(Guarded.prototype, name, guard(name, handler));
-    }
-    Guarded.prototype.constructor = Class;
-    return Guarded;
-  }
-  #assertFinished(name, result) {
-    if (result instanceof Promise) {
-      this.runUnwatched(() => result.catch(() => {
-      }));
-      throw this.refuse(`returned a promise from ${name}()`, BE_SYNCHRONOUS);
-    }
-    if (/Generator\]$/.test(Object.prototype.toString.call(result))) {
-      throw this.refuse(`returned a generator from ${name}()`, BE_SYNCHRONOUS);
-    }
-  }
-};
 
 // engine/check/runtime_functions.ts
 var START_MS = Date.UTC(2030, 0);
@@ -6247,105 +5960,6 @@ function createSavedFunctionError({ id, variable }, saved) {
 }
 function describeOption(variable) {
   return `If it never affects what a node does, add \`harmlessVariables: ["${variable}"]\`.`;
-}
-
-// engine/world/trusted_guest.ts
-function trustedGuest(evaluate, source = "") {
-  return {
-    source,
-    instantiate: () => evaluate(),
-    enter() {
-    },
-    leave() {
-    },
-    explain: (thrown) => thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
-  };
-}
-
-// engine/check/protocol.ts
-var FIELD_LENGTH_MAX = 200;
-var Protocol = class {
-  constructor(settings) {
-    this.settings = settings;
-    const { guard } = this;
-    const ids = this.ids = Object.keys(settings.nodes);
-    const classes = ids.map((id) => guard.wrapClass(settings.nodes[id]));
-    this.neverTrue = new Set(Object.keys(settings.sometimes));
-    this.#unknownNodes = new Proxy({}, {
-      get(target, name) {
-        if (typeof name === "symbol" || name === "toJSON" || name in target) {
-          return Reflect.get(target, name);
-        }
-        throw new TypeError(`There is no node "${name}": the nodes are ${ids.join(", ")}`);
-      }
-    });
-    const spawn = (context) => {
-      const index = ids.indexOf(context.id);
-      return this.running[index] = new classes[index](guard.wrapContext(context));
-    };
-    this.scenario = { nodes: ids, spawn, stepsMax: settings.random.steps };
-    const trusted = trustedGuest(() => ({}));
-    const guest = {
-      ...trusted,
-      enter: () => guard.enterHandler(),
-      leave: () => guard.leaveHandler(),
-      explain: (thrown) => trusted.explain(this.thrown = thrown)
-    };
-    const stats = { schedules: 0, events: 0, states: 0 };
-    this.runContext = { guest, seed: settings.random.seed, slug: "", stats };
-  }
-  settings;
-  ids;
-  guard = new NodeGuard();
-  scenario;
-  runContext;
-  /** The nodes of the simulator's current run. `PropertyMonitor` removes those that crash. */
-  running = [];
-  /** Names of the `sometimes` properties that have not been true so far, in any run. */
-  neverTrue;
-  /** True once an operation has returned in some run: see `OperationHistory`. */
-  hasReturned = false;
-  /** For each node, the classes of all objects that a finished search has seen in its fields. */
-  classesByNode = [];
-  /** The last exception of a handler or property. */
-  thrown;
-  /** The prototype of the object that properties get. It rejects unknown names. */
-  #unknownNodes;
-  /** Evaluates `always` and `sometimes` in a state. Returns the first property that fails. */
-  visit(objects) {
-    for (const name in this.settings.always) {
-      const result = this.evaluate("always", name, objects);
-      if (result !== true) return { name, problem: result || "is false" };
-    }
-    for (const name in this.settings.sometimes) {
-      const result = this.evaluate("sometimes", name, objects);
-      if (result === true) this.neverTrue.delete(name);
-      else if (result !== false) return { name, problem: result };
-    }
-  }
-  /** Returns whether a property holds, or else words for why it has no answer. */
-  evaluate(kind, name, objects) {
-    const nodes = Object.create(this.#unknownNodes);
-    this.ids.forEach((id, index) => nodes[id] = objects[index]);
-    try {
-      const result = this.settings[kind][name](nodes);
-      return typeof result === "boolean" ? result : `returned ${result} instead of true or false`;
-    } catch (error) {
-      return `threw ${this.runContext.guest.explain(error)}`;
-    }
-  }
-  /** Returns a line with the fields of each node. */
-  describe(objects) {
-    return this.ids.map((id, index) => {
-      const node = objects[index];
-      if (node === void 0) return `${id} is down, so properties see it as undefined`;
-      const fields = Object.entries(toJson(node, (value) => this.guard.isContextPart(value))).map(([name, value]) => `${JSON.stringify(name)}:${shorten(JSON.stringify(value))}`);
-      return `${id}: {${fields.join()}}`.replaceAll(':"undefined"', ":undefined");
-    }).join("\n");
-  }
-};
-function shorten(text) {
-  return text.length > FIELD_LENGTH_MAX ? `${text.slice(0, FIELD_LENGTH_MAX)}\u2026` : text;
 }
 
 // engine/world/enabled_actions.ts
@@ -8871,7 +8485,7 @@ var StateSearch = class {
   constructor(protocol) {
     this.#protocol = protocol;
     const { ids, guard, runContext: { guest }, settings } = protocol;
-    const { faults, linearizable: linearizable2, eventually: eventually2, eventuallyAlways } = settings;
+    const { faults, eventually: eventually2, eventuallyAlways } = settings;
     this.#hasLiveness = Object.keys({ ...eventually2, ...eventuallyAlways }).length > 0;
     this.#inspectors = ids.map((id) => new FieldInspector(id, (part) => guard.isContextPart(part)));
     const originals2 = /* @__PURE__ */ new WeakSet();
@@ -8907,7 +8521,7 @@ var StateSearch = class {
       // All copies of a node share its program.
       programs: contexts,
       spawn,
-      monitors: linearizable2 === void 0 ? [] : [new OperationHistory(linearizable2)],
+      monitors: protocol.createHistory === void 0 ? [] : [protocol.createHistory()],
       bounds: { ...faults, isTorn: true },
       canCopy: true,
       hasClock: false,
@@ -9170,7 +8784,12 @@ function replace(owner, key, value) {
 
 // engine/check/check.ts
 function check(options) {
-  const protocol = new Protocol(readOptions(options));
+  const settings = readOptions(options);
+  const { linearizable: linearizable2 } = settings;
+  const protocol = new Protocol(
+    settings,
+    linearizable2 && (() => new OperationHistory(linearizable2))
+  );
   const { nodes, harmlessVariables, random: { runs } } = protocol.settings;
   const variables = new OutsideVariables(harmlessVariables);
   try {
@@ -9246,6 +8865,27 @@ function listCheckHints(hints, name) {
 
 // engine/exercise_files.ts
 var UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"];
+
+// engine/declared_world.ts
+var FAULTS_EXCEPT_CLOCKS = [
+  "loss",
+  "duplication",
+  "delay",
+  "partition",
+  "pause",
+  "crash",
+  "torn crash",
+  "power failure"
+];
+var OUTAGE_MS_MAX = 3e5;
+var CLOCK_DRIFT_MAX = 0.05;
+function selectTraceFields(world) {
+  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
+}
+function findLongestDeadlineMs(world) {
+  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
+  return times.length === 0 ? void 0 : Math.max(...times);
+}
 
 // engine/check_plans.ts
 function listPlans(checks) {
@@ -10338,6 +9978,374 @@ function combineProgress(monitors) {
   };
 }
 
+// engine/world/scripted_peer.ts
+var ScriptedPeer = class {
+  constructor(context) {
+    this.context = context;
+    markProvided(this);
+  }
+  context;
+  onCommand(command) {
+    const { to, message } = command.body;
+    this.context.send(to, message);
+  }
+};
+function scriptPeerMessage(from, to, message) {
+  return `command ${from} ${JSON.stringify({ to, message })}
+deliver ${from}>${to}
+await ${to} > ${from}
+`;
+}
+
+// engine/with_stand_ins.ts
+var standIns = /* @__PURE__ */ new WeakSet();
+function withStandIns(scenario, nodes, spawnStandIn = () => markProvided({})) {
+  const isChosen = typeof nodes === "function" ? nodes : (id) => nodes.includes(id);
+  const spawn = (context, program) => {
+    if (!isChosen(context.id)) return scenario.spawn(context, program);
+    const standIn = spawnStandIn(context, program);
+    standIns.add(standIn);
+    return standIn;
+  };
+  return { ...scenario, spawn };
+}
+function isStandIn(world, index) {
+  const { provided, process: { node } } = world.states[index];
+  if (node === void 0) return false;
+  return standIns.has(node) || provided !== void 0 && node instanceof ScriptedPeer;
+}
+
+// engine/schedulers/script/events.ts
+var TIMER_FIRINGS_MAX = 700;
+function runFor(world, forMs) {
+  const untilMs = world.nowMs + forMs;
+  const hasStepsLeft = world.limitSteps();
+  const postponedEvents = [];
+  for (let nextEvent = peekNextEvent(world); nextEvent !== void 0 && !world.isOver; nextEvent = peekNextEvent(world)) {
+    if (nextEvent.atMs > untilMs || !hasStepsLeft()) break;
+    world.queue.pop();
+    if (world.states[nextEvent.node]?.isPaused) {
+      postponedEvents.push(nextEvent);
+      continue;
+    }
+    world.advanceTo(nextEvent.atMs);
+    if (nextEvent.kind === "message") deliverOrDrop(world, nextEvent);
+    else if (nextEvent.kind === "timer") world.fire(nextEvent);
+  }
+  for (const item of postponedEvents) world.queue.push(item);
+  world.advanceTo(untilMs);
+  return true;
+}
+function deliverOrDrop(world, message) {
+  const { node, from } = message;
+  if (world.isCut(from, node) || !world.isRunning(node)) {
+    world.drop(message);
+  } else world.deliver(message);
+}
+function fireNextTimer(world, node, name, torn) {
+  const timers = [...world.states[node].timers.values()].sort(
+    (one, other) => one.atMs - other.atMs
+  );
+  const timer = name === void 0 ? timers[0] : timers.find((each) => each.name === name);
+  if (timer === void 0) return false;
+  const id = world.nodes[node];
+  return perform(world, { kind: "fire", node: id, timer: timer.name, atMs: timer.atMs, torn });
+}
+function urge(world, from, to) {
+  const countMessages = () => messagesOnLink(world, from, to).length;
+  const countBefore = countMessages();
+  for (let count = 0; count < TIMER_FIRINGS_MAX && countMessages() === countBefore; count++) {
+    if (world.isOver || !fireNextTimer(world, from)) return false;
+  }
+  return countMessages() > countBefore;
+}
+function messagesOnLink(world, from, to) {
+  return [...world.messagesOn(from, to).values()].filter(({ isQueued }) => isQueued);
+}
+function listSentSince(world, node, step) {
+  return world.nodes.flatMap((_, to) => messagesOnLink(world, node, to)).filter(({ causeStep }) => causeStep >= step);
+}
+function oldestMessage(world, isChosen) {
+  let oldest;
+  for (const item of world.queue.items) {
+    if (item.kind !== "message" || item.isGone) continue;
+    if (oldest !== void 0 && oldest.order < item.order) continue;
+    if (isChosen(item) && !world.states[item.node].isPaused) oldest = item;
+  }
+  return oldest;
+}
+function peekNextEvent(world) {
+  while (world.queue.peek()?.isGone) world.queue.pop();
+  return world.queue.peek();
+}
+
+// engine/schedulers/closing.ts
+var SLICE_MS = 100;
+var PROBES_MAX = 3;
+var PROBE_MS = 500;
+var CUT_OFF_MS_MAX = 1e3;
+var NEW_REIGN_MS = 100;
+var Closing = class {
+  #world;
+  #ending;
+  #commands;
+  constructor(world, ending, commands) {
+    this.#world = world;
+    this.#ending = ending;
+    this.#commands = commands;
+  }
+  /** Cuts the power of all nodes, cuts the leader off, or does neither. The world must allow it. */
+  addLastFault(random) {
+    const { world: declared, isHard } = this.#ending;
+    if (declared === void 0 || !isHard) return;
+    const { faults, outageMsMax = OUTAGE_MS_MAX } = declared;
+    const fault = random.pick(["none", "crash", "partition"]);
+    if (fault === "none" || !faults.includes(fault)) return;
+    if (fault === "crash") this.#cutPower(faults.includes("power failure"));
+    else if (faults.includes("loss") && outageMsMax >= CUT_OFF_MS_MAX + NEW_REIGN_MS) {
+      this.#cutLeaderOff();
+    }
+  }
+  /**
+   * Ends the faults, and returns true as soon as the cluster has served a new command. That saves most
+   * of a recovery, which is mostly idle heartbeats. It proves nothing if it returns false.
+   */
+  servesSoon() {
+    const commands = this.#commands;
+    const isReady = () => commands.hasLeaders ? commands.findLeader() !== void 0 : commands.backlog === 0;
+    for (let count = 0; count < PROBES_MAX; count++) {
+      if (!this.#settleUntil(isReady, this.#ending.recoveryMs / PROBES_MAX)) return false;
+      const id = this.#sendNext();
+      if (id === void 0) return false;
+      const isServed = () => commands.isAnswered(id) && commands.backlog === 0;
+      if (this.#settleUntil(isServed, PROBE_MS)) return true;
+    }
+    return false;
+  }
+  /**
+   * Ends the faults, gives the cluster all of its time to recover, sends new commands, and gives those
+   * their time. Adds only what the run still lacks.
+   */
+  recover() {
+    const world = this.#world;
+    const { recoveryMs, commandMs } = this.#ending;
+    const calmFromMs = world.currentCalm?.startMs ?? world.nowMs;
+    const late = this.findLateCommand();
+    if (late !== void 0) return this.#settleTo(late.timeMs + (commandMs ?? 0));
+    this.#settleTo(Math.max(calmFromMs, world.commands.at(-1)?.timeMs ?? 0) + recoveryMs);
+    if (commandMs === void 0 || world.isOver) return;
+    const { step } = world;
+    for (const next of this.#commands.takeAfterRecovery(this.#room)) this.#send(next);
+    if (world.step > step) this.#settleTo(world.nowMs + commandMs);
+  }
+  /** Returns the first command that the run has sent after the time for its recovery. */
+  findLateCommand() {
+    const { commands, currentCalm } = this.#world;
+    const recoveredMs = (currentCalm?.startMs ?? Infinity) + this.#ending.recoveryMs;
+    return commands.find(({ timeMs }) => timeMs >= recoveredMs);
+  }
+  #cutPower(losesUnsynced) {
+    const world = this.#world;
+    for (const node of world.nodes.keys()) {
+      if (!world.isOver && world.isRunning(node)) world.crash(node, losesUnsynced);
+    }
+  }
+  /** If the clients know of no leaders, the node that has sent the most stands in for one. */
+  #cutLeaderOff() {
+    const world = this.#world;
+    const commands = this.#commands;
+    const nodes = [...world.nodes.keys()];
+    const busiest = nodes.reduce(
+      (one, other) => world.countSent(other) > world.countSent(one) ? other : one
+    );
+    const findLeader = () => commands.hasLeaders ? commands.findLeader() : busiest;
+    if (nodes.length < 3 || !this.#settleUntil(() => findLeader() !== void 0, CUT_OFF_MS_MAX)) {
+      return;
+    }
+    const leader = findLeader();
+    const others = nodes.filter((node) => node !== leader);
+    world.cut([leader], others);
+    world.cut(others, [leader]);
+    for (let ms = 0; ms < CUT_OFF_MS_MAX && (findLeader() ?? leader) === leader; ms += SLICE_MS) {
+      runFor(world, SLICE_MS);
+    }
+    if (this.#sendNext() !== void 0) runFor(world, NEW_REIGN_MS);
+  }
+  /** Returns the command's id. Leaves room for the commands of `recover`. */
+  #sendNext() {
+    const commands = this.#commands;
+    const hasRoom = !this.#world.isOver && this.#room > 2 * this.#world.nodes.length;
+    const next = hasRoom ? commands.take(commands.findLeader()) : void 0;
+    if (next !== void 0) this.#send(next);
+    return next?.command.id;
+  }
+  #send({ node, command }) {
+    const world = this.#world;
+    if (!world.isOver && !isStandIn(world, node)) world.command(node, command);
+  }
+  /** Number of further commands that the world allows. */
+  get #room() {
+    const countMax = this.#ending.world?.commands?.countMax ?? Infinity;
+    return countMax - new Set(this.#world.commands.map(({ command }) => command.id)).size;
+  }
+  #settleUntil(isDone, forMsMax) {
+    const world = this.#world;
+    for (let ms = 0; ms < forMsMax && !world.isOver; ms += SLICE_MS) {
+      world.settle(SLICE_MS);
+      if (isDone()) return !world.isOver;
+    }
+    return false;
+  }
+  #settleTo(timeMs) {
+    const world = this.#world;
+    if (!world.isOver && world.nowMs < timeMs) world.settle(timeMs - world.nowMs);
+  }
+};
+
+// engine/schedulers/send_last.ts
+function sendLast(...commands) {
+  return { next: () => void 0, afterRecovery: () => commands };
+}
+
+// engine/schedulers/swarm/clients.ts
+var CommandSource = class {
+  /** Index of the node that ran the last handler. */
+  actingNode = 0;
+  #world;
+  #random;
+  #backlogMax;
+  #clients;
+  /** By id of an open command: the index of its node. */
+  #openIds = /* @__PURE__ */ new Map();
+  /** Probability that a command goes to the node that has just acted. */
+  #loyalty;
+  /** A command whose node could not handle it yet. */
+  #waiting;
+  /** Number of the last id. */
+  #count;
+  constructor(world, random, backlogMax, createClients) {
+    this.#world = world;
+    this.#random = random;
+    this.#backlogMax = backlogMax;
+    this.#count = Math.max(
+      0,
+      ...world.commands.map(({ command }) => Number(command.id.slice(1)) || 0)
+    );
+    this.#loyalty = random.pick([0, 0.3, 0.8]);
+    this.#clients = createClients((among) => this.#pickNode(among));
+  }
+  /** True if a command has no answer yet, or the clients count it as open. */
+  get hasOpen() {
+    return this.#openIds.size > 0 || (this.#clients.countOpen?.() ?? 0) > 0;
+  }
+  get backlog() {
+    return this.#clients.countOpen?.() ?? this.#openIds.size;
+  }
+  /** True if the protocol has leaders, which the clients recognize. */
+  get hasLeaders() {
+    return this.#clients.findLeader !== void 0;
+  }
+  isAnswered(id) {
+    return !this.#openIds.has(id);
+  }
+  findLeader() {
+    const leader = this.#clients.findLeader?.();
+    return leader === void 0 ? void 0 : this.#world.indexOf(leader);
+  }
+  observe(moment, observation) {
+    this.#clients.observe?.(moment, observation);
+    if (observation.kind === "reply") this.#openIds.delete(observation.id);
+  }
+  /**
+   * Returns a command that its node can handle now, if there is one and the backlog has room.
+   *
+   * @param node index of the node that gets it. Default: the clients' choice.
+   */
+  take(node) {
+    if (this.backlog >= this.#backlogMax) return void 0;
+    const drawn = this.#waiting ?? this.#address(this.#clients.next());
+    if (drawn === void 0) return void 0;
+    const next = { ...drawn, node: node ?? drawn.node };
+    this.#waiting = this.#canAct(next.node) ? void 0 : next;
+    if (this.#waiting !== void 0) return void 0;
+    this.#openIds.set(next.command.id, next.node);
+    return next;
+  }
+  /** Takes a command out of the backlog, since its node has crashed while handling it. */
+  forget({ id }) {
+    this.#openIds.delete(id);
+  }
+  /** Makes `pickNode` prefer the node of the oldest open command, so that new ones compete with it. */
+  focusOnOldest() {
+    [this.actingNode = this.actingNode] = this.#openIds.values();
+    this.#loyalty = 1;
+  }
+  /** Yields up to `countMax` commands for the recovered cluster. Send each before asking for the next. */
+  *takeAfterRecovery(countMax) {
+    const ownCommands = this.#clients.afterRecovery?.();
+    if (ownCommands !== void 0) {
+      for (const command of ownCommands) {
+        const isRetry = this.#world.commands.some((sent) => sent.command.id === command.id);
+        if (isRetry || countMax-- > 0) yield this.#address(command);
+      }
+      return;
+    }
+    const count = Math.min(countMax, this.#random.between(1, 3));
+    for (let number = 0; number < count; number++) {
+      const next = this.take();
+      if (next !== void 0) yield next;
+    }
+  }
+  #address(next) {
+    if (next === void 0) return void 0;
+    this.#count++;
+    const { body, node = this.#pickNode(), id = `c${this.#count}`, client = "client" } = next;
+    return { node: this.#world.indexOf(node), command: { id, client, body } };
+  }
+  #pickNode(among = this.#world.nodes) {
+    const ready = among.filter((node) => this.#canAct(this.#world.indexOf(node)));
+    const acting = this.#world.nodes[this.actingNode];
+    if (ready.includes(acting) && this.#random.chance(this.#loyalty)) return acting;
+    return this.#random.pick(ready.length > 0 ? ready : among);
+  }
+  #canAct(node) {
+    return this.#world.isRunning(node) && !this.#world.states[node].isPaused;
+  }
+};
+
+// engine/schedulers/create_ending.ts
+function createEnding(ending, seed) {
+  const random = new Random(seed, `end of ${ending.planName}`);
+  const close = (world, run) => {
+    const clients = ending.createClients?.({ random }) ?? repeatLastCommand(world, ending);
+    const commands = new CommandSource(world, random, Infinity, () => clients);
+    world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
+  };
+  return {
+    recover: (world) => close(world, (closing) => closing.recover()),
+    end(world) {
+      if (ending.isOnRequest) return;
+      if (world.nodes.some((_, node) => isStandIn(world, node) && world.countSent(node) > 0)) {
+        return;
+      }
+      close(world, (closing, hasLeaders) => {
+        if (world.currentCalm === void 0 && world.miss === void 0) {
+          closing.addLastFault(random);
+        }
+        const mayBeBrief = ending.isHard && hasLeaders && closing.findLateCommand() === void 0;
+        if (!mayBeBrief || !closing.servesSoon()) closing.recover();
+      });
+    }
+  };
+}
+function repeatLastCommand(world, ending) {
+  const values = Object.values(ending.world?.values ?? {});
+  const hasUniqueValues = values.some((each) => "isUnique" in each && each.isUnique);
+  const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
+  if (last === void 0 || hasUniqueValues) return sendLast();
+  return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
+}
+
 // engine/schedulers/find_ending.ts
 function findEnding(suite, plan, runContext) {
   if (plan.kind === "search") return void 0;
@@ -10351,7 +10359,9 @@ function findEnding(suite, plan, runContext) {
   const isBasic = [basicWork, otherBasicWork].flatMap(Object.values).includes(plan.name);
   const isHard = (plan.kind === "swarm" || suite.isHidden === true && !plan.isPublic) && !isBasic;
   const planName = isHard ? plan.name : "";
-  return { ...progress, recoveryMs, planName, world, isHard };
+  const isOnRequest = suite.isEarlyStage === true && plan.kind === "script";
+  const ending = { ...progress, recoveryMs, planName, world, isHard, isOnRequest };
+  return { ...ending, createForRun: (seed) => createEnding(ending, seed) };
 }
 
 // engine/run_plan.ts

@@ -8,6 +8,7 @@ import {
   isSame,
 } from "./hidden_state.ts";
 import { type CheckOptions, type NodeClasses, readOptions } from "./options.ts";
+import { OperationHistory } from "./operation_history.ts";
 import { OutsideVariables } from "./outside_variables.ts";
 import { PropertyMonitor } from "./property_monitor.ts";
 import { Protocol } from "./protocol.ts";
@@ -40,7 +41,12 @@ export interface CheckSummary {
 export function check<Classes extends NodeClasses, Crashes extends number = 0>(
   options: CheckOptions<Classes, Crashes>,
 ): CheckSummary {
-  const protocol = new Protocol(readOptions(options));
+  const settings = readOptions(options);
+  const { linearizable } = settings;
+  const protocol = new Protocol(
+    settings,
+    linearizable && (() => new OperationHistory(linearizable)),
+  );
   const { nodes, harmlessVariables, random: { runs } } = protocol.settings;
   const variables = new OutsideVariables(harmlessVariables);
   try {

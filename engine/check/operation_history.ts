@@ -14,11 +14,6 @@ interface HistoryEvent {
   readonly data: Data;
 }
 
-/** Returns whether an observation is a note that ends an operation. */
-export function isReturn(observation: Observation): boolean {
-  return observation.kind === "note" && observation.label === "return";
-}
-
 /**
  * Checks that the operations in the nodes' notes are linearizable. A node has one operation at a
  * time: if it calls again, the earlier operation never returns. A violation's message is only the end

@@ -1,7 +1,7 @@
 import type { Moment, Monitor, Observation, Schedule, Violation } from "../types.ts";
 import type { World } from "../world/world.ts";
-import { isReturn, OperationHistory } from "./operation_history.ts";
-import type { BrokenProperty, Protocol } from "./protocol.ts";
+import type { OperationHistory } from "./operation_history.ts";
+import { type BrokenProperty, isReturn, type Protocol } from "./protocol.ts";
 
 /** Number of steps after the faults at which a run gives up. The simulator allows a few more. */
 const SETTLE_STEPS_MAX = 50_000;
@@ -35,9 +35,9 @@ export class PropertyMonitor implements Monitor {
   #stepMs = 0;
 
   constructor(protocol: Protocol) {
-    const { eventually, eventuallyAlways, linearizable } = protocol.settings;
+    const { eventually, eventuallyAlways } = protocol.settings;
     this.#protocol = protocol;
-    this.#history = linearizable && new OperationHistory(linearizable);
+    this.#history = protocol.createHistory?.();
     this.#awaited = new Set(Object.keys(eventually));
     this.#lasting = new Map(Object.keys(eventuallyAlways).map((name) => [name, false]));
     protocol.running.fill(undefined);

@@ -17,10 +17,9 @@ import { Random } from "../world/random.ts";
 import { FieldInspector } from "./field_inspector.ts";
 import { createHiddenStateError, createUncopyableError } from "./hidden_state.ts";
 import type { NodeClass } from "./node_guard.ts";
-import { isReturn, OperationHistory } from "./operation_history.ts";
 import type { PropertyKind } from "./options.ts";
 import { PropertyMonitor } from "./property_monitor.ts";
-import type { NodeObjects, Protocol } from "./protocol.ts";
+import { isReturn, type NodeObjects, type Protocol } from "./protocol.ts";
 
 /** Maximum length of a run in a search. Testing a step takes time in proportion to it. */
 const DEPTH_MAX = 1_000;
@@ -74,7 +73,7 @@ class StateSearch {
   constructor(protocol: Protocol) {
     this.#protocol = protocol;
     const { ids, guard, runContext: { guest }, settings } = protocol;
-    const { faults, linearizable, eventually, eventuallyAlways } = settings;
+    const { faults, eventually, eventuallyAlways } = settings;
     this.#hasLiveness = Object.keys({ ...eventually, ...eventuallyAlways }).length > 0;
     this.#inspectors = ids.map((id) => new FieldInspector(id, (part) => guard.isContextPart(part)));
     // The self-test repeats all steps with an original, and inspecting each would take long.
@@ -111,7 +110,7 @@ class StateSearch {
       // All copies of a node share its program.
       programs: contexts as unknown as Exports[],
       spawn,
-      monitors: linearizable === undefined ? [] : [new OperationHistory(linearizable)],
+      monitors: protocol.createHistory === undefined ? [] : [protocol.createHistory()],
       bounds: { ...faults, isTorn: true },
       canCopy: true,
       hasClock: false,
