@@ -91,6 +91,9 @@ export function everyPostDelivered(_trial: RunContext, { nodes }: Scenario): Mon
   return new EveryPostDelivered(new DeliveryLog(nodes));
 }
 
+/** The new post at the end of a run. */
+const LAST_POST = { id: "m999", text: "Anybody there?" };
+
 const CONDITION = "the network had no faults";
 
 /** Applies the deadline for a small backlog, or the longest wait between deliveries for a large one. */
@@ -132,6 +135,8 @@ class EveryPostDelivered implements Monitor {
     const { step, timeMs } = this.idleSince;
     const { ms } = WORLD.deadlines.progress;
     if (this.calm.countMs(timeMs, nowMs) <= ms || !this.log.isLarge) return;
+    // No other deliveries fill the time in which the last post crosses the network.
+    if ([...this.log.lackingNodes.keys()].every((id) => id === LAST_POST.id)) return;
     const task = this.log.findOpenPost();
     return task && {
       message: `${task.words}. No node delivered a post for over ${ms} ms after step ${step}, ` +
@@ -161,7 +166,7 @@ class DeliveryLog implements TaskLog {
   constructor(readonly nodes: readonly NodeId[]) {}
 
   createClients(): Clients {
-    return sendLast({ node: this.nodes[0], body: { id: "m999", text: "Anybody there?" } });
+    return sendLast({ node: this.nodes[0], body: LAST_POST });
   }
 
   get isLarge(): boolean {

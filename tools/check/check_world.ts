@@ -42,7 +42,11 @@ function checkLimits(readme: string, world: DeclaredWorld): string[] {
 function checkRules(readme: string, examples: Suite, grader: Suite): string[] {
   const named = listNamedChecks(readme);
   const quoting = parseTaskRules(readme).flatMap(({ checks }) => checks);
-  const names = grader.checks.map(({ name }) => name);
+  // Submit adds the checks that only Run has. Those are examples of the rules, and need no link.
+  const names = grader.checks.filter((check) =>
+    !listPlans([check]).every(({ isPublic }) => isPublic)
+  )
+    .map(({ name }) => name);
   const knownNames = [...names, ...examples.checks.map(({ name }) => name)];
   const rules = readme.split("## Done means")[1]?.split(/^- /m).slice(1) ?? [];
   return [
