@@ -24,6 +24,14 @@ export type PeerInstruction =
   /** Send the last message again. */
   | { readonly again: true };
 
+/** The other types of Raft's own messages. Only a script can make a peer answer those. */
+const UNANSWERED_TYPES: readonly unknown[] = [
+  "RequestVoteReply",
+  "AppendEntriesReply",
+  "InstallSnapshot",
+  "InstallSnapshotReply",
+];
+
 /**
  * A scripted peer, which sends only what the script says, in the dialect of the program. Like a real
  * node, it sends a reply only if it has received a request for it. The program answers the message
@@ -56,7 +64,7 @@ export class ElectionPeer implements Node {
     } else if (type === "RequestVote") {
       this.#requests.RequestVoteReply.set(term, message);
       if (this.asked.at(-1)?.term !== term) this.asked.push({ from, term });
-    } else if (!Object.hasOwn(this.#requests, type)) this.answer(from, message);
+    } else if (!UNANSWERED_TYPES.includes(type)) this.answer(from, message);
   }
 
   onCommand(command: Command): void {

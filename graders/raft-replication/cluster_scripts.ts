@@ -360,6 +360,12 @@ const NINTH_TERM_PLAN = scriptedPlan(
   EIGHT_TERMS_SCRIPT + scriptManyOverwrittenEntries("", "deliver n2>n1 all ?"),
 );
 
+/**
+ * A cluster whose messages keep their order. A leader that sends each entry in a message of its own
+ * would otherwise get most of a long log refused, and send all of it again for each refusal.
+ */
+const inOrderScenario: Scenario = { ...threeNodeScenario, faults: { delayMs: [5, 5] } };
+
 export const CLUSTER_PLANS: readonly Plan[] = [
   scriptedPlan("two clients ask for the same", threeNodeScenario, SAME_COMMAND_SCRIPT),
   scriptedPlan("a long log", threeNodeScenario, LONG_LOG_SCRIPT),
@@ -391,19 +397,13 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   // The last heartbeats give a leader time to go back and send its first batch.
   scriptedPlan(
     "over a hundred entries of an old term",
-    threeNodeScenario,
+    inOrderScenario,
     scriptManyOldEntries(105) + heartbeat("n1", "n2").repeat(2),
   ),
 ];
 
 const createRepairPlan = (name: string, script: string, scenario = threeNodeScenario): Plan =>
   scriptedPlan(name, scenario, `${script}\nsettle`);
-
-/**
- * A cluster whose messages keep their order. A leader that sends each entry in a message of its own
- * would otherwise get most of a long log refused, and send all of it again for each refusal.
- */
-const inOrderScenario: Scenario = { ...threeNodeScenario, faults: { delayMs: [5, 5] } };
 
 /**
  * n2 and n3 continue without n1, whose log is behind or has other entries. Then n3 leads, and knows

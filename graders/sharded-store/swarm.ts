@@ -3,6 +3,7 @@ import { type Plan, planSwarm } from "@/engine/mod.ts";
 import { createCluster } from "@/exercises/sharded-store/cluster.ts";
 import { CONFIGS_MAX, SHARDS_MAX, WORLD } from "@/exercises/sharded-store/world.ts";
 import { Workload } from "@/exercises/sharded-store/workload.ts";
+import { OpenWrites } from "./open_writes.ts";
 
 /** Number of commands that a run leaves for the reads and writes after its recovery. */
 const LAST_COMMANDS_MAX = 10;
@@ -21,13 +22,16 @@ export const SWARM_PLAN: Plan = planSwarm(
     createClients({ scenario, random, values, commandCount }) {
       const workload = new Workload(scenario, random, values);
       const moveShare = Math.min(random.pick([0.25, 0.5]), CONFIGS_MAX / commandCount);
+      const openWrites = new OpenWrites();
       return {
-        next: () => workload.next(moveShare),
-        afterRecovery: () => [
-          ...workload.retrySome(),
-          ...workload.readAll(),
-          ...random.chance(0.5) ? workload.writeAll() : [],
-        ],
+        next: () => openWrites.limit(workload.next(moveShare)),
+        observe: (_, seen) => openWrites.observe(seen),
+        afterRecovery: () =>
+          [
+            ...workload.retrySome(),
+            ...workload.readAll(),
+            ...random.chance(0.5) ? workload.writeAll() : [],
+          ].map((order) => openWrites.limit(order)),
       };
     },
     recovery: { steadyCommandsMax: 24 },
