@@ -19,18 +19,10 @@ export type PeerInstruction =
   | { readonly lead: true }
   /** Keep asking for a vote in the term of the last vote request, with an equal log. */
   | { readonly compete: true }
-  /** Answer every AppendEntries from now on, as the learner's program would. */
+  /** Answer every message of a leader from now on, as the learner's program would. */
   | { readonly follow: true }
   /** Send the last message again. */
   | { readonly again: true };
-
-/** The other types of Raft's own messages. Only a script can make a peer answer those. */
-const UNANSWERED_TYPES: readonly unknown[] = [
-  "RequestVoteReply",
-  "AppendEntriesReply",
-  "InstallSnapshot",
-  "InstallSnapshotReply",
-];
 
 /**
  * A scripted peer, which sends only what the script says, in the dialect of the program. Like a real
@@ -64,7 +56,9 @@ export class ElectionPeer implements Node {
     } else if (type === "RequestVote") {
       this.#requests.RequestVoteReply.set(term, message);
       if (this.asked.at(-1)?.term !== term) this.asked.push({ from, term });
-    } else if (!UNANSWERED_TYPES.includes(type)) this.answer(from, message);
+    } else if (type === "InstallSnapshot") {
+      if (this.#isFollowing) this.answer(from, message);
+    } else if (!Object.hasOwn(this.#requests, type)) this.answer(from, message);
   }
 
   onCommand(command: Command): void {
