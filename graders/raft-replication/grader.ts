@@ -85,7 +85,7 @@ const RANDOM_PLANS: readonly Plan[] = [
   planPct("by priority", { ...threeNodeScenario, stepsMax: 400 }, { runs: 10, depth: 3 }),
 ];
 
-const SWARM = planLogSwarm(WORLD, 110_000);
+const SWARM = planLogSwarm(WORLD, 150_000);
 
 const HARD_PROGRESS_PLANS = [
   BUSY_LEADER_PLAN,
