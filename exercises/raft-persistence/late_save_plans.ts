@@ -5,7 +5,7 @@ import { planEachCrash } from "@/exercises/raft-election/plan_each_crash.ts";
 /** Unlike `exchange`, this fires no timer of n1 once its entry is on the way: that could sync. */
 const CONFIRMATION_SCRIPT = "await n1 > n2\nawait n1 > n2\ndeliver n1>n2 all ?\nawait n2 > n1";
 
-/** By name: lines in the last of which n1 loses power. */
+/** Script lines for each moment of the crash. n1 loses power during the last line. */
 const CRASHES: Readonly<Record<string, readonly string[]>> = {
   "as it answers": ["deliver n2>n1"],
   "at its next timer": ["deliver n2>n1 all", "timeout n1"],
