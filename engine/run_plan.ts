@@ -11,6 +11,8 @@ export interface PlanOutcome extends PlanResult {
   /** The checks that watched the plan, in the order of `found`: see `listChecksOf`. */
   readonly checks: readonly Check[];
   readonly judged: readonly boolean[];
+  /** For each monitor, whether it or the plan has left out a test. */
+  readonly skipped: readonly boolean[];
   /** For each monitor, why it gave up on a run, if it did. */
   readonly undecided: readonly (string | undefined)[];
   /** The limit that the program exceeded, if that ended the plan. */
@@ -49,11 +51,13 @@ export function runPlan(
   const indexes = new WeakMap<Monitor, number>();
   /** The monitors that have called the program themselves, which leaves no trace in the world. */
   const askingIndexes = new Set<number>();
+  const skippingIndexes = new Set<number>();
   const monitors = checks.map((check, index): MonitorFactory => {
     const watchCalls = createCallWatcher(() => askingIndexes.add(index));
+    const onSkip = (): void => void skippingIndexes.add(index);
     return (context, scenario) => {
       const [guest, seed] = [watchCalls(context.guest), monitorSeed ?? context.seed];
-      const monitor = check.monitor({ ...context, guest, seed }, scenario);
+      const monitor = check.monitor({ ...context, guest, seed, onSkip }, scenario);
       indexes.set(monitor, index);
       return monitor;
     };
@@ -82,7 +86,8 @@ export function runPlan(
     return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
   });
   result.judged?.forEach((isJudged, index) => judged[index] ||= isJudged);
-  return { ...result, checks, found, judged, undecided };
+  const skipped = checks.map((_, index) => result.isSkipped === true || skippingIndexes.has(index));
+  return { ...result, checks, found, judged, skipped, undecided };
 }
 
 /** Returns a function that wraps a program, once, so that each call into it is reported. */

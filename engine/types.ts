@@ -779,7 +779,10 @@ export interface CheckResult {
   readonly counterexample: Counterexample | null;
   /** Set if the check failed, but its counterexample was left out for its size. */
   readonly isTooLongToShow?: true;
-  /** Set if the check is "not run" because none of its runs had its situation. It costs no points. */
+  /**
+   * Set if the check is "not run" because none of its runs had its situation, or because it skipped its
+   * largest test. It costs no points.
+   */
   readonly isUnreached?: true;
   /** Set if the check failed only in runs that it watches as a backstop: see `MonitoredPlan`. */
   readonly isBackstop?: true;

@@ -121,7 +121,9 @@ async function gradeSource(
       throwCrashError,
     );
     const checkSlice = (slice: number) =>
-      grader.checkSlice(slug, source, { slice, seed, language }).catch(throwCrashError);
+      grader.checkSlice(slug, source, { slice, checks: usual.checks, seed, language }).catch(
+        throwCrashError,
+      );
     const goesDeep = isDeep && usual.verdict === "passed";
     const verdict = goesDeep ? await checkDeeply(usual, checkSlice, notify) : usual;
     if (format === "json") return { verdict, notices };

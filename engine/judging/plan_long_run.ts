@@ -1,7 +1,7 @@
 import { planWalks } from "../schedulers/plan_walks.ts";
+import { skipIfTooLarge } from "../schedulers/skip_if_too_large.ts";
 import type { Plan, Scenario } from "../suite.ts";
 import type { Data, NodeId } from "../types.ts";
-import { LimitExceededError } from "../world/guest.ts";
 
 interface LongRunCommand {
   readonly node: NodeId;
@@ -30,17 +30,5 @@ export function planLongRun(
     command: { id: id ?? `c${index + 1}`, client, body: body as never },
   }));
   const stepsMax = STEPS_PER_COMMAND_MAX * commands.length;
-  const plan = planWalks(name, { ...cluster, stepsMax, commands: () => planned }, 1);
-  return {
-    ...plan,
-    run(runContext, monitors) {
-      try {
-        return plan.run(runContext, monitors);
-      } catch (error) {
-        // A correct monitor may be too wasteful for this run, which then does not count.
-        if (!(error instanceof LimitExceededError)) throw error;
-        return { found: monitors.map(() => undefined), coverage: "0 random schedules (0 events)" };
-      }
-    },
-  };
+  return skipIfTooLarge(planWalks(name, { ...cluster, stepsMax, commands: () => planned }, 1));
 }

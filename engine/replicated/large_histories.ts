@@ -1,3 +1,4 @@
+import { unlessTooLarge } from "../schedulers/skip_if_too_large.ts";
 import type { MonitorFactory, RunContext } from "../suite.ts";
 import type { Data, Moment, Monitor, NodeId, Observation, Violation } from "../types.ts";
 import { copyData } from "../world/copy_data.ts";
@@ -5,7 +6,7 @@ import { type Guest, GuestExceptionError } from "../world/guest.ts";
 import { Random } from "../world/random.ts";
 import type { Update } from "./causal_history.ts";
 import type { DataType, Replicated } from "./data_type.ts";
-import { callInLargeTest, type LargeTestMistake, unlessTooLarge } from "./large_tests.ts";
+import { callInLargeTest, type LargeTestMistake } from "./large_tests.ts";
 import type { RandomCommandOptions } from "./random_replica_commands.ts";
 import { ReplicaSandbox } from "./replica_sandbox.ts";
 import type { ReplicaWorld } from "./replica_world.ts";
@@ -83,7 +84,7 @@ class LargeHistoryMonitor<Body> implements Monitor {
     restartCount: number,
   ): LargeTestMistake | undefined {
     const run = (test: typeof tryManyUpdates<Body>, count: number): LargeTestMistake | undefined =>
-      unlessTooLarge(() => {
+      unlessTooLarge(this.runContext, () => {
         const mistake = test(new History(this.runContext, this.options), count);
         this.hasPassed = mistake === undefined;
         return mistake;

@@ -16,19 +16,6 @@ export function withLargeTest(check: Check, plan: Plan, monitor: MonitorFactory)
 }
 
 /**
- * Returns the result of a large test, or undefined if the program exceeds a limit in it. A correct
- * program may be that wasteful, so the test then counts neither for nor against it.
- */
-export function unlessTooLarge<Result>(test: () => Result): Result | undefined {
-  try {
-    return test();
-  } catch (error) {
-    if (error instanceof LimitExceededError) return undefined;
-    throw error;
-  }
-}
-
-/**
  * Calls the program in a large test, like `callGuest`. `body` gets a function for copying the
  * program's data. Data that has grown too large or too deep for it exceeds a limit.
  */

@@ -36,12 +36,7 @@ export {
 export { causeMonitor, type CauseRemoval, otherCausesMonitor } from "./cause_monitor.ts";
 export { describeUpdates } from "./describe_updates.ts";
 export { formatNumber } from "./format_number.ts";
-export {
-  callInLargeTest,
-  type LargeTestMistake,
-  unlessTooLarge,
-  withLargeTest,
-} from "./large_tests.ts";
+export { callInLargeTest, type LargeTestMistake, withLargeTest } from "./large_tests.ts";
 export { lawChecks } from "./law_checks.ts";
 export { rejectedOperations } from "./rejected_operations.ts";
 export { shareResult } from "./share_result.ts";
@@ -52,3 +47,4 @@ export { violationAbout } from "./violation_at.ts";
 
 // Hints
 export { CRDT_HINTS } from "./crdt_hints.ts";
+export { skipIfTooLarge, unlessTooLarge } from "../schedulers/skip_if_too_large.ts";

@@ -1,8 +1,8 @@
 import { scriptedPlan } from "../schedulers/scripted_plan.ts";
+import { skipIfTooLarge } from "../schedulers/skip_if_too_large.ts";
 import { readProgramConstants } from "../schedulers/swarm/program_constants.ts";
 import type { Plan, Scenario } from "../suite.ts";
 import type { Guest } from "../world/guest.ts";
-import { unlessTooLarge } from "./large_tests.ts";
 
 /** A block size for every program. Its multiples also end blocks of all smaller powers of two. */
 const USUAL_SIZE = 64;
@@ -38,8 +38,8 @@ export function planBlockEdges<Body>(
       for (const count of listEdges(runContext.guest).slice(0, runContext.sample?.runs)) {
         if (updateCount >= UPDATES_MAX) break;
         updateCount += count;
-        const result = unlessTooLarge(() => planRestartAfter(count).run(runContext, monitors));
-        if (result === undefined || result.cutOff !== undefined) break;
+        const result = skipIfTooLarge(planRestartAfter(count)).run(runContext, monitors);
+        if (result.isSkipped) return result;
         if (result.exception !== undefined || result.found.some(Boolean)) return result;
       }
       return { found: monitors.map(() => undefined), coverage };

@@ -47,7 +47,9 @@ export function planLongHistory(name: string, scenario: Scenario, history: LongH
         const commands = history.commands.slice(0, length);
         return runOnce({ runContext, scenario, factories, history: { ...history, commands } });
       };
-      let { found, exception } = runFirst(Infinity);
+      const whole = runFirst(Infinity);
+      if (whole.isSkipped) return { ...whole, coverage: `a part of "${name}"` };
+      let { found, exception } = whole;
       for (const length of SHORTER_LENGTHS) {
         if (exception === undefined && !found.some(Boolean)) break;
         const shorter = runFirst(length);
@@ -67,17 +69,17 @@ interface RunOptions {
   readonly history: LongHistory;
 }
 
-/** A run that exceeds a limit of the simulator finds nothing: a correct program may be that wasteful. */
+/** A run that exceeds a limit of the simulator is skipped: a correct program may be that wasteful. */
 function runOnce(
   { runContext, scenario, factories, history }: RunOptions,
-): Pick<PlanResult, "found" | "exception"> {
+): Pick<PlanResult, "found" | "exception" | "isSkipped"> {
   const { seed, stats, guest } = runContext;
   const log = history.createLog?.() ?? new ReplyLog();
   const observer: Monitor = { observe: (moment, seen) => void log.observe(moment, seen) };
   const recorder = runContext.createRecorder?.(seed) ?? new Recorder(guest, { eventsMax: 0 });
   const monitors = factories.map((factory) => factory(runContext, scenario));
   const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
-  const nothing = { found: monitors.map(() => undefined) };
+  const skipped = { found: monitors.map(() => undefined), isSkipped: true };
   try {
     const [earlyCopies, lateCopies] = runHistory(world, history, log);
     for (const copy of earlyCopies) world.queue.push(copy);
@@ -86,14 +88,14 @@ function runOnce(
     runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
     world.finish();
   } catch (error) {
-    if (error instanceof LimitExceededError) return nothing;
+    if (error instanceof LimitExceededError) return skipped;
     // The program did not do what a script expects. What the monitors have seen still counts.
     if (!(error instanceof ScriptError)) throw error;
   }
   const { violations, exception, step } = world;
   stats.schedules++;
   stats.events += step;
-  if (world.isTooLarge) return nothing;
+  if (world.isTooLarge) return skipped;
   const run = { seed, schedule: recorder.schedule };
   return { found: violations.map((violation) => violation && run), exception: exception && run };
 }

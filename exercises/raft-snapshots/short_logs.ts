@@ -4,13 +4,13 @@ import {
   canonicalText,
   type Data,
   formatMs,
-  type Guest,
   type Moment,
   type Monitor,
   type MonitorFactory,
   type NodeId,
   type Observation,
   Process,
+  type RunContext,
   type Violation,
 } from "@/engine/mod.ts";
 import { DONE_WITHIN_MS, judgeEachCalm } from "@/engine/raft/mod.ts";
@@ -23,10 +23,10 @@ import type { Cluster } from "./state_machine.ts";
 export const APPLIED_COMMANDS_MAX = 3;
 
 /** Checks that nodes delete applied commands from their disks and their fields. */
-export const shortLogs: MonitorFactory = ({ guest }, scenario) => {
+export const shortLogs: MonitorFactory = ({ guest, onSkip }, scenario) => {
   const { lastSpawned, lags } = scenario as Cluster;
   const monitor = new ShortLogs(
-    (node) => callGuest(guest, () => findTexts(guest, lastSpawned.get(node)!)),
+    (node) => callGuest(guest, () => findTexts({ guest, onSkip }, lastSpawned.get(node)!)),
     (node) => lags.get(node)!.commandCount,
   );
   return judgeEachCalm(monitor);
@@ -159,7 +159,10 @@ function listCommands(data: Data): string[] {
 const INSPECTED_VALUES_MAX = 10_000;
 
 /** Returns all strings in a node's fields and variables, in any layout, except for those in messages. */
-function findTexts(guest: Guest, node: object): string[] {
+function findTexts(
+  { guest, onSkip }: Pick<RunContext, "guest" | "onSkip">,
+  node: object,
+): string[] {
   const seen = new Set<unknown>([node, guest.readVariables?.(node)]);
   for (const value of seen) {
     if (typeof value !== "object" || value === null || "prevLogIndex" in value) continue;
@@ -168,5 +171,6 @@ function findTexts(guest: Guest, node: object): string[] {
       if (seen.size < INSPECTED_VALUES_MAX) seen.add(part);
     }
   }
+  if (seen.size >= INSPECTED_VALUES_MAX) onSkip?.();
   return [...seen].filter((value) => typeof value === "string");
 }

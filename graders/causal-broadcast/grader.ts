@@ -22,7 +22,7 @@ import {
   type Suite,
   type Violation,
 } from "@/engine/mod.ts";
-import { unlessTooLarge } from "@/engine/replicated/mod.ts";
+import { skipIfTooLarge } from "@/engine/replicated/mod.ts";
 import type { Post } from "@/exercises/causal-broadcast/api.ts";
 import { EXPORTS } from "@/exercises/causal-broadcast/examples.ts";
 import {
@@ -392,7 +392,7 @@ const SCRIPTED_PLANS: readonly Plan[] = [
 const WAITING_POSTS = 260;
 
 /** Many answers wait for one question. A copy of that question arrives after all of them. */
-const LARGE_BACKLOG_PLAN = ignoreLimits(createPostPlan(
+const LARGE_BACKLOG_PLAN = skipIfTooLarge(createPostPlan(
   "many posts wait for a late one",
   THREE_NODES,
   `
@@ -415,7 +415,7 @@ const BURST_POSTS = 70;
  * n3 hears from n2 before any of n1's burst arrives. The run is long enough to show a program that
  * stops halfway through its backlog.
  */
-const BURST_PLAN = ignoreLimits(createPostPlan(
+const BURST_PLAN = skipIfTooLarge(createPostPlan(
   "many posts at once, and an answer",
   THREE_NODES,
   `
@@ -461,21 +461,6 @@ const LONG_HISTORY_PLAN = planLongHistory(
     createLog: () => new UndeliveredPosts("n2"),
   },
 );
-
-/** Wraps a plan whose run may be too large for a correct but wasteful program. */
-function ignoreLimits({ kind, name, scenario, run }: Plan): Plan {
-  return {
-    kind,
-    name,
-    scenario,
-    run: (runContext, monitors) => {
-      const result = unlessTooLarge(() => run(runContext, monitors));
-      if (result !== undefined && result.cutOff === undefined) return result;
-      const coverage = `the scenario "${name}" (too large for this program)`;
-      return { found: monitors.map(() => undefined), coverage };
-    },
-  };
-}
 
 // ---- Random runs and searches -----------------------------------------------------------------
 

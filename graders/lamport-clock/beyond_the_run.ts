@@ -3,8 +3,8 @@ import {
   callGuest,
   type Data,
   encode,
-  type Guest,
   GuestExceptionError,
+  type RunContext,
   type Violation,
 } from "@/engine/mod.ts";
 import {
@@ -18,7 +18,7 @@ import { type ClockEvent, describeEvent, quote } from "@/exercises/lamport-clock
 import { WORLD } from "@/exercises/lamport-clock/world.ts";
 
 /** Tries a number of events or nodes, and describes the first mistake. */
-type Test = (program: Program, guest: Guest, count: number) => string | undefined;
+type Test = (program: Program, runContext: RunContext, count: number) => string | undefined;
 
 const FEW_EVENTS_OR_NODES = 3;
 /** Up to this number, every event is compared with the one before it. */
@@ -35,23 +35,23 @@ const DISTANCE = WORLD.values.events.max - 100;
 /** Checks clocks with more events and more nodes than any run has. */
 export function checkLargeHistories(
   [first]: readonly ClockEvent[],
-  guest: Guest,
+  runContext: RunContext,
 ): Violation | undefined {
   const { events, nodes } = WORLD.values;
   return first && (
-    runTest(tryManyEvents, events.max, { first, guest }) ??
-      runTest(tryManyNodes, nodes.max, { first, guest })
+    runTest(tryManyEvents, events.max, { first, runContext }) ??
+      runTest(tryManyNodes, nodes.max, { first, runContext })
   );
 }
 
 /** Checks messages between a new node and one with more events than any run has. */
 export function checkDistantClocks(
   [first]: readonly ClockEvent[],
-  guest: Guest,
+  runContext: RunContext,
 ): Violation | undefined {
   return first && (
-    runTest(tryDistantClocks, DISTANCE, { first, guest }) ??
-      runTest(tryLongChain, CHAIN_LENGTH, { first, guest })
+    runTest(tryDistantClocks, DISTANCE, { first, runContext }) ??
+      runTest(tryLongChain, CHAIN_LENGTH, { first, runContext })
   );
 }
 
@@ -59,10 +59,10 @@ export function checkDistantClocks(
 function runTest(
   test: Test,
   count: number,
-  { first, guest }: { readonly first: ClockEvent; readonly guest: Guest },
+  { first, runContext }: { readonly first: ClockEvent; readonly runContext: RunContext },
 ): Violation | undefined {
-  if (findMistake(test, guest, FEW_EVENTS_OR_NODES) !== undefined) return;
-  const mistake = findMistake(test, guest, count);
+  if (findMistake(test, runContext, FEW_EVENTS_OR_NODES) !== undefined) return;
+  const mistake = findMistake(test, runContext, count);
   if (mistake === undefined) return;
   const message = `After ${describeEvent(first)}, in a test without a network, ${mistake.text}.`;
   const nodes = [first.node, "n1", "n2", "n3"];
@@ -70,10 +70,15 @@ function runTest(
   return { ...violationAbout(message, [first]), nodes, position, lastCalls: { compare: 1 } };
 }
 
-function findMistake(test: Test, guest: Guest, count: number): LargeTestMistake | undefined {
+function findMistake(
+  test: Test,
+  runContext: RunContext,
+  count: number,
+): LargeTestMistake | undefined {
   try {
-    const text = unlessTooLarge(() =>
-      test(guest.instantiate() as unknown as Program, guest, count)
+    const text = unlessTooLarge(
+      runContext,
+      () => test(runContext.guest.instantiate() as unknown as Program, runContext, count),
     );
     return text === undefined ? undefined : { text };
   } catch (error) {
@@ -83,7 +88,7 @@ function findMistake(test: Test, guest: Guest, count: number): LargeTestMistake 
   }
 }
 
-const tryManyEvents: Test = (program, guest, count) => {
+const tryManyEvents: Test = (program, { guest, onSkip }, count) => {
   const clock = callGuest(guest, () => new program.LamportClock("n2"));
   const first = callInLargeTest(guest, (copy) => copy(clock.tick()));
   let latest = first;
@@ -99,11 +104,13 @@ const tryManyEvents: Test = (program, guest, count) => {
     });
     if (mistake !== undefined) return mistake;
     done += ticks;
-    if (done >= COMPARED_EVENTS_MAX && encode(latest).length > ENCODED_LENGTH_MAX) return;
+    if (done >= COMPARED_EVENTS_MAX && encode(latest).length > ENCODED_LENGTH_MAX) {
+      return void onSkip?.();
+    }
   }
 };
 
-const tryDistantClocks: Test = (program, guest, count) => {
+const tryDistantClocks: Test = (program, { guest, onSkip }, count) => {
   const busyClock = callGuest(guest, () => new program.LamportClock("n2"));
   for (let done = 0; done < count;) {
     const ticks = Math.min(done === 0 ? COMPARED_EVENTS_MAX : SKIPPED_EVENTS, count - done);
@@ -120,7 +127,8 @@ const tryDistantClocks: Test = (program, guest, count) => {
       return checkOrder(program, sent, newReceipt, `${subject} its receipt by the new node n1`) ??
         checkOrder(program, sent, oldReceipt, `${subject} n2's next event, a receipt from n1`);
     });
-    if (mistake !== undefined || encode(sent).length > ENCODED_LENGTH_MAX) return mistake;
+    if (mistake !== undefined) return mistake;
+    if (encode(sent).length > ENCODED_LENGTH_MAX) return void onSkip?.();
   }
 };
 
@@ -128,7 +136,7 @@ const tryDistantClocks: Test = (program, guest, count) => {
  * Passes a message back and forth between two nodes. Each time the chain has doubled in length, a
  * new node gets the message too.
  */
-const tryLongChain: Test = (program, guest, count) => {
+const tryLongChain: Test = (program, { guest, onSkip }, count) => {
   const clocks = callGuest(guest, () => ["n3", "n2"].map((node) => new program.LamportClock(node)));
   for (let done = 0; done < count;) {
     const length = Math.min(2 * done + 1, count);
@@ -146,12 +154,13 @@ const tryLongChain: Test = (program, guest, count) => {
       const newReceipt = copy(new program.LamportClock("n1").receive(copy(sent)));
       return checkOrder(program, sent, newReceipt, describe("the new node n1"));
     });
-    if (mistake !== undefined || done < length) return mistake;
+    if (mistake !== undefined) return mistake;
+    if (done < length) return void onSkip?.();
   }
 };
 
 /** Sorts the first two events of many nodes. Only a strict total order leaves all pairs in order. */
-const tryManyNodes: Test = (program, guest, count) => {
+const tryManyNodes: Test = (program, { guest }, count) => {
   const events = Array.from({ length: count }, (_, index) => `n${index + 1}`).flatMap((node) =>
     callInLargeTest(guest, (copy) => {
       const clock = new program.LamportClock(node);

@@ -338,8 +338,11 @@ function signOfResult(answer: unknown): number {
   return typeof answer === "number" && !Number.isNaN(answer) ? Math.sign(answer) : 2;
 }
 
-/** Checks the events of a finished run. It may call the program through `guest`. */
-type FinishedRunChecker = (events: readonly ClockEvent[], guest: Guest) => Violation | undefined;
+/** Checks the events of a finished run. It may call the program through `runContext.guest`. */
+type FinishedRunChecker = (
+  events: readonly ClockEvent[],
+  runContext: RunContext,
+) => Violation | undefined;
 
 /** Collects the events of a run, and checks them when the run is over. */
 class EndOfRunMonitor implements Monitor {
@@ -358,7 +361,7 @@ class EndOfRunMonitor implements Monitor {
   }
 
   finish(): Violation | undefined {
-    return this.checkEvents(this.events, this.runContext.guest);
+    return this.checkEvents(this.events, this.runContext);
   }
 
   hasJudged(): boolean | undefined {
@@ -377,7 +380,7 @@ const createEndOfRunMonitor = (checkEvents: FinishedRunChecker): Check["monitor"
  * Repeats the run with all clocks in a single instance of the program, and checks that they do not
  * influence each other.
  */
-const checkClockIndependence: FinishedRunChecker = (events, guest) => {
+const checkClockIndependence: FinishedRunChecker = (events, { guest }) => {
   const program = guest.instantiate() as unknown as Program;
   return callGuest(guest, () => compareWithSharedInstance(events, program));
 };
@@ -432,7 +435,7 @@ const PAIR_EVENTS_MAX = 12;
  * that ignores the timestamps: it always puts its first argument first, and remembers that so that
  * its answer to the swapped call fits.
  */
-const checkStatelessCompare: FinishedRunChecker = (events, guest) => {
+const checkStatelessCompare: FinishedRunChecker = (events, { guest }) => {
   const half = PAIR_EVENTS_MAX / 2;
   const sampledEvents = events.length <= PAIR_EVENTS_MAX
     ? events
@@ -472,7 +475,7 @@ function compareInNewProgram(pairs: readonly (readonly ClockEvent[])[], guest: G
 }
 
 /** Repeats the run with all clocks in one program, and checks that no timestamp changes later. */
-const checkOldTimestamps: FinishedRunChecker = (events, guest) => {
+const checkOldTimestamps: FinishedRunChecker = (events, { guest }) => {
   const program = guest.instantiate() as unknown as Program;
   return callGuest(guest, () => {
     const clocks = new Map<NodeId, Clock>();

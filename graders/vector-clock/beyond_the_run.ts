@@ -32,7 +32,11 @@ import { WORLD } from "@/exercises/vector-clock/world.ts";
  */
 
 /** Continues after the first event with the given number of events or replicas. */
-type Continuation = (first: HistoryEvent, guest: Guest, count: number) => Violation | undefined;
+type Continuation = (
+  first: HistoryEvent,
+  runContext: RunContext,
+  count: number,
+) => Violation | undefined;
 
 const FEW_EVENTS_OR_REPLICAS = 3;
 /** Up to this number, every event is compared with the one before it. */
@@ -66,18 +70,16 @@ export const manyReplicasMonitor: Check["monitor"] = (runContext) =>
   new ContinuationMonitor(runContext, addReplicas, WORLD.values.replicas.max - 1);
 
 class ContinuationMonitor implements Monitor {
-  readonly guest: Guest;
   readonly eventCollector: Monitor;
   firstEvent: HistoryEvent | undefined;
   hasContinued = false;
 
   constructor(
-    runContext: RunContext,
+    readonly runContext: RunContext,
     readonly continueRun: Continuation,
     readonly count: number,
     eventsMax = Infinity,
   ) {
-    this.guest = runContext.guest;
     this.eventCollector = historyMonitor((history) => {
       if (history.length <= eventsMax) this.firstEvent = history[0];
       return undefined;
@@ -92,12 +94,12 @@ class ContinuationMonitor implements Monitor {
     this.eventCollector.finish?.();
     if (
       this.firstEvent === undefined ||
-      this.continueRun(this.firstEvent, this.guest, FEW_EVENTS_OR_REPLICAS) !== undefined
+      this.continueRun(this.firstEvent, this.runContext, FEW_EVENTS_OR_REPLICAS) !== undefined
     ) {
       return;
     }
-    const violation = unlessTooLarge(() => {
-      const found = this.continueRun(this.firstEvent!, this.guest, this.count);
+    const violation = unlessTooLarge(this.runContext, () => {
+      const found = this.continueRun(this.firstEvent!, this.runContext, this.count);
       this.hasContinued = true;
       return found;
     });
@@ -110,9 +112,9 @@ class ContinuationMonitor implements Monitor {
 }
 
 /** Adds events to the first replica. */
-const addEvents: Continuation = (first, guest, events) => {
-  const result = addEventsTo(first, guest, events);
-  return "message" in result ? result : compareTiedClocks(first, guest, result);
+const addEvents: Continuation = (first, runContext, events) => {
+  const result = addEventsTo(first, runContext, events);
+  return "message" in result ? result : compareTiedClocks(first, runContext.guest, result);
 };
 
 /** Compares and merges clocks in which the first replica has the same large count. */
@@ -140,7 +142,7 @@ function compareTiedClocks(
 }
 
 /** Lets two replicas receive each other's clocks at the same time, again and again. */
-const exchangeClocks: Continuation = (first, guest, exchanges) => {
+const exchangeClocks: Continuation = (first, { guest, onSkip }, exchanges) => {
   const program = guest.instantiate() as unknown as Program;
   let [mine, theirs]: Data[] = [];
   for (let count = 1; count <= exchanges; count++) {
@@ -169,15 +171,16 @@ const exchangeClocks: Continuation = (first, guest, exchanges) => {
       const message = `${situationText}, and the program threw ${error.message}.`;
       return { ...violationAbout(message, [first]), position: error.position };
     }
-    if (encode(mine).length > ENCODED_LENGTH_MAX) return;
+    if (encode(mine).length > ENCODED_LENGTH_MAX) return void onSkip?.();
   }
 };
 
 /** Merges the clock after many events with that of a new replica. */
-const mergeAfterEvents: Continuation = (first, guest, events) => {
-  const result = addEventsTo(first, guest, events);
+const mergeAfterEvents: Continuation = (first, runContext, events) => {
+  const result = addEventsTo(first, runContext, events);
   // `manyEventsMonitor` reports this violation.
   if ("message" in result) return;
+  const { guest } = runContext;
   const program = guest.instantiate() as unknown as Program;
   return callGuest(guest, () => {
     const newClock = program.increment(program.create(), "n9");
@@ -221,7 +224,7 @@ function mergeSamples(
 /** Returns the clock after up to this number of events and some on the way, or a violation. */
 function addEventsTo(
   first: HistoryEvent,
-  guest: Guest,
+  { guest, onSkip }: RunContext,
   events: number,
 ): Violation | Sample & { readonly samples: readonly Sample[] } {
   const program = guest.instantiate() as unknown as Program;
@@ -230,7 +233,10 @@ function addEventsTo(
   const samples: Sample[] = [];
   while (count < events) {
     const added = count < COMPARED_EVENTS_MAX ? 1 : Math.min(SKIPPED_EVENTS, events - count);
-    if (added > 1 && encode(clock).length > ENCODED_LENGTH_MAX) break;
+    if (added > 1 && encode(clock).length > ENCODED_LENGTH_MAX) {
+      onSkip?.();
+      break;
+    }
     count += added;
     const situationText = `${first.node} had ${count} more events after ${describeEvent(first)}`;
     try {
@@ -278,7 +284,7 @@ function checkBefore(
 }
 
 /** Merges clocks of other replicas. The result must include all of them. */
-const addReplicas: Continuation = (first, guest, replicas) => {
+const addReplicas: Continuation = (first, { guest }, replicas) => {
   const program = guest.instantiate() as unknown as Program;
   const situationText = `The clock of ${
     describeEvent(first)

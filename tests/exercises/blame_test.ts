@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { hasHeld } from "@/engine/scoring/has_held.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
 
@@ -37,8 +36,6 @@ const CHECKS_BY_MISTAKE: readonly (readonly [program: string, fails: string, pas
   ["lww-register/first_writer_wins", "later-wins", "deletes"],
   // Merging mixes up increments and decrements, above zero as well.
   ["pncounter/tables_crossed", "counts-all", "below-zero"],
-  // It delivers the whole message instead of the post, but it delivers every one.
-  ["causal-broadcast/delivers_the_envelope", "only-posts", "everybody-delivers"],
 ];
 
 Deno.test("a wrong program fails the check for its mistake, and passes a similar one", async (test) => {
@@ -49,7 +46,21 @@ Deno.test("a wrong program fails the check for its mistake, and passes a similar
       const { checks } = await runHiddenSuite(slug, await readMutant(slug, name), only);
 
       const [broken, similar] = only.map((name) => checks.find((each) => each.name === name)!);
-      assert.deepEqual([broken.verdict, hasHeld(similar)], ["failed", true]);
+      assert.deepEqual([broken.verdict, similar.verdict], ["failed", "passed"]);
     });
   }
+});
+
+Deno.test("deliveries without an id fail one check, and leave open whether posts are missing", async () => {
+  const program = await readMutant("causal-broadcast", "delivers_the_envelope");
+  const only = ["only-posts", "everybody-delivers"];
+
+  const { checks } = await runHiddenSuite("causal-broadcast", program, only);
+
+  const [broken, similar] = only.map((name) => checks.find((each) => each.name === name)!);
+  assert.deepEqual([broken.verdict, similar.verdict, similar.isUnreached], [
+    "failed",
+    "not run",
+    true,
+  ]);
 });

@@ -148,6 +148,10 @@ export function checkVerdict(
   const actualResult = verdict.verdict === "failed"
     ? `failed ${failed.map((check) => check.name).join(", ")}`
     : `${verdict.verdict} ${verdict.reason}`.trim();
+  const unjudged = verdict.checks.find(({ isUnreached }) => isUnreached);
+  if (kind === "solution" && verdict.verdict === "passed" && unjudged !== undefined) {
+    return [`${path} must pass ${unjudged.name}. ${unjudged.message} Fix it, or the grader`];
+  }
   if (kind === "solution" || kind === "variant") {
     return verdict.verdict === "passed" ? [] : [
       `${path} must pass, but ${actualResult}: ${failed[0]?.message ?? ""} Fix it, or the grader`,

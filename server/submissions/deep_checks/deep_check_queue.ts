@@ -18,6 +18,8 @@ export interface DeepCheckJob
   readonly engine_hash: string | null;
   readonly language: LanguageName;
   readonly source: string;
+  /** The submission's verdict, as JSON. */
+  readonly verdictJson: string;
 }
 
 /** A program and a version of the grader. Together they determine the result. */
@@ -41,9 +43,17 @@ export async function leaseDeepCheck(
   if (id === undefined) return undefined;
   return await db.selectFrom("deep_checks")
     .innerJoin("submissions", "submissions.id", "deep_checks.submission_id")
-    .where("submission_id", "=", id)
-    .select(["submission_id", "deep_checks.slug", "deep_checks.deaths", "slices", "runs"])
-    .select(["grader_hash", "engine_hash", "language", "source"])
+    .innerJoin("verdicts", "verdicts.submission_id", "deep_checks.submission_id")
+    .where("deep_checks.submission_id", "=", id)
+    .select([
+      "deep_checks.submission_id",
+      "deep_checks.slug",
+      "deep_checks.deaths",
+      "slices",
+      "runs",
+    ])
+    .select(["deep_checks.grader_hash", "deep_checks.engine_hash", "language", "source"])
+    .select("verdicts.json as verdictJson")
     .executeTakeFirst();
 }
 

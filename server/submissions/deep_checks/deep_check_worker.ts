@@ -2,6 +2,7 @@ import { sha256 } from "@/files/hash_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { DEEP_SLICE_COUNT, type DeepSlice } from "../grader/deep_check.ts";
 import type { Grader } from "../grader/grader.ts";
+import type { SubmissionVerdict } from "../grader/verdict.ts";
 import { isCrash, releaseBackgroundJob, releaseIfRejected } from "../queue/background_jobs.ts";
 import { countUngradedSubmissions } from "../queue/queue.ts";
 import { hasRegradeJobs } from "../regrades/regrade_queue.ts";
@@ -96,8 +97,9 @@ export class DeepCheckWorker {
   async #runSlice(job: DeepCheckJob, slice: number): Promise<DeepSlice | undefined> {
     const { db, grader, log } = this.#options;
     const { submission_id: submission, slug, source, language } = job;
+    const { checks }: SubmissionVerdict = JSON.parse(job.verdictJson);
     try {
-      return await grader.checkSlice(slug, source, { slice, language, givesWay: true });
+      return await grader.checkSlice(slug, source, { slice, checks, language, givesWay: true });
     } catch (error) {
       const hasCrashed = isCrash(error);
       if (hasCrashed) {

@@ -27,9 +27,13 @@ const NO_STATS = { schedules: 0, events: 0, states: 0 };
 
 /**
  * Runs a slice, counted from 0. A second child process confirms only its failures, since surviving
- * earns no points. All other checks count as passed, as they are in the program's verdict.
+ * earns no points. All other checks stay as they are in the program's verdict: passed, or not judged.
  */
-export async function runSlice(grading: GradingJob, slice: number): Promise<VerifiedOutcome> {
+export async function runSlice(
+  grading: GradingJob,
+  slice: number,
+  verdictChecks: readonly CheckResult[] = [],
+): Promise<VerifiedOutcome> {
   const { run, job, summary } = grading;
   const reported = new Map<string, CheckResult>();
   const moreRuns = { seed: deriveSeed(job.seed, "deep check", slice), effort: SLICE_EFFORT };
@@ -60,8 +64,9 @@ export async function runSlice(grading: GradingJob, slice: number): Promise<Veri
   if (failures.checks.length === 0) {
     return reportIncident("A failure of the deep check did not repeat in another child", NO_TIMES);
   }
+  const unpassed = [...failures.checks, ...verdictChecks.filter(({ isUnreached }) => isUnreached)];
   const checks = summary.allChecks.map(({ name, promise }) =>
-    failures.checks.find((check) => check.name === name) ?? { name, promise, ...PASSED }
+    unpassed.find((check) => check.name === name) ?? { name, promise, ...PASSED }
   );
   return { ...base, checks, ...scoreResults(summary, { checks, doesBasicWork: true }) };
 }

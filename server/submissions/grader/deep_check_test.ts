@@ -75,13 +75,13 @@ const FAILURE = {
 const RAN_OUT: JobOutcome = { kind: "ran out", reason: "Too slow." };
 
 /** Runs a slice whose first child reports a failure and then runs out. */
-function runWithSecondChild(second: GradingJob["run"]) {
+function runWithSecondChild(second: GradingJob["run"], verdictChecks?: readonly CheckResult[]) {
   const run: GradingJob["run"] = (job, hooks) => {
     if (job.confirm !== undefined) return second(job, hooks);
     hooks?.onCheck?.(FAILURE, 0);
     return Promise.resolve(RAN_OUT);
   };
-  return runSlice({ run, job: { slug: SLUG, source: "", seed: 1 }, summary }, 0);
+  return runSlice({ run, job: { slug: SLUG, source: "", seed: 1 }, summary }, 0, verdictChecks);
 }
 
 Deno.test("a failure counts only if a second child repeats it, even if the first ran out", async () => {
@@ -93,6 +93,21 @@ Deno.test("a failure counts only if a second child repeats it, even if the first
 
   assert.equal(repeated.kind === "done" && repeated.verdict, "failed");
   assert.equal(unconfirmed.kind, "our fault");
+});
+
+Deno.test("a finding does not show a check as passed that the verdict has not judged", async () => {
+  const unjudged = summary.allChecks.slice(1, 3).map((check): CheckResult => (
+    { ...FAILURE, ...check, verdict: "not run", counterexample: null, isUnreached: true }
+  ));
+
+  const outcome = await runWithSecondChild((_, hooks) => {
+    hooks?.onCheck?.(FAILURE, 0);
+    return Promise.resolve(RAN_OUT);
+  }, unjudged);
+
+  assert.ok(outcome.kind === "done");
+  const verdicts = outcome.checks.slice(0, 4).map(({ verdict }) => verdict);
+  assert.deepEqual(verdicts, ["passed", "failed", "not run", "passed"]);
 });
 
 Deno.test("a slice whose second child is abandoned has no result, so it can be repeated", async () => {

@@ -1,4 +1,4 @@
-import type { Stats } from "@/engine/types.ts";
+import type { CheckResult, Stats } from "@/engine/types.ts";
 import { sha256 } from "@/files/hash_files.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -105,6 +105,8 @@ type SeededReplay = ChildReplay & Pick<GradeOptions, "seed">;
 export interface SliceOptions extends Pick<GradeOptions, "language" | "seed"> {
   /** From 0 to `DEEP_SLICE_COUNT - 1`. */
   readonly slice: number;
+  /** The results in the program's verdict. A finding repeats those that are not judged. */
+  readonly checks?: readonly CheckResult[];
   /** If true, the slice is abandoned as soon as all workers grade, or a program has failed. */
   readonly givesWay?: boolean;
 }
@@ -292,12 +294,12 @@ async function gradeProgram(
 async function checkSlice(
   { slug, source, language, summaryOf, log }: GradingContext,
   run: GradingJob["run"],
-  { slice, seed = HIDDEN_SUITE_SEED }: SliceOptions,
+  { slice, checks, seed = HIDDEN_SUITE_SEED }: SliceOptions,
 ): Promise<DeepSlice> {
   const startMs = performance.now();
   const header = await createHeader({ slug, source, language });
   const summary = await summaryOf(slug);
-  const outcome = await runSlice({ run, job: { slug, source, seed }, summary }, slice);
+  const outcome = await runSlice({ run, job: { slug, source, seed }, summary }, slice, checks);
   logFault(outcome, header, log);
   const milliseconds = performance.now() - startMs;
   const verdict = toVerdict(outcome, { ...header, seed, milliseconds });

@@ -72,7 +72,7 @@ export async function gradeJob(
       const verdict = await owner.supervise(job, grading);
       span.setAttributes(createSpanAttributes(verdict));
       const finding = job.countsDeepCheck && verdict.verdict === "passed"
-        ? await repeatDeepCheck(grader, job, () => owner.gradeWaitingSubmissions())
+        ? await repeatDeepCheck(grader, job, verdict, () => owner.gradeWaitingSubmissions())
         : undefined;
       await verdicts.store(job, finding ?? verdict, cpuMs);
     });

@@ -111,11 +111,12 @@ export async function hasOutdatedFindings(
 export async function repeatDeepCheck(
   grader: Pick<Grader, "checkSlice">,
   { slug, source, language }: { slug: string; source: string; language: LanguageName },
+  { checks }: SubmissionVerdict,
   beforeSlice: () => Promise<void>,
 ): Promise<SubmissionVerdict | undefined> {
   for (let slice = 0; slice < DEEP_SLICE_COUNT; slice++) {
     await beforeSlice();
-    const { finding } = await grader.checkSlice(slug, source, { slice, language });
+    const { finding } = await grader.checkSlice(slug, source, { slice, checks, language });
     if (finding !== undefined) return finding;
   }
 }
