@@ -266,6 +266,18 @@ const ONE_ROUND_TRIP_SCRIPT = `
   await n1
 `;
 
+/**
+ * n1's second reign ends early. Unless n2 has an entry of that term by then, n3 wins, and overwrites the
+ * old entries.
+ */
+const OLD_ENTRIES_OVERWRITTEN_SCRIPT = `
+  ${scriptManyOldEntries(6, campaign("n1", "n2") + ONE_ROUND_TRIP_SCRIPT.repeat(12))}
+  ${dropInFlight("n1", "n2 n3")}
+  partition n1 | n2 n3
+  ${electIfAllowed("n3", "n2")}
+  run 200ms
+`;
+
 /** n2 replaces three entries whose clients wait at n1. Then n1 leads, and fills their places. */
 const REPLACED_COMMANDS_SCRIPT = `
   ${elect("n1", "n2", "n3")}
@@ -390,7 +402,7 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   scriptedPlan(
     "six entries of an old term, one message at a time",
     threeNodeScenario,
-    scriptManyOldEntries(6, campaign("n1", "n2") + ONE_ROUND_TRIP_SCRIPT.repeat(12)),
+    OLD_ENTRIES_OVERWRITTEN_SCRIPT,
   ),
   NINTH_TERM_PLAN,
   withMoreHeartbeats(NINTH_TERM_PLAN),
