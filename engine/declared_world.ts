@@ -111,6 +111,11 @@ export function findLongestDeadlineMs(world?: DeclaredWorld): number | undefined
   return times.length === 0 ? undefined : Math.max(...times);
 }
 
+/** Returns whether some value of a command must not occur twice in a run. */
+export function hasUniqueValues(world?: DeclaredWorld): boolean {
+  return Object.values(world?.values ?? {}).some((each) => "isUnique" in each && each.isUnique);
+}
+
 /** Returns whether the world has the fault that an action causes. Other actions are always allowed. */
 export function allowsAction({ faults }: DeclaredWorld, action: Action): boolean {
   if ("torn" in action && action.torn !== undefined) return faults.includes("torn crash");

@@ -16,10 +16,15 @@ interface Modules {
       init(id: number, type: string, triggerId: number, resource: object): void;
     }): { enable(): void; disable(): void };
   };
+  "node:child_process": object;
   "node:crypto": object;
   "node:fs": object;
   "node:inspector": { Session: new () => InspectorSession };
-  "node:util": { inspect(value: unknown, options: object): string };
+  "node:os": object;
+  "node:util": {
+    inspect(value: unknown, options: object): string;
+    readonly types: { isGeneratorObject(value: unknown): boolean };
+  };
   "node:v8": {
     promiseHooks: { createHook(hooks: { init: PromiseHook; settled: PromiseHook }): () => void };
   };

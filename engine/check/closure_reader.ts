@@ -27,7 +27,7 @@ export interface Scope {
 }
 
 /** The parts of an object that JavaScript hides, including its members with a #. */
-export interface HiddenParts {
+interface HiddenParts {
   readonly "[[FunctionLocation]]"?: { readonly scriptId: string };
   readonly "[[Scopes]]"?: ArrayLike<Scope>;
   readonly [name: string]: unknown;

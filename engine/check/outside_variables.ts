@@ -1,6 +1,6 @@
 import type { NodeId } from "../types.ts";
-import { globals } from "./built_ins.ts";
-import { ClosureReader } from "./closure_reader.ts";
+import { findBuiltInModule, globals } from "./built_ins.ts";
+import { ClosureReader, type Scope } from "./closure_reader.ts";
 import { listOutsideNames, listOutsideWrites } from "./outside_names.ts";
 import { listRuntimeFunctions, type RuntimeFunction } from "./runtime_functions.ts";
 
@@ -63,10 +63,10 @@ export class OutsideVariables {
         scopes.length === 0 || scopes.some(({ object }) => name in object);
       // `add` and `set` of another class may return a new value. If not, the change will show.
       const isCollection = (name: string): boolean =>
-        mayBeCollection(scopes.map(({ object }) => Reflect.get(object, name)).find(Boolean));
+        mayBeCollection(scopes.map((scope) => readVariable(scope, name)).find(Boolean));
       const variable = listOutsideWrites(readSource(at), isCollection)
         .find((name) => exists(name) && !this.#harmless.includes(name));
-      if (variable !== undefined) throw createChangeError(`${id} changes`, variable);
+      if (variable !== undefined) throw createChangeError(`the code of ${id} changes`, variable);
     }
   }
 
@@ -83,7 +83,9 @@ export class OutsideVariables {
     const saved = this.#runtimeFunctions.get(value);
     // A module's namespace also holds functions that the code does not use.
     const isUsed = origin.code.includes(key) || key === "[[TargetFunction]]";
-    if (saved !== undefined && isUsed) throw createSavedFunctionError(origin, saved);
+    // In a field, as in a schema, `Date` stands for the class.
+    const isClass = value === Date && key !== origin.variable;
+    if (saved !== undefined && isUsed && !isClass) throw createSavedFunctionError(origin, saved);
     const isObject = typeof value === "function" || (typeof value === "object" && value !== null);
     if (!isObject || this.#seen.has(value)) return;
     this.#seen.add(value);
@@ -99,6 +101,10 @@ export class OutsideVariables {
     const Class: unknown = typeof value === "function" ? prototype : prototype?.constructor;
     this.#reach(["[[Class]]", Class], origin);
     if (this.#harmless.includes(origin.variable)) return;
+    // A generator does not show its state, but each use changes it.
+    if (findBuiltInModule("node:util")?.types.isGeneratorObject(value)) {
+      throw createChangeError(`${origin.id} sees changes to`, origin.variable);
+    }
     const parts = this.#listParts(value);
     for (const part of parts) this.#reach(part, origin);
     this.#assertions.push(() => {
@@ -113,7 +119,7 @@ export class OutsideVariables {
     const code = readSource(user);
     const names = listOutsideNames(code).filter((name) => !this.#harmless.includes(name));
     const before = this.#readVariables(user, names);
-    if (names.includes("globalThis")) this.#recordGlobals(id);
+    if (names.includes("globalThis")) this.#recordGlobals(id, code);
     for (const [variable, value] of before) {
       this.#reach([variable, value], { id, variable, code });
       if (typeof value === "function" && !this.#isLibrary(value)) this.assertNoWrites(id, value);
@@ -126,7 +132,12 @@ export class OutsideVariables {
     });
   }
 
-  #recordGlobals(id: NodeId): void {
+  #recordGlobals(id: NodeId, code: string): void {
+    for (const [, variable] of code.matchAll(/\bglobalThis\.([\w$]+)/g)) {
+      const { value } = Object.getOwnPropertyDescriptor(globalThis, variable) ?? {};
+      const isData = typeof value === "object" && mayBeCollection(value);
+      if (isData) this.#reach([variable, value], { id, variable, code });
+    }
     const before = describeGlobals();
     this.#assertions.push(() => {
       if (describeGlobals() !== before) {
@@ -141,7 +152,7 @@ export class OutsideVariables {
     for (const name of names) {
       const scope = scopes.find(({ object }) => name in object);
       if (scope === undefined || scope.description === "Global") continue;
-      variables.set(name, Reflect.get(scope.object, name));
+      variables.set(name, readVariable(scope, name));
     }
     return variables;
   }
@@ -155,6 +166,7 @@ export class OutsideVariables {
       return [String(key), field?.get ?? field?.value];
     });
     if (value instanceof Date) parts.push(["time", value.getTime()]);
+    if (value instanceof DataView) parts.push(["bytes", new Uint8Array(value.buffer).join()]);
     if (value instanceof Map || value instanceof Set) {
       for (const [key, item] of value.entries()) parts.push(["key", key], ["item", item]);
     }
@@ -169,6 +181,15 @@ export class OutsideVariables {
     const location = this.#reader.read(code)["[[FunctionLocation]]"];
     if (location === undefined || this.#ownScriptIds.has(location.scriptId)) return false;
     return this.#reader.isLibrary(location.scriptId);
+  }
+}
+
+/** Returns undefined for a variable that is declared further down, and has no value yet. */
+function readVariable({ object }: Scope, name: string): unknown {
+  try {
+    return Reflect.get(object, name);
+  } catch (error) {
+    if (!(error instanceof ReferenceError)) throw error;
   }
 }
 

@@ -37,6 +37,19 @@ test("a variable outside the nodes is refused by name, unless it is called harml
       (this.constructor as typeof Counted).total++;
     }
   }
+  const [db, bytes, named] = [new Map(), new DataView(new ArrayBuffer(4)), new Map()];
+  const put = (target = db) => target.set(target.size, 1);
+  const ids = (function* () {
+    while (true) yield 1;
+  })();
+  class Shadowing extends Starter {
+    override onMessage() {
+      append(named);
+    }
+    describe(named: string) {
+      return named;
+    }
+  }
   class Made extends Starter {
     isMade = ++made > 0;
   }
@@ -46,6 +59,10 @@ test("a variable outside the nodes is refused by name, unless it is called harml
     table: createNode(() => append(table.rows)),
     store: createNode(() => store.increment()),
     uses: createNode(() => tools.use()),
+    db: createNode(() => put()),
+    bytes: createNode(() => bytes.setUint32(0, bytes.getUint32(0) + 1)),
+    ids: createNode(() => ids.next()),
+    named: Shadowing,
     made: Made,
     Counted,
   };
@@ -58,10 +75,12 @@ test("a variable outside the nodes is refused by name, unless it is called harml
 
 test("a clock or a source of random numbers that was saved before the check is refused", () => {
   const { random } = Math;
+  const { now } = Date;
   const clock = { read: Date.now };
   const elapsed = performance.now.bind(performance);
   const uses = {
     "`random`, which holds the real Math.random": () => random(),
+    "`now`, which holds the real Date.now": (read = now) => read(),
     "`clock`, which holds the real Date.now": () => clock.read(),
     "`elapsed`, which holds the real performance.now": () => elapsed(),
   };
@@ -79,6 +98,26 @@ test("a write through an alias of globalThis is refused", () => {
 
   assertBothThrow({ nodes: { a: createNode(count) } }, /`globalThis`, which is outside/);
   Reflect.deleteProperty(globalThis, "runCount");
+});
+
+test("a change to a collection in globalThis is refused", () => {
+  const add = () => {
+    const rows = globalThis.sharedRows;
+    rows.push(1);
+  };
+  globalThis.sharedRows = [];
+
+  assertBothThrow({ nodes: { a: createNode(add) } }, /`sharedRows`, which is outside/);
+  Reflect.deleteProperty(globalThis, "sharedRows");
+});
+
+test("a class in a schema, a regular expression and a later variable are not outside state", () => {
+  const schema = { createdAt: Date };
+  let term = 0;
+  const a = createNode(() => [term instanceof schema.createdAt, /term=\d+/, () => later]);
+
+  assertBothPass({ nodes: { a }, always: { isFirst: () => term === 0 } });
+  const later = term++;
 });
 
 test("nodes may use a constant date, URL or immutable number", () => {

@@ -8,6 +8,7 @@ const START_MS = Date.UTC(2030, 0);
 const USE_CLOCK = "Use setTimer() for a deadline, or Date.now() with `random: { runs: 1000 }`";
 const USE_RANDOM = "Use a fixed value, or Math.random() with `random: { runs: 1000 }`";
 const USE_DISK = "Use the context's save() and load() instead of files";
+const USE_MESSAGES = "Make the other process a node, and send it a message";
 
 /** A function through which a handler could reach the world outside the simulator. */
 export interface RuntimeFunction {
@@ -45,11 +46,15 @@ export function listRuntimeFunctions(): RuntimeFunction[] {
 
   add(["fs.", fs], listKeys(fs, /Sync$/), { remedy: USE_DISK });
   add(["Deno.", Deno], listKeys(Deno, /Sync$/), { remedy: USE_DISK });
+  const childProcess = findBuiltInModule("node:child_process");
+  add(["child_process.", childProcess], listKeys(childProcess, /Sync$/), { remedy: USE_MESSAGES });
 
   const clock = { remedy: USE_CLOCK };
   add(["Date.", Date], ["now"], { ...clock, simulate: readDateMs });
   add(["", globalThis], ["Date"], { ...clock, simulate: readDateMs });
   add(["performance.", performance], ["now"], { ...clock, simulate: ({ now }) => now() });
+  add(["performance.", performance], ["mark", "measure"], clock);
+  add(["os.", findBuiltInModule("node:os")], ["uptime"], clock);
   add(["process.hrtime.", process?.hrtime], ["bigint"], clock);
   add(["process.", process], ["hrtime", "uptime"], clock);
   add(["Temporal.Now.", Temporal?.Now], listKeys(Temporal?.Now, /^instant$|ISO$/), clock);

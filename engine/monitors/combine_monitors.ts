@@ -1,6 +1,7 @@
 import type { MonitorFactory } from "../suite.ts";
 import type { Moment, Monitor, Observation, Progress, Violation } from "../types.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
+import { UndecidedError } from "../world/undecided_error.ts";
 
 /** Combines several monitors into one, which reports their first violation. */
 export function combineMonitors(...factories: readonly MonitorFactory[]): MonitorFactory {
@@ -20,11 +21,18 @@ class CombinedMonitor implements Monitor {
   }
 
   finish(): Violation | undefined {
-    // Stop at a violation, since it may refer to the last calls of the program.
+    let undecided: UndecidedError | undefined;
     for (const monitor of this.monitors) {
-      const violation = monitor.finish?.();
-      if (violation !== undefined) return violation;
+      try {
+        const violation = monitor.finish?.();
+        // Stop at a violation, since it may refer to the last calls of the program.
+        if (violation !== undefined) return violation;
+      } catch (error) {
+        if (!(error instanceof UndecidedError)) throw error;
+        undecided ??= error;
+      }
     }
+    if (undecided !== undefined) throw undecided;
   }
 
   hasJudged(): boolean | undefined {

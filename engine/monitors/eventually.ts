@@ -24,7 +24,8 @@ export interface EventuallyOptions {
   /**
    * Returns true for the event from which `withinMs` counts, once all faults have ended. Default:
    * it counts from the end of the faults. Shrinking removes whatever it can, so choose an event
-   * that no correct program may ignore: a follower, for example, may drop a command.
+   * that no correct program may ignore: a follower, for example, may drop a command. If this selects
+   * commands, the event must happen again after each later one.
    */
   readonly isAsked?: (observation: Observation, moment: Moment) => boolean;
   /** The call that causes the expected event. Default: at any node, from the start of the wait. */
@@ -49,12 +50,17 @@ class Eventually implements Monitor {
   /** The node at which the waiting began; "" if it began with the end of the faults. */
   askedNode: NodeId = "";
   hasHappened = false;
+  hasEverHappened = false;
 
   constructor(readonly options: EventuallyOptions) {}
 
   observe(moment: Moment, observation: Observation): Violation | undefined {
     if (observation.kind === "start") this.cluster.add(moment.node);
-    if (this.hasHappened) return;
+    const { isAsked, isGood, withinMs } = this.options;
+    if (this.hasHappened) {
+      if (observation.kind !== "command" || !isAsked?.(observation, moment)) return;
+      [this.hasHappened, this.waitingSinceMs] = [false, -1];
+    }
     if (moment.calm.startStep !== this.calm.startStep) {
       const violation = this.finish();
       if (violation !== undefined) return violation;
@@ -62,7 +68,6 @@ class Eventually implements Monitor {
     }
     this.calm = moment.calm;
     if (moment.timeMs > this.calm.endMs) return;
-    const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
       this.waitingSinceStep = moment.step;
@@ -71,6 +76,7 @@ class Eventually implements Monitor {
     if (this.waitingSinceMs < 0) return;
     if (moment.timeMs - this.waitingSinceMs > withinMs) return this.reportMissingEvent();
     this.hasHappened = isGood(observation, moment);
+    this.hasEverHappened ||= this.hasHappened;
   }
 
   finish(): Violation | undefined {
@@ -81,7 +87,7 @@ class Eventually implements Monitor {
   }
 
   hasJudged(): boolean {
-    return this.hasHappened;
+    return this.hasEverHappened;
   }
 
   describeProgress(): Progress {

@@ -109,7 +109,20 @@ class Linearizable<State, Input, Output> implements Monitor {
   }
 
   hasJudged(): boolean {
-    return [...this.calls.values()].some(({ returnedAt }) => returnedAt !== Infinity);
+    return this.calls.values().some(({ input, returnedAt }) =>
+      returnedAt !== Infinity && this.hasWrongAnswers(input)
+    );
+  }
+
+  /** Returns false for an operation whose answer the model ignores, such as a write. */
+  private hasWrongAnswers(input: Input): boolean {
+    const { model } = this.options;
+    try {
+      return !model.allows(model.initial, input, Symbol("no answer") as Output);
+    } catch {
+      // The model has tried to read the answer.
+      return true;
+    }
   }
 
   private explain(

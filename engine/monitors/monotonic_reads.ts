@@ -26,6 +26,7 @@ export function monotonicReads(options: MonotonicReadsOptions): Monitor {
 class MonotonicReads implements Monitor {
   /** By session and key: the newest version seen. */
   readonly seen = new Map<string, { version: number; node: string; step: number }>();
+  hasCompared = false;
 
   constructor(readonly options: MonotonicReadsOptions) {}
 
@@ -38,6 +39,7 @@ class MonotonicReads implements Monitor {
     }
     const key = JSON.stringify([currentRead.session, currentRead.key]);
     const earlierRead = this.seen.get(key);
+    this.hasCompared ||= earlierRead !== undefined;
     if (earlierRead !== undefined && currentRead.version < earlierRead.version) {
       return {
         message:
@@ -51,7 +53,7 @@ class MonotonicReads implements Monitor {
   }
 
   hasJudged(): boolean {
-    return this.seen.size > 0;
+    return this.hasCompared;
   }
 }
 

@@ -7,6 +7,7 @@ import {
   applyInOrder,
   causalDelivery,
   type CellInput,
+  combineMonitors,
   type Command,
   type Context,
   convergence,
@@ -28,6 +29,7 @@ import {
   type Scenario,
   scriptedPlan,
   trustedGuest,
+  UndecidedError,
 } from "../mod.ts";
 
 /** A register that breaks every property: it saves nothing, and never retries or deduplicates. */
@@ -188,10 +190,39 @@ for (const [name, [monitor]] of Object.entries(MONITORS)) {
   });
 }
 
+Deno.test("answers that could not have been wrong do not pass a check", () => {
+  const onlyWrites = runCheck(MONITORS.linearizable[0], `command n1 ${WRITE_1}`);
+  const oneRead = runCheck(MONITORS.monotonicReads[0], `command n1 ${READ}`);
+
+  assert.deepEqual([onlyWrites.verdict, oneRead.verdict], ["not run", "not run"]);
+});
+
+Deno.test("eventually() waits for its event again after each later command", () => {
+  const monitor = () => eventually({ ...PROGRESS, isAsked: ({ kind }) => kind === "command" });
+  const playAfterWrite = (body: string) =>
+    runCheck(monitor, `command n1 ${WRITE_1}\nsettle\ncommand n1 ${body}`).verdict;
+
+  assert.deepEqual([playAfterWrite(WRITE_2), playAfterWrite(READ)], ["passed", "failed"]);
+});
+
+Deno.test("a monitor that gives up does not hide the violation of one that it is combined with", () => {
+  const givesUp = () => ({
+    observe: readNothing,
+    finish() {
+      throw new UndecidedError("It gave up.");
+    },
+  });
+  const judge = (script: string) =>
+    runCheck(combineMonitors(givesUp, MONITORS.linearizable[0]), script).verdict;
+
+  assert.deepEqual([judge(LOST_WRITE), judge(LUCKY)], ["failed", "ran out"]);
+});
+
 Deno.test("linearizable() passes a search in which one node has all operations", () => {
   const monitor = () =>
     linearizable({
       ...REGISTER,
+      model: { ...REGISTER.model, allows: (_, input, output) => output === input.value },
       readCommand: (command) => command.id === "c2" ? undefined : REGISTER.readCommand(command),
     });
 

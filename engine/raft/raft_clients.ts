@@ -4,7 +4,7 @@ import { ActingLeaders } from "./acting_leaders.ts";
 import { isDone } from "./answer_after_apply.ts";
 import { recordCommand, type SubmittedCommands, submittedIds } from "./submitted_commands.ts";
 
-export interface RaftClientsOptions {
+interface RaftClientsOptions {
   /** The nodes that must apply the commands. */
   readonly nodes: readonly NodeId[];
   readonly random: Random;

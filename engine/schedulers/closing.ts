@@ -75,11 +75,11 @@ export class Closing {
     if (world.step > step) this.#settleTo(world.nowMs + commandMs);
   }
 
-  /** Returns the first command that the run has sent after the time for its recovery. */
+  /** Returns the last command that the run has sent after the time for its recovery. */
   findLateCommand(): SentCommand | undefined {
     const { commands, currentCalm } = this.#world;
     const recoveredMs = (currentCalm?.startMs ?? Infinity) + this.#ending.recoveryMs;
-    return commands.find(({ timeMs }) => timeMs >= recoveredMs);
+    return commands.findLast(({ timeMs }) => timeMs >= recoveredMs);
   }
 
   #cutPower(losesUnsynced: boolean): void {

@@ -1,3 +1,4 @@
+import { hasUniqueValues } from "../declared_world.ts";
 import type { Ending } from "../suite.ts";
 import type { Clients } from "../types.ts";
 import { isStandIn } from "../with_stand_ins.ts";
@@ -40,9 +41,7 @@ export function createEnding(ending: Ending, seed: number): RunEnding {
 }
 
 function repeatLastCommand(world: World, ending: Ending): Clients {
-  const values = Object.values(ending.world?.values ?? {});
-  const hasUniqueValues = values.some((each) => "isUnique" in each && each.isUnique);
   const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
-  if (last === undefined || hasUniqueValues) return sendLast();
+  if (last === undefined || hasUniqueValues(ending.world)) return sendLast();
   return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
 }

@@ -18,7 +18,8 @@ export function findEnding(
   const progress = combineProgress(
     listChecksOf(suite.checks, plan).map(({ monitor }) => monitor(runContext, plan.scenario)),
   );
-  const recoveryMs = progress?.recoveryMs ?? findLongestDeadlineMs(world);
+  const recoveryMs = progress?.recoveryMs ?? findLongestDeadlineMs(world) ??
+    (plan.scenario.settleMs || undefined);
   if (progress === undefined || recoveryMs === undefined) return undefined;
   const { basicWork = {}, otherBasicWork = {} } = suite.scoring ?? {};
   const isBasic = [basicWork, otherBasicWork].flatMap(Object.values).includes(plan.name);

@@ -1,10 +1,12 @@
+import { MISSED_SCENARIO } from "../counterexamples/describe_coverage.ts";
 import type { MonitorFactory, Plan, PlanResult, RunContext, Scenario } from "../suite.ts";
 import type { Moment, Monitor, Observation } from "../types.ts";
 import { LimitExceededError } from "../world/guest.ts";
 import { Recorder } from "../world/recorder.ts";
 import type { PendingEvent, World } from "../world/world.ts";
+import { playAndFinish } from "./play_and_finish.ts";
 import { createWorld } from "./run_scenario.ts";
-import { runScript, type ScenarioScript, ScriptError } from "./script.ts";
+import { runScript, type ScenarioScript } from "./script.ts";
 
 /** Work after which the history ends early, since a correct program may be wasteful. */
 const WORK_MAX = 60_000;
@@ -57,7 +59,9 @@ export function planLongHistory(name: string, scenario: Scenario, history: LongH
         found = found.map((run, index) => shorter.found[index] ?? run);
         exception = shorter.exception ?? exception;
       }
-      return { found, exception, coverage: `the scenario "${name}"` };
+      const { miss } = whole;
+      const coverage = miss === undefined ? `the scenario "${name}"` : MISSED_SCENARIO;
+      return { found, exception, miss, coverage };
     },
   };
 }
@@ -72,7 +76,7 @@ interface RunOptions {
 /** A run that exceeds a limit of the simulator is skipped: a correct program may be that wasteful. */
 function runOnce(
   { runContext, scenario, factories, history }: RunOptions,
-): Pick<PlanResult, "found" | "exception" | "isSkipped"> {
+): Pick<PlanResult, "found" | "exception" | "isSkipped" | "miss"> {
   const { seed, stats, guest } = runContext;
   const log = history.createLog?.() ?? new ReplyLog();
   const observer: Monitor = { observe: (moment, seen) => void log.observe(moment, seen) };
@@ -81,23 +85,24 @@ function runOnce(
   const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
   const skipped = { found: monitors.map(() => undefined), isSkipped: true };
   try {
-    const [earlyCopies, lateCopies] = runHistory(world, history, log);
-    for (const copy of earlyCopies) world.queue.push(copy);
-    runScript(world, `run ${STEP_MS}ms\n${history.ending}`);
-    for (const copy of lateCopies) world.queue.push(copy);
-    runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
-    world.finish();
+    playAndFinish(world, () => {
+      const [earlyCopies, lateCopies] = runHistory(world, history, log);
+      for (const copy of earlyCopies) world.queue.push(copy);
+      runScript(world, `run ${STEP_MS}ms\n${history.ending}`);
+      for (const copy of lateCopies) world.queue.push(copy);
+      runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
+    });
   } catch (error) {
     if (error instanceof LimitExceededError) return skipped;
-    // The program did not do what a script expects. What the monitors have seen still counts.
-    if (!(error instanceof ScriptError)) throw error;
+    throw error;
   }
-  const { violations, exception, step } = world;
+  const { violations, exception, step, miss } = world;
   stats.schedules++;
   stats.events += step;
   if (world.isTooLarge) return skipped;
   const run = { seed, schedule: recorder.schedule };
-  return { found: violations.map((violation) => violation && run), exception: exception && run };
+  const found = violations.map((violation) => violation && run);
+  return { found, exception: exception && run, miss };
 }
 
 /** Runs the commands, and returns two sets of copies, which the network holds back. */

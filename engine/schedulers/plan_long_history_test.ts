@@ -20,6 +20,7 @@ function listEvents(delayMs: number, ending = "crash n1"): string[] {
       if (kind === "command" || kind === "reply" || kind === "crash") events.push(kind);
       return undefined;
     },
+    finish: () => void events.push("end"),
   };
   const commands = ["command n1 1", "command n1 2"];
   const stats = { schedules: 0, events: 0, states: 0 };
@@ -29,13 +30,19 @@ function listEvents(delayMs: number, ending = "crash n1"): string[] {
 }
 
 Deno.test("each command of a long history waits for the one before it", () => {
-  deepEqual(listEvents(300), ["command", "reply", "command", "reply", "crash"]);
+  deepEqual(listEvents(300), ["command", "reply", "command", "reply", "crash", "end"]);
 });
 
 Deno.test("a long history goes on to its faults if a command takes too long", () => {
-  deepEqual(listEvents(600), ["command", "crash"]);
+  deepEqual(listEvents(600), ["command", "crash", "end"]);
 });
 
-Deno.test("a long history ends at a line that cannot happen", () => {
-  deepEqual(listEvents(300, "timeout n1\ncrash n1"), ["command", "reply", "command", "reply"]);
+Deno.test("a long history ends at a line that cannot happen, and is still judged", () => {
+  deepEqual(listEvents(300, "timeout n1\ncrash n1"), [
+    "command",
+    "reply",
+    "command",
+    "reply",
+    "end",
+  ]);
 });

@@ -1,6 +1,7 @@
 import { deepEqual, match, throws } from "node:assert/strict";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Command, Context } from "@/engine/types.ts";
+import { withPublicPlans } from "@/engine/with_public_plans.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { findBlindSpots } from "./find_blind_spots.ts";
 
@@ -45,4 +46,33 @@ Deno.test("a script that ends before its state is rejected, and so is a malforme
 
 Deno.test("a check that judges nothing is rejected, with the cause", () => {
   match(findProblems(false, ["command n1 1"]), /holds judges nothing: its monitor never sees its/);
+});
+
+/** Finds the problems of a hidden check that has a working public partner. */
+function findHiddenProblems(hidden: object, world?: object): string {
+  const createChecks = (name: string, parts: object) => [{
+    name: "holds",
+    promise: "It holds.",
+    monitor: () => ({ observe: () => undefined, ...parts }),
+    plans: [scriptedPlan(name, { nodes: ["n1", "n2"], spawn, stepsMax: 10 }, "command n1 1")],
+  }];
+  const suite = withPublicPlans(
+    { slug: "toy", exports: {}, checks: createChecks("hidden", hidden), world },
+    { checks: createChecks("public", {}) },
+  );
+  return findBlindSpots(suite, trustedGuest(() => ({})), 1).join();
+}
+
+Deno.test("a public run does not cover for a hidden monitor that judges nothing", () => {
+  match(findHiddenProblems({ hasJudged: () => false }), /holds judges nothing/);
+});
+
+Deno.test("a check of progress needs a deadline, and a way to make a new command", () => {
+  const withoutTime = { hasJudged: () => false, describeProgress: () => ({}) };
+  const withTime = { describeProgress: () => ({ recoveryMs: 100, commandMs: 100 }) };
+  const createWorld = (isUnique: boolean) => ({ faults: [], values: { id: { isUnique } } });
+
+  match(findHiddenProblems(withoutTime), /Add `deadlines` to the suite's world/);
+  match(findHiddenProblems(withTime, createWorld(true)), /never sends a new command/);
+  deepEqual(findHiddenProblems(withTime, createWorld(false)), "");
 });
