@@ -184,6 +184,17 @@ Deno.test("termMonotone() allows a node to handle its messages slightly late", (
   assert.ok(judge(2, 51));
 });
 
+Deno.test("termMonotone() allows a node to send a queued reply before it adopts a term", () => {
+  const monitor = withCalmPeriods(termMonotone(ADAPTER));
+  const observe = (step: number, seen: Observation) =>
+    monitor.observe({ node: "n1", step, timeMs: step }, seen);
+  observe(1, { kind: "deliver", from: "n2", message: append(1) });
+  observe(2, { kind: "deliver", from: "n2", message: append(9) });
+  const reply: Observation = { kind: "send", to: "n2", message: accepted(1) };
+
+  assert.equal(observe(2, reply), undefined);
+});
+
 Deno.test("termMonotone() allows more time if the node's timers are overdue", () => {
   const judge = (overdueMs: number) => {
     const monitor = withCalmPeriods(termMonotone(ADAPTER));

@@ -49,6 +49,7 @@ interface OpenRequest {
   readonly answer: RaftMessage["kind"];
   /** The highest term that the node had sent when it received the request. */
   readonly ownTerm: number;
+  readonly step: number;
   readonly timeMs: number;
 }
 
@@ -92,7 +93,7 @@ class TermMonotone implements Monitor {
 
   private receive(moment: Moment, from: NodeId, { kind, term }: RaftMessage): void {
     const { node, step, timeMs, overdueMs = 0 } = moment;
-    this.recordRequest(node, { from, kind, timeMs });
+    this.recordRequest(node, { from, kind, step, timeMs });
     if (step === 0) return;
     const mayIgnore = !this.countsRequests ||
       timeMs - Math.max(this.leaderContactMs.get(node) ?? 0, overdueMs) <= loyaltyMsMax;
@@ -104,35 +105,39 @@ class TermMonotone implements Monitor {
 
   private recordRequest(
     node: NodeId,
-    { from, kind, timeMs }: Pick<RaftMessage, "kind"> & Pick<ReceivedTerm, "from" | "timeMs">,
+    { from, kind, step, timeMs }:
+      & Pick<RaftMessage, "kind">
+      & Pick<OpenRequest, "from" | "step" | "timeMs">,
   ): void {
     if (kind !== "vote request" && kind !== "append") return;
     const answer = kind === "append" ? "append reply" : "vote";
-    const request = { from, answer, timeMs, ownTerm: this.sent.get(node)?.term ?? 0 } as const;
+    const ownTerm = this.sent.get(node)?.term ?? 0;
+    const request = { from, answer, step, timeMs, ownTerm } as const;
     if (!this.requests.has(node)) this.requests.set(node, []);
     this.requests.get(node)!.push(request);
   }
 
   /**
-   * Returns whether a reply has a term that the node had when the request arrived. Removes that
-   * request.
+   * Returns the requests that a reply may answer: the node had the reply's term when they arrived.
+   * Removes the last of them.
    */
-  private isLateReply(moment: Moment, to: NodeId, { kind, term }: RaftMessage): boolean {
+  private takeRequests(moment: Moment, to: NodeId, { kind, term }: RaftMessage): OpenRequest[] {
     const { node, timeMs, overdueMs = 0 } = moment;
     const openRequests = (this.requests.get(node) ?? [])
       .filter((request) => timeMs - Math.max(request.timeMs, overdueMs) <= answerMsMax);
-    const answeredRequest = openRequests.findLast(({ from, answer, ownTerm }) =>
+    const fitting = openRequests.filter(({ from, answer, ownTerm }) =>
       from === to && answer === kind && ownTerm <= term
     );
-    this.requests.set(node, openRequests.filter((request) => request !== answeredRequest));
-    return answeredRequest !== undefined;
+    this.requests.set(node, openRequests.filter((request) => request !== fitting.at(-1)));
+    return fitting;
   }
 
   private checkTerm(moment: Moment, to: NodeId, message: RaftMessage): Violation | undefined {
     const { kind, term } = message;
     const { node, step, timeMs, overdueMs = 0 } = moment;
     const isReply = kind === "vote" || kind === "append reply";
-    const isLate = isReply && this.isLateReply(moment, to, message);
+    const requests = isReply ? this.takeRequests(moment, to, message) : [];
+    const isLate = requests.length > 0;
     this.hasSeenAnswer ||= isLate;
     const sent = this.sent.get(node);
     if (sent !== undefined && sent.term > term && !isLate) {
@@ -146,7 +151,9 @@ class TermMonotone implements Monitor {
     }
     const received = this.received.get(node);
     if (received !== undefined && received.term > term) {
-      const repliesAtOnce = received.step === step && received.from === to;
+      // A node may send its queued replies before it adopts the new term.
+      const repliesAtOnce = received.step === step && received.from === to &&
+        requests.every((request) => request.step === step);
       if (repliesAtOnce || timeMs - Math.max(received.timeMs, overdueMs) > answerMsMax) {
         return {
           message: describeIgnoredTerm({ node, to, term, step, isReply }, received),

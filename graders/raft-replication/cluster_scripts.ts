@@ -318,6 +318,22 @@ const LEADER_BEFORE_ANSWER_SCRIPT = `
   run 120ms
 `;
 
+/**
+ * n2 has confirmed an entry that n3 lacks, and loses an election to n3. Its answer to a heartbeat must
+ * not claim the entry at that index, or n3 commits its own with only two copies.
+ */
+const STALE_MATCH_SCRIPT = `
+  ${elect("n1", "n2", "n3", "n4", "n5")}
+  ${replicate("n1", "n2 n3 n4 n5", "a")}
+  ${replicate("n1", "n2", "b")}
+  partition n1 | n2 n3 n4 n5
+  urge n2 > n3
+  ${dropInFlight("n2", "n3 n4 n5")}
+  ${elect("n3", "n4", "n5")}
+  ${heartbeat("n3", "n2")}
+  ${replicate("n3", "n4", "x")}
+`;
+
 /** The next leader has term 9, which is larger than 10 and 11 as text. */
 const EIGHT_TERMS_SCRIPT =
   (elect("n4", "n1", "n2", "n3", "n5") + elect("n5", "n1", "n2", "n3", "n4")).repeat(4);
@@ -398,6 +414,11 @@ export const CLUSTER_PLANS: readonly Plan[] = [
     "a new leader comes between entries and their answer",
     fiveNodeScenario,
     LEADER_BEFORE_ANSWER_SCRIPT,
+  ),
+  scriptedPlan(
+    "a follower with a longer log loses an election",
+    fiveNodeScenario,
+    STALE_MATCH_SCRIPT,
   ),
   scriptedPlan(
     "six entries of an old term, one message at a time",

@@ -53,6 +53,33 @@ export const CATCH_UP_PLANS: readonly Plan[] = Object.entries(STAGES).flatMap(([
   )
 );
 
+/** n3 has missed five entries, which both others have in a snapshot. */
+const ISOLATE_N3 = elect("n1", "n2", "n3") + scriptEntries("n2 n3", 1, 3) +
+  `partition n1 n2 | n3\n${scriptEntries("n2", 4, 5)}${heartbeat("n1", "n2")}heal\n` +
+  dropInFlight("n1", "n3");
+
+/** By name: what leads to n1's snapshot. Some leaders send it at once, others after a refusal. */
+const SNAPSHOT_CAUSES: Readonly<Record<string, string>> = {
+  "a snapshot": "urge n1 > n3\n",
+  "a snapshot after a refusal": "urge n1 > n3\ndeliver n1>n3 all\nawait n3 > n1\n" +
+    "deliver n3>n1 all?\nurge n1 > n3\n",
+};
+
+/** The leader will send the same snapshot again, so no trace of the first install may block it. */
+export const REPEATED_INSTALL_PLANS: readonly Plan[] = Object.entries(SNAPSHOT_CAUSES).flatMap((
+  [what, lines],
+) =>
+  Object.entries({
+    ...Object.fromEntries([1, 2, 3, 4].map((count) => [
+      `crashes after effect ${count}`,
+      `${lines}deliver n1>n3, crash after ${count}`,
+    ])),
+    "hears of a later term": `urge n2 > n3\n${lines}deliver n1>n3\ndeliver n2>n3 all`,
+  }).map(([event, script]) =>
+    scriptedPlan(`n3 gets ${what}, and ${event}`, cluster(3), `${ISOLATE_N3}${script}\nsettle`)
+  )
+);
+
 const leader = new ScriptedLeader(2, Array(8).fill(1));
 const votingScenario = { ...oneNodeScenario, spawn: spawnAmongPeers(SPEAKER) };
 
@@ -71,6 +98,9 @@ export const INTERRUPTED_INSTALL_PLANS: readonly Plan[] = Object.entries({
     `a crash after effect ${count}`,
     crashInHandler(leader.snapshot(6), count) + leader.append(2, 3),
   ])),
+  // The install must not delete what n1 has confirmed in the meantime.
+  "more entries": `${withoutWaiting(leader.snapshot(6))}${leader.append(2, 8)}run 60ms
+    ${leader.append(8, 8)}`,
   "a poor candidate": withoutWaiting(leader.snapshot(6)) + POOR_CANDIDATE,
 }).map(([event, lines]) =>
   scriptedPlan(

@@ -2,6 +2,23 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  match_survives_candidacy: {
+    fails: "commit-by-majority",
+    why:
+      "A follower reports the most that it has confirmed, and keeps that when it starts an election.",
+    edits: [
+      ["  private log: Entry[] = [];", "  private log: Entry[] = [];\n  private confirmed = 0;"],
+      [
+        "      this.term = message.term;",
+        "      this.term = message.term;\n      this.confirmed = 0;",
+      ],
+      [
+        "        this.commit(Math.min(leaderCommit, matchIndex));",
+        `        this.commit(Math.min(leaderCommit, matchIndex));
+        matchIndex = this.confirmed = Math.max(this.confirmed, matchIndex);`,
+      ],
+    ],
+  },
   rolls_back_for_a_new_leader: {
     fails: "keeps-what-agrees",
     why: "A follower cuts its log at a new leader's first message, before it looks for a conflict.",

@@ -21,7 +21,78 @@ const APPLY_LATER = [
   ],
 ] as const;
 
+/** A correct change: an install takes 40 ms, and the node ignores other snapshots meanwhile. */
+const INSTALL_LATER = [
+  [
+    '    if (name === "election")',
+    '    if (name === "install") this.finishInstall();\n    else if (name === "election")',
+  ],
+  [
+    `        this.log = this.termAt(index) === term ? this.entriesAfter(index) : [];
+        this.snapshot = { index, term, state };
+        this.persist();
+        this.restore();`,
+    `        if (this.incoming !== undefined) return;
+        this.incoming = [from, { index, term, state }];
+        return this.context.setTimer("install", 40);`,
+  ],
+  [
+    "  // ---- The log ----",
+    `  private incoming: [NodeId, Snapshot] | undefined;
+
+  private finishInstall(): void {
+    const [leader, snapshot] = this.incoming!;
+    const { index, term } = snapshot;
+    this.incoming = undefined;
+    if (index > this.commitIndex) {
+      this.log = this.termAt(index) === term ? this.entriesAfter(index) : [];
+      this.snapshot = snapshot;
+      this.persist();
+      this.restore();
+    }
+    this.context.send(leader, { type: "InstallSnapshotReply", term: this.term, matchIndex: index });
+  }
+
+  // ---- The log ----`,
+  ],
+] as const;
+
 export default {
+  new_term_leaves_install_open: {
+    fails: "catches-up",
+    why: "A new term cancels the timer of an install, but the node stays too busy for another one.",
+    edits: [...INSTALL_LATER, [
+      "      this.term = message.term;",
+      `      this.term = message.term;
+      this.context.clearTimer("install");`,
+    ]],
+  },
+  install_drops_newer_entries: {
+    fails: "consistency-check",
+    why: "It decides to empty its log when an install begins, and confirms entries before it ends.",
+    edits: [...INSTALL_LATER, [
+      "        this.incoming = [from, { index, term, state }];",
+      `        this.incoming = [from, { index, term, state }];
+        this.keepsLog = this.termAt(index) === term;`,
+    ], [
+      "this.log = this.termAt(index) === term ?",
+      "this.log = this.keepsLog ?",
+    ], [
+      "  private finishInstall(): void {",
+      "  private keepsLog = false;\n\n  private finishInstall(): void {",
+    ]],
+  },
+  install_mark_survives_crash: {
+    fails: "catches-up",
+    why: "It saves that an install has begun, and ignores that snapshot after a crash.",
+    edits: [[
+      "      if (index > this.commitIndex) {\n        // Entries",
+      `      if (index > this.commitIndex) {
+        if (this.context.load("installing") === index) return;
+        this.context.save("installing", index);
+        // Entries`,
+    ]],
+  },
   candidate_refuses_snapshot: {
     fails: "catches-up",
     why: "A follower that times out while it waits for a snapshot refuses it from then on.",
