@@ -22,6 +22,7 @@ export function createEnding(ending: Ending, seed: number): RunEnding {
     world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
   };
   return {
+    patienceMs: ending.isHard ? ending.recoveryMs : 0,
     recover: (world) => close(world, (closing) => closing.recover()),
     end(world) {
       if (ending.isOnRequest) return;

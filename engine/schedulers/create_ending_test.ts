@@ -125,3 +125,12 @@ Deno.test("the end of a steered run delivers what its network has held back", ()
 
   assert.equal(grade(createSuite(planWalks("steered", scenario, 1))), "passed");
 });
+
+Deno.test("a hidden script runs on until a slow node meets the expectation after a run", () => {
+  const script = "command n1 1\ndrop n1>n2\nrun 100ms\nexpect n1 reply";
+  const suite = withPublicPlans(createSuite(scriptedPlan("a script", cluster("none"), script)));
+
+  const { checks } = runSuite(suite, trustedGuest(() => ({})), { seed: 1 });
+
+  assert.equal(checks[1].coverage, 'the scenario "a script"');
+});

@@ -18,7 +18,10 @@ import {
 import type { Request } from "@/exercises/quorum-register/api.ts";
 import { planChosenQuorums } from "@/exercises/quorum-register/chosen_quorums.ts";
 import { EXPORTS } from "@/exercises/quorum-register/examples.ts";
-import { planFallingSilent } from "@/exercises/quorum-register/falling_silent.ts";
+import {
+  planChangingMinority,
+  planFallingSilent,
+} from "@/exercises/quorum-register/falling_silent.ts";
 import {
   ANSWERED_WITHIN_MS,
   type Cluster,
@@ -520,6 +523,7 @@ export const suite: Suite = {
       monitor: watchAnswers({ withSilentNodes: true }),
       plans: [
         ...SILENT_NODE_PLANS,
+        planChangingMinority(),
         planFallingSilent(THREE_NODES, ["n2"], 120),
         planFallingSilent(FIVE_NODES, ["n1", "n4"], 40),
         SWARM_PLAN,

@@ -2,6 +2,31 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  never_asks_a_suspect_again: {
+    fails: "any-majority",
+    why: "It stops asking a peer after ten unanswered requests, until it hears from that peer.",
+    edits: [
+      [
+        "  private lastRound = 0;",
+        `  private lastRound = 0;
+  private readonly unanswered = new Map<NodeId, number>();
+  private suspect: NodeId | undefined;`,
+      ],
+      [
+        "  onMessage(from: NodeId, message: Message): void {",
+        `  onMessage(from: NodeId, message: Message): void {
+    this.unanswered.delete(from);
+    if (from === this.suspect) this.suspect = undefined;`,
+      ],
+      [
+        `      if (!answers.has(node)) this.send(node, { kind: "ask", round, store });`,
+        `      if (answers.has(node) || node === this.suspect) continue;
+      this.unanswered.set(node, (this.unanswered.get(node) ?? 0) + 1);
+      if (this.unanswered.get(node)! >= 10 && this.context.peers.length > 1) this.suspect ??= node;
+      this.send(node, { kind: "ask", round, store });`,
+      ],
+    ],
+  },
   agreeing_majority_returns_own_copy: {
     fails: "reads-agree",
     why:

@@ -21,31 +21,36 @@ const APPLY_LATER = [
   ],
 ] as const;
 
-/** A correct change: an install takes 40 ms, and the node ignores other snapshots meanwhile. */
-const INSTALL_LATER = [
+/**
+ * An install takes 40 ms, and the node ignores other snapshots meanwhile. It is correct if the node
+ * decides at the end whether it keeps its log.
+ */
+const installLater = (keepsLog: "fittedAtStart" | "fitsNow") =>
   [
-    '    if (name === "election")',
-    '    if (name === "install") this.finishInstall();\n    else if (name === "election")',
-  ],
-  [
-    `        this.log = this.termAt(index) === term ? this.entriesAfter(index) : [];
+    [
+      '    if (name === "election")',
+      '    if (name === "install") this.finishInstall();\n    else if (name === "election")',
+    ],
+    [
+      `        this.log = this.termAt(index) === term ? this.entriesAfter(index) : [];
         this.snapshot = { index, term, state };
         this.persist();
         this.restore();`,
-    `        if (this.incoming !== undefined) return;
-        this.incoming = [from, { index, term, state }];
+      `        if (this.incoming !== undefined) return;
+        this.incoming = [from, { index, term, state }, this.termAt(index) === term];
         return this.context.setTimer("install", 40);`,
-  ],
-  [
-    "  // ---- The log ----",
-    `  private incoming: [NodeId, Snapshot] | undefined;
+    ],
+    [
+      "  // ---- The log ----",
+      `  private incoming: [NodeId, Snapshot, boolean] | undefined;
 
   private finishInstall(): void {
-    const [leader, snapshot] = this.incoming!;
+    const [leader, snapshot, fittedAtStart] = this.incoming!;
     const { index, term } = snapshot;
     this.incoming = undefined;
+    const fitsNow = this.termAt(index) === term;
     if (index > this.commitIndex) {
-      this.log = this.termAt(index) === term ? this.entriesAfter(index) : [];
+      this.log = ${keepsLog} ? this.entriesAfter(index) : [];
       this.snapshot = snapshot;
       this.persist();
       this.restore();
@@ -54,14 +59,14 @@ const INSTALL_LATER = [
   }
 
   // ---- The log ----`,
-  ],
-] as const;
+    ],
+  ] as const;
 
 export default {
   new_term_leaves_install_open: {
     fails: "catches-up",
     why: "A new term cancels the timer of an install, but the node stays too busy for another one.",
-    edits: [...INSTALL_LATER, [
+    edits: [...installLater("fitsNow"), [
       "      this.term = message.term;",
       `      this.term = message.term;
       this.context.clearTimer("install");`,
@@ -70,17 +75,7 @@ export default {
   install_drops_newer_entries: {
     fails: "consistency-check",
     why: "It decides to empty its log when an install begins, and confirms entries before it ends.",
-    edits: [...INSTALL_LATER, [
-      "        this.incoming = [from, { index, term, state }];",
-      `        this.incoming = [from, { index, term, state }];
-        this.keepsLog = this.termAt(index) === term;`,
-    ], [
-      "this.log = this.termAt(index) === term ?",
-      "this.log = this.keepsLog ?",
-    ], [
-      "  private finishInstall(): void {",
-      "  private keepsLog = false;\n\n  private finishInstall(): void {",
-    ]],
+    edits: installLater("fittedAtStart"),
   },
   install_mark_survives_crash: {
     fails: "catches-up",

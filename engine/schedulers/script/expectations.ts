@@ -21,15 +21,19 @@ export class Expectations {
     this.#observations.set(`${ANY_NODE} ${observation.kind}`, observation);
   }
 
-  /** Gives a node time to do what is expected, and returns how the run differs from it, if it does. */
-  findDifference(world: World, expectation: string): string | undefined {
+  /**
+   * Gives a node time to do what is expected, and returns how the run differs from it, if it does.
+   *
+   * @param runsOnMs time for which the whole cluster may run, if the line allows less.
+   */
+  findDifference(world: World, expectation: string, runsOnMs: number): string | undefined {
     const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
     const isKnown = node === ANY_NODE || world.nodes.includes(node);
     if (!isKnown) throw new SyntaxError('expected "expect NODE KIND", and then fields as JSON');
     const key = `${node} ${kind}`;
     const expected: unknown = JSON.parse(fields);
     const isDone = (): boolean => hasFields(this.#observations.get(key), expected);
-    const untilMs = world.nowMs + Number(ms);
+    const untilMs = world.nowMs + Math.max(Number(ms), runsOnMs);
     if (node !== ANY_NODE) giveTime(world, world.indexOf(node), { isDone });
     while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, 1);
     const holds = isDone();
