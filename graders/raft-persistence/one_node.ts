@@ -8,7 +8,12 @@ import {
   scriptedPlan,
   scriptPeerMessage,
 } from "@/engine/mod.ts";
-import { cluster, crashInHandler, singleNodeWithScriptedPeers } from "@/engine/raft/mod.ts";
+import {
+  cluster,
+  crashInHandler,
+  singleNodeWithScriptedPeers,
+  withoutWaiting,
+} from "@/engine/raft/mod.ts";
 import { WORLD } from "@/exercises/raft-persistence/world.ts";
 import { HISTORY_LENGTH } from "@/graders/raft-election/batch_edges.ts";
 import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
@@ -74,6 +79,10 @@ const ACCEPTED = 'expect n1 send {"message": {"success": true}}\n';
 
 const scriptMessageToN1 = ({ from, message }: PeerMessage) =>
   scriptPeerMessage(from, "n1", message);
+
+/** Delivers a message twice in a row. n1 gets no time to save, and must not take the copy as saved. */
+const scriptTwiceToN1 = (message: PeerMessage) =>
+  withoutWaiting(scriptMessageToN1(message)).repeat(2);
 
 /**
  * n1 gets as many entries as a run may have, one by one. A program that compacts what it has saved
@@ -193,6 +202,14 @@ export const VOTE_PLANS: readonly Plan[] = [
         scriptMessageToN1(createVoteRequest("n3", 5, [1, 1])) + TIME_OUT_N1 +
         scriptMessageToN1(createVoteRequest("n3", 5, [1, 1])),
     )
+  ),
+  ...createCrashPlans(
+    "a vote request comes twice, and n1 crashes at once",
+    (crash) =>
+      scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG, [a])) + TIME_OUT_N1 +
+      scriptMessageToN1(createVoteRequest("n3", 5)) +
+      scriptTwiceToN1(createVoteRequest("n2", 5, [1, 1])) + crash +
+      scriptMessageToN1(createVoteRequest("n3", 5, [1, 1])),
   ),
   ...createCrashPlans(
     "a vote, a crash, another candidate",
@@ -319,6 +336,13 @@ export const LOG_PLANS: readonly Plan[] = [
       scriptMessageToN1(createAppendEntries("n2", 1, [1, 1])) +
       scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG)) + crash +
       scriptMessageToN1(createAppendEntries("n2", 1, [3, 1])),
+  ),
+  ...createCrashPlans(
+    "entries come twice, and n1 crashes at once",
+    (crash) =>
+      scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG, [a])) +
+      scriptTwiceToN1(createAppendEntries("n2", 1, [1, 1], [b])) + crash +
+      scriptMessageToN1(createAppendEntries("n2", 1, [2, 1])),
   ),
   ...createCrashPlans(
     "old entries come again, then a crash",

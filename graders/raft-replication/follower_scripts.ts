@@ -308,6 +308,15 @@ export const LEADER_COMMIT_PLANS: readonly Plan[] = [
     scriptAppendEntries("n3", 2, START_OF_LOG, [], 2),
     scriptAppendEntries("n3", 2, START_OF_LOG, [a, createEntry(2, "x")], 2),
   ),
+  // n1 does not learn the new term from a message, so it must forget the old one's progress itself.
+  createPlan(
+    "n1 loses an election, and the winner's heartbeat vouches for nothing",
+    scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
+    "urge n1 > n3\n",
+    scriptAppendEntries("n3", 2, START_OF_LOG, [], 2),
+    WAIT_FOR_APPLY,
+    scriptAppendEntries("n3", 2, START_OF_LOG, [createEntry(2, "x"), createEntry(2, "y")], 2),
+  ),
   createPlan(
     "a heartbeat that vouches for less",
     scriptAppendEntries("n2", 1, START_OF_LOG, [a, b, c]),

@@ -27,7 +27,12 @@ import {
 import { WORLD } from "@/exercises/raft-snapshots/world.ts";
 import { ODD_BODIES, REPAIRABLE_BACKLOG } from "@/graders/raft-replication/log_swarm.ts";
 import { spawnWithSilentNode } from "@/graders/raft-replication/progress_scripts.ts";
-import { CATCH_UP_PLANS, REPEATED_INSTALL_PLANS } from "./second_faults.ts";
+import {
+  CATCH_UP_PLANS,
+  DEPOSED_SENDER_PLAN,
+  INTERRUPTED_TRANSFER_PLANS,
+  STALE_CONFIRMATION_PLANS,
+} from "./second_faults.ts";
 
 const threeNodeScenario = cluster(3);
 
@@ -290,7 +295,9 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   ...SCRIPTED_PLANS,
   ...FIRST_SNAPSHOT_PLANS,
   ...CATCH_UP_PLANS,
-  ...REPEATED_INSTALL_PLANS,
+  ...INTERRUPTED_TRANSFER_PLANS,
+  DEPOSED_SENDER_PLAN,
+  ...STALE_CONFIRMATION_PLANS,
   // Leaders that begin with an entry of their own need one command less.
   ...[3, 4].map((count) =>
     scriptedPlan(

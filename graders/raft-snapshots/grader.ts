@@ -47,7 +47,7 @@ import {
   TORN_VOTE_PLANS,
   VOTE_PLANS,
 } from "./one_node.ts";
-import { INTERRUPTED_INSTALL_PLANS } from "./second_faults.ts";
+import { INTERRUPTED_INSTALL_PLANS, SHORTENED_LOG_PLAN } from "./second_faults.ts";
 import { SECOND_SNAPSHOT_PLANS } from "./second_snapshots.ts";
 import { SnapshotCountsInElections } from "./snapshot_counts_in_elections.ts";
 import { withStaleTails } from "./stale_tails.ts";
@@ -151,7 +151,7 @@ const CHECKS = addBackstops(
   inheritEarlierChecks(SNAPSHOT_CHECKS, SWARM_PLAN),
   INTERRUPTED_APPLIES,
   FRESH_SNAPSHOTS,
-  { plans: INTERRUPTED_INSTALL_PLANS, monitors: PROMISES },
+  { plans: [...INTERRUPTED_INSTALL_PLANS, SHORTENED_LOG_PLAN], monitors: PROMISES },
   planTornVotes(spawnAmongPeers(SPEAKER), PROMISES),
   { plans: [SWARM_PLAN], names: BACKSTOPS_OF_SWARM, monitors: PROMISES },
 );

@@ -17,8 +17,9 @@ import {
 import { spawnAmongPeers } from "@/graders/raft-election/inherit_election_checks.ts";
 import { SPEAKER } from "./one_node.ts";
 
-const scriptEntries = (followers: string, first: number, count: number): string =>
-  `${scriptCommands("n1", first, count)}exchange n1 ${followers}\n${heartbeat("n1", followers)}`;
+const scriptEntries = (followers: string, first: number, count: number, leader = "n1"): string =>
+  `${scriptCommands(leader, first, count)}exchange ${leader} ${followers}\n` +
+  heartbeat(leader, followers);
 
 /** n3 has two entries, and the others a snapshot of more. Their new leader does not know that. */
 const LEAVE_N3_BEHIND = elect("n1", "n2", "n3") + scriptEntries("n2 n3", 1, 2) +
@@ -65,8 +66,8 @@ const SNAPSHOT_CAUSES: Readonly<Record<string, string>> = {
     "deliver n3>n1 all?\nurge n1 > n3\n",
 };
 
-/** The leader will send the same snapshot again, so no trace of the first install may block it. */
-export const REPEATED_INSTALL_PLANS: readonly Plan[] = Object.entries(SNAPSHOT_CAUSES).flatMap((
+/** Runs in which a transfer is interrupted. No trace of it may block either node afterwards. */
+export const INTERRUPTED_TRANSFER_PLANS: readonly Plan[] = Object.entries(SNAPSHOT_CAUSES).flatMap((
   [what, lines],
 ) =>
   Object.entries({
@@ -75,8 +76,33 @@ export const REPEATED_INSTALL_PLANS: readonly Plan[] = Object.entries(SNAPSHOT_C
       `${lines}deliver n1>n3, crash after ${count}`,
     ])),
     "hears of a later term": `urge n2 > n3\n${lines}deliver n1>n3\ndeliver n2>n3 all`,
+    "answers after the leader's next snapshot": `${lines}deliver n1>n3 all\nawait n3 > n1
+      ${scriptEntries("n2", 9, 4)}${dropInFlight("n1", "n3")}deliver n3>n1 all?`,
   }).map(([event, script]) =>
     scriptedPlan(`n3 gets ${what}, and ${event}`, cluster(3), `${ISOLATE_N3}${script}\nsettle`)
+  )
+);
+
+/** A leader may keep its log while it waits for a follower, but not once it has stepped down. */
+export const DEPOSED_SENDER_PLAN: Plan = scriptedPlan(
+  "the snapshot is never confirmed, and its sender follows another leader",
+  cluster(3),
+  `${ISOLATE_N3}urge n1 > n3\n${dropInFlight("n1", "n3")}${elect("n2", "n1")}
+  ${scriptEntries("n1 n3", 9, 5, "n2")}settle`,
+);
+
+/**
+ * A snapshot replaces entries that n2 had confirmed to n1. When n1 leads again, they must not count. No
+ * entry follows the snapshot, and leaders that begin with an entry of their own need one command less.
+ */
+export const STALE_CONFIRMATION_PLANS: readonly Plan[] = [3, 4].map((count) =>
+  scriptedPlan(
+    `a snapshot of ${count} commands replaces a leader's entries, and it leads again`,
+    cluster(5),
+    `${elect("n1", "n2", "n3", "n4", "n5")}partition n1 n2 | n3 n4 n5
+    ${scriptEntries("n2", 50, 8)}${elect("n3", "n4", "n5")}${scriptEntries("n4 n5", 1, count, "n3")}
+    ${dropInFlight("n3", "n1 n2")}${dropInFlight("n1", "n3 n4 n5")}heal\npartition n2 | n1 n3 n4 n5
+    ${heartbeat("n3", "n1").repeat(2)}${elect("n1", "n3", "n4")}${scriptEntries("n3", 9, 1)}`,
   )
 );
 
@@ -91,6 +117,16 @@ const POOR_CANDIDATE = scriptPeerMessage("n3", "n1", {
   lastLogIndex: 1,
   lastLogTerm: 1,
 });
+
+const laterLeader = new ScriptedLeader(4, Array(5).fill(3));
+
+/** A snapshot shortens n1's log. An entry at an index that it had saved before is new all the same. */
+export const SHORTENED_LOG_PLAN: Plan = scriptedPlan(
+  "a snapshot replaces a longer log, an entry follows, and the power fails",
+  votingScenario,
+  `${leader.append(0, 8)}${laterLeader.snapshot(4)}${laterLeader.append(4, 5)}
+  power off n1\nrestart n1\n${laterLeader.append(5, 5)}settle 100ms`,
+);
 
 /** n1 has confirmed two entries, and must keep them until a snapshot beyond its log is installed. */
 export const INTERRUPTED_INSTALL_PLANS: readonly Plan[] = Object.entries({

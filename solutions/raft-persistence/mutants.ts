@@ -2,6 +2,32 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  repeats_vote_before_sync: {
+    fails: "one-vote-per-term",
+    why: "A vote waits for the next sync, but a repeated request gets it at once.",
+    edits: [
+      [
+        '    if (name === "election")',
+        `    if (name.startsWith("vote ")) {
+      const [, to, term] = name.split(" ");
+      this.context.sync();
+      if (Number(term) !== this.term) return;
+      this.context.send(to, { type: "RequestVoteReply", term: this.term, voteGranted: true });
+    } else if (name === "election")`,
+      ],
+      [
+        `      this.votedFor = from;
+      this.persist();
+      this.resetElectionTimer();`,
+        `      this.resetElectionTimer();
+      if (this.votedFor !== from) {
+        this.votedFor = from;
+        this.context.write("state", { term: this.term, votedFor: from, log: this.log });
+        return this.context.setTimer(["vote", from, this.term].join(" "), 20);
+      }`,
+      ],
+    ],
+  },
   acknowledges_before_saving: {
     fails: "keeps-its-log",
     why: "A follower acknowledges entries before it saves them.",

@@ -2,6 +2,23 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  checked_index_survives_candidacy: {
+    fails: "commits-what-it-knows",
+    why:
+      "A follower commits as far as it has ever matched, and keeps that when it starts an election.",
+    edits: [
+      ["  private log: Entry[] = [];", "  private log: Entry[] = [];\n  private checked = 0;"],
+      [
+        "      this.term = message.term;",
+        "      this.term = message.term;\n      this.checked = 0;",
+      ],
+      [
+        "        this.commit(Math.min(leaderCommit, matchIndex));",
+        `        this.checked = Math.max(this.checked, matchIndex);
+        this.commit(Math.min(leaderCommit, this.checked));`,
+      ],
+    ],
+  },
   match_survives_candidacy: {
     fails: "commit-by-majority",
     why:

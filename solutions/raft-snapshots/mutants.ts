@@ -63,6 +63,137 @@ const installLater = (keepsLog: "fittedAtStart" | "fitsNow") =>
   ] as const;
 
 export default {
+  confirmations_survive_install: {
+    fails: "commit-by-majority",
+    why:
+      "It records who has confirmed each index, and keeps that when a snapshot replaces its log.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private acks = new Map<number, Set<NodeId>>();`,
+      ],
+      [
+        "  private match(peer: NodeId, index: number): void {",
+        `  private match(peer: NodeId, index: number): void {
+    for (let at = this.commitIndex + 1; at <= index; at++) {
+      this.acks.set(at, (this.acks.get(at) ?? new Set<NodeId>()).add(peer));
+    }`,
+      ],
+      [
+        `    const matches = this.context.peers.map((peer) => this.matchIndex[peer]);
+    matches.push(this.lastIndex());
+    matches.sort((one, other) => other - one);
+    const index = matches[matches.length >> 1];`,
+        `    const needed = (this.context.peers.length + 1) >> 1;
+    let index = this.lastIndex();
+    while (index > this.commitIndex && (this.acks.get(index)?.size ?? 0) < needed) index--;`,
+      ],
+      [
+        "      if (index <= this.snapshot.index || this.termAt(index) === entry.term) return;",
+        `      if (index <= this.snapshot.index || this.termAt(index) === entry.term) return;
+      for (const key of this.acks.keys()) if (key >= index) this.acks.delete(key);`,
+      ],
+      [
+        "      this.lastApplied++;",
+        `      this.lastApplied++;
+      this.acks.delete(this.lastApplied);`,
+      ],
+    ],
+  },
+  synced_index_survives_install: {
+    fails: "keeps-its-log",
+    why: "A snapshot shortens its log, but it still takes the old indices as synced.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private synced = 0;`,
+      ],
+      [
+        `    this.log.push({ term: this.term, command });
+    this.persist();`,
+        `    this.log.push({ term: this.term, command });
+    this.persist();
+    this.synced = this.lastIndex();`,
+      ],
+      [
+        "      if (index <= this.snapshot.index || this.termAt(index) === entry.term) return;",
+        `      if (index <= this.snapshot.index || this.termAt(index) === entry.term) return;
+      if (index <= this.lastIndex()) this.synced = Math.min(this.synced, index - 1);`,
+      ],
+      [
+        "    if (hasChanged) this.persist();",
+        `    if (hasChanged) {
+      const { term, votedFor, log, snapshot } = this;
+      this.context.write("state", { term, votedFor, log, snapshot });
+    }
+    if (this.lastIndex() > this.synced) this.context.sync();
+    this.synced = Math.max(this.synced, this.lastIndex());`,
+      ],
+    ],
+  },
+  credits_reply_to_newer_snapshot: {
+    fails: "catches-up",
+    why: "It takes the reply to a snapshot as a confirmation of its latest one.",
+    edits: [
+      [
+        `      this.nextIndex[from] = Math.max(1, Math.min(this.nextIndex[from] - 1, matchIndex + 1));
+      this.sendAppend(from);`,
+        `      const before = this.nextIndex[from];
+      this.nextIndex[from] = Math.max(this.matchIndex[from] + 1, Math.min(before - 1, matchIndex + 1));
+      if (this.nextIndex[from] < before) this.sendAppend(from);`,
+      ],
+      [
+        "    this.match(from, message.matchIndex as number);",
+        "    if (message.matchIndex > 0) this.match(from, this.snapshot.index);",
+      ],
+    ],
+  },
+  waits_for_follower_after_stepping_down: {
+    fails: "short-log",
+    why:
+      "A leader keeps its log while a snapshot is unconfirmed, and goes on doing so as a follower.",
+    edits: [
+      [
+        "  private term = 0;",
+        `  private term = 0;
+  private pinned: Record<NodeId, number> = {};`,
+      ],
+      [
+        `    else if (this.role === "leader") this.sendAppends();`,
+        `    else if (this.role === "leader") {
+      for (const peer in this.pinned) this.pinned[peer]--;
+      this.commit(this.commitIndex);
+      this.sendAppends();
+    }`,
+      ],
+      [
+        `    this.role = "leader";`,
+        `    this.role = "leader";
+    this.pinned = {};`,
+      ],
+      [
+        "  private sendSnapshot(peer: NodeId): void {",
+        `  private sendSnapshot(peer: NodeId): void {
+    this.pinned[peer] ??= 10;`,
+      ],
+      [
+        `  private onInstalled(from: NodeId, message: InstallSnapshotReply): void {
+    if (this.role !== "leader" || message.term !== this.term) return;`,
+        `  private onInstalled(from: NodeId, message: InstallSnapshotReply): void {
+    if (this.role !== "leader" || message.term !== this.term) return;
+    delete this.pinned[from];`,
+      ],
+      [
+        `      if (this.role === "leader") this.context.reply(command.id, { ok: true });
+    }`,
+        `      if (this.role === "leader") this.context.reply(command.id, { ok: true });
+    }
+    if (Object.values(this.pinned).some((beats) => beats > 0)) return;`,
+      ],
+    ],
+  },
   new_term_leaves_install_open: {
     fails: "catches-up",
     why: "A new term cancels the timer of an install, but the node stays too busy for another one.",
