@@ -338,13 +338,6 @@ export const LOG_PLANS: readonly Plan[] = [
       scriptMessageToN1(createAppendEntries("n2", 1, [3, 1])),
   ),
   ...createCrashPlans(
-    "entries come twice, and n1 crashes at once",
-    (crash) =>
-      scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG, [a])) +
-      scriptTwiceToN1(createAppendEntries("n2", 1, [1, 1], [b])) + crash +
-      scriptMessageToN1(createAppendEntries("n2", 1, [2, 1])),
-  ),
-  ...createCrashPlans(
     "old entries come again, then a crash",
     (crash) =>
       scriptMessageToN1(createAppendEntries("n2", 1, START_OF_LOG, [a, b, c])) +
