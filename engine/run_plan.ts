@@ -11,7 +11,7 @@ export interface PlanOutcome extends PlanResult {
   /** The checks that watched the plan, in the order of `found`: see `listChecksOf`. */
   readonly checks: readonly Check[];
   readonly judged: readonly boolean[];
-  /** For each monitor, whether it or the plan has left out a test. */
+  /** For each monitor, whether it has left out a test. */
   readonly skipped: readonly boolean[];
   /** For each monitor, why it gave up on a run, if it did. */
   readonly undecided: readonly (string | undefined)[];
@@ -86,7 +86,7 @@ export function runPlan(
     return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
   });
   result.judged?.forEach((isJudged, index) => judged[index] ||= isJudged);
-  const skipped = checks.map((_, index) => result.isSkipped === true || skippingIndexes.has(index));
+  const skipped = checks.map((_, index) => skippingIndexes.has(index));
   return { ...result, checks, found, judged, skipped, undecided };
 }
 

@@ -4,6 +4,9 @@ const SCENARIOS_NAMED_MAX = 3;
 /** The coverage line of a script that has missed its situation. */
 export const MISSED_SCENARIO = "1 scenario that went differently";
 
+/** The coverage line of a long run that a wasteful program has not finished. */
+export const SKIPPED_RUN = "without a run that was too large for this program";
+
 /** Ends the coverage line of the random runs that follow a search. */
 export const AFTER_SEARCH = "after the search's limit";
 
@@ -22,7 +25,7 @@ export function describeCoverage(lines: readonly string[]): string {
     .map(Number);
   const otherLines = lines.filter((line) =>
     !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) &&
-    line !== MISSED_SCENARIO
+    line !== MISSED_SCENARIO && line !== SKIPPED_RUN
   );
   const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
   const parts = scenarios.length > SCENARIOS_NAMED_MAX
@@ -33,6 +36,7 @@ export function describeCoverage(lines: readonly string[]): string {
     ...formatMissed(missedCount),
     ...formatRandomRuns(randomRunCounts),
     ...otherLines,
+    ...lines.includes(SKIPPED_RUN) ? [SKIPPED_RUN] : [],
   ]
     .join("; ");
 }

@@ -1,4 +1,4 @@
-import { MISSED_SCENARIO } from "../counterexamples/describe_coverage.ts";
+import { MISSED_SCENARIO, SKIPPED_RUN } from "../counterexamples/describe_coverage.ts";
 import type { MonitorFactory, Plan, PlanResult, RunContext, Scenario } from "../suite.ts";
 import type { Moment, Monitor, Observation } from "../types.ts";
 import { LimitExceededError } from "../world/guest.ts";
@@ -50,7 +50,7 @@ export function planLongHistory(name: string, scenario: Scenario, history: LongH
         return runOnce({ runContext, scenario, factories, history: { ...history, commands } });
       };
       const whole = runFirst(Infinity);
-      if (whole.isSkipped) return { ...whole, coverage: `a part of "${name}"` };
+      if (whole.isSkipped) return { ...whole, coverage: SKIPPED_RUN };
       let { found, exception } = whole;
       for (const length of SHORTER_LENGTHS) {
         if (exception === undefined && !found.some(Boolean)) break;

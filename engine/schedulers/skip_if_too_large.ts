@@ -1,3 +1,4 @@
+import { SKIPPED_RUN } from "../counterexamples/describe_coverage.ts";
 import type { Plan, RunContext } from "../suite.ts";
 import { LimitExceededError } from "../world/guest.ts";
 
@@ -27,7 +28,7 @@ export function skipIfTooLarge({ kind, name, scenario, run }: Plan): Plan {
       const result = unlessTooLarge(runContext, () => run(runContext, monitors));
       if (result !== undefined && result.cutOff === undefined) return result;
       const found = monitors.map(() => undefined);
-      return { found, isSkipped: true, coverage: `a part of "${name}"` };
+      return { found, isSkipped: true, coverage: SKIPPED_RUN };
     },
   };
 }

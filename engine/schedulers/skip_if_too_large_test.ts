@@ -24,27 +24,31 @@ function judge(check: Pick<Check, "monitor" | "plans">) {
   ];
   const suite = { slug: "test", exports: {}, checks };
   const { score, checks: results } = runSuite(suite, trustedGuest(() => ({})), { seed: 1 });
-  return { outcome: [score, results[1].verdict, results[2].verdict], message: results[1].message };
+  return { ...results[1], outcome: [score, results[1].verdict, results[2].verdict] };
 }
 
-Deno.test("a check whose plan is too large for a program is not judged, and costs nothing", () => {
-  const { outcome, message } = judge({ monitor, plans: [SMALL_PLAN, LARGE_PLAN] });
+const skipping = (runContext: RunContext) => ({
+  ...monitor(),
+  finish: () => unlessTooLarge(runContext, exceedLimit),
+});
+
+Deno.test("a check whose monitor skips a large test is not judged, and costs nothing", () => {
+  const { outcome, message } = judge({ monitor: skipping, plans: [SMALL_PLAN] });
 
   deepEqual(outcome, [100, "not run", "passed"]);
   match(message, /had to skip its largest test/);
 });
 
-Deno.test("a check whose monitor skips a large test is not judged, unlike others in that run", () => {
-  const skipping = (runContext: RunContext) => ({
-    ...monitor(),
-    finish: () => unlessTooLarge(runContext, exceedLimit),
-  });
+Deno.test("a check passes if it skips a test only as a backstop", () => {
+  const backstop = { plan: { ...SMALL_PLAN, name: "other" }, monitor: skipping, isBackstop: true };
 
-  deepEqual(judge({ monitor: skipping, plans: [SMALL_PLAN] }).outcome, [100, "not run", "passed"]);
+  deepEqual(judge({ monitor, plans: [SMALL_PLAN, backstop] }).outcome, [100, "passed", "passed"]);
 });
 
-Deno.test("a check passes if it skips only a run that it watches as a backstop", () => {
-  const plans = [SMALL_PLAN, { plan: LARGE_PLAN, monitor, isBackstop: true }];
+Deno.test("a run that is too large for a program judges nothing, and the coverage says so", () => {
+  const { outcome, coverage } = judge({ monitor, plans: [SMALL_PLAN, LARGE_PLAN] });
 
-  deepEqual(judge({ monitor, plans }).outcome, [100, "passed", "passed"]);
+  deepEqual(outcome, [100, "passed", "passed"]);
+  match(coverage, /^the scenario "small"; without a run that was too large/);
+  deepEqual(judge({ monitor, plans: [LARGE_PLAN] }).outcome, [100, "not run", "passed"]);
 });
