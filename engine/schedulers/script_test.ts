@@ -85,6 +85,13 @@ Deno.test("runScript() exchanges messages between the given nodes, and leaves ot
   );
 });
 
+Deno.test("runScript() holds a message back until the faults end", () => {
+  const script = "urge n1 > n2\nhold n1>n2\nexchange n1 n2\ndeliver all";
+
+  deepEqual(play(script).heard[1], []);
+  deepEqual(play(`${script}\nsettle 30ms`).heard[1].at(0), "hello from n1");
+});
+
 // ---- Each verb ----------------------------------------------------------------------------------
 
 /** Sends its number to the others when its timer fires; records received messages and commands. */

@@ -58,20 +58,22 @@ const FIGURE_8_SCRIPT = `
   exchange n5 n1 n2 n3 n4
 `;
 
+const ARRIVAL_AT_N2 = "deliver n1>n2 all\nawait n2 > n1\n";
+
 /**
  * Returns a script in which n1 leads term 1 and sends n2 two entries. n3 leads term 2 and
  * overwrites them on n1. n1 leads term 3, and n4 accepts its second entry.
  *
  * Now two of five nodes have that entry. n2 still has another one at the same index. Its reply to
- * n1's first entries arrives either early (`before`) or late (`after`).
+ * n1's first entries arrives either early (`before`) or late (`after`). Without `arrival`, those entries
+ * are still on their way to n2.
  */
-const scriptOverwrittenEntries = (before: string, after: string) => `
+const scriptOverwrittenEntries = (before: string, after: string, arrival = ARRIVAL_AT_N2) => `
   ${campaign("n1", "n4", "n5")}
   drop n1>n3 all ?
   command n1 "a"
   command n1 "b"
-  deliver n1>n2 all
-  await n2 > n1
+  ${arrival}
   drop n1>n3 all ?
   drop n1>n4 all ?
   drop n1>n5 all ?
@@ -346,6 +348,12 @@ const UNEQUAL_LOG_PLANS: readonly Plan[] = [
     "an answer comes two terms late",
     fiveNodeScenario,
     scriptOverwrittenEntries("", "deliver n2>n1 all"),
+  ),
+  // A reply that waits must keep the term of its request.
+  scriptedPlan(
+    "entries come two terms late, together with newer ones",
+    fiveNodeScenario,
+    scriptOverwrittenEntries("", `${ARRIVAL_AT_N2}exchange n1 n2`, "await n1"),
   ),
   scriptedPlan(
     "what a follower had two terms ago",

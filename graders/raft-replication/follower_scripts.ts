@@ -86,6 +86,13 @@ export const CONSISTENCY_CHECK_PLANS: readonly Plan[] = [
     scriptAppendEntries("n2", 1, [1, 1]),
   ),
   createPlan(
+    "n1 loses an election, and the winner has another entry",
+    scriptFirstEntries(1, [a, b]),
+    "urge n1 > n3\n",
+    scriptAppendEntries("n3", 2, [2, 2]),
+    scriptAppendEntries("n3", 2, [1, 1]),
+  ),
+  createPlan(
     "a heartbeat over a gap",
     scriptFirstEntries(1, [a]),
     scriptAppendEntries("n2", 1, [3, 1]),

@@ -31,6 +31,7 @@ import {
   CATCH_UP_PLANS,
   DEPOSED_SENDER_PLAN,
   INTERRUPTED_TRANSFER_PLANS,
+  LATE_REFUSAL_PLANS,
   STALE_CONFIRMATION_PLANS,
 } from "./second_faults.ts";
 
@@ -298,6 +299,7 @@ export const CLUSTER_PLANS: readonly Plan[] = [
   ...INTERRUPTED_TRANSFER_PLANS,
   DEPOSED_SENDER_PLAN,
   ...STALE_CONFIRMATION_PLANS,
+  ...LATE_REFUSAL_PLANS,
   // Leaders that begin with an entry of their own need one command less.
   ...[3, 4].map((count) =>
     scriptedPlan(

@@ -106,6 +106,21 @@ export const STALE_CONFIRMATION_PLANS: readonly Plan[] = [3, 4].map((count) =>
   )
 );
 
+/**
+ * Copies of n3's refusal arrive when it has long caught up, and send its leader back to a snapshot. n3 has
+ * applied more than that, and has taken a newer snapshot if it applied its entries together.
+ */
+export const LATE_REFUSAL_PLANS: readonly Plan[] = [3, 4, 5].map((count) =>
+  scriptedPlan(
+    `n3 catches up, and its refusals arrive ${count} commands later`,
+    cluster(3),
+    `${elect("n1", "n2", "n3")}${scriptEntries("n2", 1, 1)}${dropInFlight("n1", "n3")}
+    ${elect("n2", "n1")}${dropInFlight("n2", "n3")}${HEAR_LEADER}
+    ${"duplicate n3>n2?\nhold n3>n2?\n".repeat(3)}${heartbeat("n2", "n1 n3")}
+    ${scriptEntries("n1 n3", 2, count, "n2")}settle`,
+  )
+);
+
 const leader = new ScriptedLeader(2, Array(8).fill(1));
 const votingScenario = { ...oneNodeScenario, spawn: spawnAmongPeers(SPEAKER) };
 

@@ -2,6 +2,49 @@
 import type { Mutants } from "@/engine/mod.ts";
 
 export default {
+  skips_check_after_candidacy: {
+    fails: "consistency-check",
+    why:
+      "A follower trusts entries that it has matched, and keeps that when it starts an election.",
+    edits: [
+      ["  private log: Entry[] = [];", "  private log: Entry[] = [];\n  private checked = 0;"],
+      [
+        "      this.term = message.term;",
+        "      this.term = message.term;\n      this.checked = 0;",
+      ],
+      [
+        "      if (success) {\n        this.append(",
+        `      success ||= prevLogIndex <= this.checked;
+      if (success) {
+        this.checked = Math.max(this.checked, matchIndex);
+        this.append(`,
+      ],
+    ],
+  },
+  late_reply_gets_new_term: {
+    fails: "log-continuity",
+    why: "Its replies wait 30 ms, and carry the term in which they leave.",
+    edits: [
+      [
+        "  private log: Entry[] = [];",
+        `  private log: Entry[] = [];
+  private replies: [NodeId, boolean, number][] = [];`,
+      ],
+      [
+        '    if (name === "election")',
+        `    if (name === "reply") {
+      for (const [to, success, matchIndex] of this.replies.splice(0)) {
+        this.context.send(to, { type: "AppendEntriesReply", term: this.term, success, matchIndex });
+      }
+    } else if (name === "election")`,
+      ],
+      [
+        `    this.context.send(from, { type: "AppendEntriesReply", term: this.term, success, matchIndex });`,
+        `    if (this.replies.length === 0) this.context.setTimer("reply", 30);
+    this.replies.push([from, success, matchIndex]);`,
+      ],
+    ],
+  },
   checked_index_survives_candidacy: {
     fails: "commits-what-it-knows",
     why:

@@ -63,6 +63,17 @@ const installLater = (keepsLog: "fittedAtStart" | "fitsNow") =>
   ] as const;
 
 export default {
+  older_snapshot_confirms_nothing: {
+    fails: "catches-up",
+    why: "It answers a snapshot that is older than its own, but the leader cannot go on from that.",
+    edits: [[
+      "      matchIndex = index;",
+      "      matchIndex = index < this.snapshot.index ? -1 : index;",
+    ], [
+      "    this.match(from, message.matchIndex as number);",
+      "    if (message.matchIndex !== -1) this.match(from, message.matchIndex as number);",
+    ]],
+  },
   confirmations_survive_install: {
     fails: "commit-by-majority",
     why:
