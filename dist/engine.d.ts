@@ -783,7 +783,10 @@ interface CheckResult {
 	readonly counterexample: Counterexample | null;
 	/** Set if the check failed, but its counterexample was left out for its size. */
 	readonly isTooLongToShow?: true;
-	/** Set if the check is "not run" because none of its runs had its situation. It costs no points. */
+	/**
+	 * Set if the check is "not run" because none of its runs had its situation, or because it skipped its
+	 * largest test. It costs no points.
+	 */
 	readonly isUnreached?: true;
 	/** Set if the check failed only in runs that it watches as a backstop: see `MonitoredPlan`. */
 	readonly isBackstop?: true;
@@ -1430,6 +1433,8 @@ interface WorldOptions {
 	readonly settleStepsMax?: number;
 }
 interface RunEnding {
+	/** Time by which a script's `run` may go on, until the `expect` after it holds. */
+	readonly patienceMs: number;
 	/** Ends the faults, and gives the cluster all of its time to recover and to serve a new command. */
 	recover(world: World): void;
 	/** Continues the run before the monitors judge its end. */
@@ -1802,6 +1807,8 @@ export interface PlanResult {
 	 * It does not change a verdict.
 	 */
 	readonly unfinished?: string;
+	/** True if a run was too large for the program. Its checks can still pass by their other runs. */
+	readonly isSkipped?: boolean;
 	/** Why a script did not reach its situation: see `World.miss`. */
 	readonly miss?: string;
 	/** The extent of the proof or sample, such as "40 random schedules (1200 events)". */
@@ -1828,6 +1835,11 @@ export interface RunContext {
 	readonly effort?: number;
 	/** Called with each monitor that reports a violation, in any run. */
 	readonly onViolation?: (monitor: Monitor) => void;
+	/**
+	 * Called by a monitor that leaves out a test, because the program is too wasteful for it. Its check
+	 * can then still fail, but is "not judged" instead of passed.
+	 */
+	readonly onSkip?: () => void;
 	/** How each run of the plan ends, if its checks promise progress. `runPlan` sets it. */
 	readonly ending?: Ending;
 	/** Called with each run whose end the monitors have judged. */
@@ -2141,6 +2153,7 @@ export declare function deliverChosen(world: World, { from, to, isChosen }: Mess
  *     timeout n1                   fires n1's next timer (`timeout n1 election`: that timer)
  *     deliver n1>n2                delivers the oldest message on the link (`deliver n1>n2 all`)
  *     drop n1>n2, duplicate n1>n2  drops or duplicates the oldest message (`drop n1>n2 all`)
+ *     hold n1>n2                   holds the oldest message back until the faults end
  *     deliver all                  delivers all messages, including those sent in response
  *     urge n1 > n2                 fires n1's timers until it sends n2 a message
  *     await n1 > n2                gives n1 time to answer the message it just received from n2
@@ -2779,7 +2792,8 @@ interface EventuallyOptions {
 	/**
 	 * Returns true for the event from which `withinMs` counts, once all faults have ended. Default:
 	 * it counts from the end of the faults. Shrinking removes whatever it can, so choose an event
-	 * that no correct program may ignore: a follower, for example, may drop a command.
+	 * that no correct program may ignore: a follower, for example, may drop a command. If this selects
+	 * commands, the event must happen again after each later one.
 	 */
 	readonly isAsked?: (observation: Observation, moment: Moment) => boolean;
 	/** The call that causes the expected event. Default: at any node, from the start of the wait. */

@@ -5694,14 +5694,18 @@ function connect() {
 // engine/check/outside_names.ts
 var NAME = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
 var STRINGS_AND_COMMENTS = /\/\/.*|\/\*[^]*?\*\/|(["'`])(?:\\.|(?!\1)[^\\])*\1/g;
+var PATTERN = /(?<=(?:[=(,:!&|?]|=>|\breturn)\s*)\/(?![*/])(?:\\.|\[.*?\]|[^/\n\\])+\//;
+var TEXTS = new RegExp(`${STRINGS_AND_COMMENTS.source}|${PATTERN.source}`, "g");
+var MEMBER = "this.__member__";
 var BRACE_OR_MEMBER = new RegExp(
-  String.raw`[{}]|(?<=(?:[{};\n]|\b(?:static|get|set|async)\s)\s*)(?<!=\s*)` + String.raw`${NAME.source}(?=\s*[=;(])`,
+  String.raw`[{}]|(?<=(?:[{};\n]|\b(?:static|get|set|async)\s)\s*)(?<!=\s*)` + String.raw`#?${NAME.source}(?=\s*[=;(])`,
   "gu"
 );
 var VARIABLE = new RegExp(
   String.raw`(?<![#\p{L}\p{N}_$]|(?<!\.\.)\.)(?!(?<=[{,]\s*)[\w$]+\s*:)${NAME.source}`,
   "gu"
 );
+var DEFAULT_VALUE = /=(?!>)[^,)}]*/g;
 var DECLARATIONS = [
   /\b(?:const|let|var)\b.*?(?:[=;]|\sof\s|\sin\s)/gs,
   /,\s*[\w$]+\s*=(?!=)/g,
@@ -5718,18 +5722,22 @@ var WRITES = [
 ];
 var KEYWORDS = ["this", "super", "return", "else", "Reflect"];
 function listOutsideNames(source) {
-  const code = simplify(source);
-  return withoutOwnNames(code.match(VARIABLE) ?? [], code);
+  return listNames(source, (code) => code.match(VARIABLE) ?? []);
 }
 function listOutsideWrites(source, isCollection = () => true) {
-  const code = simplify(source);
-  const writes = WRITES.flatMap((pattern) => [...code.matchAll(pattern)]);
-  const calls = [...code.matchAll(CALLS)].filter(([, name]) => isCollection(name));
-  return withoutOwnNames([...calls, ...writes].map(([, name]) => name), code);
+  return listNames(source, (code) => {
+    const writes = WRITES.flatMap((pattern) => [...code.matchAll(pattern)]);
+    const calls = [...code.matchAll(CALLS)].filter(([, name]) => isCollection(name));
+    return [...calls, ...writes].map(([, name]) => name);
+  });
+}
+function listNames(source, find) {
+  const members = simplify(source).split(MEMBER).map((code) => `${MEMBER} ${code}`);
+  return [...new Set(members.flatMap((code) => withoutOwnNames(find(code), code)))];
 }
 function simplify(source) {
   const code = source.replace(
-    STRINGS_AND_COMMENTS,
+    TEXTS,
     (text, quote2) => quote2 === "`" ? `(${text.match(/(?<=\$\{)[^{}"'`]*/g) ?? ""})+""` : '""'
   );
   if (!/^class\b/.test(code)) return code;
@@ -5737,14 +5745,14 @@ function simplify(source) {
   return code.replace(BRACE_OR_MEMBER, (text) => {
     if (text === "{") depth++;
     else if (text === "}") depth--;
-    else if (depth === 1) return "this.member";
+    else if (depth === 1) return MEMBER;
     return text;
   });
 }
 function withoutOwnNames(names, code) {
-  const declarations = DECLARATIONS.flatMap((pattern) => code.match(pattern) ?? []);
+  const declarations = DECLARATIONS.flatMap((pattern) => code.match(pattern) ?? []).map((declaration) => declaration.replace(DEFAULT_VALUE, ""));
   const ownNames = /* @__PURE__ */ new Set([...KEYWORDS, ...declarations.join(" ").match(NAME) ?? []]);
-  return [...new Set(names)].filter((name) => !ownNames.has(name));
+  return names.filter((name) => !ownNames.has(name));
 }
 
 // engine/check/runtime_functions.ts
@@ -5752,6 +5760,7 @@ var START_MS = Date.UTC(2030, 0);
 var USE_CLOCK = "Use setTimer() for a deadline, or Date.now() with `random: { runs: 1000 }`";
 var USE_RANDOM = "Use a fixed value, or Math.random() with `random: { runs: 1000 }`";
 var USE_DISK = "Use the context's save() and load() instead of files";
+var USE_MESSAGES = "Make the other process a node, and send it a message";
 function listRuntimeFunctions() {
   const { process, Deno, Temporal } = globals;
   const [fs, nodeCrypto] = [findBuiltInModule("node:fs"), findBuiltInModule("node:crypto")];
@@ -5771,10 +5780,14 @@ function listRuntimeFunctions() {
   add(["crypto.subtle.", subtle], listKeys2(subtle, /^(?!constructor)/), later);
   add(["fs.", fs], listKeys2(fs, /Sync$/), { remedy: USE_DISK });
   add(["Deno.", Deno], listKeys2(Deno, /Sync$/), { remedy: USE_DISK });
+  const childProcess = findBuiltInModule("node:child_process");
+  add(["child_process.", childProcess], listKeys2(childProcess, /Sync$/), { remedy: USE_MESSAGES });
   const clock = { remedy: USE_CLOCK };
   add(["Date.", Date], ["now"], { ...clock, simulate: readDateMs });
   add(["", globalThis], ["Date"], { ...clock, simulate: readDateMs });
   add(["performance.", performance], ["now"], { ...clock, simulate: ({ now }) => now() });
+  add(["performance.", performance], ["mark", "measure"], clock);
+  add(["os.", findBuiltInModule("node:os")], ["uptime"], clock);
   add(["process.hrtime.", process?.hrtime], ["bigint"], clock);
   add(["process.", process], ["hrtime", "uptime"], clock);
   add(["Temporal.Now.", Temporal?.Now], listKeys2(Temporal?.Now, /^instant$|ISO$/), clock);
@@ -5836,9 +5849,9 @@ var OutsideVariables = class {
       if (at !== code && this.#isLibrary(at)) return;
       const scopes = this.#reader.readScopes(at);
       const exists = (name) => scopes.length === 0 || scopes.some(({ object }) => name in object);
-      const isCollection = (name) => mayBeCollection(scopes.map(({ object }) => Reflect.get(object, name)).find(Boolean));
+      const isCollection = (name) => mayBeCollection(scopes.map((scope) => readVariable(scope, name)).find(Boolean));
       const variable = listOutsideWrites(readSource(at), isCollection).find((name) => exists(name) && !this.#harmless.includes(name));
-      if (variable !== void 0) throw createChangeError(`${id} changes`, variable);
+      if (variable !== void 0) throw createChangeError(`the code of ${id} changes`, variable);
     }
   }
   /** Throws if anything has changed since `watch`. This also sees a write through an alias. */
@@ -5851,7 +5864,8 @@ var OutsideVariables = class {
   #reach([key, value], origin) {
     const saved = this.#runtimeFunctions.get(value);
     const isUsed = origin.code.includes(key) || key === "[[TargetFunction]]";
-    if (saved !== void 0 && isUsed) throw createSavedFunctionError(origin, saved);
+    const isClass = value === Date && key !== origin.variable;
+    if (saved !== void 0 && isUsed && !isClass) throw createSavedFunctionError(origin, saved);
     const isObject = typeof value === "function" || typeof value === "object" && value !== null;
     if (!isObject || this.#seen.has(value)) return;
     this.#seen.add(value);
@@ -5866,6 +5880,9 @@ var OutsideVariables = class {
     const Class = typeof value === "function" ? prototype : prototype?.constructor;
     this.#reach(["[[Class]]", Class], origin);
     if (this.#harmless.includes(origin.variable)) return;
+    if (findBuiltInModule("node:util")?.types.isGeneratorObject(value)) {
+      throw createChangeError(`${origin.id} sees changes to`, origin.variable);
+    }
     const parts = this.#listParts(value);
     for (const part of parts) this.#reach(part, origin);
     this.#assertions.push(() => {
@@ -5878,7 +5895,7 @@ var OutsideVariables = class {
     const code = readSource(user);
     const names = listOutsideNames(code).filter((name) => !this.#harmless.includes(name));
     const before = this.#readVariables(user, names);
-    if (names.includes("globalThis")) this.#recordGlobals(id);
+    if (names.includes("globalThis")) this.#recordGlobals(id, code);
     for (const [variable, value] of before) {
       this.#reach([variable, value], { id, variable, code });
       if (typeof value === "function" && !this.#isLibrary(value)) this.assertNoWrites(id, value);
@@ -5890,7 +5907,12 @@ var OutsideVariables = class {
       }
     });
   }
-  #recordGlobals(id) {
+  #recordGlobals(id, code) {
+    for (const [, variable] of code.matchAll(/\bglobalThis\.([\w$]+)/g)) {
+      const { value } = Object.getOwnPropertyDescriptor(globalThis, variable) ?? {};
+      const isData = typeof value === "object" && mayBeCollection(value);
+      if (isData) this.#reach([variable, value], { id, variable, code });
+    }
     const before = describeGlobals();
     this.#assertions.push(() => {
       if (describeGlobals() !== before) {
@@ -5904,7 +5926,7 @@ var OutsideVariables = class {
     for (const name of names) {
       const scope = scopes.find(({ object }) => name in object);
       if (scope === void 0 || scope.description === "Global") continue;
-      variables.set(name, Reflect.get(scope.object, name));
+      variables.set(name, readVariable(scope, name));
     }
     return variables;
   }
@@ -5916,6 +5938,7 @@ var OutsideVariables = class {
       return [String(key), field?.get ?? field?.value];
     });
     if (value instanceof Date) parts.push(["time", value.getTime()]);
+    if (value instanceof DataView) parts.push(["bytes", new Uint8Array(value.buffer).join()]);
     if (value instanceof Map || value instanceof Set) {
       for (const [key, item] of value.entries()) parts.push(["key", key], ["item", item]);
     }
@@ -5931,6 +5954,13 @@ var OutsideVariables = class {
     return this.#reader.isLibrary(location.scriptId);
   }
 };
+function readVariable({ object }, name) {
+  try {
+    return Reflect.get(object, name);
+  } catch (error) {
+    if (!(error instanceof ReferenceError)) throw error;
+  }
+}
 var COLLECTIONS = [Object, Array, Map, Set, WeakMap, WeakSet, Uint8Array];
 function mayBeCollection(value) {
   return typeof value !== "object" || COLLECTIONS.some((Class) => value?.constructor === Class);
@@ -8886,6 +8916,9 @@ function findLongestDeadlineMs(world) {
   const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
   return times.length === 0 ? void 0 : Math.max(...times);
 }
+function hasUniqueValues(world) {
+  return Object.values(world?.values ?? {}).some((each) => "isUnique" in each && each.isUnique);
+}
 
 // engine/check_plans.ts
 function listPlans(checks) {
@@ -9907,6 +9940,7 @@ function eventInvolvesNode({ node, from, message }, other) {
 // engine/counterexamples/describe_coverage.ts
 var SCENARIOS_NAMED_MAX = 3;
 var MISSED_SCENARIO = "1 scenario that went differently";
+var SKIPPED_RUN = "without a run that was too large for this program";
 var AFTER_SEARCH = "after the search's limit";
 var SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
 var RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
@@ -9914,7 +9948,7 @@ function describeCoverage(lines) {
   const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
   const randomRunCounts = lines.flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? []).map(Number);
   const otherLines = lines.filter(
-    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) && line !== MISSED_SCENARIO
+    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) && line !== MISSED_SCENARIO && line !== SKIPPED_RUN
   );
   const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
   const parts = scenarios.length > SCENARIOS_NAMED_MAX ? [`${scenarios.length} scenarios`] : scenarios;
@@ -9922,7 +9956,8 @@ function describeCoverage(lines) {
     ...parts,
     ...formatMissed(missedCount),
     ...formatRandomRuns(randomRunCounts),
-    ...otherLines
+    ...otherLines,
+    ...lines.includes(SKIPPED_RUN) ? [SKIPPED_RUN] : []
   ].join("; ");
 }
 function formatMissed(count) {
@@ -9950,10 +9985,17 @@ var CombinedMonitor = class {
     return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);
   }
   finish() {
+    let undecided;
     for (const monitor of this.monitors) {
-      const violation = monitor.finish?.();
-      if (violation !== void 0) return violation;
+      try {
+        const violation = monitor.finish?.();
+        if (violation !== void 0) return violation;
+      } catch (error) {
+        if (!(error instanceof UndecidedError)) throw error;
+        undecided ??= error;
+      }
     }
+    if (undecided !== void 0) throw undecided;
   }
   hasJudged() {
     const answers = this.monitors.map((monitor) => monitor.hasJudged?.());
@@ -10138,11 +10180,11 @@ var Closing = class {
     for (const next of this.#commands.takeAfterRecovery(this.#room)) this.#send(next);
     if (world.step > step) this.#settleTo(world.nowMs + commandMs);
   }
-  /** Returns the first command that the run has sent after the time for its recovery. */
+  /** Returns the last command that the run has sent after the time for its recovery. */
   findLateCommand() {
     const { commands, currentCalm } = this.#world;
     const recoveredMs = (currentCalm?.startMs ?? Infinity) + this.#ending.recoveryMs;
-    return commands.find(({ timeMs }) => timeMs >= recoveredMs);
+    return commands.findLast(({ timeMs }) => timeMs >= recoveredMs);
   }
   #cutPower(losesUnsynced) {
     const world = this.#world;
@@ -10322,6 +10364,7 @@ function createEnding(ending, seed) {
     world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
   };
   return {
+    patienceMs: ending.isHard ? ending.recoveryMs : 0,
     recover: (world) => close(world, (closing) => closing.recover()),
     end(world) {
       if (ending.isOnRequest) return;
@@ -10339,10 +10382,8 @@ function createEnding(ending, seed) {
   };
 }
 function repeatLastCommand(world, ending) {
-  const values = Object.values(ending.world?.values ?? {});
-  const hasUniqueValues = values.some((each) => "isUnique" in each && each.isUnique);
   const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
-  if (last === void 0 || hasUniqueValues) return sendLast();
+  if (last === void 0 || hasUniqueValues(ending.world)) return sendLast();
   return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
 }
 
@@ -10353,7 +10394,7 @@ function findEnding(suite, plan, runContext) {
   const progress = combineProgress(
     listChecksOf(suite.checks, plan).map(({ monitor }) => monitor(runContext, plan.scenario))
   );
-  const recoveryMs = progress?.recoveryMs ?? findLongestDeadlineMs(world);
+  const recoveryMs = progress?.recoveryMs ?? findLongestDeadlineMs(world) ?? (plan.scenario.settleMs || void 0);
   if (progress === void 0 || recoveryMs === void 0) return void 0;
   const { basicWork = {}, otherBasicWork = {} } = suite.scoring ?? {};
   const isBasic = [basicWork, otherBasicWork].flatMap(Object.values).includes(plan.name);
@@ -10375,11 +10416,13 @@ function runPlan(suite, plan, suiteContext, options = {}) {
   const checks = listChecksOf(suite.checks, plan).filter(isWanted);
   const indexes = /* @__PURE__ */ new WeakMap();
   const askingIndexes = /* @__PURE__ */ new Set();
+  const skippingIndexes = /* @__PURE__ */ new Set();
   const monitors = checks.map((check2, index) => {
     const watchCalls = createCallWatcher(() => askingIndexes.add(index));
+    const onSkip = () => void skippingIndexes.add(index);
     return (context, scenario) => {
       const [guest2, seed] = [watchCalls(context.guest), monitorSeed ?? context.seed];
-      const monitor = check2.monitor({ ...context, guest: guest2, seed }, scenario);
+      const monitor = check2.monitor({ ...context, guest: guest2, seed, onSkip }, scenario);
       indexes.set(monitor, index);
       return monitor;
     };
@@ -10407,7 +10450,8 @@ function runPlan(suite, plan, suiteContext, options = {}) {
     return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
   });
   result.judged?.forEach((isJudged, index) => judged[index] ||= isJudged);
-  return { ...result, checks, found, judged, undecided };
+  const skipped = checks.map((_, index) => skippingIndexes.has(index));
+  return { ...result, checks, found, judged, skipped, undecided };
 }
 function createCallWatcher(onCall) {
   let last;
@@ -10649,6 +10693,7 @@ var RESERVED_BYTES = 15e4;
 var SMALL_COUNTEREXAMPLE_BYTES_MAX = 1e5;
 var TOO_LONG_TO_SHOW = "This run is too large to show here.";
 var UNREACHED = "Not judged: what this check looks at never happened in the runs of this program.";
+var SKIPPED = "Not judged: this check found no mistake, but had to skip its largest test. The program needs too much work or data for that test.";
 function runSuite(suite, guest, options) {
   setNotation(guest.notation);
   return new SuiteRun(suite, guest, options).run();
@@ -10673,6 +10718,8 @@ var SuiteRun = class {
   #cutOffs = /* @__PURE__ */ new Map();
   /** Names of the checks that have seen their situation: see `Monitor.hasJudged`. */
   #judged = /* @__PURE__ */ new Set();
+  /** Names of the checks that have left out one of their own tests: see `RunContext.onSkip`. */
+  #skipped = /* @__PURE__ */ new Set();
   /** By check: its first failure as a backstop. A failure in its own plans takes precedence. */
   #backstopFailures = /* @__PURE__ */ new Map();
   /** Number of events in all plans except searches. */
@@ -10700,6 +10747,7 @@ var SuiteRun = class {
   }
   run() {
     this.#runContext.guest.instantiate();
+    for (const check2 of this.#checks) if (check2.plans.length === 0) this.#reportHeld(check2);
     for (const plan of this.#plans) {
       if (this.#hasSeenEnough() || !this.#runPlan(plan)) break;
     }
@@ -10795,10 +10843,12 @@ var SuiteRun = class {
     result.checks.forEach((check2, index) => {
       this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
       if (result.judged[index]) this.#judged.add(check2.name);
+      if (result.skipped[index] && !isBackstopOf(check2, plan)) this.#skipped.add(check2.name);
       const run = result.found[index];
+      const isUndecided = result.cutOff === void 0;
       const reason = result.cutOff ?? result.undecided[index];
       if (run !== void 0) this.#recordFailure(plan, check2, run);
-      else if (reason !== void 0) this.#cutOffs.set(check2.name, { reason, plan });
+      else if (reason !== void 0) this.#cutOffs.set(check2.name, { reason, plan, isUndecided });
       else if (isComplete && this.#lastPlans.get(check2.name) === plan) this.#reportHeld(check2);
       if (this.#lastPlans.get(check2.name) === plan) this.#reportBackstopFailure(check2);
     });
@@ -10884,9 +10934,14 @@ var SuiteRun = class {
       ...createEmptyResult(check2),
       coverage: describeCoverage(this.#coverageOf(check2))
     };
-    if (this.#judged.has(check2.name) || this.#options.sample !== void 0) {
-      this.#report({ ...result, verdict: "passed" });
-    } else this.#report({ ...result, verdict: "not run", message: UNREACHED, isUnreached: true });
+    const message = this.#explainUnjudged(check2);
+    if (message === void 0) this.#report({ ...result, verdict: "passed" });
+    else this.#report({ ...result, verdict: "not run", message, isUnreached: true });
+  }
+  #explainUnjudged({ name }) {
+    if (this.#options.sample !== void 0) return void 0;
+    if (this.#skipped.has(name)) return SKIPPED;
+    return this.#judged.has(name) ? void 0 : UNREACHED;
   }
   /** Reports the checks that no plan has decided. */
   #reportUndecided() {
@@ -10908,7 +10963,8 @@ var SuiteRun = class {
     }
     for (const check2 of this.#checks) {
       if (this.#results.has(check2.name)) continue;
-      const message = `Not judged: ${reason}.`;
+      const cutOff = this.#cutOffs.get(check2.name);
+      const message = cutOff?.isUndecided ? `Not judged. ${cutOff.reason}` : `Not judged: ${reason}.`;
       this.#report({ ...createEmptyResult(check2), verdict: "not run", message });
     }
   }
@@ -11322,15 +11378,19 @@ var Expectations = class {
     this.#observations.set(`${node} ${observation.kind}`, observation);
     this.#observations.set(`${ANY_NODE} ${observation.kind}`, observation);
   }
-  /** Gives a node time to do what is expected, and returns how the run differs from it, if it does. */
-  findDifference(world, expectation) {
+  /**
+   * Gives a node time to do what is expected, and returns how the run differs from it, if it does.
+   *
+   * @param runsOnMs time for which the whole cluster may run, if the line allows less.
+   */
+  findDifference(world, expectation, runsOnMs) {
     const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
     const isKnown = node === ANY_NODE || world.nodes.includes(node);
     if (!isKnown) throw new SyntaxError('expected "expect NODE KIND", and then fields as JSON');
     const key = `${node} ${kind}`;
     const expected = JSON.parse(fields);
     const isDone = () => hasFields(this.#observations.get(key), expected);
-    const untilMs = world.nowMs + Number(ms);
+    const untilMs = world.nowMs + Math.max(Number(ms), runsOnMs);
     if (node !== ANY_NODE) giveTime(world, world.indexOf(node), { isDone });
     while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, 1);
     const holds = isDone();
@@ -11358,15 +11418,20 @@ var LINGER_STEP_MS = 5e3;
 function runScript(world, script) {
   const lines = parseScript(script);
   const expectations = new Expectations();
-  const run = () => lines.forEach((line) => runLine(world, line, expectations));
+  const run = () => lines.forEach((line, index) => runLine(world, line, expectations, lines[index - 1]));
   if (lines.some(({ verb }) => verb === EXPECT)) world.watch(expectations, run);
   else run();
 }
-function runLine(world, line, expectations) {
+function runLine(world, line, expectations, previous) {
   if (world.isOver) return;
   const describe = (problem) => `Line ${line.number}: "${line.text}" ${problem}`;
   if (line.verb === EXPECT) {
-    const difference = withLineNumber(line, () => expectations.findDifference(world, line.rest));
+    const mayRunOn = previous?.verb === "run" && !line.isOptional;
+    const runsOnMs = mayRunOn ? world.ending?.patienceMs ?? 0 : 0;
+    const difference = withLineNumber(
+      line,
+      () => expectations.findDifference(world, line.rest, runsOnMs)
+    );
     if (difference !== void 0 && !line.isOptional) {
       world.miss ??= describe(`does not hold: ${difference}`);
     }
@@ -11390,6 +11455,12 @@ var ACTIONS_BY_VERB = {
   deliver: (world, rest, line) => rest === "all" ? deliverAll(world) : performMessageAction(world, "deliver", line),
   drop: (world, _, line) => performMessageAction(world, "drop", line),
   duplicate: (world, _, line) => performMessageAction(world, "duplicate", line),
+  hold: (world, rest) => {
+    const [from, to] = readLink2(world, rest);
+    const [message] = messagesOnLink(world, from, to);
+    if (message !== void 0) world.queue.remove(message);
+    return message !== void 0;
+  },
   urge: (world, rest) => {
     const [from, to] = readLink2(world, rest);
     return urge(world, from, to);
@@ -11585,6 +11656,16 @@ function readJson(text) {
   }
 }
 
+// engine/schedulers/play_and_finish.ts
+function playAndFinish(world, play) {
+  try {
+    play();
+  } catch (error) {
+    if (!(error instanceof ScriptError)) throw error;
+  }
+  world.finish();
+}
+
 // engine/schedulers/plan_long_history.ts
 var WORK_MAX = 6e4;
 var STEP_MS = 50;
@@ -11600,7 +11681,9 @@ function planLongHistory(name, scenario, history) {
         const commands = history.commands.slice(0, length);
         return runOnce({ runContext, scenario, factories, history: { ...history, commands } });
       };
-      let { found, exception } = runFirst(Infinity);
+      const whole = runFirst(Infinity);
+      if (whole.isSkipped) return { ...whole, coverage: SKIPPED_RUN };
+      let { found, exception } = whole;
       for (const length of SHORTER_LENGTHS) {
         if (exception === void 0 && !found.some(Boolean)) break;
         const shorter = runFirst(length);
@@ -11608,7 +11691,9 @@ function planLongHistory(name, scenario, history) {
         found = found.map((run, index) => shorter.found[index] ?? run);
         exception = shorter.exception ?? exception;
       }
-      return { found, exception, coverage: `the scenario "${name}"` };
+      const { miss } = whole;
+      const coverage = miss === void 0 ? `the scenario "${name}"` : MISSED_SCENARIO;
+      return { found, exception, miss, coverage };
     }
   };
 }
@@ -11619,25 +11704,27 @@ function runOnce({ runContext, scenario, factories, history }) {
   const recorder = runContext.createRecorder?.(seed) ?? new Recorder(guest, { eventsMax: 0 });
   const monitors = factories.map((factory) => factory(runContext, scenario));
   const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
-  const nothing = { found: monitors.map(() => void 0) };
+  const skipped = { found: monitors.map(() => void 0), isSkipped: true };
   try {
-    const [earlyCopies, lateCopies] = runHistory(world, history, log);
-    for (const copy of earlyCopies) world.queue.push(copy);
-    runScript(world, `run ${STEP_MS}ms
+    playAndFinish(world, () => {
+      const [earlyCopies, lateCopies] = runHistory(world, history, log);
+      for (const copy of earlyCopies) world.queue.push(copy);
+      runScript(world, `run ${STEP_MS}ms
 ${history.ending}`);
-    for (const copy of lateCopies) world.queue.push(copy);
-    runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
-    world.finish();
+      for (const copy of lateCopies) world.queue.push(copy);
+      runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
+    });
   } catch (error) {
-    if (error instanceof LimitExceededError) return nothing;
-    if (!(error instanceof ScriptError)) throw error;
+    if (error instanceof LimitExceededError) return skipped;
+    throw error;
   }
-  const { violations, exception, step } = world;
+  const { violations, exception, step, miss } = world;
   stats.schedules++;
   stats.events += step;
-  if (world.isTooLarge) return nothing;
+  if (world.isTooLarge) return skipped;
   const run = { seed, schedule: recorder.schedule };
-  return { found: violations.map((violation) => violation && run), exception: exception && run };
+  const found = violations.map((violation) => violation && run);
+  return { found, exception: exception && run, miss };
 }
 function runHistory(world, history, log) {
   const copies = [[], []];
@@ -11758,7 +11845,7 @@ ${history.ending}`);
     for (const copy of copies) world.queue.push(copy);
     runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
   }
-  /** Judges one run. One that exceeds a limit finds nothing: a correct program may be that wasteful. */
+  /** Judges one run. One that exceeds a limit is skipped: a correct program may be that wasteful. */
   #watch(run, observer) {
     const { runContext, scenario, factories } = this.#options;
     const { seed, stats, guest } = runContext;
@@ -11766,17 +11853,16 @@ ${history.ending}`);
     const monitors = factories.map((factory) => factory(runContext, scenario));
     const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
     try {
-      run(world, recorder);
-      world.finish();
+      playAndFinish(world, () => run(world, recorder));
     } catch (error) {
       if (error instanceof LimitExceededError) return;
-      if (!(error instanceof ScriptError)) throw error;
+      throw error;
     } finally {
-      this.#runCount++;
       stats.schedules++;
       stats.events += world.step;
     }
     if (world.isTooLarge) return;
+    this.#runCount++;
     const failingRun = { seed, schedule: recorder.schedule };
     world.violations.forEach((violation, index) => this.#found[index] ??= violation && failingRun);
     this.#exception ??= world.exception && failingRun;
@@ -13904,12 +13990,7 @@ function runScriptOnce(options, recorder) {
     monitors: monitors.map((monitor) => monitor(runContext, scenario)),
     recorder
   });
-  try {
-    runScript(world, script);
-  } catch (error) {
-    if (!(error instanceof ScriptError)) throw error;
-  }
-  world.finish();
+  playAndFinish(world, () => runScript(world, script));
   return world;
 }
 
@@ -14473,9 +14554,14 @@ var Eventually = class {
   /** The node at which the waiting began; "" if it began with the end of the faults. */
   askedNode = "";
   hasHappened = false;
+  hasEverHappened = false;
   observe(moment, observation) {
     if (observation.kind === "start") this.cluster.add(moment.node);
-    if (this.hasHappened) return;
+    const { isAsked, isGood, withinMs } = this.options;
+    if (this.hasHappened) {
+      if (observation.kind !== "command" || !isAsked?.(observation, moment)) return;
+      [this.hasHappened, this.waitingSinceMs] = [false, -1];
+    }
     if (moment.calm.startStep !== this.calm.startStep) {
       const violation = this.finish();
       if (violation !== void 0) return violation;
@@ -14483,7 +14569,6 @@ var Eventually = class {
     }
     this.calm = moment.calm;
     if (moment.timeMs > this.calm.endMs) return;
-    const { isAsked, isGood, withinMs } = this.options;
     if (this.waitingSinceMs < 0 && (isAsked?.(observation, moment) ?? true)) {
       this.waitingSinceMs = moment.timeMs;
       this.waitingSinceStep = moment.step;
@@ -14492,6 +14577,7 @@ var Eventually = class {
     if (this.waitingSinceMs < 0) return;
     if (moment.timeMs - this.waitingSinceMs > withinMs) return this.reportMissingEvent();
     this.hasHappened = isGood(observation, moment);
+    this.hasEverHappened ||= this.hasHappened;
   }
   finish() {
     if (this.waitingSinceMs < 0 || this.hasHappened) return;
@@ -14500,7 +14586,7 @@ var Eventually = class {
     }
   }
   hasJudged() {
-    return this.hasHappened;
+    return this.hasEverHappened;
   }
   describeProgress() {
     const { withinMs, isAsked } = this.options;
@@ -14602,7 +14688,18 @@ var Linearizable = class {
     return result.verdict === "illegal" ? this.explain(result.operations, result.context, operations) : void 0;
   }
   hasJudged() {
-    return [...this.calls.values()].some(({ returnedAt }) => returnedAt !== Infinity);
+    return this.calls.values().some(
+      ({ input, returnedAt }) => returnedAt !== Infinity && this.hasWrongAnswers(input)
+    );
+  }
+  /** Returns false for an operation whose answer the model ignores, such as a write. */
+  hasWrongAnswers(input) {
+    const { model } = this.options;
+    try {
+      return !model.allows(model.initial, input, /* @__PURE__ */ Symbol("no answer"));
+    } catch {
+      return true;
+    }
   }
   explain(conflicting, context, history) {
     const hasOnlyReads = context.length === 0 && conflicting.every(({ input }) => this.options.model.isRead(input));
@@ -14740,6 +14837,7 @@ var MonotonicReads = class {
   options;
   /** By session and key: the newest version seen. */
   seen = /* @__PURE__ */ new Map();
+  hasCompared = false;
   observe({ node, step }, observation) {
     const currentRead = this.options.read(observation);
     if (currentRead === void 0) return;
@@ -14749,6 +14847,7 @@ var MonotonicReads = class {
     }
     const key = JSON.stringify([currentRead.session, currentRead.key]);
     const earlierRead = this.seen.get(key);
+    this.hasCompared ||= earlierRead !== void 0;
     if (earlierRead !== void 0 && currentRead.version < earlierRead.version) {
       return {
         message: `${currentRead.session} read version ${currentRead.version} of ${currentRead.key} from ${node} at step ${step}, after version ${earlierRead.version} from ${earlierRead.node} at step ${earlierRead.step}.`,
@@ -14759,7 +14858,7 @@ var MonotonicReads = class {
     this.seen.set(key, { version: currentRead.version, node, step });
   }
   hasJudged() {
-    return this.seen.size > 0;
+    return this.hasCompared;
   }
 };
 function isComparable(version) {
