@@ -533,6 +533,90 @@ interface Saved {
       ],
     ],
   },
+  queued_replies: {
+    why: "Queues its replies for 49 ms, and sends them early if the term changes.",
+    edits: [
+      ["const ELECTION_MS = 150;", "const ELECTION_MS = 250;"],
+      [
+        "  private lastApplied = 0;",
+        `  private lastApplied = 0;
+  private flushed = 0;
+  private syncDue = false;
+  private outbox: [NodeId, Message][] = [];`,
+      ],
+      [
+        "  onTimer(name: string): void {",
+        `  onTimer(name: string): void {
+    if (name === "sync") {
+      this.syncDue = false;
+      this.flush();
+      if (this.role === "leader") this.advanceCommit();
+      return;
+    }
+    if (name === "flush") return this.flush();`,
+      ],
+      [
+        `    this.log.push({ term: this.term, command });
+    this.persist();`,
+        `    this.log.push({ term: this.term, command });
+    this.persist();
+    if (!this.syncDue) this.context.setTimer("sync", 45);
+    this.syncDue = true;`,
+      ],
+      [
+        "    if (message.term > this.term) {",
+        `    if (message.term > this.term) {
+      this.flush();`,
+      ],
+      [
+        "  private startElection(): void {",
+        `  private startElection(): void {
+    this.flush();`,
+      ],
+      [
+        `    this.votes = [this.context.id];
+    this.persist();`,
+        `    this.votes = [this.context.id];
+    this.persist();
+    this.context.sync();`,
+      ],
+      [
+        `    this.context.send(from, { type: "RequestVoteReply", term: this.term, voteGranted });`,
+        `    this.queue(from, { type: "RequestVoteReply", term: this.term, voteGranted });`,
+      ],
+      ["    matches.push(this.log.length);", "    matches.push(this.flushed);"],
+      [
+        `    this.context.send(from, { type: "AppendEntriesReply", term: this.term, success, matchIndex });`,
+        `    this.queue(from, { type: "AppendEntriesReply", term: this.term, success, matchIndex });`,
+      ],
+      [
+        "      this.log.length = index - 1;",
+        `      this.log.length = index - 1;
+      this.flushed = Math.min(this.flushed, index - 1);`,
+      ],
+      [
+        `    this.context.save("state", { term: this.term, votedFor: this.votedFor, log: this.log });`,
+        `    this.context.write("state", { term: this.term, votedFor: this.votedFor, log: this.log });`,
+      ],
+      [
+        `      if (this.role === "leader") this.context.reply(command.id, { ok: true });
+    }`,
+        `      if (this.role === "leader") this.context.reply(command.id, { ok: true });
+    }
+  }
+
+  private queue(to: NodeId, message: Message): void {
+    if (this.outbox.length === 0) this.context.setTimer("flush", 49);
+    this.outbox.push([to, message]);
+  }
+
+  private flush(): void {
+    this.context.sync();
+    this.flushed = this.log.length;
+    for (const [to, message] of this.outbox.splice(0)) this.context.send(to, message);`,
+      ],
+    ],
+  },
   restores_commit_index: {
     why: "Restores its commit index, and applies the entries again at the next commit.",
     edits: [
