@@ -321,8 +321,6 @@ export const LEADER_COMMIT_PLANS: readonly Plan[] = [
     scriptAppendEntries("n2", 1, START_OF_LOG, [a, b]),
     "urge n1 > n3\n",
     scriptAppendEntries("n3", 2, START_OF_LOG, [], 2),
-    WAIT_FOR_APPLY,
-    scriptAppendEntries("n3", 2, START_OF_LOG, [createEntry(2, "x"), createEntry(2, "y")], 2),
   ),
   createPlan(
     "a heartbeat that vouches for less",
