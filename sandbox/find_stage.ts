@@ -22,14 +22,15 @@ export function findStage(suite: Suite, stages: readonly Stage[], guest: Guest):
   let events = 0;
   for (let round = 0; round < SEEDS_MAX && events < EVENTS_MAX; round++) {
     const options = { seed: PUBLIC_CHECK_SEED + round, keepsScripts: "all" } as const;
+    let count = 0;
     for (const [index, part] of passed.entries()) {
       const { verdict, checks, stats } = runSuite(part, guest, options);
       events += stats.events;
-      // As in Run, only the first seed must lead to something that the stage can judge.
-      if (round === 0 ? verdict === "passed" : checks.every(hasHeld)) continue;
-      passed = passed.slice(0, index);
-      break;
+      if (!checks.every(hasHeld)) break;
+      // As in Run, a stage that judges nothing with the first seed passes only with a later one.
+      if (round > 0 || verdict === "passed") count = index + 1;
     }
+    passed = passed.slice(0, count);
   }
   return passed.length + 1;
 }

@@ -123,6 +123,13 @@ const ownVotePlan = scriptedPlan(
   "urge n1 > n2\n" + POWER_CUT_SCRIPT + scriptVoteRequest("n3", 1),
 );
 
+/** A node that waits for a leader after it starts may vote only after its own timeout. */
+const lateVotePlan = scriptedPlan(
+  "a timeout, a vote, a crash, a rival",
+  singleNodeWithScriptedPeers,
+  "urge n1 > n2\n" + scriptVoteRequest("n2", 5) + POWER_CUT_SCRIPT + scriptVoteRequest("n3", 5),
+);
+
 const tornVotePlan = planEachCrash("a crash while voting", singleNodeWithScriptedPeers, (count) => [
   scriptVoteRequest("n2", 1),
   crashInHandler(scriptVoteRequest("n3", 2), count),
@@ -265,6 +272,7 @@ export const suite: Suite = {
       ownVotePlan,
       ...termPlans,
       tornVotePlan,
+      lateVotePlan,
       randomPlan,
     ]),
     raftCheck(RAFT_PROPERTIES.termMonotone, [...termPlans, twoCandidatesPlan, randomPlan]),

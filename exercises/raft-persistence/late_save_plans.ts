@@ -8,6 +8,8 @@ const CONFIRMATION_SCRIPT = "await n1 > n2\nawait n1 > n2\ndeliver n1>n2 all ?\n
 /** Script lines for each moment of the crash. n1 loses power during the last line. */
 const CRASHES: Readonly<Record<string, readonly string[]>> = {
   "as it answers": ["deliver n2>n1"],
+  // A batch that is still due would otherwise count as n1's reaction to the reply.
+  "as it answers after its next batch": ["await n1\ndeliver n2>n1"],
   "at its next timer": ["deliver n2>n1 all", "timeout n1"],
   // A leader that syncs and sends in batches may send the next one as soon as a reply arrives.
   "as it answers a second client": [
@@ -37,6 +39,7 @@ export function planLateSaves(leader: string, past = ""): Plan[] {
       `${lines.join("\n")}, crash after ${count}\nrestart n1`,
       dropInFlight("n1", "n2 n3") + dropInFlight("n2", "n1"),
       electIfAllowed("n3", "n1") + replicate("n3", "n1", "z"),
+      "await n3",
     ])
   );
 }

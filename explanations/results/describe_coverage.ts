@@ -1,12 +1,9 @@
-import { AFTER_SEARCH } from "@/engine/counterexamples/describe_coverage.ts";
 import { formatCount } from "@/lib/format_count.ts";
+import { PARTIAL_SEARCH_PATTERN } from "./describe_weakened_search.ts";
 
 const RANDOM_RUNS_PATTERN = /^([\d,]+) (?:random schedules|schedules by priority)/;
 const SCENARIOS_PATTERN = /^(\d+) scenarios$/;
 const FULL_SEARCH_PATTERN = /^all ([\d,]+) states/;
-const PARTIAL_SEARCH_PATTERN = /^([\d,]+) states of/;
-/** Ends the line of a search that had to guess which states are equal. */
-const GUESSING_SEARCH_TEXT = "told apart by their visible parts";
 
 /**
  * Describes for learners how much a check has tried: "83 prepared runs, 924 random runs, and every
@@ -28,21 +25,6 @@ export function describeCoverage(coverage: string): string {
     describeSearches(sumCounts(FULL_SEARCH_PATTERN), sumCounts(PARTIAL_SEARCH_PATTERN)),
   ].filter(Boolean);
   return new Intl.ListFormat("en-US").format(triedParts);
-}
-
-/** Says that the searches of a passing program have not covered everything, or returns "". */
-export function describeWeakenedSearch(checks: readonly { readonly coverage: string }[]): string {
-  const parts = checks.flatMap(({ coverage }) => coverage.split("; "));
-  const has = (text: string): boolean => parts.some((part) => part.includes(text));
-  const limit = has(AFTER_SEARCH)
-    ? "The search reached its limit, and went on with random runs."
-    : "The search covered only some orders of events.";
-  return [
-    parts.some((part) => PARTIAL_SEARCH_PATTERN.test(part)) && limit,
-    has(GUESSING_SEARCH_TEXT) &&
-    "The search may have skipped some orders of events, since it could not read all of the " +
-      "nodes' state. A function in a field or a generator can cause this.",
-  ].filter(Boolean).join(" ");
 }
 
 /** Takes the numbers of states in the searches that finished, and in those that did not. */

@@ -6,7 +6,8 @@ import { planWalks } from "@/engine/schedulers/plan_walks.ts";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import type { Plan, Scenario } from "@/engine/suite.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
-import { describeCoverage, describeWeakenedSearch } from "./describe_coverage.ts";
+import { describeCoverage } from "./describe_coverage.ts";
+import { describeWeakenedSearch } from "./describe_weakened_search.ts";
 
 /** Two nodes that send each other one message. */
 const SCENARIO: Scenario = {

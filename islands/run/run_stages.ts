@@ -32,7 +32,7 @@ export function runStages(
 ): SeedsResult & { readonly stages: StagesResult } {
   const { guest } = options;
   const parts = splitSuite(suite, stages);
-  const first = runInOrder(parts, stages, guest);
+  const first = runInOrder(parts, { stages, current }, guest);
   const seeds = tryOtherSeeds(
     selectFirstStages(suite, stages, first.passedCount),
     { checks: first.passedChecks, stats: first.stats },
@@ -67,7 +67,16 @@ function chooseKeptScripts(stages: readonly Stage[]): SuiteOptions["keepsScripts
   return stages.some(({ needsWholeScripts }) => needsWholeScripts) ? "all" : "stalls";
 }
 
-function runInOrder(parts: readonly Suite[], stages: readonly Stage[], guest: Guest): StagesRun {
+/**
+ * An unusual design may give a stage nothing to judge. That stage ends the run, unless a later one passes
+ * or the learner has moved on to it.
+ */
+function runInOrder(
+  parts: readonly Suite[],
+  { stages, current }: Staging,
+  guest: Guest,
+): StagesRun {
+  let unjudged: StagesRun | undefined;
   let passedChecks: readonly CheckResult[] = [];
   let stats = { schedules: 0, events: 0, states: 0 };
   for (const [passedCount, part] of parts.entries()) {
@@ -85,10 +94,13 @@ function runInOrder(parts: readonly Suite[], stages: readonly Stage[], guest: Gu
       if (!hasPassed || !each.isUnreached || !byName.has(each.name)) byName.set(each.name, each);
     }
     const checks = [...byName.values()];
-    if (!hasPassed) return { passedCount, checks, passedChecks, stats };
+    const run = { passedCount, checks, passedChecks, stats };
+    if (hasPassed) unjudged = undefined;
+    else if (result.checks.every(hasHeld)) unjudged ??= run;
+    else return unjudged !== undefined && passedCount >= current ? { ...unjudged, stats } : run;
     passedChecks = checks;
   }
-  return { passedCount: parts.length, checks: passedChecks, passedChecks, stats };
+  return { passedCount: parts.length, checks: passedChecks, passedChecks, ...unjudged, stats };
 }
 
 /** Finds the earliest stage with a failure, given the results of all these stages together. */

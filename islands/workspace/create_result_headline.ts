@@ -1,4 +1,4 @@
-import { describeWeakenedSearch } from "@/explanations/results/describe_coverage.ts";
+import { describeSearchLimit } from "@/explanations/results/describe_weakened_search.ts";
 import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
 import { hasHeld } from "@/engine/scoring/has_held.ts";
@@ -142,7 +142,7 @@ function createGradedHeadline(
     showsPoints && `${score} of 100 points.`,
     showsPoints && verdict !== "passed" && scoreReason,
     submission.scoreNote,
-    verdict === "passed" && describeWeakenedSearch(checks),
+    verdict === "passed" && describeSearchLimit(checks),
   ].filter(Boolean).join(" ");
   const resultsText = describeResults("hidden checks", checks);
   switch (verdict) {

@@ -1,5 +1,5 @@
 import type { ProgramWarning } from "@/engine/world/guest.ts";
-import { describeWeakenedSearch } from "@/explanations/results/describe_coverage.ts";
+import { describeWeakenedSearch } from "@/explanations/results/describe_weakened_search.ts";
 import { describeLimits } from "@/explanations/results/describe_limits.ts";
 import { describeResults } from "@/explanations/results/describe_results.ts";
 import { formatCount } from "@/lib/format_count.ts";

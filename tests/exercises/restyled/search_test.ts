@@ -1,7 +1,7 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
 import { type Context, type Guest, type Node, planSearch, type Scenario } from "@/engine/mod.ts";
-import { describeWeakenedSearch } from "@/explanations/results/describe_coverage.ts";
+import { describeWeakenedSearch } from "@/explanations/results/describe_weakened_search.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { createPythonGuest } from "../../python/load_python.ts";
 
