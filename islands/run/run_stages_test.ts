@@ -1,0 +1,59 @@
+import assert from "node:assert/strict";
+import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
+import { trustedGuest } from "@/engine/world/trusted_guest.ts";
+import { findStage } from "@/sandbox/find_stage.ts";
+import { runStages } from "./run_stages.ts";
+
+type Outcome = "passes" | "judges nothing" | "fails";
+
+const guest = trustedGuest(() => ({}));
+const scenario = { nodes: ["n1"], spawn: () => ({}), stepsMax: 10 };
+const violation = { message: "n1 failed at step 1.", steps: [1], nodes: ["n1"] };
+
+/** Creates an exercise with one check for each stage. */
+function createExercise(outcomes: readonly Outcome[]) {
+  const checks = outcomes.map((outcome, index) => ({
+    name: `check-${index}`,
+    promise: "It holds.",
+    plans: [scriptedPlan(`plan ${index}`, scenario, "command n1 1")],
+    monitor: () => ({
+      observe: () => undefined,
+      finish: () => outcome === "fails" ? violation : undefined,
+      hasJudged: () => outcome !== "judges nothing",
+    }),
+  }));
+  const stages = checks.map(({ name }) => ({
+    title: name,
+    minutes: 1,
+    checks: [name],
+    plans: [],
+    needsWholeScripts: false,
+    demo: { plan: "", about: "" },
+  }));
+  return { suite: { slug: "toy", exports: {}, checks }, stages };
+}
+
+function countPassed(outcomes: readonly Outcome[], current: number): number {
+  const { suite, stages } = createExercise(outcomes);
+  let nowMs = 0;
+  const options = { guest, now: () => nowMs += 1_000, onProgress() {} };
+  return runStages(suite, { stages, current }, options).stages.passedCount;
+}
+
+Deno.test("a stage that judges nothing passes only together with a later one", () => {
+  const cases: [Outcome[], number][] = [
+    [["passes", "judges nothing", "passes"], 3],
+    [["passes", "judges nothing", "fails"], 1],
+    [["passes", "judges nothing", "judges nothing"], 1],
+  ];
+
+  for (const [outcomes, passedCount] of cases) {
+    const { suite, stages } = createExercise(outcomes);
+    assert.equal(countPassed(outcomes, 2), passedCount, outcomes.join());
+    assert.equal(findStage(suite, stages, guest), passedCount + 1, outcomes.join());
+  }
+});
+
+Deno.test("a stage that judges nothing does not hide the failure in the learner's later stage", () => {
+  assert.equal(countPassed(["passes", "judges nothing", "fails"], 3), 2);
+});
