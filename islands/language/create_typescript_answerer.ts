@@ -4,6 +4,7 @@ import {
   type TypeDeclarations,
   type TypeScript,
 } from "./create_editor_language_service.ts";
+import { API_FILE_PATH } from "./create_language_host.ts";
 import { SANDBOX_GLOBAL_TYPES } from "./globals.ts";
 import type { Answerer } from "./protocol.ts";
 
@@ -15,15 +16,15 @@ export interface LanguageParts {
   readonly typescript: () => Promise<TypeScript>;
   /** Type declarations of the language's own library, by path. */
   readonly library: () => Promise<TypeDeclarations>;
-  /** Type declarations of each exercise, by slug and path. */
-  readonly types: Readonly<Record<string, TypeDeclarations>>;
+  /** Type declarations that an exercise's API may import, by path. */
+  readonly types: TypeDeclarations;
 }
 
 /** Answers the editor's questions about TypeScript, with its language service. */
 export function createTypeScriptAnswerer(parts: LanguageParts): Answerer {
   const languages = new Map<string, Promise<EditorLanguageService>>();
-  return async ({ slug, question }) => {
-    const language = languages.get(slug) ?? loadLanguage(parts, slug);
+  return async ({ slug, api = "", question }) => {
+    const language = languages.get(slug) ?? loadLanguage(parts, api);
     languages.set(slug, language);
     return (await language).answer(question);
   };
@@ -31,12 +32,13 @@ export function createTypeScriptAnswerer(parts: LanguageParts): Answerer {
 
 async function loadLanguage(
   { typescript, library, types }: LanguageParts,
-  slug: string,
+  api: string,
 ): Promise<EditorLanguageService> {
   const [loaded, texts] = await Promise.all([typescript(), library()]);
   return createEditorLanguageService(loaded, {
     ...texts,
-    ...types[slug],
+    ...types,
+    [API_FILE_PATH]: api,
     "/globals.d.ts": SANDBOX_GLOBAL_TYPES,
   });
 }

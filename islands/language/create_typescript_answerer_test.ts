@@ -7,12 +7,18 @@ Deno.test("createTypeScriptAnswerer() knows the sandbox's globals and the exerci
   const answer = createTypeScriptAnswerer({
     typescript: () => Promise.resolve(typescript),
     library: () => readTypeScriptLibrary("."),
-    types: { clock: { "/api.ts": "export type Time = number;" } },
+    types: { "/engine/types.ts": "export type Time = number;" },
   });
+  const api = `export type { Time } from "@/engine/types.ts";`;
   const source = `import type { Time } from "./api.ts";
 export const globals = [console, structuredClone<Time>(performance.now())];`;
 
-  const problems = await answer({ id: 1, slug: "clock", question: { kind: "diagnose", source } });
+  const problems = await answer({
+    id: 1,
+    slug: "clock",
+    api,
+    question: { kind: "diagnose", source },
+  });
 
   assert.deepEqual(problems, []);
 });

@@ -75,7 +75,7 @@ export type LanguageAnswer = LanguageAnswers[LanguageQuestion["kind"]];
 export interface LanguageRequest {
   readonly id: number;
   readonly slug: string;
-  /** Text of the exercise's API file. TypeScript's worker contains those of all exercises. */
+  /** Text of the exercise's API file. */
   readonly api?: string;
   readonly question: LanguageQuestion;
 }

@@ -1,5 +1,5 @@
 import type { Plugin } from "esbuild";
-import { listFiles, sha256 } from "@/files/hash_files.ts";
+import { sha256 } from "@/files/hash_files.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { LANGUAGE_LIBRARIES } from "@/languages/typescript/language_libraries.ts";
 import type { BuildStep } from "./build.ts";
@@ -20,7 +20,7 @@ const ENGINE_TYPES = "engine/types.ts";
  */
 export const bundleTypeChecker: BuildStep = {
   name: "language",
-  sources: ["islands/language", "lib", "languages/typescript", "exercises", "engine"],
+  sources: ["islands/language", "lib", "languages/typescript", "engine"],
 
   async run(root) {
     const pyrightChunk = await copyPyright(root);
@@ -100,18 +100,9 @@ function createLanguagePlugin(root: string, pyrightChunk: string): Plugin {
   };
 }
 
-/** Returns, for each exercise, the files from which its program may import types. */
-async function readTypes(root: string): Promise<Record<string, TextsByPath>> {
-  const types: Record<string, TextsByPath> = {};
-  for (const path of await listFiles(root, ["exercises"])) {
-    const slug = path.match(/^exercises\/([^/]+)\/api\.ts$/)?.[1];
-    if (slug === undefined) continue;
-    const api = await Deno.readTextFile(`${root}/${path}`);
-    types[slug] = { "/api.ts": api };
-    if (!api.includes(`@/${ENGINE_TYPES}`)) continue;
-    types[slug][`/${ENGINE_TYPES}`] = await Deno.readTextFile(`${root}/${ENGINE_TYPES}`);
-  }
-  return types;
+/** Returns the files from which an exercise's API may import types. */
+async function readTypes(root: string): Promise<TextsByPath> {
+  return { [`/${ENGINE_TYPES}`]: await Deno.readTextFile(`${root}/${ENGINE_TYPES}`) };
 }
 
 /** Reads the type declarations of the language itself, without those of browsers and servers. */
