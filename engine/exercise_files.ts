@@ -21,6 +21,8 @@ export interface Exercise {
   readonly continues?: string;
   /** Hints for learners whose program fails a check, public or hidden. */
   readonly checkHints?: CheckHints;
+  /** True shows your own exercise to everybody. Default: to staff, and to classes once it opens. */
+  readonly isPublic?: boolean;
 }
 
 /** A wrong program, written as edits to a correct one. */

@@ -9,7 +9,7 @@ import { define } from "@/server/site/define.ts";
 export const handler = define.handlers({
   async GET(ctx) {
     const query = (ctx.url.searchParams.get("q") ?? "").trim().slice(0, QUERY_CHARS_MAX);
-    const hits = query === "" ? [] : findHits(await loadSearchIndex(), query);
+    const hits = query === "" ? [] : findHits(await loadSearchIndex(ctx.state.openedSlugs), query);
     return page({ query, hits });
   },
 });

@@ -11,6 +11,8 @@ export interface BuildManifest {
   /** Files to serve, by URL path. */
   readonly files: Readonly<Record<string, BuiltFile>>;
   readonly offline: OfflineList;
+  /** The exercises that only some visitors may see. */
+  readonly privateSlugs: readonly string[];
 }
 
 export interface BuiltFile {
@@ -20,6 +22,8 @@ export interface BuiltFile {
   readonly contentType: string;
   /** True if the URL contains a hash of the content, so that browsers may cache it forever. */
   readonly isImmutable: boolean;
+  /** Set if the file is only for visitors who may see this private exercise. */
+  readonly privateSlug?: string;
 }
 
 /** URLs to cache for offline use. The server adds the build's id and the islands' scripts. */

@@ -4,6 +4,7 @@ import { gzip } from "node:zlib";
 import type { Middleware } from "fresh";
 import { MethodError } from "@/server/http/describe_error.ts";
 import { type ActiveBuild, BUILD_ID_PARAMETER, getActiveBuild } from "./active_build.ts";
+import type { BuiltFile } from "./build_manifest.ts";
 import { completeServiceWorker, listOfflineFiles, SERVICE_WORKER_URL } from "./service_worker.ts";
 
 const IMMUTABLE_CACHE_CONTROL = "public, max-age=31536000, immutable";
@@ -11,10 +12,27 @@ const FILE_METHODS = ["GET", "HEAD"];
 const CHUNK_BYTES = 64 * 1024;
 
 /**
- * Serves the files that the build lists: bundles, and the files of `static/`. No other file can be
+ * Serves the public files that the build lists: bundles, and the files of `static/`. No other file can be
  * read. Unlike Fresh's own middleware, it compresses each file once, and lets browsers keep fonts.
  */
 export function serveBuiltFiles<State>(getBuild = getActiveBuild): Middleware<State> {
+  return serveFiles(getBuild, ({ privateSlug }) => privateSlug === undefined);
+}
+
+/** Serves the files of the private exercises that the visitor may see. */
+export function servePrivateFiles<State extends { openedSlugs: readonly string[] }>(): Middleware<
+  State
+> {
+  return serveFiles(
+    getActiveBuild,
+    ({ privateSlug }, { openedSlugs }) => openedSlugs.some((slug) => slug === privateSlug),
+  );
+}
+
+function serveFiles<State>(
+  getBuild: () => ActiveBuild,
+  isServed: (file: BuiltFile, state: State) => boolean,
+): Middleware<State> {
   const contents = new Map<string, Promise<Uint8Array<ArrayBuffer>>>();
   /** Reads a file only once, and caches its content. A failure is not cached. */
   const readOnce = (key: string, read: () => Promise<Uint8Array<ArrayBuffer>>) => {
@@ -26,9 +44,9 @@ export function serveBuiltFiles<State>(getBuild = getActiveBuild): Middleware<St
   return async (ctx) => {
     const build = getBuild();
     const { pathname } = ctx.url;
-    if (!Object.hasOwn(build.files, pathname)) return await ctx.next();
+    const file = Object.hasOwn(build.files, pathname) ? build.files[pathname] : undefined;
+    if (file === undefined || !isServed(file, ctx.state)) return await ctx.next();
     if (!FILE_METHODS.includes(ctx.req.method)) throw new MethodError(FILE_METHODS);
-    const file = build.files[pathname];
 
     const requestedBuildId = ctx.url.searchParams.get(BUILD_ID_PARAMETER);
     if (requestedBuildId !== null && requestedBuildId !== build.buildId) {
@@ -36,11 +54,10 @@ export function serveBuiltFiles<State>(getBuild = getActiveBuild): Middleware<St
       // have changed, so it must not be cached under this URL.
       return ctx.redirect(pathname, 307);
     }
-    const isImmutable = file.isImmutable || requestedBuildId !== null;
     const hash = pathname === SERVICE_WORKER_URL ? build.buildId : file.hash;
     const headers = new Headers({
       "Content-Type": file.contentType,
-      "Cache-Control": isImmutable ? IMMUTABLE_CACHE_CONTROL : "no-cache",
+      "Cache-Control": chooseCacheControl(file, requestedBuildId !== null),
       "ETag": `W/"${hash}"`,
       "X-Content-Type-Options": "nosniff",
     });
@@ -60,6 +77,12 @@ export function serveBuiltFiles<State>(getBuild = getActiveBuild): Middleware<St
     headers.append("Cache-Control", "no-transform");
     return new Response(ReadableStream.from(splitIntoChunks(content)), { headers });
   };
+}
+
+function chooseCacheControl({ privateSlug, isImmutable }: BuiltFile, hasBuildId: boolean): string {
+  // Neither a proxy nor the service worker stores such a response.
+  if (privateSlug !== undefined) return "private, no-cache";
+  return isImmutable || hasBuildId ? IMMUTABLE_CACHE_CONTROL : "no-cache";
 }
 
 async function readContent(build: ActiveBuild, url: string): Promise<Uint8Array<ArrayBuffer>> {

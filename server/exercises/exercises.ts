@@ -1,9 +1,14 @@
-import { rankInCourse } from "@/content/places.ts";
+import { existsSync } from "node:fs";
+import { isOwnExercise, rankInCourse } from "@/content/places.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
 import { importFile } from "@/files/import_file.ts";
 import { compareColumns } from "./gradebook_columns.ts";
 
-export type ExerciseEntry = Exercise & { readonly slug: string };
+export interface ExerciseEntry extends Exercise {
+  readonly slug: string;
+  /** True if only some visitors may see it: see `server/classes/list_opened_exercises.ts`. */
+  readonly isPrivate?: boolean;
+}
 
 /** An exercise with the texts that its pages need, except for the compiled task and hints. */
 export interface ExercisePage extends ExerciseEntry {
@@ -60,8 +65,15 @@ export async function readExercise(root: string, slug: string): Promise<Exercise
   return { ...entry, starter, api };
 }
 
+/** Returns whether an exercise is the host's own, and its author has not published it. */
+export function isPrivateExercise(root: string, slug: string, { isPublic }: Exercise): boolean {
+  if (isPublic === true) return false;
+  // `tools/install/build_program.mjs` writes this file, since the name alone does not tell.
+  return isOwnExercise(slug) || existsSync(`${root}/exercises/${slug}/replaces_built_in`);
+}
+
 async function readEntry(root: string, slug: string): Promise<ExerciseEntry> {
   const path = `${root}/exercises/${slug}/exercise.ts`;
   const module = await importFile(path) as { default: Exercise };
-  return { ...module.default, slug };
+  return { ...module.default, slug, isPrivate: isPrivateExercise(root, slug, module.default) };
 }

@@ -37,7 +37,8 @@ export async function admitLtiLaunch(
   const exercise = exercises.find(({ slug }) => targetPath === `/exercises/${slug}`);
   const exercisePath = exercise === undefined ? "/exercises" : `/exercises/${exercise.slug}`;
   const { mayAddLinks } = launch;
-  const visit = { learner, path: exercisePath, exercise: exercise?.title };
+  const title = exercise?.isPrivate ? undefined : exercise?.title;
+  const visit = { learner, path: exercisePath, exercise: title };
   const course = describeCourse(launch);
   if (course === undefined) return visit;
   const { role, error } = await confirmCourseRole(ctx, launch, course, learner.id);
@@ -49,7 +50,8 @@ export async function admitLtiLaunch(
     lineItem: exercise && url !== undefined ? { slug: exercise.slug, url } : undefined,
   }, {
     settings: await createCohortSettings(ctx, course.title),
-    slugs: exercises.map(({ slug }) => slug),
+    // A new cohort has no opening times, so its students would see a private exercise at once.
+    slugs: exercises.filter(({ isPrivate }) => !isPrivate).map(({ slug }) => slug),
   });
   if (enrollment === undefined) {
     // Designers may prepare a course before its instructor arrives.

@@ -71,7 +71,7 @@ export async function readLinkRequest(ctx: LtiContext, ticket: string): Promise<
   const used = "cohort" in fields ? await listCohortExercises(db, fields.cohort) : undefined;
   const url = `${ltiToolUrlsOf(ctx).origin}/exercises`;
   const exercises = (await grading.exercises())
-    .filter(({ slug }) => used?.some((each) => each.slug === slug) ?? true)
+    .filter(({ slug, isPrivate }) => used?.some((each) => each.slug === slug) ?? !isPrivate)
     .map(({ slug, title, summary }) => ({ slug, title, note: summary, url: `${url}/${slug}` }));
   const list = { title: "Truthlab", note: "The list of exercises, without a grade.", url };
   const acceptsMultiple = "multiple" in fields;

@@ -18,7 +18,16 @@ export async function createExerciseTag(
     const loaded = await loadExerciseWork(state, exercise, stops);
     exercises.set(slug, <EmbeddedExercise {...loaded} label={label} origin={origin} />);
   }
-  return ({ slug }) => exercises.get(slug) ?? <UnknownExercise slug={slug} />;
+  const Missing = state.isStaff ? UnknownExercise : UnavailableExercise;
+  return ({ slug }) => exercises.get(slug) ?? <Missing slug={slug} />;
+}
+
+function UnavailableExercise() {
+  return (
+    <p role="note" class="rounded-xl border border-line bg-panel px-5 py-4 font-sans text-base">
+      This exercise is not available. If your class uses it, sign in after it opens.
+    </p>
+  );
 }
 
 /** Leaves the rest of the section readable, since a site may have removed an exercise. */

@@ -4,12 +4,15 @@ import {
   type SolutionAccess,
 } from "@/server/submissions/solutions/solution_access.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
+import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { MistakeGroup } from "./mistake_task.ts";
 import { listMistakeGroups } from "./mistakes.ts";
 import type { PracticeContext } from "./task_runs.ts";
 
 /** Prefix for the names of "Find it" tasks, since the same table has the results of "Break it". */
 const FIND_IT_PREFIX = "find/";
+
+type CatalogState = RequestContext<{ readonly grading: ExerciseCatalog }>["state"];
 
 /** A program of "Find it" with its tasks, and whether the visitor may read it. */
 export interface ListedMistakeGroup extends MistakeGroup {
@@ -21,9 +24,11 @@ export interface ListedMistakeGroup extends MistakeGroup {
  * is an exercise's solution with one mistake opens together with the solution.
  */
 export async function listMistakeGroupsForVisitor(
-  state: RequestContext["state"],
+  state: CatalogState,
 ): Promise<readonly ListedMistakeGroup[]> {
-  const groups = await listMistakeGroups();
+  const exercises = await state.services.grading.exercises();
+  const groups = (await listMistakeGroups())
+    .filter(({ kind, slug }) => kind === "puzzle" || exercises.some((each) => each.slug === slug));
   const slugs = groups.filter(({ kind }) => kind === "exercise").map(({ slug }) => slug);
   const access = await readVisitorSolutionAccessBySlug(state, slugs);
   const reason = "Pass the exercise first, or open the solution from the exercise's page.";
@@ -35,7 +40,7 @@ export async function listMistakeGroupsForVisitor(
 
 /** Counts the mistakes that the visitor may look for in the solutions of some exercises, by slug. */
 export async function countOpenMistakes(
-  state: RequestContext["state"],
+  state: CatalogState,
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
   if (slugs.length === 0) return new Map();

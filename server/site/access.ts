@@ -70,6 +70,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/api/owner": "anyone",
   "/api/path": "anyone",
   "/api/progress": "account",
+  "/api/search": "anyone",
   "/api/shares": "anyone",
   "/api/shares/:id/plays": "anyone",
   "/api/passkeys": "anyone",

@@ -2,7 +2,7 @@ import { type App, csp, csrf, type Middleware, trailingSlashes } from "fresh";
 import { parse } from "hono/utils/cookie";
 import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
 import { authenticateToken } from "@/server/accounts/access_tokens.ts";
-import { serveBuiltFiles } from "@/server/assets/serve_built_files.ts";
+import { serveBuiltFiles, servePrivateFiles } from "@/server/assets/serve_built_files.ts";
 import { readStudentView } from "@/server/classes/student_view.ts";
 import { receiveSubmissionsFirst } from "@/server/submissions/receive_submission.ts";
 import { isAtLeast } from "../roles.ts";
@@ -11,6 +11,7 @@ import { createPageOwnerId, rejectPagesOfOtherAccounts, reportPageOwner } from "
 import type { Services, State } from "./state.ts";
 import { errorPages } from "./ErrorPage.tsx";
 import { GuardedApp } from "./guarded_app.ts";
+import { hidePrivateExercises } from "./hide_private_exercises.ts";
 import { isPlatformPage } from "./platform_pages.ts";
 import { logRequests } from "./log_requests.ts";
 import { enforceMembersOnly } from "./members_only.ts";
@@ -24,8 +25,8 @@ export function createApp(services: Services): App<State> {
     .use(logRequests(services), securityHeaders, csp({ useNonce: true }))
     .use(reportPageOwner, errorPages, serveBuiltFiles(), csrf({ origin: isAllowedOrigin }))
     .use(trailingSlashes("never"), receiveSubmissionsFirst())
-    .use(identifyLearner, rejectPagesOfOtherAccounts, enforceAccess, enforceMethods())
-    .use(enforceMembersOnly)
+    .use(identifyLearner, rejectPagesOfOtherAccounts, hidePrivateExercises, servePrivateFiles())
+    .use(enforceAccess, enforceMethods(), enforceMembersOnly)
     .fsRoutes();
 }
 

@@ -25,6 +25,7 @@ const READABLE_ROUTES: ReadonlySet<string> = new Set([
   "/api/owner",
   "/api/path",
   "/api/progress",
+  "/api/search",
   "/api/submissions/:id",
   "/api/submissions/:id/events",
   "/api/submissions/:id/hint",

@@ -53,6 +53,7 @@ export async function prepareDataDir(dataDir: string): Promise<void> {
 export async function serve(
   handler: Deno.ServeHandler,
   options: Settings & {
+    readonly privateSlugs: readonly string[];
     readonly grading: Pick<
       GradingService,
       "sandboxLayers" | "sandboxAdvice" | "endSubscriptions" | "close"
@@ -84,6 +85,7 @@ export async function serve(
     database: databaseUrl && removeUrlSecrets(databaseUrl),
     dataDir,
     warnings: options.warnings,
+    privateSlugs: options.privateSlugs,
     isOpenToNetwork: !options.isMembersOnly && (options.trustsProxy || !isLoopback(server)),
   };
   const text = Deno.stdout.isTerminal() ? formatStartForTerminal(facts) : formatStartForLog(facts);

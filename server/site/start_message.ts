@@ -13,6 +13,8 @@ export interface StartFacts {
   readonly dataDir: string;
   /** True if other machines can reach the site, and it is not closed. */
   readonly isOpenToNetwork?: boolean;
+  /** The exercises that visitors do not see. */
+  readonly privateSlugs?: readonly string[];
   /** Problems that do not keep the site from starting. */
   readonly warnings?: readonly string[];
 }
@@ -30,6 +32,7 @@ export function formatStartForTerminal(facts: StartFacts): string {
     `Truthlab is ready: ${url}`,
     facts.token !== undefined &&
     `To teach, open      ${url}teach/open#${facts.token}  (keep this link: it is shown once)`,
+    ...describePrivateExercises(url, facts.privateSlugs),
     `Sandbox: ${facts.sandboxLayers}`,
     facts.sandboxAdvice !== undefined && `To do: ${facts.sandboxAdvice}`,
     facts.isOpenToNetwork && OPEN_SITE_NOTE,
@@ -45,6 +48,7 @@ export function formatStartForLog(facts: StartFacts): string {
     `Truthlab is ready: ${url}`,
     localUrl !== undefined && `  For passkeys, open ${localUrl}`,
     token !== undefined && `  Instructor's token, shown this once: ${token}  (${url}teach)`,
+    ...describePrivateExercises(url, facts.privateSlugs).map((line) => `  ${line}`),
     `  Sandbox: ${facts.sandboxLayers}`,
     sandboxAdvice !== undefined && `  The sandbox is incomplete: ${sandboxAdvice}`,
     facts.isOpenToNetwork && `  ${OPEN_SITE_NOTE}`,
@@ -52,6 +56,14 @@ export function formatStartForLog(facts: StartFacts): string {
     database !== undefined && `  Database: ${database}`,
     `  Data: ${facts.dataDir}. Stop with Ctrl-C.`,
   ]);
+}
+
+function describePrivateExercises(url: string, slugs: readonly string[] = []): string[] {
+  if (slugs.length === 0) return [];
+  return [
+    `Private until a class opens them: ${slugs.join(", ")}`,
+    `  To see them, sign in as staff at ${url}teach, then open ${url}exercises/${slugs[0]}`,
+  ];
 }
 
 function joinLines(lines: readonly Line[]): string {

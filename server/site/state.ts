@@ -34,6 +34,8 @@ export interface Services extends CommonServices, AccountServices, ArchiveServic
 export interface State extends RequestState<Services> {
   /** Identifies the request in the log and on error pages. */
   requestId: string;
+  /** The private exercises that the visitor may see. */
+  openedSlugs: readonly string[];
   /** Names of the cohort's instructors, if the current user may look at it but is not its staff. */
   otherInstructorNames?: readonly string[];
   /** The cohort of a page whose path does not name it: see `enterCohort`. */

@@ -347,17 +347,15 @@ interface WriteOptions {
 function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit" | "saveDraft"> {
   const { db, grader, limits, onStored } = options;
   const assertExerciseExists = (slug: string, language: LanguageName) => {
-    if (!grader.slugs.includes(slug)) {
-      throw new RequestError(404, "unknown-exercise", `There is no exercise named "${slug}".`);
-    }
+    if (!grader.slugs.includes(slug)) throw createUnknownExerciseError(slug);
     assertLanguageOffered(language, listLanguages(grader, slug));
   };
   return {
     async submit(learnerId, slug, source, { language = DEFAULT_LANGUAGE.name, arrival } = {}) {
       arrival ??= stampArrival();
       const { atMs } = arrival;
-      const text = decodeSource(source);
       assertExerciseExists(slug, language);
+      const text = decodeSource(source);
       await assertSubmissionsOpen(db, { learnerId, slug }, atMs);
       const offered = listLanguages(grader, slug);
       await assertLanguageAllowed(db, { learnerId, slug, offered }, language);
@@ -382,8 +380,8 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
       return { id };
     },
     async saveDraft(learnerId, slug, { source, base, language = DEFAULT_LANGUAGE.name }) {
-      const text = decodeDraft(source);
       assertExerciseExists(slug, language);
+      const text = decodeDraft(source);
       await rejectIfDiskFull(
         options,
         NOT_SAVED_MESSAGE,
@@ -393,6 +391,10 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
       return await rejectIfDiskFull(options, NOT_SAVED_MESSAGE, () => writeDraft(db, draft));
     },
   };
+}
+
+export function createUnknownExerciseError(slug: string): RequestError {
+  return new RequestError(404, "unknown-exercise", `There is no exercise named "${slug}".`);
 }
 
 /** If the connection is lost during a commit, the submission may still have been stored. */

@@ -25,6 +25,7 @@ import { compileContent } from "./compile_content.ts";
 import { compileMistakes } from "./compile_mistakes.ts";
 import { compressImages } from "./compress_images.ts";
 import { gradeExample } from "./grade_example.ts";
+import { listPrivateSlugs } from "./list_private_slugs.ts";
 import { listStaticFiles } from "./list_static_files.ts";
 import { writeStyles } from "./write_styles.ts";
 
@@ -137,6 +138,7 @@ async function buildLocked(
     islands: Object.assign({}, ...results.map(({ islands }) => islands)),
     files: collectFiles(),
     offline: results.find(({ offline }) => offline !== undefined)!.offline!,
+    privateSlugs: await listPrivateSlugs(root),
   };
   await writeJson(`${root}/_fresh/manifest.json`, manifest);
   // No browser loads it, so it must not change the build's id.

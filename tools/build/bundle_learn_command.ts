@@ -1,19 +1,22 @@
-import type { Plugin } from "esbuild";
+import { build, type Plugin } from "esbuild";
 import { hashRuntime } from "@/languages/images.ts";
 import { DEFAULT_LANGUAGE, getLanguage, type LanguageName } from "@/languages/languages.ts";
+import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { type ExerciseEntry, listExercises } from "@/server/exercises/exercises.ts";
 import { listLanguagesOf, readLanguageFiles } from "@/server/exercises/language_files.ts";
 import { readExerciseFiles } from "../exercise/exercise_files.ts";
-import type { Edition, SiteExercise } from "../learn/site_exercises.ts";
+import type { Edition, PrivateExercise, SiteExercise } from "../learn/site_exercises.ts";
 import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
+import { listPrivateSlugs } from "./list_private_slugs.ts";
 
 /**
  * Bundles the program with which learners solve exercises in their own editor:
  * `/learn/program.mjs`, the public checks and the exercises' files. `/learn.tgz` is the package
- * that starts it.
+ * that starts it. Each private exercise has a file of its own instead, at an address that accepts
+ * tokens.
  */
 export const bundleLearnCommand: BuildStep = {
   name: "learn",
@@ -42,7 +45,11 @@ export const bundleLearnCommand: BuildStep = {
   ],
 
   async run(root) {
-    const exercises = await listExercises(root);
+    const privateSlugs = await listPrivateSlugs(root);
+    const { exercises = [], privateExercises = [] } = Object.groupBy(
+      await listExercises(root),
+      ({ slug }) => privateSlugs.includes(slug) ? "privateExercises" : "exercises",
+    );
     await bundleSources(bundleLearnCommand.sources, {
       ...createEsbuildOptions(root, [createChecksPlugin(exercises.map(({ slug }) => slug))]),
       entryPoints: [
@@ -61,11 +68,41 @@ export const bundleLearnCommand: BuildStep = {
       `${folder}/exercises.json`,
       JSON.stringify(Object.fromEntries(entries)),
     );
+    const hasPrivateExercises = privateSlugs.length > 0;
+    await Deno.writeTextFile(`${folder}/site.json`, JSON.stringify({ hasPrivateExercises }));
     await bundleLauncher(root);
     const isImmutable = () => false;
-    return { files: await listOutputs(root, { name: "learn", base: "/learn", isImmutable }) };
+    const files = await listOutputs(root, { name: "learn", base: "/learn", isImmutable });
+    for (const exercise of privateExercises) {
+      Object.assign(files, await bundlePrivateExercise(root, exercise));
+    }
+    return { files };
   },
 };
+
+async function bundlePrivateExercise(
+  root: string,
+  entry: ExerciseEntry,
+): Promise<Record<string, BuiltFile>> {
+  const { slug } = entry;
+  const { outputFiles } = await build({
+    ...createEsbuildOptions(root, [createChecksPlugin([slug])]),
+    entryPoints: ["learn:checks"],
+    platform: "node",
+    write: false,
+  });
+  const exercise = await readSiteExercise(root, entry);
+  const content: PrivateExercise = { exercise, checks: outputFiles[0].text };
+  const name = `learn/private/${slug}`;
+  await Deno.mkdir(`${root}/_fresh/${name}`, { recursive: true });
+  await Deno.writeTextFile(`${root}/_fresh/${name}/learn.json`, JSON.stringify(content));
+  return await listOutputs(root, {
+    name,
+    base: `/api/exercises/${slug}`,
+    isImmutable: () => false,
+    findPrivateSlug: () => slug,
+  });
+}
 
 async function readSiteExercise(
   root: string,

@@ -16,6 +16,7 @@ import {
 import type { BuildStep } from "./build.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
+import { listPrivateSlugs } from "./list_private_slugs.ts";
 
 /** Pages to cache for offline use, in addition to sections and exercises. */
 const CACHED_PAGES = ["/", "/chapter", "/exercises", "/glossary", "/lab", "/theatre", "/offline"];
@@ -40,8 +41,10 @@ export function bundleServiceWorker(
       const listUrls = (language: LanguageName | undefined) =>
         Object.keys(files).filter((url) =>
           !isIslandScript(url) && !CACHED_ON_FIRST_USE.test(url) && findLanguage(url) === language
-        );
-      const paths = await listFiles(root, ["content", "exercises"]);
+        ).filter((url) => files[url].privateSlug === undefined);
+      const privateSlugs = await listPrivateSlugs(root);
+      const paths = (await listFiles(root, ["content", "exercises"]))
+        .filter((path) => !privateSlugs.some((slug) => path.startsWith(`exercises/${slug}/`)));
       const offline: OfflineList = {
         files: listUrls(undefined),
         pages: listPages(paths),

@@ -11,6 +11,7 @@ import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
 import { createEsbuildOptions } from "./esbuild_options.ts";
 import { listOutputs } from "./list_outputs.ts";
+import { listPrivateSlugs } from "./list_private_slugs.ts";
 
 /**
  * Bundles the workers that run programs in the browser. `/run/<slug>.js` runs the public checks of
@@ -24,6 +25,7 @@ import { listOutputs } from "./list_outputs.ts";
 export const bundleWorkers: BuildStep = {
   name: "workers",
   sources: [
+    "content/course_plan.ts",
     "islands/run",
     "explanations",
     "languages",
@@ -37,13 +39,17 @@ export const bundleWorkers: BuildStep = {
 
   async run(root) {
     const sources = await listFiles(root, ["islands/run", "exercises", "puzzles"]);
+    const privateSlugs = await listPrivateSlugs(root);
     if (sources.includes("islands/run/serve.ts")) {
-      await Promise.all(LANGUAGES.map(({ name }) => bundleRunWorkers(root, name, sources)));
+      await Promise.all(
+        LANGUAGES.map(({ name }) => bundleRunWorkers(root, name, { sources, privateSlugs })),
+      );
     }
     const files = await listOutputs(root, {
       name: "workers",
       base: "",
       isImmutable: (path) => path.includes("/chunk-"),
+      findPrivateSlug: (path) => privateSlugs.find((slug) => path.endsWith(`/${slug}.js`)),
     });
     return { files };
   },
@@ -72,7 +78,7 @@ const RUNTIME_IMPORTS: Readonly<Record<LanguageName, string>> = {
 async function bundleRunWorkers(
   root: string,
   name: LanguageName,
-  sources: readonly string[],
+  { sources, privateSlugs }: { sources: readonly string[]; privateSlugs: readonly string[] },
 ): Promise<void> {
   const { subfolder, extension } = getLanguage(name);
   const folders = sources.flatMap((path) => path.match(/^(.+)\/examples\.ts$/)?.[1] ?? [])
@@ -84,9 +90,16 @@ async function bundleRunWorkers(
     out: locateWorker(folder.split("/").at(-1)!, name).slice("/".length, -".js".length),
   });
   const options = createEsbuildOptions(root, [createRunPlugin(root, name)]);
+  const isPrivate = (folder: string) => privateSlugs.some((slug) => folder === `exercises/${slug}`);
+  // Chunks are public, so a private exercise's worker is a single file.
   await bundleSources(bundleWorkers.sources, {
     ...options,
-    entryPoints: folders.map(toEntryPoint),
+    entryPoints: folders.filter(isPrivate).map(toEntryPoint),
+    outdir: "_fresh/workers",
+  });
+  await bundleSources(bundleWorkers.sources, {
+    ...options,
+    entryPoints: folders.filter((folder) => !isPrivate(folder)).map(toEntryPoint),
     splitting: true,
     outdir: "_fresh/workers",
     chunkNames: `run/${subfolder}chunk-[hash]`,

@@ -10,7 +10,7 @@ import { removeRecipes } from "@/lib/stages/recipes.ts";
 import { INDEX_OPTIONS, type Passage } from "@/lib/search.ts";
 import type { SectionQuestions } from "@/lib/section.ts";
 import { compareSections } from "@/server/chapter/sections.ts";
-import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { isPrivateExercise, listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import { listLanguagesOf } from "@/server/exercises/language_files.ts";
 import type { BuildStep } from "./build.ts";
 import { addHeadingIds } from "./content/add_heading_ids.ts";
@@ -42,6 +42,7 @@ type WriteFile = (path: string, text: string) => Promise<void>;
  * - The engine's guide in `docs/` becomes `guides/engine.js`.
  * - The glossary becomes `glossary.json`, the search index `/search.json`, and the questions of all
  *   sections `/questions.json`.
+ * - The search index lacks private exercises. Each has `exercises/<slug>/passages.json` instead.
  */
 export const compileContent: BuildStep = {
   name: "content",
@@ -163,11 +164,13 @@ async function compileExercises(
       await compileFile("readme", task);
       if (!isDefault) continue;
       // Hints and recipes are not searchable: learners open them one by one.
-      const { title, summary } = await importExercise(root, slug);
+      const exercise = await importExercise(root, slug);
+      const { title, summary } = exercise;
       const searchable = await compileOnce(`${summary}\n\n${removeRecipes(task)}`);
-      passages.push(
-        ...placePassages(searchable.passages, `/exercises/${slug}`, `Exercise: ${title}`),
-      );
+      const placed = placePassages(searchable.passages, `/exercises/${slug}`, `Exercise: ${title}`);
+      if (isPrivateExercise(root, slug, exercise)) {
+        await write(`exercises/${slug}/passages.json`, JSON.stringify(placed));
+      } else passages.push(...placed);
     }
   }
   return passages;

@@ -5,7 +5,12 @@ import { getMimeType } from "hono/utils/mime";
 /** Lists the files below `_fresh/<name>` by URL, which is `<base>/<path in the folder>`. */
 export async function listOutputs(
   root: string,
-  options: { name: string; base: string; isImmutable: (path: string) => boolean },
+  options: {
+    name: string;
+    base: string;
+    isImmutable: (path: string) => boolean;
+    findPrivateSlug?: (path: string) => string | undefined;
+  },
 ): Promise<Record<string, BuiltFile>> {
   const files: Record<string, BuiltFile> = {};
   const visit = async (folder: string): Promise<void> => {
@@ -21,6 +26,7 @@ export async function listOutputs(
         hash: await hashBytes(await Deno.readFile(`${root}/${path}`)),
         contentType: getContentType(relativePath),
         isImmutable: options.isImmutable(relativePath),
+        privateSlug: options.findPrivateSlug?.(relativePath),
       };
     }
   };

@@ -93,7 +93,12 @@ function updateSource({ home, own }, source) {
       cpSync(join(own, parent, slug), join(source, parent, slug), { recursive: true });
     }
   }
-  for (const path of own === undefined ? [] : listSharedFiles(own)) {
+  if (own === undefined) return;
+  for (const slug of listSlugs(own).filter((slug) => listSlugs(home).includes(slug))) {
+    // See `isPrivateExercise`.
+    writeFileSync(join(source, "exercises", slug, "replaces_built_in"), "");
+  }
+  for (const path of listSharedFiles(own)) {
     copyFileSync(join(own, path), join(source, path));
   }
 }

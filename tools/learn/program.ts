@@ -2,7 +2,7 @@
 import "../install/refuse_old_node.mjs";
 import { readFile } from "node:fs/promises";
 import process from "node:process";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import {
   findLanguageOfFile,
@@ -39,6 +39,7 @@ import { detectScreen, joinLines } from "../terminal/wrap_text.ts";
 import { fetchImage } from "./fetch_image.ts";
 import { listWaysOn } from "./list_ways_on.ts";
 import { locateCache } from "./locate_cache.ts";
+import { loadPrivateExercise, locatePrivateChecks } from "./private_exercises.ts";
 import { ensureSignedIn, signOut } from "./sign_in.ts";
 import { type Edition, findEdition, listWithSlugs, type SiteExercises } from "./site_exercises.ts";
 import { createEarlierPartSite, createSitePrograms } from "./site_programs.ts";
@@ -63,6 +64,7 @@ as vector-clock. Both also work inside the exercise's folder, and keep the files
 An exercise that continues another one begins with a copy of your program for that one. Once you
 are signed in, the command also offers a program that you started on the site.
 The first submission signs you in through your browser. logout signs you out, and revokes the token.
+An exercise that only your class can see needs the sign-in at once.
 real runs your store from raft-kv as three processes on this machine: see real --help.
 A result takes at most 60 lines. --unfold prints every failure, with all steps and data.
 
@@ -86,9 +88,20 @@ async function readSiteFile(name: string): Promise<string> {
 }
 
 let siteExercises: SiteExercises | undefined;
+const privateSlugs = new Set<string>();
 
 async function readExercises(): Promise<SiteExercises> {
   return siteExercises ??= JSON.parse(await readSiteFile("exercises.json")) as SiteExercises;
+}
+
+/** Adds an exercise and its earlier parts to `readExercises()`, if they are private and open. */
+async function addPrivateExercise(slug: string): Promise<void> {
+  if (Object.hasOwn(await readExercises(), slug)) return;
+  const exercise = await loadPrivateExercise(SITE_URL, slug);
+  if (exercise === undefined) return;
+  siteExercises = { ...siteExercises, [slug]: exercise };
+  privateSlugs.add(slug);
+  if (exercise.continues !== undefined) await addPrivateExercise(exercise.continues);
 }
 
 /** @throws UsageError if the exercise cannot be solved in the language. */
@@ -124,7 +137,9 @@ function createNodeCommand(folder: string): CheckCommand {
 
 /** Returns a command that starts `checks.mjs`, which has all code that runs learners' programs. */
 function createChildCommand(argument: string, denoOptions: readonly string[]): CheckCommand {
-  const url = new URL("checks.mjs", import.meta.url);
+  const url = privateSlugs.has(argument)
+    ? pathToFileURL(locatePrivateChecks(SITE_URL, argument))
+    : new URL("checks.mjs", import.meta.url);
   // Deno would keep using the file of an earlier version.
   if (url.protocol !== "file:") url.search = VERSION;
   const { HOME = "", PATH = "" } = process.env;
@@ -215,6 +230,7 @@ async function runSubcommand(
   }
   const isSubmission = words[0] === "submit";
   const [slug = "", path] = isSubmission ? words.slice(1) : words;
+  await addPrivateExercise(slug);
   const exercises = await readExercises();
   if (!Object.hasOwn(exercises, slug)) {
     const slugs = Object.keys(exercises).join(", ");

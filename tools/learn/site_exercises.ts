@@ -19,6 +19,13 @@ export interface SiteExercise extends Edition {
   readonly otherLanguages: Readonly<Partial<Record<LanguageName, Edition>>>;
 }
 
+/** The content of `/api/exercises/SLUG/learn.json`, which only private exercises have. */
+export interface PrivateExercise {
+  readonly exercise: SiteExercise;
+  /** The text of a `checks.mjs` with this exercise's public checks. */
+  readonly checks: string;
+}
+
 /** By slug. */
 export type SiteExercises = Readonly<Record<string, SiteExercise>>;
 

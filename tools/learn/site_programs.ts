@@ -107,7 +107,11 @@ export function createEarlierPartSite(server: string, slug: string): EarlierPart
  *
  * @throws SubmitError
  */
-async function fetchJson<Body>({ server, token }: SiteLogin, path: string, advice: string) {
+export async function fetchJson<Body>(
+  { server, token }: SiteLogin,
+  path: string,
+  advice: string,
+): Promise<Body | undefined> {
   try {
     const response = await fetch(server + path, {
       headers: { Accept: "application/json", Authorization: `Bearer ${token}` },

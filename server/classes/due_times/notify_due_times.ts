@@ -1,3 +1,5 @@
+import { ROOT } from "@/files/root.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import { readSchedule } from "./schedule.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { formatInTimeZone } from "./zoned_time.ts";
@@ -16,7 +18,7 @@ const MEMBERS_PER_BATCH = 50;
 
 /**
  * Runs a change of a cohort, and notifies members for whom an exercise is due at another time, or
- * whose excuse begins or ends.
+ * whose excuse begins or ends. Says nothing about a private exercise before it opens.
  *
  * @param learnerIds the only members that the change can affect. Default: all.
  */
@@ -37,8 +39,10 @@ export async function notifyOfNewDueTimes(
     if (old !== EXCUSED) return due === null ? "Due time removed" : describe(due);
     return `You are no longer excused${due === null ? "" : `. ${describe(due)}`}`;
   };
+  const hiddenSlugs = await listHiddenSlugs(transaction, cohortId);
   const notifications = [...after].flatMap(([learnerId, times]) =>
     [...times].filter(([slug, due]) => due !== (before.get(learnerId)?.get(slug) ?? null))
+      .filter(([slug]) => !hiddenSlugs.includes(slug))
       .map(([slug, due]) => {
         const text = describeChange(before.get(learnerId)?.get(slug), due);
         const path = `/exercises/${slug}`;
@@ -63,6 +67,15 @@ async function readDueTimes(
     }
   }
   return dueTimes;
+}
+
+async function listHiddenSlugs(db: Database, cohortId: string): Promise<string[]> {
+  const unopened = await db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
+    .where("opens_at", ">", new Date().toISOString()).select("slug").execute();
+  if (unopened.length === 0) return [];
+  return (await listExercises(ROOT))
+    .filter(({ slug, isPrivate }) => isPrivate && unopened.some((each) => each.slug === slug))
+    .map(({ slug }) => slug);
 }
 
 async function readCohort(db: Database, cohortId: string) {

@@ -14,7 +14,10 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { learner, services } = ctx.state;
     const { slug } = ctx.params;
-    const language = await readExerciseLanguage(ROOT, slug, ctx.url.searchParams.get("language"));
+    const requested = ctx.url.searchParams.get("language");
+    const language = await services.grading.exercise(slug) === undefined
+      ? readLanguage(requested)
+      : await readExerciseLanguage(ROOT, slug, requested);
     const draft = learner === undefined
       ? EMPTY_DRAFT
       : await services.grading.draft(learner.id, slug, language);
