@@ -70,7 +70,8 @@ async function loadStart(ctx: Context<State>, from: string) {
   if (from !== "" && source === undefined) {
     throw new HttpError(404, "There is no such class to copy.");
   }
-  const copied = source && await listCohortExerciseEntries(ctx, source.id);
+  const copied = source &&
+    (await listCohortExerciseEntries(ctx, source.id)).filter(({ isMissing }) => !isMissing);
   return {
     cohorts,
     source,

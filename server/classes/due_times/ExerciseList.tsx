@@ -188,7 +188,9 @@ function Description({ row }: { row: Row }) {
   const { section } = useContext(CohortVisit);
   const href = stored === undefined ? `/exercises/${slug}` : createListUrl(url, { section });
   const column = columnTitleOf(row) === title ? "" : `“${columnTitleOf(row)}” in gradebooks`;
-  const facts = [trackTitle ?? unit, describeMinutes(minutes), column, progressText];
+  const duration = minutes === 0 ? "" : describeMinutes(minutes);
+  const privacy = row.isPrivate ? "Private until it opens" : "";
+  const facts = [trackTitle ?? unit, duration, privacy, column, progressText];
   return (
     <div class="min-w-0">
       <div class="flex flex-wrap items-baseline gap-x-3">

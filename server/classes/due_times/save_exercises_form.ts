@@ -4,7 +4,7 @@ import { type ReplacedValue, saveForm } from "@/server/forms/save_form.ts";
 import { changeCohortExercises, findCohort } from "../cohorts.ts";
 import type { ScoreLoss } from "../grades/lowered_scores.ts";
 import { readConsent, tryCohortChange } from "../grades/LoweredScores.tsx";
-import { actorIdOf, type CohortContext } from "../load_cohort.ts";
+import { actorIdOf, type CohortContext, listExercisesWithStandIns } from "../load_cohort.ts";
 import {
   type ExerciseTimes,
   formatExerciseTimes,
@@ -32,8 +32,9 @@ export async function saveExercisesForm(
   cohortId: string,
   readField: FieldReader,
 ): Promise<UnsavedExercises | undefined> {
-  const { db, grading } = ctx.state.services;
-  const titles = new Map((await grading.exercises()).map(({ slug, title }) => [slug, title]));
+  const { db } = ctx.state.services;
+  const exercises = await listExercisesWithStandIns(ctx, cohortId);
+  const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
   const posted = readChangedTimes(readField, [...titles.keys()]);
   return await saveForm(db, {
     readField,

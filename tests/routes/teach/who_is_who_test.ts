@@ -374,16 +374,6 @@ Deno.test("the exports warn of two rows with one address", () =>
     assert.match(await course.read("exports"), /listed twice: <bdi[^>]*>Ada King; Ada Lovelace</);
   }));
 
-Deno.test("the exports warn of an exercise that the site lacks", () =>
-  inCourse(async (course) => {
-    assert.doesNotMatch(await course.read("exports"), /site lacks/);
-
-    await course.site.db.updateTable("cohort_exercises").set({ slug: "gone" })
-      .where("slug", "=", SLUG).execute();
-
-    assert.match(await course.read("exports"), /site lacks: <bdi[^>]*>gone</);
-  }));
-
 /** Lets a learner join, pass, get 0 by hand, and delete their data. Returns the page that asked. */
 async function deleteAfterGrade(course: Course, name: string): Promise<string> {
   const { id, cookie } = await course.join(name, ADA);

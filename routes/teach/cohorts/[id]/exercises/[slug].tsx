@@ -55,7 +55,7 @@ export const handler = define.handlers({
     const { section } = filter;
     const [standings, stages, mistakes, help, failures, findings] = await Promise.all([
       listExerciseStandings(db, cohort.id, slug, section),
-      listClassStages(db, cohort.id, { slug, section }),
+      exercise.isMissing ? [] : listClassStages(db, cohort.id, { slug, section }),
       listClassMistakes(db, cohort.id, { slugs: [slug], section, namesMax: NAMES_PER_MISTAKE_MAX }),
       listLearnersNeedingHelp(db, cohort.id, {
         exercises: [exercise],

@@ -8,7 +8,7 @@ import { countMembersByProgress } from "@/server/classes/grades/matrix.ts";
 import OtherTimeZone from "@/islands/OtherTimeZone.tsx";
 import SectionTimes from "@/islands/SectionTimes.tsx";
 import WeeklyTimes from "@/islands/WeeklyTimes.tsx";
-import { loadCohort } from "@/server/classes/load_cohort.ts";
+import { listExercisesWithStandIns, loadCohort } from "@/server/classes/load_cohort.ts";
 import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
@@ -67,9 +67,9 @@ interface PageState extends Partial<UnsavedExercises> {
 }
 
 async function loadExercisesPage(ctx: Context<State>, cohort: StoredCohort, shown: PageState) {
-  const { db, grading } = ctx.state.services;
+  const { db } = ctx.state.services;
   const storedTimes = await readStoredTimes(db, cohort);
-  const exercises = await grading.exercises();
+  const exercises = await listExercisesWithStandIns(ctx, cohort.id);
   const cohorts = (await listVisibleCohorts(ctx)).filter(({ id }) => id !== cohort.id);
   const progress = Object.fromEntries(await countMembersByProgress(db, cohort.id));
   const allTimes = [...storedTimes.values(), ...shown.unsavedTimes?.values() ?? []];

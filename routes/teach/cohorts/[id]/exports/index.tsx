@@ -4,7 +4,6 @@ import { Page } from "@/components/Page.tsx";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { Downloads, readDownloads } from "@/server/classes/grades/Downloads.tsx";
 import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
-import { listMissingExercises } from "@/server/classes/missing_exercises.ts";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
 import { listCourses } from "@/server/lti/courses.ts";
@@ -47,7 +46,6 @@ async function showGrades(ctx: Context<State>, refusal?: HttpError) {
     downloads,
     gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
     allExercises,
-    missingSlugs: await listMissingExercises(db, allExercises.map(({ slug }) => slug), cohort),
     error: refusal?.message,
   }, { status: refusal?.status });
 }
@@ -66,13 +64,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         otherInstructorNames={state.otherInstructorNames}
       />
       {data.error && <FormError class="mt-8">{data.error}</FormError>}
-      {data.missingSlugs.length > 0 && (
-        <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
-          This class uses exercises that the site lacks:{" "}
-          <bdi>{data.missingSlugs.join(", ")}</bdi>. Their grades are kept, but the exports of
-          grades leave them out. Ask the site’s host to start it with these exercises.
-        </p>
-      )}
       {gradebooks.map((each) => (
         <GradebookSection key={each.course.id} gradebook={each} titleOf={titleOf} />
       ))}
