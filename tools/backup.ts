@@ -1,11 +1,14 @@
 /** Backs up the data folder while the site runs. See `deno task backup --help`. */
 import { BackupError } from "./backup/backup_error.ts";
 import { makeBackup } from "./backup/make_backup.ts";
+import { DATA_FOLDER_FILES } from "./backup/manifest.ts";
+import { locateOwnExercises } from "./backup/own_exercises.ts";
 import { readSettingsForBackup } from "./backup/read_settings_for_backup.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
 
-const HELP = `Backs up the data folder to one file. The site can keep running.
+const HELP =
+  `Backs up the data folder and your own exercises to one file. The site can keep running.
 
   deno task backup [FILE]
 
@@ -20,9 +23,12 @@ await runCommand({
   argumentCount: [0, 1],
   async run(_, [file = defaultFileName()]) {
     const { dataDir } = readSettingsForBackup();
-    const { files } = await makeBackup(dataDir, file);
+    const ownFolder = locateOwnExercises();
+    const { files } = await makeBackup(dataDir, file, ownFolder);
     const totalBytes = files.reduce((sum, each) => sum + each.bytes, 0);
-    console.log(`${file}: ${files.map(({ name }) => name).join(", ")}, ${totalBytes} bytes`);
+    const names = files.map(({ name }) => name).filter((name) => DATA_FOLDER_FILES.includes(name));
+    console.log(`${file}: ${names.join(", ")}, ${totalBytes} bytes`);
+    if (files.length > names.length) console.log(`It includes your own exercises in ${ownFolder}`);
   },
   exitCodeOf: (error) => error instanceof BackupError ? 1 : undefined,
 });

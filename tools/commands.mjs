@@ -75,11 +75,11 @@ export const COMMANDS = {
     installed: { summary: "create a new instructor's token", ignoresExercises: true },
   },
   backup: {
-    flags: [...ANY_FILE, "--allow-env=$settings"],
+    flags: [...ANY_FILE, "--allow-env=$settings,OWN_EXERCISES_DIR"],
     installed: { summary: "write the site's data to one file", ignoresExercises: true },
   },
   restore: {
-    flags: [...ANY_FILE, "--allow-env=$settings"],
+    flags: [...ANY_FILE, "--allow-env=$settings,OWN_EXERCISES_DIR"],
     installed: { summary: "restore a backup", ignoresExercises: true },
   },
   grade: {

@@ -5,12 +5,14 @@ import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { homedir } from "node:os";
-import { basename, delimiter, dirname, join, resolve } from "node:path";
+import { basename, delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { COMMANDS, INSTALLED_COMMANDS, locateSource } from "./commands.mjs";
 import { findProgram, locateBuild } from "./install/build_program.mjs";
 import { addDependencies, findExercises, listSlugs } from "./install/find_exercises.mjs";
+import { findOwnFolder, findOwnFolderForBackup } from "./install/find_own_folder.mjs";
+import { rememberOwnFolder } from "./install/find_own_folder.mjs";
 import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
 import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
 import { selectExercises } from "./install/select_exercises.mjs";
@@ -105,7 +107,7 @@ function run(name, args) {
   if (isForAuthors && isHelp) return console.log(installed.authorHelp);
   const option = installed.checkoutOptions?.find((option) => args.includes(option));
   if (option !== undefined) failWithoutCheckout(`${name} ${option}`);
-  const own = process.env.EXERCISES_DIR ? resolve(process.env.EXERCISES_DIR) : undefined;
+  const own = findOwnFolder(dataDir());
   const needsOwn = (isForAuthors || installed.writesExercises) && !isHelp;
   if (needsOwn && own === undefined) {
     fail("set EXERCISES_DIR to the folder of your own exercises", EXIT_USAGE);
@@ -129,6 +131,7 @@ function run(name, args) {
     return runWithoutSite(name, args, installation);
   }
   const root = findProgram({ ...installation, acceptsAnyExercises });
+  if (name === "start" && !isHelp && own !== undefined) rememberOwnFolder(dataDir(), own);
   runBundled(name, { args }, { root, deno: installation.deno, cwd: needsOwn ? own : undefined });
 }
 
@@ -165,6 +168,9 @@ async function runWithoutSite(name, givenArgs, installation) {
 function runBundled(name, call, { root, deno, cwd }) {
   // The build has these exercises. A site that still sees the variable warns that it is ignored.
   const env = { ...process.env, DATA_DIR: dataDir(), EXERCISES_DIR: undefined };
+  if (name === "backup" || name === "restore") {
+    env.OWN_EXERCISES_DIR = findOwnFolderForBackup(dataDir());
+  }
   const program = (path) => join(root, "_fresh/commands", `${basename(path, ".ts")}.js`);
   if (COMMANDS[name].installed.isService) {
     // See `analyzeBundle` in tools/build/bundle_site.ts.

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
 import { gzipSync } from "node:zlib";
 import { packTar, unpackTar } from "modern-tar";
 import { sql } from "kysely";
@@ -11,7 +13,9 @@ import { markDatabaseMoved } from "@/server/db/moved_database.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { findSubmission } from "@/server/submissions/submissions.ts";
+import { ROOT } from "@/files/root.ts";
 import { makeBackup } from "./make_backup.ts";
+import { listOwnFiles, placeOwnExercises } from "./own_exercises.ts";
 import { restoreBackup } from "./restore_backup.ts";
 
 interface BackupPaths {
@@ -302,4 +306,73 @@ Deno.test("restoreBackup() keeps the backup, even if it is in the data folder", 
     for (let times = 0; times < 2; times++) await restoreBackup(file, dataDir, { replaces: true });
 
     assert.ok(await hasSubmission(dataDir, "s1"));
+  }));
+
+const OWN_FILES = {
+  "exercises/ids/README.md": "The task",
+  [`exercises/ids/python/${"long ä ".repeat(30)}.py`]: "",
+  "exercises/locks/README.md": "Another task",
+  "graders/ids/grader.ts": "The grader",
+  "graders/shared.ts": "A helper",
+  "solutions/ids/solution.ts": "The solution",
+};
+
+function writeTexts(folder: string, texts: Readonly<Record<string, string>>): void {
+  for (const [path, text] of Object.entries(texts)) {
+    Deno.mkdirSync(dirname(`${folder}/${path}`), { recursive: true });
+    Deno.writeTextFileSync(`${folder}/${path}`, text);
+  }
+}
+
+function readTexts(folder: string): Record<string, string> {
+  return Object.fromEntries(
+    listOwnFiles(folder).map((path) => [path, Deno.readTextFileSync(`${folder}/${path}`)]),
+  );
+}
+
+/** Backs up `OWN_FILES`, and restores them into the data folder. Returns their folder there. */
+async function restoreOwnFiles({ dataDir, file, target }: BackupPaths): Promise<string> {
+  writeTexts(`${dataDir}-own`, OWN_FILES);
+  await makeBackup(dataDir, file, `${dataDir}-own`);
+  await restoreBackup(file, target);
+  return `${target}/own-exercises`;
+}
+
+Deno.test("a backup brings back own exercises and their shared files", () =>
+  withData(async (paths) => {
+    const [restored, own] = [await restoreOwnFiles(paths), `${paths.target}-own`];
+    writeTexts(own, { "exercises/ids/README.md": "The task" });
+
+    assert.deepEqual(await placeOwnExercises(restored, own), []);
+
+    assert.deepEqual([readTexts(own), existsSync(restored)], [OWN_FILES, false]);
+  }));
+
+Deno.test("a restore leaves a changed exercise alone, and keeps the backup's version", () =>
+  withData(async (paths) => {
+    const [restored, own] = [await restoreOwnFiles(paths), `${paths.target}-own`];
+    writeTexts(own, { "graders/ids/grader.ts": "A newer grader" });
+
+    assert.deepEqual(await placeOwnExercises(restored, own), ["ids"]);
+
+    assert.deepEqual(readTexts(own), {
+      "exercises/locks/README.md": "Another task",
+      "graders/ids/grader.ts": "A newer grader",
+      "graders/shared.ts": "A helper",
+    });
+    assert.deepEqual(readTexts(restored), OWN_FILES);
+  }));
+
+Deno.test("a clone's backup leaves out the built-in exercises", () => {
+  assert.deepEqual(listOwnFiles(ROOT).filter((path) => path.includes("/gcounter/")), []);
+});
+
+Deno.test("restoreBackup() rejects an exercise's file that lies outside its folder", () =>
+  withData(async ({ file, target }) => {
+    const files = [{ name: DATABASE_FILE }, { name: "own-exercises/graders/../../../x" }];
+    const body = JSON.stringify({ format: 2, files });
+    const header = { name: "manifest.json", size: body.length };
+    await Deno.writeFile(file, await packTar([{ header, body }]));
+
+    await assert.rejects(restoreBackup(file, target), /lists the unknown file own-exercises/);
   }));

@@ -3,14 +3,27 @@ import { copyDatabase } from "@/server/db/copy_database.ts";
 import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";
 import { VERSION } from "@/server/site/version.ts";
-import { BACKUP_FORMAT_VERSION, type BackupManifest, DATA_FOLDER_FILES } from "./manifest.ts";
+import {
+  BACKUP_FORMAT_VERSION,
+  type BackupEntry,
+  type BackupManifest,
+  DATA_FOLDER_FILES,
+  OWN_EXERCISES_FOLDER,
+} from "./manifest.ts";
+import { copyFiles, listOwnFiles } from "./own_exercises.ts";
 import { checksumFile, packBackup } from "./pack_backup.ts";
 
 /**
  * Backs up a data folder to a single new file, even while the site runs. The file gets its final
  * name only when it is complete and on disk, so an interrupted backup leaves no incomplete file.
+ *
+ * @param ownFolder has the host's own exercises. Default: there are none.
  */
-export async function makeBackup(dataDir: string, path: string): Promise<BackupManifest> {
+export async function makeBackup(
+  dataDir: string,
+  path: string,
+  ownFolder?: string,
+): Promise<BackupManifest> {
   await assertDatabaseExists(dataDir);
   await assertFileIsNew(path);
   // Use a temporary folder next to the final file, since a file can only be renamed within one file
@@ -20,7 +33,13 @@ export async function makeBackup(dataDir: string, path: string): Promise<BackupM
   try {
     const lastMigration = await copyDatabase(dataDir, `${temporaryFolder}/${DATABASE_FILE}`);
     const namesToPack = await copyFilesExceptDatabase(dataDir, temporaryFolder);
-    const files = await Promise.all(namesToPack.map((name) => checksumFile(temporaryFolder, name)));
+    if (ownFolder !== undefined) {
+      const paths = listOwnFiles(ownFolder);
+      await copyFiles(paths, ownFolder, `${temporaryFolder}/${OWN_EXERCISES_FOLDER}`);
+      namesToPack.push(...paths.map((path) => `${OWN_EXERCISES_FOLDER}/${path}`));
+    }
+    const files: BackupEntry[] = [];
+    for (const name of namesToPack) files.push(await checksumFile(temporaryFolder, name));
     const createdAt = new Date().toISOString();
     const manifest: BackupManifest = {
       format: BACKUP_FORMAT_VERSION,

@@ -5,7 +5,7 @@ import { DATABASE_FILE } from "@/server/db/open_database.ts";
 
 /** The first file of a backup. It lists the other files with their checksums. */
 export interface BackupManifest {
-  readonly format: typeof BACKUP_FORMAT_VERSION;
+  readonly format: number;
   /** Time of the backup in UTC, in ISO 8601 format. */
   readonly createdAt: string;
   /** Version of Truthlab that created the backup. Missing in backups from before version 1.1. */
@@ -23,7 +23,10 @@ export interface BackupEntry {
   readonly sha256: string;
 }
 
-export const BACKUP_FORMAT_VERSION = 1;
+/** Format 1 is the same, but has no exercises. */
+export const BACKUP_FORMAT_VERSION = 2;
+/** Folder with the host's own exercises, in a backup and in a restored data folder. */
+export const OWN_EXERCISES_FOLDER = "own-exercises";
 export const BACKUP_MANIFEST_FILE = "manifest.json";
 /** Files of a data folder. The database comes last: once it exists, the folder is complete. */
 export const DATA_FOLDER_FILES: readonly string[] = [

@@ -4,7 +4,7 @@ import { lockDatabase } from "@/server/db/lock_database.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";
 import { flushFolderToDisk } from "./make_backup.ts";
-import { type BackupManifest, DATA_FOLDER_FILES } from "./manifest.ts";
+import { type BackupManifest, DATA_FOLDER_FILES, OWN_EXERCISES_FOLDER } from "./manifest.ts";
 import { unpackBackup } from "./unpack_backup.ts";
 
 export interface RestoreResult {
@@ -75,7 +75,7 @@ async function moveOldFilesAway(dataDir: string, names: readonly string[]): Prom
 }
 
 async function moveRestoredFilesIn(dataDir: string, temporaryFolder: string): Promise<void> {
-  for (const name of DATA_FOLDER_FILES) {
+  for (const name of [OWN_EXERCISES_FOLDER, ...DATA_FOLDER_FILES]) {
     await Deno.rename(`${temporaryFolder}/${name}`, `${dataDir}/${name}`).catch((error) => {
       if (!(error instanceof Deno.errors.NotFound)) throw error;
     });

@@ -1,3 +1,4 @@
+import { dirname } from "node:path";
 import { createTarDecoder, type ParsedTarEntry } from "modern-tar";
 import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { BackupError } from "./backup_error.ts";
@@ -6,11 +7,16 @@ import {
   BACKUP_MANIFEST_FILE,
   type BackupManifest,
   DATA_FOLDER_FILES,
+  OWN_EXERCISES_FOLDER,
 } from "./manifest.ts";
 import { checksumFile, writePrivateFile } from "./pack_backup.ts";
 
 /** Maximum size of the manifest. If it is larger, the file is not a backup. */
-const MANIFEST_BYTES_MAX = 100_000;
+const MANIFEST_BYTES_MAX = 10_000_000;
+/** No part of the path begins with a period, so it cannot lead out of the folder. */
+const EXERCISE_FILE = new RegExp(
+  `^${OWN_EXERCISES_FOLDER}/(?:exercises|graders|solutions)(?:/[^./][^/]*)+$`,
+);
 
 /**
  * Unpacks an archive into a folder, and checks every byte.
@@ -79,14 +85,16 @@ async function readManifest(
     throw new BackupError(`${path} is not a backup of Truthlab: it has no ${BACKUP_MANIFEST_FILE}`);
   }
   const manifest: BackupManifest = await new Response(body).json();
-  if (manifest.format !== BACKUP_FORMAT_VERSION) {
+  if (manifest.format !== 1 && manifest.format !== BACKUP_FORMAT_VERSION) {
     throw new BackupError(
       `${path} has format ${manifest.format}, but this version reads format ${BACKUP_FORMAT_VERSION}: update Truthlab`,
     );
   }
   const names = manifest.files.map(({ name }) => name);
   if (!names.includes(DATABASE_FILE)) throw createDamageError(path, `${DATABASE_FILE} is missing`);
-  const unknownFile = names.find((name) => !DATA_FOLDER_FILES.includes(name));
+  const unknownFile = names.find((name) =>
+    !DATA_FOLDER_FILES.includes(name) && !EXERCISE_FILE.test(name)
+  );
   if (unknownFile !== undefined) {
     throw createDamageError(path, `it lists the unknown file ${unknownFile}`);
   }
@@ -113,7 +121,10 @@ async function unpackFile(
       `${name} has ${size} bytes instead of ${listedFile.bytes}`,
     );
   }
+  await Deno.mkdir(dirname(`${folder}/${name}`), { recursive: true });
   await writePrivateFile(`${folder}/${name}`, entry.body);
+  // The data folder is private. A host may copy exercises out of it, for another user to read.
+  if (EXERCISE_FILE.test(name)) await Deno.chmod(`${folder}/${name}`, 0o644);
 }
 
 function createDamageError(path: string, problem: string, cause?: unknown): BackupError {
