@@ -43,15 +43,13 @@ export async function start(): Promise<void> {
       mail && startMailSender(services, mail),
     ];
     const { db, grading } = services;
-    const exercises = await grading.exercises();
-    const slugs = exercises.map(({ slug }) => slug);
-    const privateSlugs = exercises.filter(({ isPrivate }) => isPrivate).map(({ slug }) => slug);
+    const slugs = (await grading.exercises()).map(({ slug }) => slug);
     const missing = await listMissingExercises(db, slugs, "all");
     const warnings = settings.warnings.concat(
       missing.length > 0 ? describeMissingExercises(missing) : [],
       describeLowFileLimit(Deno.env.get("OPEN_FILES_LIMIT")) ?? [],
     );
-    await serve(handler, { ...settings, warnings, grading, privateSlugs });
+    await serve(handler, { ...settings, warnings, grading });
     await Promise.all(senders.map((sender) => sender?.close()));
     await db.destroy();
   });

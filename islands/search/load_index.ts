@@ -18,7 +18,7 @@ async function readIndex(): Promise<SearchIndex> {
     download(asset("/search.json")),
     fetchPrivatePassages(),
   ]);
-  const index: SearchIndex = MiniSearch.loadJSON(await file.text(), INDEX_OPTIONS);
+  const index = MiniSearch.loadJSON(await file.text(), INDEX_OPTIONS);
   // After a new build, the cached index may have an exercise that is now private.
   index.addAll(passages.filter(({ id }) => !index.has(id)));
   return index;

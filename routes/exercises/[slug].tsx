@@ -16,11 +16,14 @@ import { ExerciseTask } from "@/server/submissions/ExerciseTask.tsx";
 import { loadExerciseWork } from "@/server/submissions/load_exercise_work.ts";
 import { readSolutionAccess } from "@/server/submissions/solutions/solution_access.ts";
 
+const NOT_FOUND_MESSAGE =
+  "There is no such exercise. If your class uses it, sign in after it opens.";
+
 export const handler = define.handlers({
   async GET(ctx) {
     const { learner, services: { db, grading } } = ctx.state;
     const exercise = await grading.exercise(ctx.params.slug);
-    if (exercise === undefined) throw new HttpError(404, "There is no such exercise.");
+    if (exercise === undefined) throw new HttpError(404, NOT_FOUND_MESSAGE);
     const unreadNotifications = learner ? await listUnreadNotifications(db, learner.id) : [];
     if (learner && unreadNotifications.length > 0) {
       await markNotificationsRead(db, learner.id, ctx.url.pathname);

@@ -25,7 +25,7 @@ export async function readPrivatePassages(slugs: readonly string[]): Promise<Pas
 
 async function readIndex(privateSlugs: readonly string[]): Promise<SearchIndex> {
   const json = await Deno.readTextFile(`${FOLDER}/search.json`);
-  const index: SearchIndex = await MiniSearch.loadJSONAsync(json, INDEX_OPTIONS);
+  const index = await MiniSearch.loadJSONAsync(json, INDEX_OPTIONS);
   index.addAll(await readPrivatePassages(privateSlugs));
   return index;
 }

@@ -36,6 +36,12 @@ export function PresetField({ exercises, preset }: {
       </div>
       <div class={OPTION_CLASS}>
         <Option value="all" title="Everything" exercises={exercises} isChosen={preset !== "core"} />
+        {exercises.some(({ isPrivate }) => isPrivate) && (
+          <p class="mt-2 pl-7 text-sm text-muted">
+            This includes the site’s private exercises. Set their opening times before students
+            join.
+          </p>
+        )}
       </div>
       <p class="mt-1.5 text-sm text-muted">
         You can add tracks, change the list and set due times afterward.

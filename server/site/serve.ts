@@ -53,14 +53,15 @@ export async function prepareDataDir(dataDir: string): Promise<void> {
 export async function serve(
   handler: Deno.ServeHandler,
   options: Settings & {
-    readonly privateSlugs: readonly string[];
     readonly grading: Pick<
       GradingService,
-      "sandboxLayers" | "sandboxAdvice" | "endSubscriptions" | "close"
+      "exercises" | "sandboxLayers" | "sandboxAdvice" | "endSubscriptions" | "close"
     >;
   },
 ): Promise<void> {
   const { hostname, port, dataDir, databaseUrl, grading } = options;
+  const privateSlugs = (await grading.exercises()).filter(({ isPrivate }) => isPrivate)
+    .map(({ slug }) => slug);
   let server = await closeIfOpeningFails(grading, () => listen(handler, { hostname, port }));
   let firstSignalMs: number | undefined;
   const stop = () => {
@@ -85,7 +86,7 @@ export async function serve(
     database: databaseUrl && removeUrlSecrets(databaseUrl),
     dataDir,
     warnings: options.warnings,
-    privateSlugs: options.privateSlugs,
+    privateSlugs,
     isOpenToNetwork: !options.isMembersOnly && (options.trustsProxy || !isLoopback(server)),
   };
   const text = Deno.stdout.isTerminal() ? formatStartForTerminal(facts) : formatStartForLog(facts);

@@ -6,6 +6,7 @@ import Workspace from "@/islands/Workspace.tsx";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { createVisitorHeaders } from "../server/visitors.ts";
 import { FAKE_EXERCISE, withFakeSite } from "../server/with_fake_site.ts";
 
 const { slug } = FAKE_EXERCISE;
@@ -32,11 +33,14 @@ Deno.test("a section has the learner's program and due time, and its offline cop
   }));
 
 Deno.test("a section says which of its exercises the site does not have", () =>
-  withFakeSite(async ({ get }) => {
-    const response = await get("/chapter/crdts");
+  withFakeSite(async (site) => {
+    const response = await site.get("/chapter/crdts");
+    const headers = await createVisitorHeaders(site, "instructor");
+    const forStaff = await site.get("/chapter/crdts", { headers });
 
     assert.equal(response.status, 200);
-    assert.match(await response.text(), /This site has no exercise “gcounter”/);
+    assert.match(await response.text(), /This exercise is not available/);
+    assert.match(await forStaff.text(), /This site has no exercise “gcounter”/);
   }));
 
 Deno.test("two exercises in one section share no id", () => {

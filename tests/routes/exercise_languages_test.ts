@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { h } from "preact";
 import { renderToString } from "preact-render-to-string";
+import { ROOT } from "@/files/root.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import { readExercise } from "@/server/exercises/exercises.ts";
 import {
   loadTaskVersions,
   OtherLanguageNote,
@@ -53,7 +55,8 @@ Deno.test("a hint that is opened once arrives in both languages, without the lat
   }));
 
 Deno.test("everybody gets an exercise's files in a language, but no hint of a hidden check", () =>
-  withFakeSite(async ({ get }) => {
+  withFakeSite(async ({ get, grading }) => {
+    grading.exercise = (slug) => readExercise(ROOT, slug);
     const files = await (await get("/api/exercises/gcounter/files?language=python")).json();
 
     assert.deepEqual(Object.keys(files), ["starter", "api", "checkHints"]);

@@ -1,6 +1,8 @@
 /** "Find it": who may read which program, and judging answers. */
 import assert from "node:assert/strict";
+import { ROOT } from "@/files/root.ts";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
@@ -43,6 +45,7 @@ Deno.test("the list counts the tasks that are open, and sums up the others in on
   withFakeSite(async (site) => {
     const count = (kind: string) =>
       groups.filter((group) => group.kind === kind).flatMap(({ tasks }) => tasks).length;
+    site.grading.exercises = () => listExercises(ROOT);
 
     const html = await textOf(await site.get("/find"));
 

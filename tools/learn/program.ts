@@ -106,12 +106,14 @@ async function addPrivateExercise(slug: string): Promise<void> {
 
 /** @throws UsageError if the exercise cannot be solved in the language. */
 async function readEdition(slug: string, language: LanguageName): Promise<Edition> {
+  await addPrivateExercise(slug);
   const edition = findEdition(await readExercises(), slug, language);
   if (edition === undefined) throw createMissingLanguageError(slug, language);
   return edition;
 }
 
 async function readStarter(slug: string, language: LanguageName): Promise<string | undefined> {
+  await addPrivateExercise(slug);
   return findEdition(await readExercises(), slug, language)
     ?.files[nameProgramFile(getLanguage(language))];
 }
