@@ -165,7 +165,7 @@ function RowFields({ row, sections }: { row: Row; sections: readonly TimedSectio
       <fieldset class="col-start-2 hidden min-w-0 flex-wrap items-start gap-3 peer-checked:flex lg:col-start-3">
         <legend class="sr-only">{title}</legend>
         <input type="hidden" name={`shown-${slug}`} value={stored && formatExerciseTimes(stored)} />
-        <div class="opening-time w-56">
+        <div class={row.isPrivate ? "w-56" : "opening-time w-56"}>
           <TextField label="Opens" name={`opens-${slug}`} type="datetime-local" value={opens} />
         </div>
         <div class="w-56">
