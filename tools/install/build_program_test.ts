@@ -28,7 +28,7 @@ Deno.test("a host's raft-kv replaces ours, but real processes keep our Raft", as
 
     const source = new TextDecoder().decode(stdout).trim();
     const exerciseFiles = await Array.fromAsync(Deno.readDir(`${source}/exercises/raft-kv`));
-    assert.deepEqual(exerciseFiles.map(({ name }) => name), ["api.ts"]);
+    assert.deepEqual(exerciseFiles.map(({ name }) => name).sort(), ["api.ts", "replaces_built_in"]);
     assert.equal(await Deno.readTextFile(`${source}/tools/real/node/raft.ts`), "our Raft");
     assert.equal(await Deno.readTextFile(`${source}/exercises/shared.ts`), "their helper");
   } finally {
