@@ -205,6 +205,19 @@ async function checkRoutes(staff: string, member: string): Promise<void> {
   }
 }
 
+async function checkPostponement(staff: string): Promise<void> {
+  const student = await enroll("postponed", toTimeFields(SECRET, {}), staff);
+  const { id } = JSON.parse((await send(`POST /api/submissions ${SECRET}`, student)).text);
+  const request = `GET /api/submissions/${id}`;
+  assert.equal((await send(request, student)).status, 200);
+  // The newest class comes first.
+  const [cohort] = (await send("GET /teach", staff)).text.match(/\/teach\/cohorts\/\w{20,}/)!;
+
+  await post(`${cohort}/exercises`, { [`opens-${SECRET}`]: "2999-01-10T12:00" }, staff);
+
+  assert.equal((await send(request, student)).status, 404);
+}
+
 async function checkLearnCommand(member: string): Promise<void> {
   const { text } = await post("/account/tokens", { name: "laptop" }, member);
   const env = { TRUTHLAB_SITE: url, TRUTHLAB_TOKEN: text.match(/truthlab_[\w-]{43}/)![0] };
@@ -232,6 +245,7 @@ Deno.test("own exercises are private until they open, and a backup has them", as
     const member = await enroll("ada", toTimeFields(SECRET, { opens: "2020-01-10T12:00" }), staff);
 
     await t.step("on every route and in every file", () => checkRoutes(staff, member));
+    await t.step("a later opening time also hides submissions", () => checkPostponement(staff));
     await t.step("the learner's command works with a token", () => checkLearnCommand(member));
     await t.step("a published exercise is for everybody, in its own languages", async () => {
       for (const path of [`/exercises/${PUBLISHED}`, `/run/${PUBLISHED}.js`]) {
