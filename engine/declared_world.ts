@@ -17,7 +17,7 @@ export interface DeclaredWorld {
   /** Absent if there are no clients. */
   readonly commands?: CommandLimits;
   /** The values in commands, by name. */
-  readonly values?: Readonly<Record<string, NumberValues | TextValues>>;
+  readonly values?: Readonly<Record<string, NumberValues | TextValues | ChoiceValues>>;
   /** The times that programs must keep, by name. */
   readonly deadlines?: Readonly<Record<string, Deadline>>;
 }
@@ -86,6 +86,13 @@ export interface TextValues {
   readonly isUnique?: boolean;
   /** Other texts that may occur, such as "constructor". */
   readonly unusual?: readonly string[];
+}
+
+/** A few fixed values, such as the keys of a store. */
+export interface ChoiceValues {
+  /** Name of the values in the README: "keys". */
+  readonly what: string;
+  readonly choices: readonly (string | number | boolean)[];
 }
 
 export interface Deadline {

@@ -43,6 +43,7 @@ export type {
   Context,
   Counterexample,
   Data,
+  EndingContext,
   Moment,
   Monitor,
   Node,
@@ -70,6 +71,12 @@ export {
   type Wording,
 } from "./exercise_files.ts";
 
+// Services, whose suites follow from a description
+export type { ServiceDescription } from "./service/description.ts";
+export { hiddenServiceSuite } from "./service/hidden_service_suite.ts";
+export { SERVICE_HINTS } from "./service/service_checks.ts";
+export { type ServiceSuite, serviceSuite } from "./service/service_suite.ts";
+
 // Suites
 export {
   CLOCK_DRIFT_MAX,
@@ -81,7 +88,7 @@ export {
 export { filterPlans, listPlans } from "./check_plans.ts";
 export { runSuite, type SuiteResult } from "./run_suite.ts";
 export { withPublicPlans } from "./with_public_plans.ts";
-export { withStandIns } from "./with_stand_ins.ts";
+export { withLostNodes, withStandIns } from "./with_stand_ins.ts";
 export type {
   Check,
   FailingRun,
@@ -148,6 +155,7 @@ export {
   registerModel,
 } from "./linearizability/model.ts";
 export { allDoneWithin, type OpenTask, type TaskLog } from "./monitors/all_done.ts";
+export { answeredOnce, type OpenCommand, OpenCommands } from "./monitors/answered.ts";
 export { applyInOrder } from "./monitors/apply_in_order.ts";
 export {
   type BroadcastEvent,

@@ -369,7 +369,15 @@ export interface Progress {
    * Creates the clients that send this command outside of a swarm. Default: the run's last command is
    * sent again under a new id, unless the world has unique values.
    */
-  readonly createClients?: (context: { readonly random: Random }) => Clients;
+  readonly createClients?: (context: EndingContext) => Clients;
+}
+
+/** What the clients of a run's end know of the run. */
+export interface EndingContext {
+  readonly random: Random;
+  readonly nodes: readonly NodeId[];
+  /** The bodies of the commands so far. */
+  readonly bodies: readonly Data[];
 }
 
 /** The clients of one run. They decide what to send, and the engine decides when. */

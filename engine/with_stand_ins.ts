@@ -1,5 +1,5 @@
 import type { Scenario } from "./suite.ts";
-import type { NodeId } from "./types.ts";
+import type { Context, NodeId } from "./types.ts";
 import { markProvided } from "./world/provided_code.ts";
 import { ScriptedPeer } from "./world/scripted_peer.ts";
 import type { World } from "./world/world.ts";
@@ -24,6 +24,21 @@ export function withStandIns<Cluster extends Pick<Scenario, "spawn">>(
     const standIn = spawnStandIn(context, program);
     standIns.add(standIn);
     return standIn;
+  };
+  return { ...scenario, spawn };
+}
+
+/** Returns a scenario in which these nodes run the program until they crash, and never come back. */
+export function withLostNodes<Cluster extends Pick<Scenario, "spawn">>(
+  scenario: Cluster,
+  nodes: readonly NodeId[],
+): Cluster {
+  // The end of the faults restarts every node, so a lost one restarts without the program.
+  const started = new WeakSet<Context>();
+  const spawn: Scenario["spawn"] = (context, program) => {
+    if (started.has(context)) return markProvided({}, { staysDown: true });
+    if (nodes.includes(context.id)) started.add(context);
+    return scenario.spawn(context, program);
   };
   return { ...scenario, spawn };
 }

@@ -1,6 +1,7 @@
 import type {
   AwaitedCallOptions,
   Clients,
+  EndingContext,
   Moment,
   Monitor,
   NodeId,
@@ -9,7 +10,6 @@ import type {
   Violation,
 } from "../types.ts";
 import { CalmPeriod } from "../world/calm_period.ts";
-import type { Random } from "../world/random.ts";
 import { assertCallbacks, assertDuration } from "./assert_options.ts";
 import { nameAwaitedNodes } from "./name_awaited_nodes.ts";
 
@@ -44,7 +44,7 @@ export interface TaskLog {
   /** Returns the time that `allDoneWithin` adds for the current backlog. Default: 0. */
   countExtraMs?(): number;
   /** Creates the clients that send a new command at the end of a run: see `Progress`. */
-  createClients?(context: { readonly random: Random }): Clients;
+  createClients?(context: EndingContext): Clients;
   /** Has no effect: a task always keeps its deadline while further commands arrive. */
   readonly keepsDeadlines?: boolean;
 }

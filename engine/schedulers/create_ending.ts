@@ -17,7 +17,9 @@ import { CommandSource } from "./swarm/clients.ts";
 export function createEnding(ending: Ending, seed: number): RunEnding {
   const random = new Random(seed, `end of ${ending.planName}`);
   const close = (world: World, run: (closing: Closing, hasLeaders: boolean) => void): void => {
-    const clients = ending.createClients?.({ random }) ?? repeatLastCommand(world, ending);
+    const bodies = world.commands.map(({ command }) => command.body);
+    const clients = ending.createClients?.({ random, nodes: world.nodes, bodies }) ??
+      repeatLastCommand(world, ending);
     const commands = new CommandSource(world, random, Infinity, () => clients);
     world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
   };

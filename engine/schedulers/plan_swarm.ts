@@ -102,7 +102,7 @@ export function planSwarm<Setup extends SwarmSetup>(
 /** The last bits of a run's seed are its number of nodes, so a counterexample needs no more data. */
 const NODE_COUNT_MASK = 0xf;
 
-const SPARSE_NODE_IDS = ["n1", "n2", "n11", "n10", "n21", "n12", "n100", "n101", "n111"];
+export const SPARSE_NODE_IDS = ["n1", "n2", "n11", "n10", "n21", "n12", "n100", "n101", "n111"];
 
 function drawNodeIds({ nodes }: DeclaredWorld, seed: number, random: Random): NodeId[] {
   const length = Math.max(nodes.min, Math.min(nodes.max, seed & NODE_COUNT_MASK));

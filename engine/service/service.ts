@@ -1,0 +1,70 @@
+import type { DeclaredWorld, Fault } from "../declared_world.ts";
+import type { Scenario } from "../suite.ts";
+import type { Context, Node, NodeId } from "../types.ts";
+import { assertMethods } from "../world/assert_methods.ts";
+import { sampleOutcomes } from "./command_draws.ts";
+import { declareField, type ServiceDescription } from "./description.ts";
+import { isRead } from "./single_copy.ts";
+
+export const COMMAND_COUNT_MAX = 400;
+export const BACKLOG_MAX = 12;
+
+/** A cluster in which some nodes may have stopped for good. */
+export interface Cluster extends Scenario {
+  readonly stoppedNodes?: readonly NodeId[];
+}
+
+/** A valid description, with what follows from it for both suites. */
+export class Service {
+  readonly world: DeclaredWorld;
+  #revealingUpdates: readonly string[] | undefined;
+
+  constructor(readonly description: ServiceDescription) {
+    this.world = deriveWorld(description);
+  }
+
+  /** @param nodes their ids, or their number. */
+  createCluster(nodes: readonly NodeId[] | number = this.world.nodes.usual): Cluster {
+    const name = this.description.node;
+    return {
+      nodes: typeof nodes === "number"
+        ? Array.from({ length: nodes }, (_, index) => `n${index + 1}`)
+        : nodes,
+      stepsMax: 200,
+      spawn(context, program) {
+        const node = new (program[name] as new (context: Context) => Node)(context);
+        return assertMethods(node, name, ["onCommand", "onMessage"]);
+      },
+    };
+  }
+
+  /** Lists the updates whose answers depend on the state. */
+  listRevealingUpdates(): readonly string[] {
+    return this.#revealingUpdates ??= [...sampleOutcomes(this.description, 8)]
+      .filter(([op, outcomes]) =>
+        !isRead(this.description, op) &&
+        new Set(outcomes.map(({ answerText }) => answerText)).size > 1
+      ).map(([op]) => op);
+  }
+}
+
+function deriveWorld(description: ServiceDescription): DeclaredWorld {
+  const { nodes, commands, promise, worksWith, answersWithinMs: ms } = description;
+  const faults = new Set<Fault>(description.faults);
+  if (faults.has("torn crash") || faults.has("power failure")) faults.add("crash");
+  if (faults.has("crash")) faults.add("torn crash");
+  const values = Object.entries(commands).flatMap(([op, fields]) =>
+    Object.entries(fields)
+      .map(([name, field]) => [`${op} ${name}`, declareField(`\`${name}\` of \`${op}\``, field)])
+  );
+  const condition = worksWith === undefined ? "" : `, even if only ${worksWith} is left,`;
+  const answered = { what: `after the faults${condition || ","} a command is answered within`, ms };
+  const agreed = { what: "after the faults and the last update, all nodes agree within", ms };
+  return {
+    nodes: { ...nodes, usual: Math.max(nodes.min, Math.min(3, nodes.max)) },
+    faults: [...faults],
+    commands: { what: "commands", countMax: COMMAND_COUNT_MAX, backlogMax: BACKLOG_MAX },
+    values: Object.fromEntries(values),
+    deadlines: promise === "one copy" ? { answered } : { answered, agreed },
+  };
+}

@@ -1,0 +1,81 @@
+import { assertFails, assertPasses, FAULTS, readProgram } from "./grade_service.ts";
+import { type Edit, serviceSuite } from "@/engine/mod.ts";
+
+const item = ["milk", "eggs", "tea"];
+
+const set = serviceSuite({
+  slug: "set",
+  node: "Service",
+  nodes: { min: 2, max: 5 },
+  faults: FAULTS,
+  promise: "copies agree",
+  answersWithinMs: 1000,
+  worksWith: "one node",
+  commands: { add: { item }, remove: { item }, has: { item }, list: {} },
+  initial: new Set<string>(),
+  updates: {
+    add: (items, { item }) => [items.add(item), "ok"],
+    remove: (items, { item }) => [items.difference(new Set([item])), "ok"],
+  },
+  reads: { has: (items, { item }) => items.has(item), list: (items) => [...items].sort() },
+  examples: {
+    "no single order explains an add-wins set":
+      "partition n1 | n2 n3; n1 add milk; n1 remove eggs; n2 add eggs; n2 remove milk",
+  },
+});
+
+Deno.test("sets pass whichever update wins, and without saving what their peers know", () => {
+  assertPasses(set, readProgram("add_wins_set"));
+  assertPasses(set, readProgram("last_writer_set"));
+});
+
+const GOSSIP = 'this.context.setTimer("gossip", 300);';
+const SAVE = 'this.context.save("state", state);';
+const REPLY = 'this.context.reply(id, "ok");';
+
+const WRONG: Record<string, [check: string, program: string, edits: readonly Edit[]]> = {
+  "sends each update only once": ["agree", "add_wins_set", [[GOSSIP, ""], [
+    SAVE,
+    `${SAVE} this.onTimer();`,
+  ]]],
+  "gossips too rarely": ["agree", "add_wins_set", [["300", "3000"]]],
+  "confirms before it saves": ["agree", "add_wins_set", [[SAVE, ""], [REPLY, REPLY + SAVE]]],
+  "keeps its removals to itself": ["agree", "add_wins_set", [[
+    "Object.assign(this.state.removed, removed);",
+    "",
+  ]]],
+  "reuses its tags after a crash": ["agree", "add_wins_set", [[
+    "onStart() {",
+    "onStart() { this.state.count = 0;",
+  ]]],
+  "can't add an item again": ["agree", "add_wins_set", [[
+    "`${this.context.id} ${state.count++}`",
+    "item",
+  ]]],
+  "removes only one tag": ["agree", "add_wins_set", [[
+    "state.removed[tag] = true;",
+    "{ state.removed[tag] = true; break; }",
+  ]]],
+  "breaks no ties": ["agree", "last_writer_set", [["entry.node > own.node", "false"]]],
+  "compares timestamps as text": ["agree", "last_writer_set", [[
+    "entry.time > own.time",
+    "`${entry.time}` > `${own.time}`",
+  ]]],
+  "lists an item twice for a while": ["possible-answers", "add_wins_set", [[
+    "[...new Set(tags.map((tag) => state.items[tag]))]",
+    "tags.map((tag) => state.items[tag])",
+  ]]],
+  "waits for a peer": ["answered", "last_writer_set", [
+    [REPLY, "(this.open ??= []).push(id);"],
+    [
+      "onMessage(from, entries) {",
+      `onMessage(from, entries) { for (const id of this.open?.splice(0) ?? []) ${REPLY}`,
+    ],
+  ]],
+};
+
+for (const [does, [check, program, edits]] of Object.entries(WRONG)) {
+  Deno.test(`a set that ${does} fails ${check}`, () => {
+    assertFails(set, readProgram(program, edits), check);
+  });
+}
