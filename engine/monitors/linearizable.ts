@@ -4,6 +4,7 @@ import {
   type Operation,
 } from "../linearizability/check_linearizability.ts";
 import { describeOperation, listOperationSteps } from "../linearizability/client_operations.ts";
+import { SCRIPT_CLIENT } from "../script_client.ts";
 import type { ClientOperation, Command, Data, Moment, Monitor, NodeId } from "../types.ts";
 import type { Observation, Violation } from "../types.ts";
 import { selectKinds } from "../world/observed_kinds.ts";
@@ -245,7 +246,8 @@ class Linearizable<State, Input, Output> implements Monitor {
     const shown = this.toClientOperation(operation);
     if (this.options.describe !== undefined) return describeOperation(shown);
     const { client, input, output } = operation;
-    const asked = `${client} asked ${formatData(input)} at step ${shown.calledStep}`;
+    const asker = client === SCRIPT_CLIENT ? "a client" : client;
+    const asked = `${asker} asked ${formatData(input)} at step ${shown.calledStep}`;
     return shown.answeredStep === undefined
       ? `${asked} and got no answer from ${shown.node}`
       : `${asked} and got ${formatData(output)} from ${shown.node} at step ${shown.answeredStep}`;
