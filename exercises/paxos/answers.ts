@@ -1,14 +1,7 @@
 /** The monitors that look only at what clients ask and are told. */
-import type {
-  Data,
-  Moment,
-  Monitor,
-  NodeId,
-  Observation,
-  OpenTask,
-  TaskLog,
-  Violation,
-} from "@/engine/mod.ts";
+import { OpenCommands } from "@/engine/mod.ts";
+import type { Data, Moment, Monitor, NodeId, Observation } from "@/engine/mod.ts";
+import type { OpenCommand, OpenTask, Violation } from "@/engine/mod.ts";
 import { quote } from "./messages.ts";
 
 /** Checks that all answers are the same. */
@@ -55,27 +48,13 @@ export class Validity implements Monitor {
   }
 }
 
-/** Records the clients that wait for an answer. A crash of their node ends the wait. */
-export class WaitingClients implements TaskLog {
-  readonly waiting = new Map<string, { readonly node: NodeId; readonly step: number }>();
-
-  /** @param lostNodes nodes that owe no answers, since they may be down for good */
-  constructor(readonly lostNodes: readonly NodeId[]) {}
-
-  observe({ node, step }: Moment, observation: Observation): void {
-    if (observation.kind === "command" && !this.lostNodes.includes(node)) {
-      this.waiting.set(observation.command.id, { node, step });
-    } else if (observation.kind === "reply") this.waiting.delete(observation.id);
-    else if (observation.kind === "crash") {
-      for (const [id, client] of this.waiting) if (client.node === node) this.waiting.delete(id);
-    }
-  }
-
-  findOpenTask(): OpenTask | undefined {
-    for (const [id, { node, step }] of this.waiting) {
-      const words = `${node} did not answer the client that proposed a value at step ${step}`;
-      const awaited = { what: "answer its client", name: "reply", target: id };
-      return { words, step, nodes: [node], label: "client gets no answer", node, awaited };
-    }
+/** The clients that wait for an answer. */
+export class WaitingClients extends OpenCommands {
+  protected override describe({ id, node, step }: OpenCommand): Omit<OpenTask, "step"> {
+    return {
+      words: `${node} did not answer the client that proposed a value at step ${step}`,
+      label: "client gets no answer",
+      awaited: { what: "answer its client", name: "reply", target: id },
+    };
   }
 }

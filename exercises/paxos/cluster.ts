@@ -1,11 +1,11 @@
 import {
   type Context,
-  markProvided,
   type Node,
   type NodeId,
   type Scenario,
   type ScriptedPlan,
   scriptedPlan,
+  withLostNodes,
 } from "@/engine/mod.ts";
 import { DELAY_MS_MAX, WORLD } from "./world.ts";
 
@@ -20,18 +20,8 @@ export interface Cluster extends Scenario {
 
 /** Creates a cluster of the nodes n1, n2 and so on. */
 export function createCluster(size: number, lostNodes: readonly NodeId[] = []): Cluster {
-  // The end of the faults restarts every node, so a lost one restarts without the program.
-  const started = new WeakSet<Context>();
-  return {
-    nodes: Array.from({ length: size }, (_, index) => `n${index + 1}`),
-    lostNodes,
-    stepsMax: 200,
-    spawn(context, program) {
-      if (started.has(context)) return markProvided({}, { staysDown: true });
-      if (lostNodes.includes(context.id)) started.add(context);
-      return spawnNode(context, program);
-    },
-  };
+  const nodes = Array.from({ length: size }, (_, index) => `n${index + 1}`);
+  return withLostNodes({ nodes, lostNodes, stepsMax: 200, spawn: spawnNode }, lostNodes);
 }
 
 export const spawnNode: Scenario["spawn"] = (context, { PaxosNode }) =>

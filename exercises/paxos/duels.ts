@@ -40,7 +40,7 @@ class ClientsOfDuelists extends WaitingClients {
   }
 
   hasTask(): boolean {
-    return this.waiting.size > 0 && this.lastBallots.size >= 2;
+    return this.open.size > 0 && this.lastBallots.size >= 2;
   }
 
   override findOpenTask(): OpenTask | undefined {

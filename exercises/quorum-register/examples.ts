@@ -1,4 +1,4 @@
-import { exactlyOnce, planWalks, PROFILES, type Scenario, type Suite } from "@/engine/mod.ts";
+import { answeredOnce, planWalks, PROFILES, type Scenario, type Suite } from "@/engine/mod.ts";
 import { planChosenQuorums } from "./chosen_quorums.ts";
 import { planFallingSilent } from "./falling_silent.ts";
 import { MajorityReached } from "./majority_reached.ts";
@@ -11,7 +11,6 @@ import {
   noNewOldInversion,
   noStaleReads,
   onlyWrittenValues,
-  repliedCommandId,
   slowLinks,
   spawn,
 } from "./register.ts";
@@ -88,7 +87,7 @@ export const suite: Suite = {
     {
       name: "once",
       promise: "No command is answered twice.",
-      monitor: () => exactlyOnce({ read: repliedCommandId, verb: "answered" }),
+      monitor: answeredOnce,
       plans: commonPlans,
     },
     {

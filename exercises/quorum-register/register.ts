@@ -15,12 +15,13 @@ import {
   type Node,
   type NodeId,
   type Observation,
+  type OpenCommand,
+  OpenCommands,
   type OpenTask,
   type PlannedCommand,
   type Random,
   registerModel,
   type Scenario,
-  type TaskLog,
   type Violation,
 } from "@/engine/mod.ts";
 import type { Request } from "./api.ts";
@@ -239,11 +240,6 @@ export function noNewOldInversion(): Monitor {
   });
 }
 
-/** Returns the command's id if the observation is an answer. */
-export function repliedCommandId(observation: Observation): string | undefined {
-  return observation.kind === "reply" ? observation.id : undefined;
-}
-
 function listSteps(...calls: readonly Call[]): number[] {
   const steps = calls.flatMap(({ step, answeredStep }) => [step, answeredStep]);
   return [...new Set(steps)].sort((one, other) => one - other);
@@ -279,26 +275,14 @@ export const everyCommandAnswered: MonitorFactory = (_runContext, scenario) => {
   return allDoneWithin(new CommandLog(silentNodes), ANSWERED_WITHIN_MS, condition);
 };
 
-class CommandLog implements TaskLog {
-  readonly openCommands = new Map<string, { node: NodeId; request: Request; step: number }>();
-
-  constructor(readonly silentNodes: readonly NodeId[]) {}
-
-  observe({ node, step }: Moment, observation: Observation): void {
-    if (observation.kind === "reply") this.openCommands.delete(observation.id);
-    if (observation.kind !== "command" || this.silentNodes.includes(node)) return;
-    const { id, body } = observation.command;
-    this.openCommands.set(id, { node, request: body as Request, step });
-  }
-
-  findOpenTask(): OpenTask | undefined {
-    const firstOpen = this.openCommands.entries().next().value;
-    if (firstOpen === undefined) return;
-    const [id, { node, request, step }] = firstOpen;
+class CommandLog extends OpenCommands {
+  protected override describe({ id, body, node, step }: OpenCommand): Omit<OpenTask, "step"> {
+    const request = body as Request;
     const requestText = request.op === "read" ? "read" : `write of ${quote(request.value)}`;
-    const words = `${node} still had not answered the ${requestText} of step ${step}`;
-    const awaited = { what: `answer the ${request.op}`, name: "reply", target: id };
-    const label = `${request.op} gets no answer`;
-    return { words, step, nodes: [node], label, node, awaited };
+    return {
+      words: `${node} still had not answered the ${requestText} of step ${step}`,
+      label: `${request.op} gets no answer`,
+      awaited: { what: `answer the ${request.op}`, name: "reply", target: id },
+    };
   }
 }

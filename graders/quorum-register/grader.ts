@@ -1,7 +1,7 @@
 // hidden: truthlab-hidden-7f3a
 import {
+  answeredOnce,
   type Check,
-  exactlyOnce,
   type FaultProfile,
   NO_FAULTS,
   type NodeId,
@@ -32,7 +32,6 @@ import {
   noNewOldInversion,
   noStaleReads,
   onlyWrittenValues,
-  repliedCommandId,
   slowLinks,
   spawn,
 } from "@/exercises/quorum-register/register.ts";
@@ -515,7 +514,7 @@ export const suite: Suite = {
     createCheck(
       "once",
       "No command is answered twice.",
-      () => exactlyOnce({ read: repliedCommandId, verb: "answered" }),
+      answeredOnce,
     ),
     {
       name: "any-majority",
