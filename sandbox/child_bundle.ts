@@ -1,6 +1,12 @@
 import { basename, dirname } from "node:path";
 import type { OutputFile } from "esbuild";
 import { createBundleOptions } from "@/files/bundle_options.ts";
+import {
+  HIDDEN_SERVICE_SUITE,
+  listGradedSlugs,
+  locateGrader,
+  locatePublicSuite,
+} from "@/files/locate_suites.ts";
 import { hashTexts, listFiles } from "@/files/hash_files.ts";
 import { CHILD_MODULES, type ChildHashes, hashChild } from "./hash_loaded_files.ts";
 import { DEFAULT_LIMITS } from "./limits.ts";
@@ -111,8 +117,7 @@ async function writeBundle(path: string, root: string, graders: string): Promise
   try {
     // Fails without the permission to write, before esbuild is loaded.
     await Deno.mkdir(findPartsFolder(path), { recursive: true });
-    const slugs = [...Deno.readDirSync(`${root}/${graders}`)]
-      .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
+    const slugs = listGradedSlugs(root, graders);
     const entryPoint = await createEntryPoint(root, slugs, graders);
     const { main, parts } = await bundleSources(path, root, entryPoint);
     for (const part of parts) await writeAtomically(part.path, part.text);
@@ -231,9 +236,13 @@ async function createEntryPoint(
 ): Promise<string> {
   const graders = await Promise.all(slugs.map(async (slug) => {
     // Both suites share a part, since each further file slows down the start of every child process.
-    let code = `export * from "@/${folder}/${slug}/grader.ts";`;
+    const [grader, examples] = [locateGrader(root, slug, folder), locatePublicSuite(root, slug)];
+    let code = grader === undefined
+      ? `import { hiddenServiceSuite } from "@/${HIDDEN_SERVICE_SUITE}";
+        import { suite as service } from "@/${examples}";
+        export const suite = hiddenServiceSuite(service);`
+      : `export * from "@/${grader}";`;
     // Tests and authors' workspaces have empty graders, or graders without an exercise.
-    const examples = `exercises/${slug}/examples.ts`;
     if (await exists(`${root}/${examples}`)) {
       code += `export * as examples from "@/${examples}";`;
     }

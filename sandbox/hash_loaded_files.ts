@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { createBundleOptions } from "@/files/bundle_options.ts";
 import { ENTRY_POINTS } from "@/files/entry_points.ts";
 import { hashTexts } from "@/files/hash_files.ts";
+import { HIDDEN_SERVICE_SUITE, locateGrader, locatePublicSuite } from "@/files/locate_suites.ts";
 import type { Language } from "@/languages/language.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 
@@ -27,12 +28,18 @@ export async function hashChild(
   slugs: readonly string[],
   folder = "graders",
 ): Promise<ChildHashes> {
-  const locateGrader = (slug: string): string => `${folder}/${slug}/grader.ts`;
-  const loaded = await listLoadedFiles(root, [...CHILD_MODULES, ...slugs.map(locateGrader)]);
+  const listModules = (slug: string): string[] => {
+    const grader = locateGrader(root, slug, folder);
+    return grader === undefined ? [locatePublicSuite(root, slug), HIDDEN_SERVICE_SUITE] : [grader];
+  };
+  const modules = new Set([...CHILD_MODULES, ...slugs.flatMap(listModules)]);
+  const loaded = await listLoadedFiles(root, [...modules]);
   const sharedFiles = CHILD_MODULES.flatMap((path) => loaded[path]);
   const graders: Record<string, string> = {};
   for (const slug of slugs) {
-    const files = loaded[locateGrader(slug)].filter((path) => !sharedFiles.includes(path));
+    const files = listModules(slug).flatMap((path) => loaded[path]).filter((path) =>
+      !sharedFiles.includes(path)
+    );
     graders[slug] = await hashLoadedFiles(root, files);
   }
   return { engine: await hashLoadedFiles(root, sharedFiles), graders };

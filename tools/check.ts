@@ -1,25 +1,26 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
-import { withPublicPlans } from "@/engine/with_public_plans.ts";
+import { dirname } from "node:path";
+import { existsSync } from "node:fs";
+import { locateGrader, locatePublicSuite } from "@/files/locate_suites.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
-import { rejectDeletedFields } from "@/server/exercises/deleted_names.ts";
-import { openGrader } from "@/server/submissions/grader/grader.ts";
-import { explainBuildError } from "./build/explain_build_error.ts";
+import { formatCount } from "@/lib/format_count.ts";
+import { loadHiddenSuite, loadPublicSuite } from "@/server/exercises/load_suites.ts";
+import { StartError } from "@/server/start_error.ts";
+import { describeSourceErrors, explainBuildError } from "./build/explain_build_error.ts";
+import { checkExerciseDeclarations, checkExerciseFiles } from "./check/check_exercise.ts";
+import type { LoadedExercise } from "./check/check_exercise.ts";
+import { checkPrograms, type Findings } from "./check/check_programs.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkTranslatedHints, checkTranslationFiles } from "./check/check_translation.ts";
 import { checkExerciseTypes, checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
-import { checkExerciseDeclarations, checkExerciseFiles } from "./check/check_exercise.ts";
+import { deriveFiles, isService } from "./check/derived/derive_files.ts";
 import {
   assertKnownSlugs,
   type ExerciseFolders,
+  listSlugs,
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
-import {
-  gradePrograms,
-  listComplaints,
-  listTestPrograms,
-  type TestProgram,
-} from "./check/grade_programs.ts";
-import { checkPlans } from "./check/check_plans.ts";
+import { listValidPrograms } from "./check/grade_programs.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
@@ -32,57 +33,59 @@ const HELP =
   SLUG     check only these exercises
   --quick  grade no programs
 
-It checks files, descriptions and types, runs the searches and scripts on the solution, and grades
-every program in exercises/ and solutions/.
+It writes each task's "Limits", and the API of a service. It checks files, descriptions and types, and
+grades every program in exercises/ and solutions/, and wrong ones that it derives from the solution.
 
 Exit code: 0 no errors, 1 errors found, ${EXIT_USAGE} wrong usage.`;
 
 async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promise<number> {
-  const allExercises = await readExerciseFolders().catch(explainBuildError);
-  const slugs = allExercises.map(({ slug }) => slug);
+  const slugs = await listSlugs();
   assertKnownSlugs(selectedSlugs, slugs);
   const isAll = selectedSlugs.length === 0;
-  const selectedExercises = isAll
-    ? allExercises
-    : allExercises.filter(({ slug }) => selectedSlugs.includes(slug));
-  const translations = await readTranslations(selectedExercises.map(({ slug }) => slug));
+  const selected = isAll ? slugs : selectedSlugs;
+  const findings: Findings = { complaints: [], notes: [] };
+  const loaded = new Map<string, LoadedExercise>();
+  for (const slug of selected) {
+    const exercise = await loadExercise(slug, findings);
+    if (exercise !== undefined) loaded.set(slug, exercise);
+  }
+  const { complaints, notes } = findings;
+  const allExercises = await readExerciseFolders().catch(explainBuildError);
+  const exercises = allExercises.filter(({ slug }) => selected.includes(slug));
+  const translations = await readTranslations(selected);
   showProgressLine("Checking types");
-  const complaints = [
+  complaints.push(
     ...isAll
       ? await checkProjectTypes()
-      : await checkExerciseTypes([...selectedExercises, ...translations]),
-    ...selectedExercises.flatMap((folders) => checkExerciseFiles(folders, allExercises)),
+      : await checkExerciseTypes([...exercises, ...translations]),
+    ...exercises.flatMap((folders) => checkExerciseFiles(folders, allExercises)),
     ...translations.flatMap(checkTranslationFiles),
-  ];
+  );
   for (const folders of translations) {
     complaints.push(...await checkTranslatedHints(Deno.cwd(), folders));
   }
-  // All other checks import these files, so they must be valid.
-  if (complaints.length === 0) {
-    const programs = selectedExercises.flatMap(listTestPrograms);
-    for (const folders of selectedExercises) {
-      showProgressLine(`Checking ${folders.slug}`);
-      complaints.push(...await importAndCheckExercise(folders, slugs));
-    }
-    showProgressLine("Checking the programs' types");
-    complaints.push(...await checkProgramTypes(programs));
-    showProgressLine("Running the searches and scripts on the solutions");
-    complaints.push(...await checkPlans(programs.filter(({ kind }) => kind === "solution")));
-    const allPrograms = [...programs, ...translations.flatMap(listTestPrograms)];
-    if (!isQuick) complaints.push(...await checkVerdicts(allPrograms));
+  const runnable = exercises.filter(({ slug }) => loaded.has(slug));
+  for (const folders of runnable) {
+    complaints.push(...checkExerciseDeclarations(loaded.get(folders.slug)!, folders, slugs));
   }
+  showProgressLine("Checking the programs' types");
+  complaints.push(...await checkProgramTypes(runnable.flatMap(listValidPrograms)));
+  const translated = translations.filter(({ slug }) => loaded.has(slug));
+  const graded = await checkPrograms(
+    [...runnable, ...translated].flatMap(listValidPrograms),
+    isQuick,
+  );
   if (isAll) showProgressLine("Checking the chapter's sections");
   const sections = isAll ? await checkSections(slugs) : { complaints: [], notes: [] };
   showProgressLine("");
-  complaints.push(...sections.complaints);
-  for (const note of sections.notes) console.log(`note: ${note}`);
+  notes.push(...graded.notes, ...sections.notes.map((note) => `note: ${note}`));
+  complaints.push(...graded.complaints, ...sections.complaints);
+  for (const note of notes) console.log(note);
   for (const complaint of complaints) console.error(complaint);
+  if (complaints.length > 0) return 1;
   const gradingNote = isQuick ? "" : ", every program graded";
-  const subject = selectedExercises.length === 1
-    ? "1 exercise"
-    : `${selectedExercises.length} exercises`;
-  if (complaints.length === 0) console.log(`No errors in ${subject}${gradingNote}`);
-  return complaints.length === 0 ? 0 : 1;
+  console.log(`No errors in ${formatCount(selected.length, "exercise")}${gradingNote}`);
+  return 0;
 }
 
 /** Reads the files of some exercises in all languages but TypeScript. */
@@ -91,37 +94,45 @@ async function readTranslations(slugs: readonly string[]): Promise<ExerciseFolde
   return (await Promise.all(languages.map(({ name }) => readExerciseFolders(slugs, name)))).flat();
 }
 
-async function importAndCheckExercise(
-  folders: ExerciseFolders,
-  slugs: readonly string[],
-): Promise<string[]> {
-  const { slug } = folders;
-  const [exercise, examples, grader] = await Promise.all([
-    import(`@/exercises/${slug}/exercise.ts`),
-    import(`@/exercises/${slug}/examples.ts`),
-    import(`@/graders/${slug}/grader.ts`),
-  ]);
-  rejectDeletedFields(slug, grader.suite);
-  const loaded = {
-    slug,
-    exercise: exercise.default,
-    examples: examples.suite,
-    grader: withPublicPlans(grader.suite, examples.suite),
-  };
-  return checkExerciseDeclarations(loaded, folders, slugs);
+/**
+ * Imports an exercise, and writes the files that follow from it. Returns undefined if it can't be
+ * imported. The check of its files reports those that are missing.
+ */
+async function loadExercise(
+  slug: string,
+  { complaints, notes }: Findings,
+): Promise<LoadedExercise | undefined> {
+  const root = Deno.cwd();
+  if (!existsSync(`exercises/${slug}/exercise.ts`)) return undefined;
+  try {
+    const { default: exercise } = await import(`@/exercises/${slug}/exercise.ts`);
+    const examples = await loadPublicSuite(slug);
+    if (examples === undefined) {
+      const path = locatePublicSuite(root, slug);
+      complaints.push(`${path} must export a \`suite\`: see docs/writing.md`);
+      return undefined;
+    }
+    if (!isService(examples) && locateGrader(root, slug) === undefined) return undefined;
+    const grader = await loadHiddenSuite(slug);
+    for (const [path, text] of deriveFiles(root, slug, { ...examples, ...grader })) {
+      await writeFile(path, text);
+      notes.push(`Wrote ${path}`);
+    }
+    return { slug, exercise, examples, grader };
+  } catch (error) {
+    const problems = error instanceof StartError ? [error.message] : describeSourceErrors(error);
+    if (problems.length === 0) throw error;
+    complaints.push(...problems);
+    return undefined;
+  }
 }
 
-async function checkVerdicts(programs: readonly TestProgram[]): Promise<string[]> {
-  const grader = await openGrader({ root: Deno.cwd() });
-  try {
-    let gradedCount = 0;
-    const showCount = () =>
-      showProgressLine(`Graded ${gradedCount++} of ${programs.length} programs`);
-    showCount();
-    return listComplaints(await gradePrograms(grader, programs, showCount));
-  } finally {
-    await grader.close();
-  }
+/** The installed program works on copies, so it also writes the author's original. */
+async function writeFile(path: string, text: string): Promise<void> {
+  await Deno.writeTextFile(path, text);
+  const own = Deno.env.get("OWN_EXERCISES_DIR");
+  if (own === undefined || !existsSync(dirname(`${own}/${path}`))) return;
+  await Deno.writeTextFile(`${own}/${path}`, text);
 }
 
 await runCommand({

@@ -127,7 +127,12 @@ export const COMMANDS = {
   },
   check: {
     // All variables, since the YAML parser reads one of its own.
-    flags: ["--allow-read", "--allow-run=$deno,$sandbox", "--allow-env", "--allow-write=_fresh"],
+    flags: [
+      "--allow-read",
+      "--allow-run=$deno,$sandbox",
+      "--allow-env",
+      "--allow-write=_fresh,exercises,$ownExercises",
+    ],
     build: "site",
     needsAllPackages: true,
     installed: { summary: "check the exercises in EXERCISES_DIR", authorHelp: authorHelp.CHECK },

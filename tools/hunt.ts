@@ -8,7 +8,7 @@ import { huntExercise } from "./hunt/hunt_exercise.ts";
 import { listCorrectPrograms } from "./mutants/correct_programs.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
-import { loadHiddenSuite } from "./check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 const HELP = `Hunts for wrong programs that a grader passes, and for right ones that it rejects.
 

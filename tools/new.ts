@@ -11,7 +11,7 @@ const HELP = `Creates the files of a new exercise, or of a new section of the ch
 
   deno task new exercise SLUG | section SLUG | types
 
-  exercise  creates exercises/SLUG, graders/SLUG and solutions/SLUG: a small exercise that works.
+  exercise  creates exercises/SLUG and solutions/SLUG: a small exercise that works.
             Outside a checkout, it also does what "types" does
   section   creates content/SLUG.mdx, with underscores instead of dashes; needs a checkout
   types     copies the engine and the manuals to ${COPY_FOLDER}/, for your editor, and writes deno.json

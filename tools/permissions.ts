@@ -68,6 +68,9 @@ const PLACEHOLDERS: Record<string, (settings?: Settings) => Values | Promise<Val
   $project: () => Deno.cwd() === ROOT ? "." : ROOT,
   $packages: locatePackages,
   $temp: listTempFolders,
+  // In a permission, two commas stand for one in the path.
+  $ownExercises: () =>
+    Deno.env.get("OWN_EXERCISES_DIR")?.replaceAll(",", ",,").concat("/exercises"),
   $data: (settings) => settings?.dataDir,
   $log: (settings) => settings?.logFile,
   $databaseFiles: (settings) => listDatabaseFiles(settings?.databaseUrl),

@@ -7,14 +7,13 @@ import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
 import { findPlan } from "@/engine/counterexamples/find_plan.ts";
 import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
-import { scenarioOfRun, type Suite } from "@/engine/suite.ts";
+import { scenarioOfRun } from "@/engine/suite.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { sha256 } from "@/files/hash_files.ts";
-import { withPublicPlans } from "@/engine/with_public_plans.ts";
-import { importFile } from "@/files/import_file.ts";
 import { ROOT } from "@/files/root.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
+import { loadHiddenSuite, loadPublicSuite } from "@/server/exercises/load_suites.ts";
 import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
 import { hashGraders } from "@/server/submissions/grader/hash_graders.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
@@ -158,11 +157,7 @@ async function findClaimedPlan(slug: string, checkName: string, planName: string
   if (!(await listExerciseSlugs(ROOT)).includes(slug)) {
     throw new UsageError(`There is no exercise "${slug}" here`);
   }
-  const load = async (path: string): Promise<Suite> =>
-    (await importFile(`${ROOT}/${path}`) as { suite: Suite }).suite;
-  const examples = await load(`exercises/${slug}/examples.ts`);
-  const hidden = withPublicPlans(await load(`graders/${slug}/grader.ts`), examples);
-  for (const suite of [hidden, examples]) {
+  for (const suite of [await loadHiddenSuite(slug), await loadPublicSuite(slug)]) {
     const found = findPlan(suite, { check: checkName, plan: planName });
     if (found !== undefined) return { ...found, suite };
   }

@@ -156,6 +156,7 @@ async function runWithoutSite(name, givenArgs, installation) {
   const workspace = openWorkspace(installation, slugs);
   if (build !== undefined) buildGrader(workspace, deno);
   const { flags, env } = getDenoOptions(workspace);
+  env.OWN_EXERCISES_DIR = own;
   // The arguments of `grade` and `replay` name files in the current folder.
   const authorFolder = writesExercises && existsSync(own ?? "") ? own : workspace;
   const cwd = build === "grader" && authorHelp === undefined ? undefined : authorFolder;

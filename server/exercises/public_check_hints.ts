@@ -1,8 +1,6 @@
 import { type CheckHints, selectCheckHints } from "@/engine/check_hints.ts";
-import type { Suite } from "@/engine/suite.ts";
-import { importFile } from "@/files/import_file.ts";
-import { ROOT } from "@/files/root.ts";
 import type { ExerciseEntry } from "./exercises.ts";
+import { loadPublicSuite } from "./load_suites.ts";
 
 /** Returns only the hints of public checks, for learners who may not see the hidden ones. */
 export async function readPublicCheckHints(
@@ -13,6 +11,5 @@ export async function readPublicCheckHints(
 
 /** Returns the names of an exercise's public checks. */
 export async function listPublicChecks(slug: string): Promise<string[]> {
-  const { suite } = await importFile(`${ROOT}/exercises/${slug}/examples.ts`) as { suite: Suite };
-  return suite.checks.map(({ name }) => name);
+  return (await loadPublicSuite(slug)).checks.map(({ name }) => name);
 }

@@ -145,7 +145,9 @@ const STEPS = {
     const { output } = await truthlab("new exercise hello");
 
     assert.match(output, /then run: truthlab check/);
-    assert.ok(existsSync(`${own}/graders/hello`) && existsSync(`${own}/.truthlab/docs/writing.md`));
+    assert.ok(
+      existsSync(`${own}/solutions/hello`) && existsSync(`${own}/.truthlab/docs/writing.md`),
+    );
     assert.ok(!existsSync(`${home}/truthlab/built`));
   },
 

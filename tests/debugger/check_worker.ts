@@ -10,7 +10,7 @@ import { openProgram } from "@/tools/check/load_program.ts";
 import { describeCatch, findCatchingPlan } from "@/tools/gate/find_catching_plan.ts";
 import { checkBoard } from "./check_board.ts";
 import { checkDebugger, type Failure } from "./check_debugger.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 export async function findFailure(program: TestProgram): Promise<Failure> {
   const { slug, fails } = program;

@@ -11,7 +11,7 @@ import { validateCounterexample } from "@/server/submissions/grader/validate_cou
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms } from "@/tools/check/grade_programs.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 /** By wrong program: the words that must show its mistake at the failing step. */
 const EVIDENCE: Readonly<Record<string, string>> = {

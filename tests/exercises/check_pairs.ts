@@ -4,7 +4,7 @@ import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
 import { checkFailure } from "@/tools/gate/explanations/check_failures.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 /** A few runs of each plan find most failures, in a fraction of the time. */
 const SAMPLE = { first: 0, runs: 20 };

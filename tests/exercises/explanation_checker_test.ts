@@ -16,7 +16,7 @@ import { checkGist, checkStory } from "@/tools/gate/explanations/story/check_sto
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { checkPairs } from "./check_pairs.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 async function explain(slug: string, mutant: string, checkName: string) {
   const suite = await loadHiddenSuite(slug);

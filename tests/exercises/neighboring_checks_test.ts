@@ -8,7 +8,7 @@ import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 interface Mistake {
   readonly slug: string;

@@ -8,7 +8,7 @@ import type { Monitor } from "@/engine/types.ts";
 import { kindOfObservation, kindsOfMonitor } from "@/engine/world/observed_kinds.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 /** Reading a monitor's state is slow, so each run tests only the first few of each kind. */
 const TESTS_PER_KIND_MAX = 3;

@@ -6,7 +6,7 @@ import { scoreResults } from "@/engine/scoring/score_results.ts";
 import type { ScriptedPlan, Suite } from "@/engine/suite.ts";
 import type { Action, CheckResult } from "@/engine/types.ts";
 import { checkPoints } from "@/tools/score/check_points.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 const suites: Suite[] = [];
 for await (const { name, isDirectory } of Deno.readDir("graders")) {

@@ -10,7 +10,7 @@ import { matchFamily } from "@/server/submissions/mistakes/match_family.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listTestPrograms, type TestProgram } from "@/tools/check/grade_programs.ts";
 import { loadProgram } from "@/tools/check/load_program.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 type Program = Pick<TestProgram, "slug" | "source" | "language">;
 

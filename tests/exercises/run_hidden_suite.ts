@@ -2,7 +2,7 @@ import "@/sandbox/inner/lockdown.ts";
 import { runSuite } from "@/engine/run_suite.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 /**
  * Runs an exercise's hidden suite like the grader, but in this process. There is no time limit, so

@@ -7,7 +7,7 @@ import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 for await (const { name: slug, isDirectory } of Deno.readDir("graders")) {
   if (!isDirectory) continue;

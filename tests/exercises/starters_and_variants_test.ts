@@ -8,7 +8,7 @@ import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { checkVerdict, listTestPrograms } from "@/tools/check/grade_programs.ts";
 import { findUnlistedSteps } from "@/tools/gate/explanations/check_failures.ts";
 import { runHiddenSuite } from "./run_hidden_suite.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 /** Number of random runs per plan for a variant. */
 const VARIANT_RUNS = 8;

@@ -1,5 +1,6 @@
 import { build, type Plugin } from "esbuild";
 import { hashRuntime } from "@/languages/images.ts";
+import { locatePublicSuite } from "@/files/locate_suites.ts";
 import { DEFAULT_LANGUAGE, getLanguage, type LanguageName } from "@/languages/languages.ts";
 import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { type ExerciseEntry, listExercises } from "@/server/exercises/exercises.ts";
@@ -51,7 +52,7 @@ export const bundleLearnCommand: BuildStep = {
       ({ slug }) => privateSlugs.includes(slug) ? "privateExercises" : "exercises",
     );
     await bundleSources(bundleLearnCommand.sources, {
-      ...createEsbuildOptions(root, [createChecksPlugin(exercises.map(({ slug }) => slug))]),
+      ...createEsbuildOptions(root, [createChecksPlugin(root, exercises.map(({ slug }) => slug))]),
       entryPoints: [
         { in: "tools/learn/program.ts", out: "program" },
         { in: "learn:checks", out: "checks" },
@@ -86,7 +87,7 @@ async function bundlePrivateExercise(
 ): Promise<Record<string, BuiltFile>> {
   const { slug } = entry;
   const { outputFiles } = await build({
-    ...createEsbuildOptions(root, [createChecksPlugin([slug])]),
+    ...createEsbuildOptions(root, [createChecksPlugin(root, [slug])]),
     entryPoints: ["learn:checks"],
     platform: "node",
     write: false,
@@ -142,9 +143,9 @@ async function bundleLauncher(root: string): Promise<void> {
  * Creates the entry of `checks.mjs`: the public checks of an exercise, or a node of a real cluster.
  * They share a file, since the launchers on learners' machines download no further one.
  */
-function createChecksPlugin(slugs: readonly string[]): Plugin {
+function createChecksPlugin(root: string, slugs: readonly string[]): Plugin {
   const suites = slugs.map((slug) =>
-    `${JSON.stringify(slug)}: () => import("@/exercises/${slug}/examples.ts")`
+    `${JSON.stringify(slug)}: () => import("@/${locatePublicSuite(root, slug)}")`
   );
   // Import `process`, since the sandbox's lockdown removes the global one.
   const contents = `

@@ -1,3 +1,4 @@
+import { locatePublicSuite } from "@/files/locate_suites.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import type { BuildStep } from "./build.ts";
 import { bundleSources } from "./bundle.ts";
@@ -13,7 +14,7 @@ export const bundleQuestions: BuildStep = {
 
   async run(root) {
     const suites = (await listExerciseSlugs(root)).map((slug) =>
-      `${JSON.stringify(slug)}: () => import("@/exercises/${slug}/examples.ts")`
+      `${JSON.stringify(slug)}: () => import("@/${locatePublicSuite(root, slug)}")`
     );
     const contents = `
       import "@/sandbox/remove_buffer_global.ts";

@@ -1,5 +1,6 @@
 import type { Plugin } from "esbuild";
 import { listFiles } from "@/files/hash_files.ts";
+import { locatePublicSuite } from "@/files/locate_suites.ts";
 import { locateWorker } from "@/islands/run/locate_worker.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -68,6 +69,9 @@ const SINGLE_FILE_OPTIONS = {
   outdir: "_fresh/workers",
 } as const;
 
+/** A file of a puzzle or an exercise that may have its public suite. */
+const SUITE_FILE = /^((?:exercises|puzzles)\/[^/]+)\/(?:examples|exercise)\.ts$/;
+
 /** Imports of each language's runtime. A worker contains only its own. */
 const RUNTIME_IMPORTS: Readonly<Record<LanguageName, string>> = {
   typescript: `{ openTypeScript as open } from "@/sandbox/inner/create_guest.ts"`,
@@ -81,7 +85,8 @@ async function bundleRunWorkers(
   { sources, privateSlugs }: { sources: readonly string[]; privateSlugs: readonly string[] },
 ): Promise<void> {
   const { subfolder, extension } = getLanguage(name);
-  const folders = sources.flatMap((path) => path.match(/^(.+)\/examples\.ts$/)?.[1] ?? [])
+  const suiteFolders = sources.flatMap((path) => SUITE_FILE.exec(path)?.[1] ?? []);
+  const folders = [...new Set(suiteFolders)]
     .filter((folder) =>
       name === DEFAULT_LANGUAGE.name || sources.includes(`${folder}/${subfolder}api${extension}`)
     );
@@ -111,6 +116,11 @@ async function bundleRunWorkers(
   });
 }
 
+function locateSuite(root: string, folder: string): string {
+  const [parent, slug] = folder.split("/");
+  return parent === "exercises" ? locatePublicSuite(root, slug) : `${folder}/examples.ts`;
+}
+
 function createRunPlugin(root: string, language: LanguageName): Plugin {
   return {
     name: "run-entries",
@@ -127,7 +137,7 @@ function createRunPlugin(root: string, language: LanguageName): Plugin {
           `import ${RUNTIME_IMPORTS[language]};`,
           ...folder in SINGLE_FILE_WORKERS ? [`import ${SINGLE_FILE_WORKERS[folder]};`] : [
             `import { serveRuns } from "@/islands/run/serve.ts";`,
-            `import { suite } from "@/${folder}/examples.ts";`,
+            `import { suite } from "@/${locateSuite(root, folder)}";`,
             `const serve = (runtime) => serveRuns(suite, runtime);`,
           ],
           `startRuntime(getLanguage("${language}"), open, serve);`,

@@ -1,6 +1,7 @@
 import { parse } from "yaml";
 import type { Suite } from "@/engine/suite.ts";
 import { listFiles } from "@/files/hash_files.ts";
+import { locatePublicSuite } from "@/files/locate_suites.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
 import type { Puzzle, TranslatedMistakes } from "@/puzzles/puzzle_files.ts";
@@ -80,7 +81,7 @@ async function readPuzzle(
     return { mutant, why, ...program, translations: Object.fromEntries(translations) };
   });
   const apis = Object.fromEntries(translated.map(({ name, api }) => [name, api]));
-  const properties = await readProperties(folder);
+  const properties = await readProperties(`${folder}/examples.ts`);
   return { order, group: { slug, kind: "puzzle", title, about, properties, apis, tasks } };
 }
 
@@ -125,12 +126,12 @@ async function readExercise(
       translations: {},
     }];
   });
-  const properties = await readProperties(folder);
+  const properties = await readProperties(`${root}/${locatePublicSuite(root, slug)}`);
   return { slug, kind: "exercise", title, about: summary, properties, tasks };
 }
 
-async function readProperties(folder: string): Promise<MistakeGroup["properties"]> {
-  const { suite } = await importChanged<{ suite: Suite }>(`${folder}/examples.ts`);
+async function readProperties(path: string): Promise<MistakeGroup["properties"]> {
+  const { suite } = await importChanged<{ suite: Suite }>(path);
   return suite.checks.map(({ name, promise }) => ({ name, promise }));
 }
 

@@ -65,7 +65,9 @@ function listProblems(error: unknown): string[] {
   const text = roots.reduce((text, root) => text.replaceAll(`${root}/`, "<root>"), stack);
   const [, file, position = ""] = EXERCISE_FILE.exec(text) ?? [];
   if (file === undefined) return [];
+  // A description lists its mistakes in indented lines.
+  const [summary] = message.split(/\n(?!  \w)/);
   return [
-    code === "ENOENT" ? `${file} is missing` : `${file}${position}: ${message.split("\n")[0]}`,
+    code === "ENOENT" ? `${file} is missing` : `${file}${position}: ${summary}`,
   ];
 }

@@ -7,7 +7,7 @@ import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { readSolutionAndMutants } from "./mistakes/read_solution_and_mutants.ts";
-import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 const EXAMPLE_PROGRAM = {
   slug: "raft-election",

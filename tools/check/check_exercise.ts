@@ -7,7 +7,7 @@ import { parseStages } from "@/server/exercises/parse_stages.ts";
 import { splitHintsByStage } from "@/server/exercises/split_hints.ts";
 import { UPGRADE_ADVICE } from "@/server/exercises/deleted_names.ts";
 import { buildMutants, locateMutant } from "@/tools/mutants/build_mutants.ts";
-import { buildVariants, listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
+import { buildVariants } from "@/tools/mutants/correct_programs.ts";
 import { readExpectedFailure } from "@/tools/mutants/program_text.ts";
 import { parseImports, resolveImport } from "../sources/parse_imports.ts";
 import { checkStages } from "./check_stages.ts";
@@ -15,12 +15,6 @@ import { checkWorld } from "./check_world.ts";
 import type { ExerciseFolders } from "./exercise_folders.ts";
 import { findHintProblems, findUnknownRuns } from "./find_hint_problems.ts";
 
-const VARIANTS_MIN = 4;
-const MUTANTS_MIN = 8;
-/**
- * Minimum number of wrong programs for a Raft exercise, which has more possible bugs than others.
- */
-const RAFT_MUTANTS_MIN = 15;
 const HINT_COUNT = 3;
 
 /**
@@ -37,7 +31,6 @@ export function checkExerciseFiles(
   return [
     ...findMissingFiles(slug, files),
     ...findUnusedFiles(folders, importers),
-    ...checkProgramCounts(folders),
     ...checkTexts(slug, files),
     ...[...files].flatMap(([path, text]) => checkFirstLines(path, text)),
     ...[...files].flatMap(([path, text]) => findHiddenImports(path, text)),
@@ -47,14 +40,8 @@ export function checkExerciseFiles(
   ];
 }
 
-const REQUIRED_FILES = [
-  "exercise.ts",
-  "README.md",
-  "hints.md",
-  "api.ts",
-  "starter.ts",
-  "examples.ts",
-];
+const REQUIRED_FILES = ["exercise.ts", "README.md", "api.ts", "starter.ts"];
+const OPTIONAL_FILES = ["hints.md", "examples.ts"];
 
 const SOLUTIONS_FILES = [
   "solution.ts",
@@ -68,7 +55,8 @@ const SOLUTIONS_FILES = [
 function findMissingFiles(slug: string, files: ReadonlyMap<string, string>): string[] {
   const required = [
     ...REQUIRED_FILES.map((name) => `exercises/${slug}/${name}`),
-    `graders/${slug}/grader.ts`,
+    // Without either, both suites follow from the description of a service.
+    ...files.has(`exercises/${slug}/examples.ts`) ? [`graders/${slug}/grader.ts`] : [],
     `solutions/${slug}/solution.ts`,
   ];
   return required.filter((path) => !files.has(path)).map((path) =>
@@ -92,7 +80,8 @@ function findUnusedFiles(
     if (folder === "solutions") {
       return !SOLUTIONS_FILES.includes(name) && !/^(?:variants|wrong)\/[a-z0-9_]+\.ts$/.test(name);
     }
-    if (folder === "exercises" && REQUIRED_FILES.includes(name)) return false;
+    const isKnown = REQUIRED_FILES.includes(name) || OPTIONAL_FILES.includes(name);
+    if (folder === "exercises" && isKnown) return false;
     if (name === "grader.ts" || /_test\.ts$/.test(name)) return false;
     return !importedPaths.has(path);
   }).map((path) => `${path}: nothing in ${slug} uses it: delete it, or import it`);
@@ -137,29 +126,6 @@ function findInternalImports(files: ReadonlyMap<string, string>): string[] {
 
 function isInternal(path: string): boolean {
   return !/^(?:exercises|graders|solutions)\//.test(path) && !ENTRY_POINTS.includes(path);
-}
-
-function checkProgramCounts(folders: ExerciseFolders): string[] {
-  const { slug } = folders;
-  const variantCount =
-    listCorrectPrograms(folders).filter(({ name }) => name !== "solution").length;
-  const wrongCount = countWrongPrograms(folders);
-  return [
-    ...variantCount < VARIANTS_MIN
-      ? [`solutions/${slug} has ${variantCount} variants: write at least ${VARIANTS_MIN}`]
-      : [],
-    ...wrongCount < MUTANTS_MIN
-      ? [`solutions/${slug}/mutants.ts has ${wrongCount} programs: write at least ${MUTANTS_MIN}`]
-      : [],
-  ];
-}
-
-/** Counts wrong programs: mutants, and those in files of their own. */
-function countWrongPrograms({ slug, files, mutants }: ExerciseFolders): number {
-  const wrongFiles = [...files.keys()].filter((path) =>
-    path.startsWith(`solutions/${slug}/wrong/`)
-  );
-  return Object.keys(mutants).length + wrongFiles.length;
 }
 
 function findHintCountProblem(markdown: string, readme: string): string | undefined {
@@ -241,18 +207,12 @@ export function checkExerciseDeclarations(
   }
   const readme = folders.files.get(`exercises/${slug}/README.md`) ?? "";
   complaints.push(...checkWorld(readme, examples, grader), ...checkStages(readme, examples));
-  const wrongCount = countWrongPrograms(folders);
-  if (exercise.unit === "Raft" && wrongCount < RAFT_MUTANTS_MIN) {
-    complaints.push(
-      `solutions/${slug}/mutants.ts has ${wrongCount} programs: write at least ${RAFT_MUTANTS_MIN} for Raft`,
-    );
-  }
   const publicCheckCount = examples.checks.length;
   // With stages, learners meet only a few new checks at a time.
   const hasTooMany = publicCheckCount > PUBLIC_CHECKS_RANGE[1] && parseStages(readme).length === 0;
   if (publicCheckCount < PUBLIC_CHECKS_RANGE[0] || hasTooMany) {
     complaints.push(
-      `exercises/${slug}/examples.ts has ${publicCheckCount} checks: write ${
+      `exercises/${slug}: its public suite has ${publicCheckCount} checks: write ${
         PUBLIC_CHECKS_RANGE.join(" to ")
       }`,
     );

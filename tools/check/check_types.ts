@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { UPGRADE_ADVICE } from "@/server/exercises/deleted_names.ts";
 import { listSources } from "../sources/list_sources.ts";
@@ -34,7 +35,7 @@ export async function checkProgramTypes(programs: readonly TestProgram[]): Promi
   const paths: string[] = [];
   const originals = new Map<string, string>();
   for (const { path, slug, source, kind } of programs) {
-    if (kind === "wrong") continue;
+    if (kind === "wrong" || !existsSync(`exercises/${slug}/api.ts`)) continue;
     const name = path.split("/").at(-1)!.replace(/\.ts$/, "");
     const programFolder = `${folder}/${slug}/${kind}_${name}`;
     await Deno.mkdir(programFolder, { recursive: true });
@@ -47,6 +48,7 @@ export async function checkProgramTypes(programs: readonly TestProgram[]): Promi
     originals.set(`${programFolder}/${name}.ts`, path);
     originals.set(`${programFolder}/api.ts`, `exercises/${slug}/api.ts`);
   }
+  if (paths.length === 0) return [];
   const errors = await findTypeErrors(["--config", await writeConfig(folder), ...paths]);
   return errors === undefined ? [] : [
     `A starter, solution or variant has type errors: fix them\n${nameOriginals(errors, originals)}`,

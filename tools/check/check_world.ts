@@ -1,6 +1,7 @@
 import { listPlans } from "@/engine/check_plans.ts";
 import { joinNames, nameAnyOf } from "@/engine/counterexamples/name_node.ts";
 import {
+  type ChoiceValues,
   CLOCK_DRIFT_MAX,
   type DeclaredWorld,
   type Fault,
@@ -14,8 +15,8 @@ import { formatCount } from "@/lib/format_count.ts";
 import { listNamedChecks } from "@/server/exercises/parse_stages.ts";
 
 /**
- * Checks that an exercise's README agrees with its world and its hidden checks. An exercise that
- * declares no world has nothing to agree with.
+ * Checks that an exercise's README agrees with its hidden checks, and that these have random runs. An
+ * exercise that declares no world needs neither.
  */
 export function checkWorld(readme: string, examples: Suite, grader: Suite): string[] {
   const { slug, world } = grader;
@@ -26,17 +27,16 @@ export function checkWorld(readme: string, examples: Suite, grader: Suite): stri
   const hasSwarm = listPlans(grader.checks).some(({ kind }) => kind === "swarm");
   return [
     ...hasSwarm ? [] : [`graders/${slug}: no check has a swarm: add one with \`planSwarm\``],
-    ...[...checkLimits(readme, world), ...checkRules(readme, examples, grader)]
-      .map((complaint) => `exercises/${slug}/README.md: ${complaint}`),
+    ...checkRules(readme, examples, grader).map((complaint) =>
+      `exercises/${slug}/README.md: ${complaint}`
+    ),
   ];
 }
 
-function checkLimits(readme: string, world: DeclaredWorld): string[] {
-  const expected = formatLimits(world);
-  const removePadding = (text: string): string => text.replace(/-{3,}| +/g, "");
-  return removePadding(readme).includes(removePadding(`${expected}\n\n`))
-    ? []
-    : [`its limits differ from the exercise's world. Write this section:\n\n${expected}\n`];
+/** Returns whether a README has the table of a world's limits, with any padding. */
+export function hasLimits(readme: string, world: DeclaredWorld): boolean {
+  const removePadding = (text: string): string => text.replace(/-{3,}|[ \r]+/g, "");
+  return removePadding(readme).includes(removePadding(`${formatLimits(world)}\n\n`));
 }
 
 function checkRules(readme: string, examples: Suite, grader: Suite): string[] {
@@ -73,8 +73,14 @@ export function formatLimits(world: DeclaredWorld): string {
     ...Object.values(values).map((each) => [each.what, describeValues(each)]),
     ...Object.values(deadlines).map(({ what, ms }) => [what, formatDuration(ms)]),
   ];
-  const lines = [["what", "in the tests"], ["---", "---"], ...rows];
-  return `## Limits\n\n${lines.map((cells) => `| ${cells.join(" | ")} |`).join("\n")}`;
+  const [head, ...body] = [["what", "in the tests"], ...rows]
+    .map((cells) => cells.map((cell) => cell.replaceAll("|", "\\|")));
+  const widths = head.map((_, column) =>
+    Math.max(...[head, ...body].map((cells) => cells[column].length))
+  );
+  const lines = [head, widths.map((width) => "-".repeat(width)), ...body]
+    .map((cells) => `| ${cells.map((cell, column) => cell.padEnd(widths[column])).join(" | ")} |`);
+  return `## Limits\n\n${lines.join("\n")}`;
 }
 
 function describeFaults({ faults, outageMsMax = OUTAGE_MS_MAX }: DeclaredWorld): string[][] {
@@ -106,12 +112,16 @@ function describeCommands(
   return `up to ${formatCount(countMax)} in a run${backlog}`;
 }
 
-function describeValues(values: NumberValues | TextValues): string {
+function describeValues(values: NumberValues | TextValues | ChoiceValues): string {
+  if ("choices" in values) return nameAnyOf(values.choices.map(formatCode));
   if ("min" in values) return `${formatCount(values.min)} to ${formatCount(values.max)}`;
   const { stem, isUnique, unusual = [] } = values;
-  const examples = [`${stem}1`, `${stem}10`, ...unusual.slice(0, 2)]
-    .map((text) => `\`${JSON.stringify(text)}\``);
+  const examples = [`${stem}1`, `${stem}10`, ...unusual.slice(0, 2)].map(formatCode);
   return `${isUnique ? "unique texts" : "texts"} such as ${joinNames(examples)}`;
+}
+
+function formatCode(value: unknown): string {
+  return `\`${JSON.stringify(value)}\``;
 }
 
 function formatDuration(ms: number): string {

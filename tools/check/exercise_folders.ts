@@ -61,6 +61,12 @@ export async function readExerciseFolders(
   );
 }
 
+/** Lists the exercises that have a folder in `exercises/`, `graders/` or `solutions/`. */
+export async function listSlugs(): Promise<string[]> {
+  const paths = (await Promise.all(EXERCISE_FOLDERS.map((folder) => listProject(folder)))).flat();
+  return [...new Set(paths.map((path) => path.split("/")[1]))].sort();
+}
+
 /** Throws a UsageError if a command's arguments name an exercise that does not exist. */
 export function assertKnownSlugs(slugs: readonly string[], known: readonly string[]): void {
   const unknown = slugs.find((slug) => !known.includes(slug));

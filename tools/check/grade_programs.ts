@@ -32,13 +32,17 @@ export const COUNTEREXAMPLE_EVENTS_MAX = 30;
  * @throws ProgramError if a mutant or variant is invalid
  */
 export function listTestPrograms(folders: ExerciseFolders): TestProgram[] {
+  const complaints = [buildVariants(folders), buildMutants(folders)]
+    .flatMap((each) => [...each.complaints.values()]);
+  if (complaints.length > 0) throw new ProgramError(complaints.join("\n"));
+  return listValidPrograms(folders);
+}
+
+/** Like `listTestPrograms`, but leaves out invalid mutants and variants. */
+export function listValidPrograms(folders: ExerciseFolders): TestProgram[] {
   const { slug, language, files, mutants } = folders;
   const { starter, solutions } = locateFiles(slug, getLanguage(language));
   const built = buildMutants(folders);
-  const complaints = [buildVariants(folders), built].flatMap((each) => [
-    ...each.complaints.values(),
-  ]);
-  if (complaints.length > 0) throw new ProgramError(complaints.join("\n"));
   const listFilePrograms = (kind: TestProgram["kind"], folder: string) =>
     [...files].filter(([path]) => path.startsWith(folder))
       .map(([path, source]) => ({ path, slug, source, kind, fails: readExpectedFailure(source) }));

@@ -1,33 +1,44 @@
 /**
- * A worker that runs the searches and scripts of an exercise on its solution. It is a separate
- * worker since lockdown freezes all built-in objects.
+ * A worker that runs an exercise's suites on its solution, and on wrong programs that follow from it.
+ * It is a separate worker since lockdown freezes all built-in objects.
  */
 import "@/sandbox/inner/lockdown.ts";
-import type { Suite } from "@/engine/suite.ts";
 import { GuestError } from "@/engine/world/guest.ts";
+import { loadHiddenSuite, loadPublicSuite } from "@/server/exercises/load_suites.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
+import { attackSuite } from "./attack_suite.ts";
+import type { PlanJob, PlanReport } from "./check_plans.ts";
 import { findBlindSpotsOfExercise } from "./find_blind_spots.ts";
 import { findSearchProblems } from "./find_search_problems.ts";
-import type { TestProgram } from "./grade_programs.ts";
-import { loadHiddenSuite } from "./load_hidden_suite.ts";
 
 const workerScope = self as unknown as {
-  onmessage: (event: MessageEvent<TestProgram>) => void;
-  postMessage(complaints: string[]): void;
+  onmessage: (event: MessageEvent<PlanJob>) => void;
+  postMessage(report: PlanReport): void;
 };
 
-workerScope.onmessage = async ({ data: { slug, source, path } }) => {
+workerScope.onmessage = async ({ data: { slug, source, path, attacks } }) => {
   const suite = await loadHiddenSuite(slug);
-  const examples = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
+  const report: PlanReport = { complaints: [] };
   try {
     const solution = createGuest(source, suite.exports);
-    workerScope.postMessage([
+    report.complaints.push(
       ...findSearchProblems(suite, solution, HIDDEN_SUITE_SEED),
-      ...findBlindSpotsOfExercise(suite, examples.suite, solution),
-    ]);
+      ...findBlindSpotsOfExercise(suite, await loadPublicSuite(slug), solution),
+    );
+    if (attacks) report.attacks = attackSuite(suite, solution, HIDDEN_SUITE_SEED);
   } catch (error) {
-    if (!(error instanceof GuestError)) throw error;
-    workerScope.postMessage([`${path}: ${error.message}`]);
+    report.complaints.push(
+      error instanceof GuestError
+        ? `${path}: ${error.message}`
+        : `${slug}: its suite stops with an error: ${describeError(error)}`,
+    );
   }
+  workerScope.postMessage(report);
 };
+
+/** Keeps the first place in an exercise's files. */
+function describeError(error: unknown): string {
+  const place = /(?:exercises|graders)\/[^\s:]+:\d+/.exec(Object(error).stack ?? "")?.[0];
+  return place === undefined ? String(error) : `${error} (${place})`;
+}

@@ -3,8 +3,10 @@
  * environment variables, and nothing else. `run_public.ts SLUG` takes the program from standard
  * input.
  */
+import { locatePublicSuite } from "@/files/locate_suites.ts";
+import { ROOT } from "@/files/root.ts";
 import { runChecksOverStdio } from "./run_checks_over_stdio.ts";
 
 const [slug] = Deno.args;
-const { suite } = await import(`@/exercises/${slug}/examples.ts`);
+const { suite } = await import(`@/${locatePublicSuite(ROOT, slug)}`);
 await runChecksOverStdio(suite);

@@ -8,7 +8,7 @@ import { loadProgram } from "../check/load_program.ts";
 import { isBuiltIn } from "./checkout.ts";
 import { describeCatch, type ExpectedFailure, findCatchingPlan } from "./find_catching_plan.ts";
 import { findImpossibilities } from "./find_impossibilities.ts";
-import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 export interface CatchJob extends TestProgram, ExpectedFailure {
   readonly checksExplanation: boolean;

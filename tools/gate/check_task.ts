@@ -15,7 +15,7 @@ import { loadProgram } from "../check/load_program.ts";
 import { checkLimits } from "./check_limits.ts";
 import { measureReach } from "./measure_reach.ts";
 import { checkPermissions, listUsers } from "./permissions.ts";
-import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
+import { loadHiddenSuite, loadPublicSuite } from "@/server/exercises/load_suites.ts";
 
 export interface TaskJob {
   readonly slug: string;
@@ -41,7 +41,7 @@ const CAUGHT_SHARES_MIN: Readonly<Record<string, number>> = {
 
 export async function checkTask(job: TaskJob): Promise<TaskResult> {
   const { slug, path, readme, programs } = job;
-  const { suite: examples } = await import(`@/exercises/${slug}/examples.ts`) as { suite: Suite };
+  const examples = await loadPublicSuite(slug);
   const suite = await loadHiddenSuite(slug);
   const guest = await loadProgram(suite, programs.find(({ kind }) => kind === "solution")!);
   const stats = { schedules: 0, events: 0, states: 0 };

@@ -7,8 +7,8 @@ export const CHECK = `Checks the exercises in EXERCISES_DIR, and says how to fix
   SLUG     check only these exercises
   --quick  grade no programs
 
-It checks files, descriptions and types, runs the searches and scripts on the solution, and grades
-every program in exercises/ and solutions/.
+It writes each task's "Limits", and the API of a service. It checks files, descriptions and types, and
+grades every program in exercises/ and solutions/, and wrong ones that it derives from the solution.
 
 Exit code: 0 no errors, 1 errors found, 64 wrong usage.`;
 

@@ -6,7 +6,7 @@ import type { ScriptFailure } from "@/sandbox/protocol.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
 import type { TestProgram } from "../check/grade_programs.ts";
 import { loadProgram } from "../check/load_program.ts";
-import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 export type SignatureWork = Pick<TestProgram, "path" | "slug" | "source">;
 

@@ -12,7 +12,7 @@ import {
 } from "@/server/submissions/mistakes/signature_file.ts";
 import { startWorkerPool } from "../check/worker_pool.ts";
 import type { SignatureWork } from "./signature_worker.ts";
-import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 /**
  * Stores the signatures of an exercise's mutants and starter. Returns a report on the members of

@@ -10,7 +10,7 @@ import {
   locateSignatures,
 } from "@/server/submissions/mistakes/signature_file.ts";
 import { readKnownPrograms } from "./write_signatures.ts";
-import { loadHiddenSuite } from "../check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 for (const slug of await listExerciseSlugs(ROOT)) {
   const catalog = await readFamilies(slug);

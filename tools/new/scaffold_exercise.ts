@@ -8,7 +8,7 @@ const TEMPLATE = `${ROOT}/tools/new/template`;
 export async function scaffoldExercise(slug: string): Promise<Record<string, string>> {
   const title = slug.replaceAll("-", " ").replace(/^./, (letter) => letter.toUpperCase());
   const files: Record<string, string> = {};
-  for (const path of await listFiles(TEMPLATE, ["exercises", "graders", "solutions"])) {
+  for (const path of await listFiles(TEMPLATE, ["exercises", "solutions"])) {
     const text = await Deno.readTextFile(`${TEMPLATE}/${path}`);
     files[path.replace("/", `/${slug}/`)] = text
       .replaceAll('"SLUG"', `"${slug}"`)

@@ -9,6 +9,8 @@ import { listFiles } from "@/files/hash_files.ts";
 import { ROOT } from "@/files/root.ts";
 import { VERSION } from "@/server/site/version.ts";
 
+const { imports } = JSON.parse(Deno.readTextFileSync(`${ROOT}/deno.json`));
+
 /** The folder with the copies. It belongs to Truthlab, and git ignores it. */
 export const COPY_FOLDER = ".truthlab";
 
@@ -20,6 +22,9 @@ const DENO_CONFIG = {
     "@/": "./",
     "@/engine/": `./${COPY_FOLDER}/engine/`,
     "@/lib/": `./${COPY_FOLDER}/lib/`,
+    // With these, `deno run` can load the engine.
+    "fflate": imports.fflate,
+    "pure-rand": imports["pure-rand"],
   },
   compilerOptions: { strict: true },
   fmt: { lineWidth: 100 },

@@ -1,9 +1,6 @@
-import { existsSync } from "node:fs";
 import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import type { Check, Suite } from "@/engine/suite.ts";
-import { withPublicPlans } from "@/engine/with_public_plans.ts";
-import { importFile } from "@/files/import_file.ts";
-import { rejectDeletedFields } from "../../exercises/deleted_names.ts";
+import { loadHiddenSuite } from "../../exercises/load_suites.ts";
 
 /** A check as its suite defines it, as opposed to what a child process reports. */
 export type CheckDefinition = Pick<Check, "name" | "promise">;
@@ -16,14 +13,7 @@ export interface SuiteSummary extends Pick<Suite, "scoring"> {
 
 /** Reads the names and promises of an exercise's hidden checks. */
 export async function readSuiteSummary(root: string, slug: string): Promise<SuiteSummary> {
-  const module = await importFile(`${root}/graders/${slug}/grader.ts`) as { suite: Suite };
-  rejectDeletedFields(slug, module.suite);
-  const examplesFile = `${root}/exercises/${slug}/examples.ts`;
-  // Authors' workspaces can have a grader without an exercise.
-  const examples = existsSync(examplesFile)
-    ? await importFile(examplesFile) as { suite: Suite }
-    : undefined;
-  const { checks, scoring } = withPublicPlans(module.suite, examples?.suite);
+  const { checks, scoring } = await loadHiddenSuite(slug, root);
   const definitions = checks.map(({ name, promise }) => ({ name, promise }));
   return { allChecks: [NO_EXCEPTION, ...definitions], scoring };
 }

@@ -7,7 +7,7 @@ import { HIDDEN_SUITE_SEED as seed } from "@/server/submissions/grader/grader.ts
 import { findFailure } from "@/tools/hunt/find_failure.ts";
 import { DESIGNS, listCrossedPrograms } from "./crossed_programs.ts";
 import { MISTAKES } from "./mistakes.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 const pick = (design: readonly string[], name: RegExp) =>
   listCrossedPrograms(design).find(({ path }) => name.test(path))!;

@@ -11,7 +11,7 @@ import type { RecordedRun } from "@/explanations/state/cluster_state.ts";
 import type { TestProgram } from "@/tools/check/grade_programs.ts";
 import { openProgram } from "@/tools/check/load_program.ts";
 import { judgeLog } from "./judge_log.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 const PLAN_COUNT = 8;
 const ACTIONS_MAX = 400;

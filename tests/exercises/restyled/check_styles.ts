@@ -11,7 +11,7 @@ import { loadProgram } from "@/tools/check/load_program.ts";
 import { findCatchingPlan } from "@/tools/gate/find_catching_plan.ts";
 import { findFailure } from "@/tools/hunt/find_failure.ts";
 import { shufflePrograms } from "@/tools/score/sample_programs.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 interface Sample {
   readonly seed: string;

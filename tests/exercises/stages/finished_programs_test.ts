@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { runSuite } from "@/engine/run_suite.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { readWalkthrough, writeUpToStage } from "./write_up_to_stage.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
 for (const slug of STAGED_SLUGS) {
   Deno.test(`${slug}: a program that follows all stages passes the hidden checks`, async () => {

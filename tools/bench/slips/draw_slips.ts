@@ -3,7 +3,7 @@ import { type Counterexample, digest, Random, runSuite, type Suite } from "@/eng
 import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { Changes } from "@/languages/changes.ts";
-import { loadHiddenSuite } from "@/tools/check/load_hidden_suite.ts";
+import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 import { RUNTIMES } from "@/sandbox/runtimes.ts";
 import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";

@@ -1,27 +1,15 @@
-import type { Command, Context, FrontendNode, ServerNode } from "./api.ts";
+import type { Command, Context, NodeId } from "./api.ts";
 
-type Ask = { id: string; count: number };
-type Block = { id: string; first: number };
+export class Counter {
+  private count = 0;
 
-export class Server implements ServerNode<Ask> {
-  constructor(private readonly context: Context) {}
-
-  onMessage(from: string, { id }: Ask): void {
-    // TODO: every block needs ids of its own, even after a crash.
-    this.context.send(from, { id, first: 1 });
-  }
-}
-
-export class Frontend implements FrontendNode<Block> {
   constructor(private readonly context: Context) {}
 
   onCommand({ id, body }: Command): void {
-    // TODO: this message may get lost.
-    this.context.send("n1", { id, count: body.count });
+    // TODO: the other nodes have visitors, too.
+    if (body.op === "add") this.count += body.amount;
+    this.context.reply(id, body.op === "add" ? "ok" : this.count);
   }
 
-  onMessage(_from: string, { id, first }: Block): void {
-    // TODO: this message may arrive twice.
-    this.context.reply(id, first);
-  }
+  onMessage(_from: NodeId, _message: unknown): void {}
 }

@@ -1,42 +1,41 @@
 // hidden: truthlab-hidden-7f3a
-import type { Command, Context } from "../exercises/api.ts";
+import type { Answer, Command, Context, NodeId } from "../exercises/api.ts";
 
-type Ask = { id: string; count: number };
-type Block = { id: string; first: number };
+type Message = { type: "ask"; command: Command } | { type: "tell"; id: string; answer: Answer };
 
+/** This node keeps the count, and all others forward their commands to it. */
+const OWNER = "n1";
 const RETRY_MS = 100;
 
-export class Server {
-  constructor(private readonly context: Context) {}
-
-  onMessage(from: string, { id, count }: Ask): void {
-    const first = this.context.load("next") as number | undefined ?? 1;
-    this.context.save("next", first + count);
-    this.context.send(from, { id, first });
-  }
-}
-
-export class Frontend {
-  /** The number of ids that each waiting command needs. */
-  private readonly waiting = new Map<string, number>();
+export class Counter {
+  private readonly waiting = new Map<string, Command>();
 
   constructor(private readonly context: Context) {}
 
-  onCommand({ id, body }: Command): void {
-    this.waiting.set(id, body.count);
-    this.ask(id);
+  onCommand(command: Command): void {
+    this.waiting.set(command.id, command);
+    this.onTimer(command.id);
   }
 
   onTimer(id: string): void {
-    if (this.waiting.has(id)) this.ask(id);
-  }
-
-  onMessage(_from: string, { id, first }: Block): void {
-    if (this.waiting.delete(id)) this.context.reply(id, first);
-  }
-
-  private ask(id: string): void {
-    this.context.send("n1", { id, count: this.waiting.get(id) });
+    const command = this.waiting.get(id);
+    if (command === undefined) return;
+    this.context.send(OWNER, { type: "ask", command });
     this.context.setTimer(id, RETRY_MS);
+  }
+
+  onMessage(from: NodeId, message: Message): void {
+    if (message.type === "ask") {
+      const { command } = message;
+      this.context.send(from, { type: "tell", id: command.id, answer: this.run(command) });
+    } else if (this.waiting.delete(message.id)) this.context.reply(message.id, message.answer);
+  }
+
+  /** Saves each addition under its command's id, so that a retry changes nothing. */
+  private run({ id, body }: Command): Answer {
+    const amounts = this.context.load("amounts") as Record<string, number> | undefined ?? {};
+    if (body.op === "read") return Object.values(amounts).reduce((sum, each) => sum + each, 0);
+    this.context.save("amounts", { ...amounts, [id]: body.amount });
+    return "ok";
   }
 }

@@ -1,0 +1,72 @@
+/** The texts that follow from an exercise's world or description, so that no author keeps them in step. */
+import { existsSync } from "node:fs";
+import { RULE_DETAILS } from "@/engine/service/service_checks.ts";
+import type { ServiceSuite } from "@/engine/service/service_suite.ts";
+import type { Suite } from "@/engine/suite.ts";
+import { type LanguageName, LANGUAGES, locateFiles } from "@/languages/languages.ts";
+import { formatLimits, hasLimits } from "../check_world.ts";
+import { type Api, describeApi, WRITTEN_LINE } from "./describe_api.ts";
+import { formatPythonApi } from "./format_python_api.ts";
+import { formatTypeScriptApi } from "./format_typescript_api.ts";
+
+const WRITTEN_MARK = "<!-- The command `check` writes everything below this line. -->";
+const LIMITS = /^## Limits\r?\n(?:\r?\n(?:\|.*(?:\r?\n|$))*)?/m;
+const DONE_MEANS = /^## Done means/m;
+
+const API_FORMATS: Readonly<Record<LanguageName, (api: Api) => string>> = {
+  typescript: formatTypeScriptApi,
+  python: formatPythonApi,
+};
+
+/**
+ * Returns the new text of each file that is out of date, by its path from the root.
+ *
+ * @param suite the hidden suite, with the public one's `service` if it has one.
+ */
+export function deriveFiles(root: string, slug: string, suite: Suite): Map<string, string> {
+  const read = (path: string): string | undefined =>
+    existsSync(`${root}/${path}`) ? Deno.readTextFileSync(`${root}/${path}`) : undefined;
+  const texts = new Map<string, string>();
+  const readmePath = `exercises/${slug}/README.md`;
+  const readme = read(readmePath);
+  if (readme !== undefined) texts.set(readmePath, updateReadme(readme, suite));
+  if (isService(suite)) {
+    const api = describeApi(suite.service);
+    for (const language of LANGUAGES) {
+      const path = locateFiles(slug, language).api;
+      const isOffered = existsSync(`${root}/exercises/${slug}/${language.subfolder}`);
+      // Without that line, the file is the author's own.
+      const isOurs = read(path)?.includes(WRITTEN_LINE) ?? true;
+      if (isOffered && isOurs) texts.set(path, API_FORMATS[language.name](api));
+    }
+  }
+  // A formatter may have broken the lines elsewhere.
+  const squeeze = (text = ""): string => text.replace(/\s+/g, "");
+  return new Map([...texts].filter(([path, text]) => squeeze(text) !== squeeze(read(path))));
+}
+
+export function isService(suite: Suite): suite is ServiceSuite {
+  return "service" in suite;
+}
+
+/** Writes "Limits". A service also gets "Done means", unless its author has written that. */
+export function updateReadme(readme: string, suite: Suite): string {
+  const { world } = suite;
+  if (world === undefined) return readme;
+  const limits = `${formatLimits(world)}\n`;
+  if (isService(suite) && (readme.includes(WRITTEN_MARK) || !DONE_MEANS.test(readme))) {
+    const task = readme.split(WRITTEN_MARK)[0].trimEnd();
+    const sections = LIMITS.test(task) ? [task.replace(LIMITS, () => limits).trimEnd()] : [task];
+    sections.push(WRITTEN_MARK, ...LIMITS.test(task) ? [] : [limits.trimEnd()]);
+    return `${sections.join("\n\n")}\n\n## Done means\n\n${suite.checks.map(formatRule).join("")}`;
+  }
+  if (hasLimits(readme, world)) return readme;
+  return LIMITS.test(readme)
+    ? readme.replace(LIMITS, () => limits)
+    : readme.replace(DONE_MEANS, (heading) => `${limits}\n${heading}`);
+}
+
+function formatRule({ name, promise }: Suite["checks"][number]): string {
+  const sentences = [promise, ...Object.hasOwn(RULE_DETAILS, name) ? RULE_DETAILS[name] : []];
+  return `- ${sentences.join("\n  ")}<!-- checks: ${name} -->\n`;
+}

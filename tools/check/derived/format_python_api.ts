@@ -1,0 +1,100 @@
+import { type Api, type Method, WRITTEN_LINE } from "./describe_api.ts";
+import type { DataType } from "./sample_answer_types.ts";
+
+const TYPE_NAMES: Readonly<Record<string, string>> = {
+  unknown: "Any",
+  null: "None",
+  boolean: "bool",
+  number: "float",
+  string: "str",
+};
+
+/** The names of the module itself, which no command's class can have. */
+const TAKEN_NAMES = ["Answer", "Any", "Command", "Context", "None", "Protocol", "Request"];
+
+/** Returns the text of a service's `api.py`. */
+export function formatPythonApi({ className, commands, answer, methods }: Api): string {
+  const classes = commands.map(({ op, fields }) =>
+    [
+      `@dataclass(frozen=True)\nclass ${nameClass(op)}:\n    op: ClassVar = "${op}"`,
+      ...fields.map(([name, types]) =>
+        `    ${toSnakeCase(name)}: ${formatUnion(types).replace("float", "int")}`
+      ),
+    ].join("\n")
+  );
+  return `# ${WRITTEN_LINE}
+from dataclasses import dataclass
+from typing import Any, ClassVar, Protocol
+
+# The name of a node: n1, n2, ...
+NodeId = str
+
+
+${classes.join("\n\n\n")}
+
+
+# What a client asks a node to do.
+Request = ${commands.map(({ op }) => nameClass(op)).join(" | ")}
+
+Answer = ${formatUnion(answer)}
+
+
+@dataclass(frozen=True)
+class Command:
+    """A client's request. It is sent once, to one node, and its id is unique."""
+
+    id: str
+    client: str
+    body: Request
+
+
+class Context(Protocol):
+    """Everything that a node can use."""
+
+    id: NodeId
+    # The other nodes, always in the same order.
+    peers: list[NodeId]
+
+${methods.map(formatMethod).join("\n\n")}
+
+
+class ${className}Node(Protocol):
+    """Your file has a class named ${className} with these methods.
+
+    Its constructor gets the context. You may leave out on_start and on_timer.
+    """
+
+    def on_start(self) -> None: ...
+
+    def on_command(self, command: Command) -> None: ...
+
+    def on_message(self, sender: NodeId, message: Any) -> None: ...
+
+    def on_timer(self, name: str) -> None: ...
+`;
+}
+
+function formatMethod({ name, parameters, returns = "null", comment }: Method): string {
+  const list = parameters.map(([name, type]) => `, ${toSnakeCase(name)}: ${formatType(type)}`);
+  return `    def ${toSnakeCase(name)}(self${list.join("")}) -> ${formatType(returns)}:
+        """${comment.replaceAll("`", "")}"""
+        ...`;
+}
+
+function formatUnion(types: readonly DataType[]): string {
+  return [...new Set(types.map(formatType))].join(" | ") || "Any";
+}
+
+function formatType(type: DataType | "NodeId" | "Answer"): string {
+  if (typeof type === "string") return TYPE_NAMES[type] ?? type;
+  return "literal" in type ? "str" : `list[${formatUnion(type.items)}]`;
+}
+
+function nameClass(op: string): string {
+  const name = op[0].toUpperCase() + op.slice(1);
+  return TAKEN_NAMES.includes(name) ? `${name}Op` : name;
+}
+
+function toSnakeCase(name: string): string {
+  return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+}
