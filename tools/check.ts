@@ -1,6 +1,7 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
 import { dirname } from "node:path";
 import { existsSync } from "node:fs";
+import { isService } from "@/engine/service/service_suite.ts";
 import { locateGrader, locatePublicSuite } from "@/files/locate_suites.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { formatCount } from "@/lib/format_count.ts";
@@ -13,7 +14,7 @@ import { checkPrograms, type Findings } from "./check/check_programs.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkTranslatedHints, checkTranslationFiles } from "./check/check_translation.ts";
 import { checkExerciseTypes, checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
-import { deriveFiles, isService } from "./check/derived/derive_files.ts";
+import { deriveFiles } from "./check/derived/derive_files.ts";
 import {
   assertKnownSlugs,
   type ExerciseFolders,
@@ -114,7 +115,7 @@ async function loadExercise(
     }
     if (!isService(examples) && locateGrader(root, slug) === undefined) return undefined;
     const grader = await loadHiddenSuite(slug);
-    for (const [path, text] of deriveFiles(root, slug, { ...examples, ...grader })) {
+    for (const [path, text] of deriveFiles(root, slug, grader)) {
       await writeFile(path, text);
       notes.push(`Wrote ${path}`);
     }

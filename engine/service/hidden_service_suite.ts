@@ -4,7 +4,7 @@ import { planCrashPoints } from "../schedulers/plan_crash_points.ts";
 import { SPARSE_NODE_IDS } from "../schedulers/plan_swarm.ts";
 import { planWalks } from "../schedulers/plan_walks.ts";
 import { scriptedPlan } from "../schedulers/scripted_plan.ts";
-import type { Plan, Suite } from "../suite.ts";
+import type { Plan } from "../suite.ts";
 import { withLostNodes } from "../with_stand_ins.ts";
 import { Random } from "../world/random.ts";
 import { CommandDraws } from "./command_draws.ts";
@@ -33,12 +33,13 @@ const CRASH_RUN_GAP_MS = 100;
  * add examples or checks that learners can't see.
  */
 export function hiddenServiceSuite(
-  { service, checks: publicChecks, ...suite }: ServiceSuite,
+  suite: ServiceSuite,
   additions: Pick<ServiceDescription, "examples" | "checks"> = {},
-): Suite {
+): ServiceSuite {
+  const { service } = suite;
   const plans = [
     // Own checks may have plans that the first one lacks.
-    ...listPlans(publicChecks.slice(0, 1)).filter(({ kind }) => kind === "script"),
+    ...listPlans(suite.checks.slice(0, 1)).filter(({ kind }) => kind === "script"),
     ...planExamples(service, additions.examples),
     ...planLongOutages(service),
     ...planCrashes(service),

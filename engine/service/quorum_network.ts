@@ -6,6 +6,8 @@ import type { PendingEvent, World } from "../world/world.ts";
 /** The delay of every message in a steered run, so that a protocol moves in whole hops. */
 export const HOP_MS = 5;
 
+const CALM_MS_MAX = 1_000;
+
 /**
  * A network in which only a group of nodes hears each other. Other messages are held back, if the
  * world allows it. Nodes are given by index.
@@ -14,6 +16,7 @@ export class QuorumNetwork extends SteeredNetwork {
   group: readonly number[];
   /** Held messages are delayed, and the network drops them if there are too many. */
   readonly #mayHold: boolean;
+  readonly #mayCopy: boolean;
   /** How often the nodes that know the least are preferred. */
   readonly #ignorantShare: number;
   readonly #minorityShare: number;
@@ -23,6 +26,7 @@ export class QuorumNetwork extends SteeredNetwork {
   constructor(faults: readonly Fault[], world: World, random: Random) {
     super(world, random);
     this.#mayHold = faults.includes("delay") && faults.includes("loss");
+    this.#mayCopy = this.#mayHold && faults.includes("duplication");
     this.#ignorantShare = random.pick([0.5, 0.9, 1]);
     this.#minorityShare = random.pick([0, 0, 0, 0.5]);
     this.group = this.#byLastContact = random.shuffle(this.nodes);
@@ -30,7 +34,7 @@ export class QuorumNetwork extends SteeredNetwork {
       faults.includes(fault) && random.chance(0.25) ? share : 0;
     this.shares = {
       lost: this.#mayHold ? 0 : drawShare("loss", 0.2),
-      copied: this.#mayHold ? drawShare("duplication", 0.2) : 0,
+      copied: this.#mayCopy ? drawShare("duplication", 0.2) : 0,
       torn: drawShare("crash", 0.04),
     };
   }
@@ -52,6 +56,14 @@ export class QuorumNetwork extends SteeredNetwork {
   recordContact(nodes: readonly number[]): void {
     const newestFirst = new Set([...this.#byLastContact, ...nodes].reverse());
     this.#byLastContact = [...newestFirst].reverse();
+  }
+
+  /** Runs without faults until `isDone`. With `keepsCopies`, each message will arrive again later. */
+  runCalmly(isDone: () => boolean, keepsCopies: boolean): void {
+    const { shares } = this;
+    this.shares = { copied: keepsCopies && this.#mayCopy ? 1 : 0 };
+    this.run(CALM_MS_MAX, isDone);
+    this.shares = shares;
   }
 
   hop(): void {

@@ -12,9 +12,13 @@ import { createChecks } from "./service_checks.ts";
 import { ServiceClients } from "./service_clients.ts";
 import { formatPause, translateExample } from "./translate_example.ts";
 
-/** The public suite of a service. Pass it to `hiddenServiceSuite` for the hidden one. */
+/** A suite that follows from a description. */
 export interface ServiceSuite extends Suite {
   readonly service: Service;
+}
+
+export function isService(suite: Suite): suite is ServiceSuite {
+  return "service" in suite;
 }
 
 /** Name of the run that a program must get through for its first points. */

@@ -78,7 +78,9 @@ class SteeredRun {
     const { steering: { historyLength = 0, cluster }, random, world } = this;
     for (let count = 0; count < historyLength && this.clients.countOpen() === 0; count++) {
       const sent = this.#send(this.clients.nextUpdate());
-      this.#network.run(10 * HOPS_MAX, () => sent === undefined || !this.clients.isOpen(sent.id));
+      if (sent === undefined) break;
+      // A node may have forgotten the first update when its messages arrive again.
+      this.#network.runCalmly(() => !this.clients.isOpen(sent.id), count === 0);
     }
     const roundCount = historyLength > 0 ? 30 : random.between(3, 10);
     for (let round = 0; round < roundCount && !world.isOver; round++) this.#playRound();

@@ -46,6 +46,8 @@ async function truthlab(line: string, expectedCode = 0, input = "") {
 const append = (path: string, text: string) =>
   Deno.writeTextFile(`${own}/${path}`, text, { append: true });
 
+const read = (path: string) => Deno.readTextFile(`${own}/${path}`);
+
 async function listBundles(): Promise<string[]> {
   return (await listFiles(home, ["truthlab"])).filter((path) =>
     /_fresh\/child-\w+\.js$/.test(path)
@@ -149,6 +151,20 @@ const STEPS = {
       existsSync(`${own}/solutions/hello`) && existsSync(`${own}/.truthlab/docs/writing.md`),
     );
     assert.ok(!existsSync(`${home}/truthlab/built`));
+  },
+
+  async "check writes the author's files, and reports problems of all kinds at once"() {
+    const edit = async (path: string, from: string, to: string) =>
+      Deno.writeTextFile(`${own}/${path}`, (await read(path)).replace(from, to));
+    await edit("exercises/hello/exercise.ts", "2000", "3000");
+    await edit("exercises/hello/starter.ts", "TODO", "Later");
+    await edit("exercises/hello/starter.ts", "count = 0", "count: string = 0");
+    await edit("solutions/hello/solution.ts", "RETRY_MS = 100", "RETRY_MS = 5000");
+
+    const { errors } = await truthlab("check hello", 1);
+
+    assert.match(errors, /mark with TODO[^]*TS2322[^]*solution\.ts must pass, but failed answered/);
+    assert.match(await read("exercises/hello/README.md"), /answered within \| 3 seconds/);
   },
 
   async "score and hunt work on the author's programs"() {

@@ -16,8 +16,7 @@ export function readProgram(name: string, edits: readonly Edit[] = []): string {
 /** Grades a program like Submit. */
 export function grade(suite: ServiceSuite, source: string): SuiteResult {
   const hidden = withPublicPlans(hiddenServiceSuite(suite), suite);
-  const seed = Number(Deno.env.get("SERVICE_SEED") ?? HIDDEN_SUITE_SEED);
-  return runSuite(hidden, createGuest(source, suite.exports), { seed });
+  return runSuite(hidden, createGuest(source, suite.exports), { seed: HIDDEN_SUITE_SEED });
 }
 
 export function assertPasses(suite: ServiceSuite, source: string): void {
@@ -29,7 +28,6 @@ export function assertPasses(suite: ServiceSuite, source: string): void {
 export function assertFails(suite: ServiceSuite, source: string, name: string): number {
   const { checks, score } = grade(suite, source);
   const check = checks.find((each) => each.name === name)!;
-  if (Deno.env.get("M")) console.log(score, check.counterexample?.plan, check.message);
   assert.equal(check.verdict, "failed");
   assert.deepEqual(checkCounterexample("The program", check), []);
   return score;

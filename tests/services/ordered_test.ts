@@ -57,6 +57,13 @@ Deno.test("a queue fails if it is a stack, or answers for an empty queue", () =>
   assertFails(queue, createList([], 'items.shift() ?? ""'), "one-copy");
 });
 
+Deno.test("a queue fails if it remembers only its last 200 commands", () => {
+  const save = 'this.context.save("disk", disk);';
+  const forget = "delete disk.answers[Object.keys(disk.answers).at(-201)];";
+
+  assertFails(queue, createList([[save, forget + save]]), "one-copy");
+});
+
 Deno.test("a queue fails if it runs a retry again, or saves only after it has answered", () => {
   const save = 'this.context.save("disk", disk);';
   const send = "answer: disk.answers[command.id] });";

@@ -66,7 +66,7 @@ function listProblems(error: unknown): string[] {
   const [, file, position = ""] = EXERCISE_FILE.exec(text) ?? [];
   if (file === undefined) return [];
   // A description lists its mistakes in indented lines.
-  const [summary] = message.split(/\n(?!  \w)/);
+  const [summary] = message.split(/\n(?! {2}\w)/);
   return [
     code === "ENOENT" ? `${file} is missing` : `${file}${position}: ${summary}`,
   ];

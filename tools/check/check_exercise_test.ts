@@ -49,12 +49,10 @@ Deno.test("checkExerciseFiles() reports the position and the fix", () => {
   }
 });
 
-Deno.test("checkExerciseFiles() requires enough variants and wrong programs", () => {
-  const files = new Map([...real.files].filter(([path]) => !path.includes("/variants/")));
+Deno.test("checkExerciseFiles() demands no variants, mutants or hints", () => {
+  const files = new Map([...real.files].filter(([path]) => !/\/variants\/|hints\.md/.test(path)));
 
-  const complaints = checkExerciseFiles({ ...real, files, variants: {} });
-
-  assert.match(complaints.join(), /has 0 variants: write at least 4/);
+  assert.deepEqual(checkExerciseFiles({ ...real, files, variants: {}, mutants: {} }), []);
 });
 
 Deno.test("checkExerciseDeclarations() requires a unique name for each plan", () => {

@@ -1,8 +1,8 @@
-import { deepEqual, match } from "node:assert/strict";
+import { deepEqual, match, ok } from "node:assert/strict";
 import type { DeclaredWorld } from "@/engine/declared_world.ts";
 import { planSwarm } from "@/engine/schedulers/plan_swarm.ts";
 import type { Suite } from "@/engine/suite.ts";
-import { checkWorld } from "./check_world.ts";
+import { checkWorld, hasLimits } from "./check_world.ts";
 
 const world: DeclaredWorld = {
   nodes: { min: 1, usual: 3, max: 5 },
@@ -36,9 +36,10 @@ Deno.test("a README that agrees with its world and its checks is accepted", () =
   deepEqual(checkWorld(README, suite, suite), []);
 });
 
-Deno.test("a README with other limits gets the right table", () => {
-  match(complain(README.replace("3 seconds", "5 seconds")), /Write this section:[^]*3 seconds/);
-  match(complain(README.replace("|\n\n## Done", "|\n| disks | 2 |\n\n## Done")), /limits differ/);
+Deno.test("hasLimits() notices a changed row and a further one", () => {
+  ok(hasLimits(README, world));
+  ok(!hasLimits(README.replace("3 seconds", "5 seconds"), world));
+  ok(!hasLimits(README.replace("|\n\n## Done", "|\n| disks | 2 |\n\n## Done"), world));
 });
 
 Deno.test("every rule needs a check, and every check a rule", () => {

@@ -3,6 +3,7 @@ import { type DeclaredWorld, OUTAGE_MS_MAX } from "@/engine/declared_world.ts";
 import { findEnding } from "@/engine/schedulers/find_ending.ts";
 import { isRandomPlan } from "@/engine/schedulers/sort_plans_by_cost.ts";
 import { OUTAGES } from "@/engine/schedulers/swarm/outages.ts";
+import { isService } from "@/engine/service/service_suite.ts";
 import type { Plan, RunContext, Suite } from "@/engine/suite.ts";
 import { RunMeter } from "./run_meter.ts";
 
@@ -31,7 +32,10 @@ export function checkLimits(suite: Suite, runContext: RunContext): string[] {
     .flatMap((plan) =>
       measureRuns(plan, { ...runContext, ending: findEnding(suite, plan, runContext) })
     );
-  const missed = listLimits(world).filter(({ isReached }) => !runs.some(isReached))
+  // The author of a service chooses neither its runs nor its largest numbers.
+  const missed = (isService(suite) ? [] : listLimits(world)).filter(({ isReached }) =>
+    !runs.some(isReached)
+  )
     .map(({ what }) => `no run has ${what}: add one, or change the world`);
   const exceeded = runs.flatMap((run) =>
     listExcesses(world, run).map((excess) =>

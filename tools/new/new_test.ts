@@ -55,7 +55,7 @@ Deno.test("Deno and TypeScript know the engine's types in a folder that has move
   assert.ok(existsSync(text.match(/The guide is (.*writing\.md)/)![1]));
   await Deno.rename(first, folder);
   await Deno.writeTextFile(
-    `${folder}/graders/id-blocks/mistake.ts`,
+    `${folder}/exercises/id-blocks/mistake.ts`,
     `import "@/engine/raft/mod.ts";
     import "@/engine/replicated/mod.ts";
     import "@/lib/judging/mod.ts";
@@ -77,6 +77,16 @@ Deno.test("Deno and TypeScript know the engine's types in a folder that has move
     assert.deepEqual(text.match(/TS\d+/g), ["TS2322"], text);
     assert.match(text, /"flood"/);
   }
+});
+
+Deno.test("`deno run` can load an exercise and the engine in the author's folder", async () => {
+  const folder = await Deno.makeTempDir();
+  await runNew(folder, "exercise", "visitors");
+  const program = `import { suite } from "@/exercises/visitors/exercise.ts";
+    console.log(suite.checks[0].name);`;
+  await Deno.writeTextFile(`${folder}/try.ts`, program);
+
+  assert.match((await runDeno(folder, ["run", "--quiet", "try.ts"])).text, /^one-copy$/m);
 });
 
 Deno.test("deno task new types replaces its copies, and keeps the author's configurations", async () => {

@@ -1,36 +1,41 @@
 import "@/sandbox/inner/lockdown.ts";
 import assert from "node:assert/strict";
-import { filterPlans } from "@/engine/check_plans.ts";
-import { runSuite, type Suite } from "@/engine/mod.ts";
+import { hiddenServiceSuite, runSuite, withPublicPlans } from "@/engine/mod.ts";
+import { PUBLIC_CHECK_SEED } from "@/engine/public_check_seed.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import { attackSuite } from "../check/attack_suite.ts";
 import { checkExerciseDeclarations, checkExerciseFiles } from "../check/check_exercise.ts";
-import { checkVerdict, listTestPrograms, type TestProgram } from "../check/grade_programs.ts";
+import { deriveFiles } from "../check/derived/derive_files.ts";
+import { findBlindSpotsOfExercise } from "../check/find_blind_spots.ts";
+import { checkVerdict, listTestPrograms } from "../check/grade_programs.ts";
+import { checkLimits } from "../gate/check_limits.ts";
 import { parseImports } from "../sources/parse_imports.ts";
 import { scaffoldExercise } from "./scaffold_exercise.ts";
-import { suite as examples } from "./template/exercises/examples.ts";
-import exercise from "./template/exercises/exercise.ts";
-import { suite as grader } from "./template/graders/grader.ts";
-import mutants from "./template/solutions/mutants.ts";
-import variants from "./template/solutions/variants.ts";
+import exercise, { suite as examples } from "./template/exercises/exercise.ts";
 
-const { slug } = grader;
+const { slug } = examples;
+const grader = withPublicPlans(hiddenServiceSuite(examples), examples);
 const files = new Map(Object.entries(await scaffoldExercise(slug)));
-const folders = { slug, files, mutants, variants };
+const folders = { slug, files, mutants: {} };
 const programs = listTestPrograms(folders);
+const solution = createGuest(files.get(`solutions/${slug}/solution.ts`)!, examples.exports);
 
-function run(suite: Suite, { source }: TestProgram) {
-  const guest = createGuest(source, suite.exports);
-  return { ...runSuite(suite, guest, { seed: HIDDEN_SUITE_SEED }), reason: "" };
-}
+Deno.test("a new exercise has four files and the API, and `check` has nothing to write", async () => {
+  const root = await Deno.makeTempDir();
+  await Deno.mkdir(`${root}/exercises/${slug}`, { recursive: true });
+  for (const [path, text] of files) {
+    if (path.startsWith("exercises/")) await Deno.writeTextFile(`${root}/${path}`, text);
+  }
 
-Deno.test("a new exercise has valid files and suites, and a hint for each check", () => {
-  assert.deepEqual(checkExerciseFiles(folders), []);
   assert.deepEqual(
-    checkExerciseDeclarations({ slug, exercise, examples, grader }, folders, []),
-    [],
+    [...files.keys()].map((path) => path.split("/")[2]).sort(),
+    ["README.md", "api.ts", "exercise.ts", "solution.ts", "starter.ts"],
   );
-  assert.deepEqual(Object.keys(exercise.checkHints), grader.checks.map(({ name }) => name));
+  assert.deepEqual([...deriveFiles(root, slug, examples).keys()], []);
+  assert.deepEqual(checkExerciseFiles(folders), []);
+  const loaded = { slug, exercise, examples, grader };
+  assert.deepEqual(checkExerciseDeclarations(loaded, folders, []), []);
 });
 
 Deno.test("a new exercise has its slug and title, and imports only engine/mod.ts and itself", async () => {
@@ -44,21 +49,28 @@ Deno.test("a new exercise has its slug and title, and imports only engine/mod.ts
   assert.match(created.join(), /title: "Id blocks"/);
 });
 
-Deno.test("a new exercise's swarm alone tells its correct programs from its mutants", () => {
-  const checks = grader.checks.map((check) => filterPlans(check, ({ kind }) => kind === "swarm"));
-  const swarmOnly = { ...grader, scoring: undefined, checks };
+Deno.test("Run fails a new exercise's starter, and passes its solution", () => {
+  for (const program of programs) {
+    const guest = createGuest(program.source, examples.exports);
+    const result = runSuite(examples, guest, { seed: PUBLIC_CHECK_SEED });
 
-  const complaints = programs.flatMap((program) => checkVerdict(program, run(swarmOnly, program)));
+    assert.deepEqual(checkVerdict(program, { ...result, reason: "" }), []);
+  }
+  assert.deepEqual(findBlindSpotsOfExercise(grader, examples, solution), []);
+});
+
+Deno.test("the runs of a new exercise stay within its limits", () => {
+  const stats = { schedules: 0, events: 0, states: 0 };
+
+  const complaints = checkLimits(grader, { guest: solution, seed: HIDDEN_SUITE_SEED, slug, stats });
 
   assert.deepEqual(complaints, []);
 });
 
-Deno.test("a new exercise's starter fails each public check, and correct programs pass them", () => {
-  for (const program of programs.filter(({ kind }) => kind !== "wrong")) {
-    // The first result is that of `no-exception`.
-    const verdicts = run(examples, program).checks.slice(1).map(({ verdict }) => verdict);
+Deno.test("the derived wrong programs get the points that the tutorial shows", () => {
+  const guide = Deno.readTextFileSync("docs/writing.md");
+  const shown = [...guide.matchAll(/^ {2}(\w.*?) +(\d+) points, fails (.*)$/gm)]
+    .map(([, does, score, name]) => ({ does, score: Number(score), failedChecks: [name] }));
 
-    const expected = program.kind === "starter" ? "failed" : "passed";
-    assert.deepEqual(verdicts, [expected, expected, expected], program.path);
-  }
+  assert.deepEqual(attackSuite(grader, solution, HIDDEN_SUITE_SEED), shown);
 });

@@ -1,7 +1,7 @@
 /** The texts that follow from an exercise's world or description, so that no author keeps them in step. */
 import { existsSync } from "node:fs";
 import { RULE_DETAILS } from "@/engine/service/service_checks.ts";
-import type { ServiceSuite } from "@/engine/service/service_suite.ts";
+import { isService } from "@/engine/service/service_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { type LanguageName, LANGUAGES, locateFiles } from "@/languages/languages.ts";
 import { formatLimits, hasLimits } from "../check_world.ts";
@@ -18,11 +18,7 @@ const API_FORMATS: Readonly<Record<LanguageName, (api: Api) => string>> = {
   python: formatPythonApi,
 };
 
-/**
- * Returns the new text of each file that is out of date, by its path from the root.
- *
- * @param suite the hidden suite, with the public one's `service` if it has one.
- */
+/** Returns the new text of each file that differs from a hidden suite, by its path from the root. */
 export function deriveFiles(root: string, slug: string, suite: Suite): Map<string, string> {
   const read = (path: string): string | undefined =>
     existsSync(`${root}/${path}`) ? Deno.readTextFileSync(`${root}/${path}`) : undefined;
@@ -43,10 +39,6 @@ export function deriveFiles(root: string, slug: string, suite: Suite): Map<strin
   // A formatter may have broken the lines elsewhere.
   const squeeze = (text = ""): string => text.replace(/\s+/g, "");
   return new Map([...texts].filter(([path, text]) => squeeze(text) !== squeeze(read(path))));
-}
-
-export function isService(suite: Suite): suite is ServiceSuite {
-  return "service" in suite;
 }
 
 /** Writes "Limits". A service also gets "Done means", unless its author has written that. */
