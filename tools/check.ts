@@ -110,7 +110,7 @@ async function loadExercise(
     const examples = await loadPublicSuite(slug);
     if (examples === undefined) {
       const path = locatePublicSuite(root, slug);
-      complaints.push(`${path} must export a \`suite\`: see docs/writing.md`);
+      complaints.push(`${path} must export a \`suite\`: see writing.md in the docs`);
       return undefined;
     }
     if (!isService(examples) && locateGrader(root, slug) === undefined) return undefined;

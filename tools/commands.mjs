@@ -126,10 +126,10 @@ export const COMMANDS = {
     },
   },
   check: {
-    // All variables, since the YAML parser reads one of its own.
+    // All variables, since the YAML parser reads one of its own. A new API needs a new grader bundle.
     flags: [
       "--allow-read",
-      "--allow-run=$deno,$sandbox",
+      "--allow-run=$deno,$sandbox,$esbuild",
       "--allow-env",
       "--allow-write=_fresh,exercises,$ownExercises",
     ],

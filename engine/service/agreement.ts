@@ -2,14 +2,12 @@ import type { Moment, NodeId, Observation } from "../types.ts";
 import { CalmPeriod } from "../world/calm_period.ts";
 import type { Body, ServiceDescription } from "./description.ts";
 import type { Update } from "./explore_orders.ts";
+import type { Call } from "./report_answers.ts";
 import { isRead } from "./single_copy.ts";
 
 /** An update that some nodes may not know of yet. */
-export interface RecentUpdate extends Update {
+export interface RecentUpdate extends Update, Call {
   readonly id: string;
-  readonly node: NodeId;
-  readonly step: number;
-  confirmedStep?: number;
 }
 
 /**
@@ -27,8 +25,6 @@ export class Agreement {
   isDue = false;
   /** The nodes that have crashed since an agreement. They may still have to learn it again. */
   readonly forgetfulNodes = new Set<NodeId>();
-  /** Number of updates and crashes so far. */
-  changeCount = 0;
   #hasAgreedOnUpdates = false;
   #lastChangeMs = 0;
   #calm = CalmPeriod.NONE;
@@ -45,7 +41,7 @@ export class Agreement {
     if (kind === "settle") this.#calm = calm;
     else if (kind === "reply") {
       const update = this.recent.findLast(({ id }) => id === observation.id);
-      if (update !== undefined) update.confirmedStep ??= step;
+      if (update !== undefined) update.answeredStep ??= step;
     } else if (kind === "crash") {
       if (this.#hasAgreedOnUpdates) this.forgetfulNodes.add(node);
       this.#recordChange(timeMs);
@@ -73,12 +69,11 @@ export class Agreement {
 
   /** Returns whether an update at this node would have to come after all recent ones. */
   isInOrder(node: NodeId): boolean {
-    return this.recent.every((update) => update.node === node && "confirmedStep" in update);
+    return this.recent.every((update) => update.node === node && "answeredStep" in update);
   }
 
   #recordChange(timeMs: number): void {
     this.isDue = false;
-    this.changeCount++;
     this.#lastChangeMs = timeMs;
   }
 }

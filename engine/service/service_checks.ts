@@ -8,23 +8,32 @@ import type { Check, Plan } from "../suite.ts";
 import type { Clients, EndingContext, Monitor } from "../types.ts";
 import { CopiesAgree } from "./copies_agree.ts";
 import { type Body, formatBody, type OwnCheck } from "./description.ts";
+import { PossibleAnswers } from "./possible_answers.ts";
 import type { Cluster, Service } from "./service.ts";
 import { ServiceClients } from "./service_clients.ts";
 import { encodeAnswer, SingleCopy } from "./single_copy.ts";
 
-/** By name of a check: what the task's "Done means" says after its promise. */
-export const RULE_DETAILS: Readonly<Record<string, readonly string[]>> = {
-  "one-copy": [
-    "Each command takes effect at one instant between its arrival and its answer.",
-    "A command without an answer takes effect once, or not at all.",
-  ],
-  "agree": [
-    "Updates may take effect in any order, but after those that the nodes have agreed on.",
-    "If only one node gets updates, one after another, they keep their order.",
-    "An update without an answer takes effect once, or not at all.",
-  ],
-  "answered": ["A command whose node crashes needs no answer."],
-};
+/** Returns what a task's "Done means" says after the promise of a check. */
+export function listRuleDetails({ description: { worksWith } }: Service, name: string): string[] {
+  const unanswered = "An update without an answer takes effect once, or not at all.";
+  const details: ReadonlyMap<string, string[]> = new Map([
+    ["one-copy", [
+      "Each command takes effect at one instant between its arrival and its answer.",
+      unanswered,
+    ]],
+    ["agree", [
+      "They must do so whenever there has been no fault and no update for the time in the limits.",
+      "Later updates must take effect after the ones from before that time.",
+      "Otherwise, you choose the order, unless all new updates came one by one from the same node.",
+      unanswered,
+    ]],
+    ["answered", [
+      ...worksWith === undefined ? [] : [`This also holds if only ${worksWith} is left running.`],
+      "A command whose node crashes needs no answer.",
+    ]],
+  ]);
+  return details.get(name) ?? [];
+}
 
 /** Hints for the derived checks. They fit any design. */
 export const SERVICE_HINTS: CheckHints = {
@@ -83,11 +92,11 @@ export function listSafetyChecks(service: Service): OwnCheck[] {
   return [{
     name: "agree",
     promise: "After the faults, all nodes soon answer like one copy with all confirmed updates.",
-    monitor: () => new CopiesAgree(description, "late"),
+    monitor: () => new CopiesAgree(description),
   }, {
     name: "possible-answers",
-    promise: "An answer may miss recent updates, but is otherwise right.",
-    monitor: () => new CopiesAgree(description, "early"),
+    promise: "Even an outdated answer fits some of the updates so far.",
+    monitor: () => new PossibleAnswers(description),
   }];
 }
 

@@ -157,6 +157,7 @@ const STEPS = {
     const edit = async (path: string, from: string, to: string) =>
       Deno.writeTextFile(`${own}/${path}`, (await read(path)).replace(from, to));
     await edit("exercises/hello/exercise.ts", "2000", "3000");
+    await edit("exercises/hello/exercise.ts", '"crash"]', '"crash", "power failure"]');
     await edit("exercises/hello/starter.ts", "TODO", "Later");
     await edit("exercises/hello/starter.ts", "count = 0", "count: string = 0");
     await edit("solutions/hello/solution.ts", "RETRY_MS = 100", "RETRY_MS = 5000");
@@ -165,6 +166,7 @@ const STEPS = {
 
     assert.match(errors, /mark with TODO[^]*TS2322[^]*solution\.ts must pass, but failed answered/);
     assert.match(await read("exercises/hello/README.md"), /answered within \| 3 seconds/);
+    assert.match(await read("exercises/hello/api.ts"), /sync\(\): void/);
   },
 
   async "score and hunt work on the author's programs"() {

@@ -49,7 +49,7 @@ export function findWeakSpots(
   const failed = new Set([...failedChecks, ...attacks.flatMap((attack) => attack.failedChecks)]);
   const problems = checks.filter(({ name }) => !failed.has(name)).map(({ name }) =>
     `${slug}: no wrong program fails ${name}, so it may be unable to fail. ` +
-    `Add a mutant that does to solutions/${slug}/mutants.ts: see docs/mutants.md`
+    `Add a mutant that does to solutions/${slug}/mutants.ts: see mutants.md in the docs`
   );
   if (score === 0) return problems;
   const idleProblem = `graders/${slug}: a program that does nothing gets ${score} points. ` +

@@ -61,5 +61,5 @@ function advise(slug: string, graded: readonly GradedProgram[]): string[] {
     ...has("variant") ? [] : ["variants with other designs that must pass"],
   ];
   if (missing.length === 0) return [];
-  return [`Advice for ${slug}: add ${missing.join(", and ")}. See docs/mutants.md.`];
+  return [`Advice for ${slug}: add ${missing.join(", and ")}. See mutants.md in the docs.`];
 }

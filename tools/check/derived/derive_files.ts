@@ -1,7 +1,7 @@
 /** The texts that follow from an exercise's world or description, so that no author keeps them in step. */
 import { existsSync } from "node:fs";
-import { RULE_DETAILS } from "@/engine/service/service_checks.ts";
-import { isService } from "@/engine/service/service_suite.ts";
+import { listRuleDetails } from "@/engine/service/service_checks.ts";
+import { isService, type ServiceSuite } from "@/engine/service/service_suite.ts";
 import type { Suite } from "@/engine/suite.ts";
 import { type LanguageName, LANGUAGES, locateFiles } from "@/languages/languages.ts";
 import { formatLimits, hasLimits } from "../check_world.ts";
@@ -50,7 +50,7 @@ export function updateReadme(readme: string, suite: Suite): string {
     const task = readme.split(WRITTEN_MARK)[0].trimEnd();
     const sections = LIMITS.test(task) ? [task.replace(LIMITS, () => limits).trimEnd()] : [task];
     sections.push(WRITTEN_MARK, ...LIMITS.test(task) ? [] : [limits.trimEnd()]);
-    return `${sections.join("\n\n")}\n\n## Done means\n\n${suite.checks.map(formatRule).join("")}`;
+    return `${sections.join("\n\n")}\n\n## Done means\n\n${formatRules(suite)}`;
   }
   if (hasLimits(readme, world)) return readme;
   return LIMITS.test(readme)
@@ -58,7 +58,8 @@ export function updateReadme(readme: string, suite: Suite): string {
     : readme.replace(DONE_MEANS, (heading) => `${limits}\n${heading}`);
 }
 
-function formatRule({ name, promise }: Suite["checks"][number]): string {
-  const sentences = [promise, ...Object.hasOwn(RULE_DETAILS, name) ? RULE_DETAILS[name] : []];
-  return `- ${sentences.join("\n  ")}<!-- checks: ${name} -->\n`;
+function formatRules({ checks, service }: ServiceSuite): string {
+  return checks.map(({ name, promise }) =>
+    `- ${[promise, ...listRuleDetails(service, name)].join("\n  ")}<!-- checks: ${name} -->\n`
+  ).join("");
 }
