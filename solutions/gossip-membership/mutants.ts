@@ -341,4 +341,9 @@ export default {
     const ownSeq = this.ping(request.target);`,
     ]],
   },
+  probes_too_often: {
+    fails: "few-pings",
+    why: "The protocol period is so short that a node floods its peers with pings.",
+    edits: [['setTimer("probe", PERIOD_MS);', 'setTimer("probe", ACK_TIMEOUT_MS + 5);']],
+  },
 } satisfies Mutants;

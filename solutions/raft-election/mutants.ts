@@ -1590,4 +1590,9 @@ const UNANSWERED_MAX = 2;`,
       ],
     ],
   },
+  adopts_the_next_term: {
+    fails: "reply-term",
+    why: "A node that hears of a higher term moves on to the term after it.",
+    edits: [["this.followTerm(message.term);", "this.followTerm(message.term + 1);"]],
+  },
 } satisfies Mutants;

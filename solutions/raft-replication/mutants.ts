@@ -1910,4 +1910,12 @@ export default {
       ],
     ],
   },
+  new_entry_has_next_term: {
+    fails: "entry-term",
+    why: "A new entry gets the term after the leader's.",
+    edits: [[
+      "this.log.push({ term: this.term, command });",
+      "this.log.push({ term: this.term + 1, command });",
+    ]],
+  },
 } satisfies Mutants;
