@@ -1,5 +1,4 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
-import { dirname } from "node:path";
 import { existsSync } from "node:fs";
 import { isService } from "@/engine/service/service_suite.ts";
 import { locateGrader, locatePublicSuite } from "@/files/locate_suites.ts";
@@ -14,7 +13,7 @@ import { checkPrograms, type Findings } from "./check/check_programs.ts";
 import { checkSections } from "./check/check_sections.ts";
 import { checkTranslatedHints, checkTranslationFiles } from "./check/check_translation.ts";
 import { checkExerciseTypes, checkProgramTypes, checkProjectTypes } from "./check/check_types.ts";
-import { deriveFiles } from "./check/derived/derive_files.ts";
+import { writeDerivedFiles } from "./check/derived/write_derived_files.ts";
 import {
   assertKnownSlugs,
   type ExerciseFolders,
@@ -115,10 +114,7 @@ async function loadExercise(
     }
     if (!isService(examples) && locateGrader(root, slug) === undefined) return undefined;
     const grader = await loadHiddenSuite(slug);
-    for (const [path, text] of deriveFiles(root, slug, grader)) {
-      await writeFile(path, text);
-      notes.push(`Wrote ${path}`);
-    }
+    notes.push(...await writeDerivedFiles(slug, grader));
     return { slug, exercise, examples, grader };
   } catch (error) {
     const problems = error instanceof StartError ? [error.message] : describeSourceErrors(error);
@@ -126,14 +122,6 @@ async function loadExercise(
     complaints.push(...problems);
     return undefined;
   }
-}
-
-/** The installed program works on copies, so it also writes the author's original. */
-async function writeFile(path: string, text: string): Promise<void> {
-  await Deno.writeTextFile(path, text);
-  const own = Deno.env.get("OWN_EXERCISES_DIR");
-  if (own === undefined || !existsSync(dirname(`${own}/${path}`))) return;
-  await Deno.writeTextFile(`${own}/${path}`, text);
 }
 
 await runCommand({

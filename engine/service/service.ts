@@ -1,4 +1,5 @@
 import type { DeclaredWorld, Fault } from "../declared_world.ts";
+import { canonicalText } from "../monitors/canonical_text.ts";
 import type { Scenario } from "../suite.ts";
 import type { Context, Node, NodeId } from "../types.ts";
 import { assertMethods } from "../world/assert_methods.ts";
@@ -53,10 +54,15 @@ function deriveWorld(description: ServiceDescription): DeclaredWorld {
   const faults = new Set<Fault>(description.faults);
   if (faults.has("torn crash") || faults.has("power failure")) faults.add("crash");
   if (faults.has("crash")) faults.add("torn crash");
-  const values = Object.entries(commands).flatMap(([op, fields]) =>
-    Object.entries(fields)
-      .map(([name, field]) => [`${op} ${name}`, declareField(`\`${name}\` of \`${op}\``, field)])
+  const fields = Object.entries(commands).flatMap(([op, byName]) =>
+    Object.entries(byName).map(([name, field]) => ({ op, name, field, text: canonicalText(field) }))
   );
+  // Commands share a row of the limits if their fields of that name are alike.
+  const values = fields.map(({ op, name, field, text }) => {
+    const isAmbiguous = fields.some((other) => other.name === name && other.text !== text);
+    const what = isAmbiguous ? `\`${name}\` of \`${op}\`` : `\`${name}\``;
+    return [what, declareField(what, field)];
+  });
   const condition = worksWith === undefined ? "" : `, even if only ${worksWith} is left,`;
   const answered = { what: `after the faults${condition || ","} a command is answered within`, ms };
   const agreed = { what: "after the faults and the last update, all nodes agree within", ms };

@@ -1,3 +1,5 @@
+import { getLanguage } from "@/languages/languages.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { listFailedChecks } from "../score/score_exercise.ts";
@@ -32,7 +34,7 @@ export async function checkPrograms(
     const solution = own.find(({ program }) => program === solutions[index])!;
     // Programs that follow from a wrong solution say nothing about the suite.
     if (attacks === undefined || solution.verdict.verdict !== "passed") continue;
-    notes.push(formatAttacks(slug, attacks), ...advise(slug, own));
+    notes.push(...summarize(slug, own), formatAttacks(slug, attacks), ...advise(slug, own));
     const suite = await loadHiddenSuite(slug);
     complaints.push(...findWeakSpots(suite, attacks, own.flatMap(listFailedChecks)));
   }
@@ -51,6 +53,23 @@ async function gradeAll(programs: readonly TestProgram[]): Promise<GradedProgram
   } finally {
     await grader.close();
   }
+}
+
+/** Returns a line for each language, with the points of the author's own programs. */
+function summarize(slug: string, graded: readonly GradedProgram[]): string[] {
+  return [...Map.groupBy(graded, ({ program }) => program.language)].map(([name, programs]) => {
+    const { solution = [], starter = [], variant = [], wrong = [] } = Object.groupBy(
+      programs,
+      ({ program }) => program.kind,
+    );
+    const parts = [
+      ...solution.map(({ verdict }) => `the solution gets ${verdict.score} points`),
+      ...starter.map(({ verdict }) => `the starter gets ${verdict.score}`),
+      formatCount(wrong.length, "mutant"),
+      formatCount(variant.length, "variant"),
+    ];
+    return `${slug} in ${getLanguage(name).title}: ${parts.join(", ")}`;
+  });
 }
 
 function advise(slug: string, graded: readonly GradedProgram[]): string[] {

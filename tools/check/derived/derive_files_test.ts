@@ -48,7 +48,7 @@ Deno.test("each language's API has the types of the commands and answers", async
 
   const typescript = files.get("exercises/jobs/api.ts")!;
   assert.match(typescript, /op: "put"; readonly jobName: string; readonly rank: number }/);
-  assert.match(typescript, /Answer = "ok" \| string \| null \| readonly string\[\];/);
+  assert.match(typescript, /Answer: "ok"\n[^]*Answer = string \| null \| readonly string\[\];/);
   assert.doesNotMatch(typescript, /save\(/);
   const python = files.get("exercises/jobs/python/api.py")!;
   assert.match(python, /op: ClassVar = "put"\n {4}job_name: str\n {4}rank: int\n/);

@@ -11,6 +11,7 @@ export interface Api {
   readonly commands: readonly {
     readonly op: string;
     readonly fields: readonly (readonly [name: string, types: readonly DataType[]])[];
+    readonly answer: readonly DataType[];
   }[];
   readonly answer: readonly DataType[];
   /** The methods of the context. */
@@ -73,14 +74,18 @@ const CACHE_METHODS: readonly Method[] = [{
 }, { name: "sync", parameters: [], comment: "Makes all earlier writes durable." }];
 
 export function describeApi({ description, world: { faults } }: Service): Api {
-  const answers = [...sampleAnswerTypes(description).values()].flat();
+  const answersByOp = sampleAnswerTypes(description);
+  const answers = [...answersByOp.values()].flat();
+  const isCovered = (type: DataType): boolean =>
+    typeof type === "object" && "literal" in type && answers.includes("string");
   return {
     className: description.node,
     commands: Object.entries(description.commands).map(([op, fields]) => ({
       op,
       fields: Object.entries(fields).map(([name, field]) => [name, listFieldTypes(field)]),
+      answer: answersByOp.get(op)!,
     })),
-    answer: answers.includes("unknown") ? ["unknown"] : answers,
+    answer: answers.includes("unknown") ? ["unknown"] : answers.filter((type) => !isCovered(type)),
     methods: [
       ...METHODS,
       ...faults.includes("crash") ? DISK_METHODS : [],

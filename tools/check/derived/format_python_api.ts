@@ -14,9 +14,11 @@ const TAKEN_NAMES = ["Answer", "Any", "Command", "Context", "None", "Protocol", 
 
 /** Returns the text of a service's `api.py`. */
 export function formatPythonApi({ className, commands, answer, methods }: Api): string {
-  const classes = commands.map(({ op, fields }) =>
+  const classes = commands.map(({ op, fields, answer }) =>
     [
-      `@dataclass(frozen=True)\nclass ${nameClass(op)}:\n    op: ClassVar = "${op}"`,
+      `@dataclass(frozen=True)\nclass ${nameClass(op)}:`,
+      `    # Answer: ${formatUnion(answer, JSON.stringify)}`,
+      `    op: ClassVar = "${op}"`,
       ...fields.map(([name, types]) =>
         `    ${toSnakeCase(name)}: ${formatUnion(types).replace("float", "int")}`
       ),
@@ -81,8 +83,14 @@ function formatMethod({ name, parameters, returns = "null", comment }: Method): 
         ...`;
 }
 
-function formatUnion(types: readonly DataType[]): string {
-  return [...new Set(types.map(formatType))].join(" | ") || "Any";
+/** @param formatLiteral Default: each literal becomes `str`. */
+function formatUnion(types: readonly DataType[], formatLiteral?: (text: string) => string): string {
+  const texts = types.map((type) =>
+    formatLiteral !== undefined && typeof type === "object" && "literal" in type
+      ? formatLiteral(type.literal)
+      : formatType(type)
+  );
+  return [...new Set(texts)].join(" | ") || "Any";
 }
 
 function formatType(type: DataType | "NodeId" | "Answer"): string {

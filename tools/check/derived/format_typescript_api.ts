@@ -3,9 +3,9 @@ import type { DataType } from "./sample_answer_types.ts";
 
 /** Returns the text of a service's `api.ts`. */
 export function formatTypeScriptApi({ className, commands, answer, methods }: Api): string {
-  const bodies = commands.map(({ op, fields }) => {
+  const bodies = commands.map(({ op, fields, answer }) => {
     const parts = fields.map(([name, types]) => `; readonly ${name}: ${formatUnion(types)}`);
-    return `\n  | { readonly op: "${op}"${parts.join("")} }`;
+    return `\n  // Answer: ${formatUnion(answer)}\n  | { readonly op: "${op}"${parts.join("")} }`;
   });
   return `// ${WRITTEN_LINE}
 

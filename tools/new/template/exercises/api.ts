@@ -5,7 +5,9 @@ export type NodeId = string;
 
 /** What a client asks a node to do. */
 export type Request =
+  // Answer: "ok"
   | { readonly op: "add"; readonly amount: number }
+  // Answer: number
   | { readonly op: "read" };
 
 export type Answer = "ok" | number;

@@ -2,6 +2,7 @@
 import type { Answer, Command, Context, NodeId } from "../exercises/api.ts";
 
 type Message = { type: "ask"; command: Command } | { type: "tell"; id: string; answer: Answer };
+type Disk = { count: number; answers: Record<string, Answer> };
 
 /** This node keeps the count, and all others forward their commands to it. */
 const OWNER = "n1";
@@ -31,11 +32,15 @@ export class Counter {
     } else if (this.waiting.delete(message.id)) this.context.reply(message.id, message.answer);
   }
 
-  /** Saves each addition under its command's id, so that a retry changes nothing. */
+  /** Saves an update's answer together with the new state, so that a retry changes nothing. */
   private run({ id, body }: Command): Answer {
-    const amounts = this.context.load("amounts") as Record<string, number> | undefined ?? {};
-    if (body.op === "read") return Object.values(amounts).reduce((sum, each) => sum + each, 0);
-    this.context.save("amounts", { ...amounts, [id]: body.amount });
-    return "ok";
+    const disk = this.context.load("disk") as Disk | undefined ?? { count: 0, answers: {} };
+    if (body.op === "read") return disk.count;
+    if (!(id in disk.answers)) {
+      disk.count += body.amount;
+      disk.answers[id] = "ok";
+      this.context.save("disk", disk);
+    }
+    return disk.answers[id];
   }
 }
