@@ -407,9 +407,14 @@ export interface Progress {
 	 * Creates the clients that send this command outside of a swarm. Default: the run's last command is
 	 * sent again under a new id, unless the world has unique values.
 	 */
-	readonly createClients?: (context: {
-		readonly random: Random;
-	}) => Clients;
+	readonly createClients?: (context: EndingContext) => Clients;
+}
+/** What the clients of a run's end know of the run. */
+export interface EndingContext {
+	readonly random: Random;
+	readonly nodes: readonly NodeId[];
+	/** The bodies of the commands so far. */
+	readonly bodies: readonly Data[];
 }
 /** The clients of one run. They decide what to send, and the engine decides when. */
 export interface Clients {
@@ -961,7 +966,7 @@ export interface DeclaredWorld {
 	/** Absent if there are no clients. */
 	readonly commands?: CommandLimits;
 	/** The values in commands, by name. */
-	readonly values?: Readonly<Record<string, NumberValues | TextValues>>;
+	readonly values?: Readonly<Record<string, NumberValues | TextValues | ChoiceValues>>;
 	/** The times that programs must keep, by name. */
 	readonly deadlines?: Readonly<Record<string, Deadline>>;
 }
@@ -1012,6 +1017,11 @@ interface TextValues {
 	readonly isUnique?: boolean;
 	/** Other texts that may occur, such as "constructor". */
 	readonly unusual?: readonly string[];
+}
+interface ChoiceValues {
+	/** Name of the values in the README: "keys". */
+	readonly what: string;
+	readonly choices: readonly (string | number | boolean)[];
 }
 interface Deadline {
 	/** The row of the README, which the time completes: "a node answers a message within". */
@@ -1982,6 +1992,8 @@ export interface Exercise {
 	readonly continues?: string;
 	/** Hints for learners whose program fails a check, public or hidden. */
 	readonly checkHints?: CheckHints;
+	/** True shows your own exercise to everybody. Default: to staff, and to classes once it opens. */
+	readonly isPublic?: boolean;
 }
 /** A wrong program, written as edits to a correct one. */
 export interface Mutant {
@@ -2043,6 +2055,80 @@ interface SurvivorGroup {
 }
 /** Default export of `solutions/<slug>/survivors.ts`. */
 export type Survivors = readonly SurvivorGroup[];
+type Field = Omit<NumberValues, "what"> | Omit<TextValues, "what"> | ChoiceValues["choices"];
+type Commands = Readonly<Record<string, Readonly<Record<string, Field>>>>;
+type FieldValues<Fields> = {
+	readonly [Name in keyof Fields]: Fields[Name] extends readonly (infer Choice)[] ? Choice : Fields[Name] extends {
+		readonly min: number;
+	} ? number : string;
+};
+type OwnCheck = Omit<Check, "plans"> & Partial<Pick<Check, "plans">>;
+/** A service, described by what its clients see. */
+export interface ServiceDescription<State = Data, Of extends Commands = Commands> {
+	/** The name of the exercise's folder. */
+	readonly slug: string;
+	/** Name of the learner's class, which runs on every node. */
+	readonly node: string;
+	readonly nodes: Omit<ClusterSizes, "usual">;
+	/** A "crash" can also happen inside a handler. */
+	readonly faults: readonly Fault[];
+	/**
+	 * With "one copy", clients can't tell the cluster from a single copy of the model. With "copies
+	 * agree", answers may be out of date until the nodes have had time to agree.
+	 */
+	readonly promise: "one copy" | "copies agree";
+	/** Time for an answer once the faults have ended. Copies get the same time to agree. */
+	readonly answersWithinMs: number;
+	/** The part of the cluster that must keep working if the rest stops for good. Default: all nodes. */
+	readonly worksWith?: "a majority" | "one node";
+	readonly commands: Of;
+	/** The state of a single copy before the first command, as plain data. */
+	readonly initial: State;
+	/** Each returns the next state and the answer. Without an answer, programs may give any. */
+	readonly updates: {
+		readonly [Op in keyof Of]?: (state: State, fields: FieldValues<Of[Op]>) => [
+			State,
+			Data?
+		];
+	};
+	/** The commands that change nothing. Each returns its answer. */
+	readonly reads?: {
+		readonly [Op in keyof Of]?: (state: State, fields: FieldValues<Of[Op]>) => Data;
+	};
+	/** Short runs by name, such as "n1 add 5; n2 read": see `translateExample`. */
+	readonly examples?: Readonly<Record<string, string>>;
+	readonly checks?: readonly OwnCheck[];
+}
+interface Cluster extends Scenario {
+	readonly stoppedNodes?: readonly NodeId[];
+}
+declare class Service {
+	#private;
+	readonly description: ServiceDescription;
+	readonly world: DeclaredWorld;
+	constructor(description: ServiceDescription);
+	/** @param nodes their ids, or their number. */
+	createCluster(nodes?: readonly NodeId[] | number): Cluster;
+	/** Lists the updates whose answers depend on the state. */
+	listRevealingUpdates(): readonly string[];
+}
+/** A suite that follows from a description. */
+export interface ServiceSuite extends Suite {
+	readonly service: Service;
+}
+/**
+ * Derives an exercise's world, checks and runs from what its service does: see docs/writing.md.
+ *
+ * @throws Error with all mistakes in the description.
+ */
+export declare function serviceSuite<State, const Of extends Commands>(typedDescription: ServiceDescription<State, Of>): ServiceSuite;
+/**
+ * Returns the suite of Submit for a service. An exercise needs a `grader.ts` that calls this only to
+ * add examples or checks that learners can't see.
+ */
+export declare function hiddenServiceSuite(suite: ServiceSuite, additions?: Pick<ServiceDescription, "examples" | "checks">): ServiceSuite;
+/** Hints for the derived checks. They fit any design. */
+export declare const SERVICE_HINTS: CheckHints;
 /** Lists the plans of some checks, in their order. A plan that they share appears once. */
 export declare function listPlans(checks: readonly Pick<Check, "plans">[]): Plan[];
 /** Returns a check with only some of its plans, which keep their monitors. */
@@ -2122,6 +2208,8 @@ export declare function withPublicPlans(hidden: Suite, examples?: Pick<Suite, "c
  * Unlike a crashed one, it stays silent when the run settles.
  */
 export declare function withStandIns<Cluster extends Pick<Scenario, "spawn">>(scenario: Cluster, nodes: readonly NodeId[] | ((id: NodeId) => boolean), spawnStandIn?: Scenario["spawn"]): Cluster;
+/** Returns a scenario in which these nodes run the program until they crash, and never come back. */
+export declare function withLostNodes<Cluster extends Pick<Scenario, "spawn">>(scenario: Cluster, nodes: readonly NodeId[]): Cluster;
 /**
  * Returns an object of the program if it has all the methods that will be called. Without this
  * check, the learner would see an error from the engine's code.
@@ -2288,7 +2376,8 @@ export interface SearchPlan extends SearchLimits {
 	readonly bounds: SearchBounds;
 	/** The bounds in words, for the coverage line: "two terms, one crash". */
 	readonly boundsInWords: string;
-	readonly commands?: readonly PlannedCommand[];
+	/** They arrive in this order, each at any moment. One without a `node` can go to any. */
+	readonly commands?: readonly (ClientCommand | PlannedCommand)[];
 	/** A script that runs before the search, so that it can reach deep states. */
 	readonly from?: ScenarioScript;
 	/** Symmetric nodes: no check and no program distinguishes them except by name. */
@@ -2312,7 +2401,7 @@ export interface SearchPlan extends SearchLimits {
  * Its runs throw a `NotSearchableError` if a monitor keeps state outside its fields, or depends on
  * the time.
  */
-export declare function planSearch(name: string, scenario: Scenario, plan: SearchPlan): Plan;
+export declare function planSearch(name: string, scenario: Scenario, options: SearchPlan): Plan;
 interface ProgramConstants {
 	/** Whole numbers from 2 in the source code. */
 	readonly literals: readonly number[];
@@ -2668,9 +2757,7 @@ export interface TaskLog {
 	/** Returns the time that `allDoneWithin` adds for the current backlog. Default: 0. */
 	countExtraMs?(): number;
 	/** Creates the clients that send a new command at the end of a run: see `Progress`. */
-	createClients?(context: {
-		readonly random: Random;
-	}): Clients;
+	createClients?(context: EndingContext): Clients;
 	/** Has no effect: a task always keeps its deadline while further commands arrive. */
 	readonly keepsDeadlines?: boolean;
 }
@@ -2680,6 +2767,29 @@ export interface TaskLog {
  * time that the nodes had.
  */
 export declare function allDoneWithin(log: TaskLog, withinMs: number, condition?: string): Monitor;
+/** A command that waits for its answer. */
+export interface OpenCommand {
+	readonly id: string;
+	readonly body: Data;
+	readonly node: NodeId;
+	readonly step: number;
+}
+/**
+ * Lists the commands that wait for a `reply`, as tasks for `allDoneWithin`. A crash of its node ends a
+ * command's wait.
+ */
+export declare class OpenCommands implements TaskLog {
+	readonly excusedNodes: readonly NodeId[];
+	readonly open: Map<string, OpenCommand>;
+	/** @param excusedNodes nodes that owe no answers, since they may be down for good. */
+	constructor(excusedNodes?: readonly NodeId[]);
+	observe({ node, step }: Moment, observation: Observation): void;
+	findOpenTask(): OpenTask | undefined;
+	/** Says what is missing. Override it to use the words of your task. */
+	protected describe({ id, node, step }: OpenCommand): Omit<OpenTask, "step">;
+}
+/** Checks that no command is answered twice. A node that crashes may repeat its answers. */
+export declare function answeredOnce(): Monitor;
 interface ApplyOptions {
 	/**
 	 * True if the state machine survives a crash: a restarted node continues after the last entry.

@@ -7884,13 +7884,13 @@ var Space = class {
    * Returns true if a move only takes its node to a state that it can reach without the move. A
    * client's next command can only follow this one, so moves with a command always count.
    */
-  #canSkip({ edit, isCommand }, reachable) {
-    return this.#skipsDominated && edit.to === reachable && edit.sent.length === 0 && !isCommand;
+  #canSkip({ edit, isCommand: isCommand2 }, reachable) {
+    return this.#skipsDominated && edit.to === reachable && edit.sent.length === 0 && !isCommand2;
   }
   /** Reports a step with a crash before each of its effects. */
-  #tear(moves, { action, isCommand, tornCount }) {
+  #tear(moves, { action, isCommand: isCommand2, tornCount }) {
     const { local } = moves;
-    const failure = this.#skipsDominated && !isCommand && local.isRunning ? this.#moves.crash(moves, true) : void 0;
+    const failure = this.#skipsDominated && !isCommand2 && local.isRunning ? this.#moves.crash(moves, true) : void 0;
     const monitors = (failure && this.#observe(failure))?.next ?? this.#row[this.#monitorsOffset];
     for (let count = 0; count < tornCount; count++) {
       const move = this.#moves.get(moves, withCrashAfter(action, count));
@@ -8896,30 +8896,6 @@ function listCheckHints(hints, name) {
 // engine/exercise_files.ts
 var UNITS = ["Clocks", "CRDTs", "Raft", "Services", "Judge it"];
 
-// engine/declared_world.ts
-var FAULTS_EXCEPT_CLOCKS = [
-  "loss",
-  "duplication",
-  "delay",
-  "partition",
-  "pause",
-  "crash",
-  "torn crash",
-  "power failure"
-];
-var OUTAGE_MS_MAX = 3e5;
-var CLOCK_DRIFT_MAX = 0.05;
-function selectTraceFields(world) {
-  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
-}
-function findLongestDeadlineMs(world) {
-  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
-  return times.length === 0 ? void 0 : Math.max(...times);
-}
-function hasUniqueValues(world) {
-  return Object.values(world?.values ?? {}).some((each) => "isUnique" in each && each.isUnique);
-}
-
 // engine/check_plans.ts
 function listPlans(checks) {
   return [...new Set(checks.flatMap(({ plans }) => plans.map(planOf)))];
@@ -8947,1076 +8923,305 @@ function isPlan(entry) {
   return "scenario" in entry;
 }
 
-// engine/suite.ts
-function scenarioOfRun(plan, seed) {
-  return plan.scenarioOf?.(seed) ?? plan.scenario;
+// engine/declared_world.ts
+var FAULTS_EXCEPT_CLOCKS = [
+  "loss",
+  "duplication",
+  "delay",
+  "partition",
+  "pause",
+  "crash",
+  "torn crash",
+  "power failure"
+];
+var OUTAGE_MS_MAX = 3e5;
+var CLOCK_DRIFT_MAX = 0.05;
+function selectTraceFields(world) {
+  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
+}
+function findLongestDeadlineMs(world) {
+  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
+  return times.length === 0 ? void 0 : Math.max(...times);
+}
+function hasUniqueValues(world) {
+  return Object.values(world?.values ?? {}).some((each) => "isUnique" in each && each.isUnique);
 }
 
-// engine/counterexamples/intercept_calls.ts
-function interceptCalls(guest, exports, intercept2) {
-  let objectCount = 0;
-  function wrapMember(owner, key, object) {
-    const member = Reflect.get(owner, key);
-    if (typeof member !== "function") return member;
-    return (...values) => {
-      const proceed = () => Reflect.apply(member, owner, values);
-      return intercept2({ name: String(key), values, object, proceed });
-    };
-  }
-  function wrapClass(type) {
-    const target = Object.defineProperty(class {
-    }, "length", {
-      value: countRequiredArguments(type)
-    });
-    return new Proxy(target, {
-      construct(_, values) {
-        const instance = Reflect.construct(type, values);
-        const object = objectCount++;
-        return new Proxy({}, { get: (_2, key) => wrapMember(instance, key, object) });
-      }
-    });
-  }
+// engine/schedulers/plan_crash_points.ts
+var CRASH_POINTS_MAX = 60;
+var SCHEDULES_MAX = 4 * CRASH_POINTS_MAX;
+function planCrashPoints(name, scenario) {
   return {
-    ...guest,
-    instantiate(random) {
-      const program = guest.instantiate(random);
-      const wrapped = Object.entries(program).map(([name, value]) => {
-        if (exports[name] === "class") return [name, wrapClass(value)];
-        return [name, exports[name] === "function" ? wrapMember(program, name) : value];
-      });
-      return Object.fromEntries(wrapped);
-    }
-  };
-}
-
-// engine/counterexamples/logged_call.ts
-function logCall(call, log) {
-  const { name, object, values } = call;
-  const before = values.map(copyValue);
-  const finish = (outcome) => log({ name, object, before, after: values.map(copyValue), outcome });
-  try {
-    const result = call.proceed();
-    finish({ result: copyValue(result) });
-    return result;
-  } catch (thrown) {
-    finish({ thrown });
-    throw thrown;
-  }
-}
-function toTraceCall(call, guest) {
-  const { name, object, count, before, after, outcome } = call;
-  return {
+    kind: "walks",
     name,
-    ...object !== void 0 && { object },
-    arguments: before.map((value, index) => toTraceArgument(value, after[index])),
-    ..."result" in outcome ? { result: describePayload(outcome.result) } : { threw: guest.explain(outcome.thrown) },
-    ...count !== void 0 && { count }
-  };
-}
-function toTraceArgument(before, after) {
-  const isChanged = encode(before) !== encode(after);
-  return { ...describePayload(before), ...isChanged && { changedTo: describePayload(after) } };
-}
-function copyValue(value) {
-  try {
-    return copyData(value);
-  } catch {
-    return "(not data)";
-  }
-}
-
-// engine/counterexamples/add_calls.ts
-var CALLS_LENGTH_MAX = 5e4;
-var CHECK_CALLS_MAX = 40;
-function addCalls(trace2, options) {
-  if (!Object.values(trace2.provided ?? {}).some(({ isLibrary }) => isLibrary)) return trace2;
-  const events = [...trace2.events];
-  let lengthLeft = CALLS_LENGTH_MAX;
-  const add = (step, field, calls = []) => {
-    const { length } = JSON.stringify(calls);
-    if (calls.length === 0 || length > lengthLeft || events[step - 1] === void 0) return;
-    lengthLeft -= length;
-    events[step - 1] = { ...events[step - 1], [field]: calls };
-  };
-  const namedSteps = options.violation?.steps.toReversed() ?? [];
-  const nodeCalls = unlessProgramFails(() => recordNodeCalls(trace2.events, options));
-  add(namedSteps[0], "checkCalls", unlessProgramFails(() => recordCheckCalls(options)));
-  const stepsFromBothEnds = events.flatMap(({ step }) => [step, events.length + 1 - step]);
-  for (const step of /* @__PURE__ */ new Set([...namedSteps, ...stepsFromBothEnds])) {
-    add(step, "calls", nodeCalls?.[step - 1]);
-  }
-  return { ...trace2, events };
-}
-function recordNodeCalls(events, options) {
-  const { runContext, exports, schedule } = options;
-  const recorder = new Recorder(runContext.guest, { eventsMax: events.length + 1 });
-  const logs = events.map(() => []);
-  const guest = interceptCalls(runContext.guest, exports, (call) => {
-    const log = logs[recorder.events.length - 1];
-    if (log === void 0) return call.proceed();
-    return logCall({ ...call, object: void 0 }, (logged) => appendOrCount(log, logged));
-  });
-  const run = { ...options, runContext: { ...runContext, guest }, monitors: [], recorder };
-  replay(createWorld(run), schedule);
-  const divergence = events.findIndex((event, row) => !isSameEvent(event, recorder.events[row]));
-  return logs.slice(0, divergence < 0 ? void 0 : divergence).map((log) => log.map((call) => toTraceCall(call, guest)));
-}
-function appendOrCount(log, call) {
-  const last = log.at(-1);
-  if (last?.name === call.name && encode(last.before) === encode(call.before)) {
-    log[log.length - 1] = { ...call, count: (last.count ?? 1) + 1 };
-  } else log.push(call);
-}
-function recordCheckCalls(options) {
-  const { runContext, scenario, exports, schedule, monitor, violation } = options;
-  if (monitor === void 0 || violation === void 0) return [];
-  if (!hasFailingCalls(violation)) return [];
-  const log = [];
-  const guest = interceptCalls(runContext.guest, exports, (call) => {
-    if (!mayShowFailure(call, violation)) return call.proceed();
-    if (log.length === CHECK_CALLS_MAX) log.shift();
-    return logCall(call, (logged) => log.push(logged));
-  });
-  const monitors = [monitor({ ...runContext, guest }, scenario)];
-  const world = createWorld({ ...options, monitors });
-  replay(world, schedule);
-  if (world.violations[0]?.message !== violation.message) return [];
-  const evidence = selectFailingCalls(log, violation).filter(({ outcome }) => violation.position === void 0 || "thrown" in outcome);
-  return renumberObjects(evidence).map((call) => toTraceCall(call, guest));
-}
-function hasFailingCalls({ lastCalls, lastObjects, position }) {
-  return (lastCalls ?? lastObjects ?? position) !== void 0;
-}
-function mayShowFailure({ name }, violation) {
-  return (violation.lastObjects ?? violation.position ?? violation.lastCalls?.[name]) !== void 0;
-}
-function selectFailingCalls(calls, violation) {
-  const { lastCalls = {}, lastObjects, position } = violation;
-  const log = calls.filter((call) => mayShowFailure(call, violation)).slice(-CHECK_CALLS_MAX);
-  if (position !== void 0) return log.slice(-1);
-  if (lastObjects !== void 0) {
-    const objects = listObjects(log).slice(-lastObjects);
-    return log.filter(({ object = -1 }) => objects.includes(object));
-  }
-  const selected = Object.entries(lastCalls).flatMap(([name, count]) => log.filter((call) => call.name === name).slice(-count));
-  return log.filter((call) => selected.includes(call));
-}
-function renumberObjects(calls) {
-  const objects = listObjects(calls);
-  return calls.map(
-    (call) => call.object === void 0 ? call : { ...call, object: objects.indexOf(call.object) }
-  );
-}
-function listObjects(calls) {
-  return [...new Set(calls.flatMap(({ object }) => object ?? []))].sort((a, b) => a - b);
-}
-function unlessProgramFails(record) {
-  try {
-    return record();
-  } catch (error) {
-    const kinds = [GuestError, GuestExceptionError, LimitExceededError];
-    if (!kinds.some((kind) => error instanceof kind)) throw error;
-  }
-}
-
-// engine/counterexamples/find_first_nan.ts
-var NAN_TEXT = "NaN";
-var EFFECT_PLACES = {
-  send: "message",
-  save: "disk",
-  write: "disk",
-  reply: "answer",
-  apply: "result",
-  note: "result"
-};
-function findFirstNaN(events, start) {
-  const event = events.find((each) => findPath(each) !== void 0);
-  if (event === void 0 || event.node === null) return void 0;
-  for (const { node: node2, fields } of start) {
-    const path2 = findPath(fields);
-    if (path2 !== void 0) return { step: 0, node: node2, place: "field", path: path2.join(".") };
-  }
-  if (findPath(event.payload) !== void 0) return void 0;
-  const { step, node } = event;
-  const inFields = event.changes.map(({ path: path2, after }) => findPath(after, [path2]));
-  const places = [
-    ...inFields.map((path2) => ({ place: "field", path: path2 })),
-    ...event.effects.map(({ kind, payload }) => ({
-      place: EFFECT_PLACES[kind],
-      path: findPath(payload)
-    }))
-  ];
-  const { place, path } = places.find(({ path: path2 }) => path2 !== void 0) ?? {};
-  return place && path && { step, node, place, path: path.join(".") };
-}
-function findPath(value, path = []) {
-  if (value === NAN_TEXT) return path;
-  if (typeof value !== "object" || value === null) return void 0;
-  for (const [name, part] of listParts(value)) {
-    const found = findPath(part, [...path, name]);
-    if (found !== void 0) return found;
-  }
-}
-
-// engine/counterexamples/find_point_of_no_return.ts
-var CONTINUATIONS_TRIED = 4;
-var CONTINUATION_MS = 2e3;
-var SCHEDULE_LENGTH_MAX = 60;
-var CONTINUATION_WORK_MAX = 2e4;
-function findPointOfNoReturn(options) {
-  const { schedule, steps, runContext, scenario, seed, monitor, isInevitable } = options;
-  if (schedule.length > SCHEDULE_LENGTH_MAX) return void 0;
-  let length = schedule.length;
-  const budget = new WorkBudget(CONTINUATION_WORK_MAX);
-  while (length > 1 && alwaysFailsAfter(options, schedule.slice(0, length - 1), budget)) length--;
-  if (length === schedule.length) return void 0;
-  const prefix = { runContext, scenario, seed, monitor, schedule: schedule.slice(0, length) };
-  const isProved = isInevitable?.(prefix) ?? false;
-  return { step: steps[length - 1], isProved };
-}
-function alwaysFailsAfter(options, prefix, budget) {
-  const { runContext, scenario, seed, monitor } = options;
-  const forMs = scenario.settleMs || CONTINUATION_MS;
-  const schedule = [...prefix, { kind: "settle", forMs, atMs: 0 }];
-  for (let attempt = 0; attempt < CONTINUATIONS_TRIED; attempt++) {
-    if (budget.isSpent) return false;
-    const runSeed = attempt === 0 ? seed : deriveSeed(seed, "future", attempt);
-    try {
-      const runMonitor = monitor(runContext, scenario);
-      const run = replayScenario({
-        runContext,
-        scenario,
-        seed: runSeed,
-        schedule,
-        monitor: runMonitor,
-        eventsMax: 0
-      });
-      budget.spend(run.world.work);
-      if (run.violation === void 0) return false;
-    } catch (error) {
-      if (error instanceof LimitExceededError) return false;
-      throw error;
-    }
-  }
-  return true;
-}
-
-// engine/counterexamples/activity_log.ts
-var REPEATS_MIN = 3;
-var VALUE_LENGTH_MAX2 = 300;
-var FIELDS_MAX = 24;
-var ActivityLog = class {
-  #fromStep;
-  #fromMs = 0;
-  #nodes = /* @__PURE__ */ new Map();
-  #groups = /* @__PURE__ */ new Map();
-  #call;
-  constructor(fromStep) {
-    this.#fromStep = fromStep;
-  }
-  observe({ node, step, timeMs }, observation) {
-    if (step <= this.#fromStep) this.#fromMs = timeMs;
-    if (step !== this.#call?.step) this.#endCall();
-    const activity = this.activityOf(node);
-    const { kind } = observation;
-    if (kind === "start" && observation.restarted) activity.restartStep = step;
-    else if (kind === "send") {
-      if (observation.to !== node) activity.lastContact = observation.to;
-      this.#call?.sends.push(observation);
-    } else if (kind === "deliver" || kind === "fire" || kind === "command") {
-      const from = kind === "deliver" ? observation.from : void 0;
-      const payload = kind === "deliver" ? observation.message : kind === "fire" ? observation.timer : observation.command.body;
-      if (from !== void 0 && from !== node) activity.lastContact = from;
-      activity.lastStep = step;
-      if (kind !== "fire") activity.lastInputStep = step;
-      if (step === this.#fromStep || kind === "command" && step > this.#fromStep) {
-        activity.requestStep = step;
+    scenario,
+    run(runContext, monitors) {
+      const { seed, stats, sample } = runContext;
+      const found = monitors.map(() => void 0);
+      let end;
+      let runCount = 0;
+      const schedules = listSchedules({ ...runContext, ending: void 0 }, scenario);
+      const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
+      for (const planned of schedules) {
+        if (end !== void 0 || !found.includes(void 0) || runCount >= runsMax) break;
+        const created = monitors.map((monitor) => monitor(runContext, scenario));
+        const observer = new RestartLog();
+        const recorder = runContext.createRecorder?.(seed) ?? new Recorder(runContext.guest, { eventsMax: 0 });
+        const world = createWorld({
+          runContext,
+          scenario,
+          seed,
+          monitors: created,
+          observer,
+          recorder
+        });
+        replay(world, planned);
+        const { schedule } = recorder;
+        schedules.push(...tearRestart(planned, observer));
+        runCount++;
+        stats.events += world.step;
+        world.violations.forEach((violation, index) => {
+          found[index] ??= violation && { seed, schedule };
+        });
+        if (world.exception !== void 0) end = { exception: { seed, schedule } };
+        else if (world.cutOff !== void 0) end = { cutOff: world.cutOff };
       }
-      this.#call = { node, kind, from, step, timeMs, payload, sends: [] };
-    }
-  }
-  activityOf(node) {
-    if (!this.#nodes.has(node)) this.#nodes.set(node, {});
-    return this.#nodes.get(node);
-  }
-  /** Returns the events that still repeat in the second half of the time up to `endMs`. */
-  listRepeats(endMs) {
-    this.#endCall();
-    return [...this.#groups.values()].filter(({ count, last }) => count >= REPEATS_MIN && 2 * last.timeMs >= this.#fromMs + endMs).map(({ step, count, last: { node, kind, from, payload, sends } }) => ({
-      node,
-      kind,
-      ...from !== void 0 && { from },
-      payload: shortenValue(toJson(payload)),
-      step,
-      count,
-      sends: [...new Map(sends.map(({ to, message }) => [to, message]))].map(([to, message]) => ({ to, payload: shortenValue(toJson(message)) }))
-    }));
-  }
-  #endCall() {
-    const call = this.#call;
-    this.#call = void 0;
-    if (call === void 0 || call.step <= this.#fromStep) return;
-    const { node, kind, from, payload, sends, step } = call;
-    const type = kind === "fire" ? String(payload).replace(/\d+/g, "0") : findType(payload);
-    const key = `${node} ${kind} ${from} ${type} ${sends.length > 0 && findType(sends[0].message)}`;
-    const group = this.#groups.get(key);
-    this.#groups.set(key, {
-      step: group?.step ?? step,
-      count: (group?.count ?? 0) + 1,
-      last: call
-    });
-  }
-};
-function shortenValue(value) {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return cutValue(value);
-  const fields = Object.entries(value).slice(0, FIELDS_MAX);
-  return Object.fromEntries(fields.map(([key, part]) => [key, cutValue(part)]));
-}
-function cutValue(value) {
-  if (typeof value !== "object" || value === null) return value;
-  const parts = Array.isArray(value) ? Object.entries(value).reverse() : Object.entries(value);
-  let length = 0;
-  const kept = parts.filter((part) => (length += JSON.stringify(part).length) <= VALUE_LENGTH_MAX2);
-  if (kept.length === parts.length) return value;
-  if (!Array.isArray(value)) return Object.fromEntries([...kept, [CUT, CUT]]);
-  return [
-    `${CUT} ${countParts(value) - kept.length} more`,
-    ...kept.map(([, item]) => item).reverse()
-  ];
-}
-
-// engine/counterexamples/message_log.ts
-var MessageLog = class extends Recorder {
-  messages = [];
-  firings = [];
-  #messagesByOrigin = /* @__PURE__ */ new Map();
-  /** The message that the running handler has received. */
-  #received;
-  #sent = [];
-  constructor(guest) {
-    super(guest, { eventsMax: 0 });
-  }
-  deliver(world, message) {
-    this.#received = this.#find(message);
-    if (this.#received !== void 0) this.#received.arrivalStep ??= world.step;
-  }
-  drop(world, message) {
-    const logged = this.#find(message);
-    if (logged !== void 0) logged.dropStep ??= world.step;
-  }
-  fire(world, { node, name }) {
-    if (isWrapperTimer(world.states[node].provided, name)) return;
-    this.firings.push({ node: world.nodes[node], name, step: world.step, isSilent: true });
-  }
-  effect(world, effect, sent) {
-    if (sent !== void 0 || effect.kind === "reply") {
-      const firing = this.firings.at(-1);
-      if (firing?.step === world.step) firing.isSilent = false;
-      if (this.#received !== void 0) this.#received.hasReaction = true;
-    }
-    if (sent === void 0 || !belongsToProgram(world, sent)) return;
-    const { payload } = sent;
-    const [from, to] = [world.nodes[sent.from], world.nodes[sent.node]];
-    const { type = "" } = splitMessage(payload);
-    const logged = { from, to, payload, type, digest: digest(payload), sentStep: world.step };
-    const origin = describeOrigin(sent);
-    this.#messagesByOrigin.set(origin, [...this.#messagesByOrigin.get(origin) ?? [], logged]);
-    this.messages.push(logged);
-    this.#sent.push(logged);
-  }
-  afterHandler(world, _index) {
-    const [received, sent] = [this.#received, this.#sent];
-    [this.#received, this.#sent] = [void 0, []];
-    if (received?.arrivalStep !== world.step || received.isAnswer) return;
-    const typesToOthers = new Set(sent.flatMap(({ to, type }) => to === received.from ? [] : type));
-    received.answer = sent.find(({ type }) => !typesToOthers.has(type));
-    if (received.answer !== void 0) received.answer.isAnswer = true;
-  }
-  /** A duplicate has the origin and the content of its original. */
-  #find(message) {
-    const content = digest(message.payload);
-    const equals = this.#messagesByOrigin.get(describeOrigin(message))?.filter((each) => each.digest === content);
-    return equals?.find((each) => (each.arrivalStep ?? each.dropStep) === void 0) ?? equals?.[0];
-  }
-};
-function describeOrigin({ from, node, causeStep }) {
-  return `${from} ${node} ${causeStep}`;
-}
-function belongsToProgram({ states, nodes }, { from, node, payload }) {
-  const [sender, receiver] = [states[from].provided, states[node].provided];
-  return (runsProgram(sender) || runsProgram(receiver)) && !isWrapperMessage(sender, nodes[node], payload) && !isWrapperMessage(receiver, nodes[from], payload);
-}
-
-// engine/counterexamples/tally_messages.ts
-var EXCHANGES_MAX = 5;
-var ANSWER_KINDS_MAX = 3;
-var LOSSES_MAX = 2;
-var LOOP_ROUNDS_MIN = 3;
-function listExchanges(messages, options) {
-  const { fromStep, lastStep, waiting, silentNodes, wrappedNodes } = options;
-  const lastSendSteps = new Map(messages.map((each) => [`${each.from} ${each.to}`, each.sentStep]));
-  const findSilence = (series) => {
-    const [{ from, to, sentStep }] = series;
-    const hasArrived = series.some(({ arrivalStep }) => arrivalStep !== void 0);
-    if (!hasArrived || from === to || silentNodes.includes(to)) return void 0;
-    const hasSentBack = (lastSendSteps.get(`${to} ${from}`) ?? -1) > sentStep;
-    if (!hasSentBack && !wrappedNodes.includes(to)) return "to the end";
-    return series.some(({ hasReaction }) => hasReaction) ? void 0 : "on arrival";
-  };
-  const counted = messages.filter(({ sentStep }) => sentStep >= fromStep);
-  const allSeries = groupBy(counted, ({ from, to, type }) => [from, to, type]).filter((series) => series.some(({ isAnswer }) => !isAnswer));
-  const groups = groupBy(allSeries, (series) => [
-    series[0].from,
-    series.map(({ digest: digest3 }) => digest3),
-    [...new Set(listAnswers(series).map(describeKind))].sort(),
-    findSilence(series),
-    silentNodes.includes(series[0].to)
-  ]);
-  const rank = (group) => [
-    Number(!silentNodes.includes(group[0][0].to)),
-    Number(group.some(([{ from, to }]) => from === waiting || to === waiting)),
-    Number(group[0].length > 1 && 2 * group[0].at(-1).sentStep >= fromStep + lastStep),
-    Number(group[0][0].from === waiting),
-    group[0][0].sentStep
-  ];
-  return groups.sort((one, other) => compareRanks(rank(other), rank(one))).slice(0, EXCHANGES_MAX).map((group) => createExchange(group, findSilence(group[0])));
-}
-function findAnsweredLoop([first]) {
-  return first?.count >= LOOP_ROUNDS_MIN && first.answers.length > 0 ? first : void 0;
-}
-function listLosses(messages, requestStep = 0) {
-  return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
-    const lastByContent = new Map(series.map((each) => [each.digest, each]));
-    const arrived = new Set(series.flatMap((each) => each.arrivalStep ? each.digest : []));
-    const lost = series.findLast(
-      (each) => each.dropStep !== void 0 && lastByContent.get(each.digest) === each && !arrived.has(each.digest)
-    );
-    if (lost === void 0) return [];
-    const { from, to, payload, sentStep, dropStep } = lost;
-    const isAnsweredLater = series.some((each) => each.sentStep >= requestStep && each.answer);
-    if (dropStep < requestStep && isAnsweredLater) return [];
-    return [{
-      from,
-      to,
-      ...describeBriefly(payload),
-      sentStep,
-      lostStep: dropStep,
-      earlierCount: series.filter((each) => each !== lost && each.digest === lost.digest).length,
-      laterCount: series.filter((each) => each.sentStep > sentStep).length
-    }];
-  }).sort((one, other) => one.laterCount - other.laterCount).slice(0, LOSSES_MAX);
-}
-function createExchange(group, silence) {
-  const [series] = group;
-  const all = group.flat().sort((one, other) => one.sentStep - other.sentStep);
-  const arrivalSteps = all.flatMap(({ arrivalStep }) => arrivalStep ?? []);
-  const answers = groupBy(listAnswers(all), describeKind).sort((one, other) => other.length - one.length).slice(0, ANSWER_KINDS_MAX);
-  const varying = findVaryingField(series);
-  return {
-    from: series[0].from,
-    to: group.map(([{ to }]) => to),
-    ...tally(series),
-    ...varying && { varying },
-    sentStep: series[0].sentStep,
-    ...arrivalSteps.length > 0 && { arrivalStep: arrivalSteps.reduce((one, other) => Math.min(one, other)) },
-    arrivalCount: arrivalSteps.length,
-    answers: answers.map(tally),
-    ...silence && { silence }
-  };
-}
-function tally(series) {
-  const last = series.at(-1);
-  return {
-    count: series.length,
-    ...describeBriefly(last.payload),
-    ...series.every(({ digest: digest3 }) => digest3 === last.digest) && { areEqual: true }
-  };
-}
-function describeBriefly(message) {
-  const described = describePayload(message);
-  return { ...described, payload: shortenValue(described.payload) };
-}
-function listAnswers(series) {
-  return series.flatMap(({ answer }) => answer ?? []).sort((one, other) => one.sentStep - other.sentStep);
-}
-function describeKind({ type, payload }) {
-  const flags = Object.entries(Object(payload)).filter(([, value]) => typeof value === "boolean");
-  return JSON.stringify([type, flags]);
-}
-function findVaryingField(series) {
-  const fields = Object.entries(Object(toJson(series[0].payload))).flatMap(([name, first]) => {
-    if (typeof series[0].payload !== "object" || typeof first === "object") return [];
-    const values = series.map(({ payload }) => Object(payload)[name]);
-    const isPlain = values.every((value) => typeof value === "number" || typeof value === "string");
-    return isPlain ? [{ name, count: new Set(values).size }] : [];
-  });
-  return fields.filter(({ count }) => count > 1).sort((one, other) => other.count - one.count)[0];
-}
-function groupBy(items, findKey) {
-  return [...Map.groupBy(items, (item) => JSON.stringify(findKey(item))).values()];
-}
-function compareRanks(one, other) {
-  return one.map((value, index) => value - other[index]).find((gap) => gap !== 0) ?? 0;
-}
-
-// engine/counterexamples/find_stall.ts
-var NODES_MAX2 = 2;
-var REPEATS_MAX = 4;
-var TIMERS_MAX = 8;
-var TRACED_STEP_MAX = 3e3;
-function findStall(options) {
-  const { world, culprit, suspects, runContext: { guest } } = options;
-  const log = new ActivityLog(culprit);
-  const messageLog = new MessageLog(guest);
-  replayUntil(world.step, options, { observer: hideWrappers(log, world), recorder: messageLog });
-  const allRepeats = log.listRepeats(world.nowMs);
-  const waiting = suspects[0] ?? allRepeats[0]?.node ?? world.nodes[0];
-  const repeatsOfWaiting = allRepeats.filter(({ node, from }) => [node, from].includes(waiting));
-  const tally2 = tallyRun(messageLog, waiting, options);
-  const candidates = rankNodes(options, { waiting, repeats: repeatsOfWaiting, log }).slice(0, NODES_MAX2).map((node) => {
-    const activity = log.activityOf(node);
-    const repeat = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats]);
-    return { ...activity, node, steps: listChances(activity, repeat) };
-  });
-  const lines = traceLines(candidates.flatMap(({ steps }) => steps), options);
-  const nodes = candidates.map(({ node, restartStep, lastStep, steps }) => {
-    const idleTimer = !findAnsweredLoop(tally2.exchanges) && findIdleTimer(messageLog, node, tally2.fromStep);
-    return {
-      node,
-      ...restartStep !== void 0 && { restartStep },
-      ...lastStep !== void 0 && { lastStep },
-      ...readFinalState(node, options),
-      ...idleTimer && { idleTimer },
-      handlers: steps.map((step) => ({ step, lines: [...lines.get(step) ?? []] }))
-    };
-  });
-  const repeatsAtNodes = allRepeats.filter(({ node }) => nodes.some((each) => each.node === node));
-  const repeats = chooseRepeats([...repeatsOfWaiting, ...repeatsAtNodes], nodes);
-  return { lastStep: world.step, endMs: world.nowMs, repeats, nodes, ...tally2 };
-}
-function tallyRun({ messages }, waiting, { world, culprit, events = [], requestStep = 0 }) {
-  const isRequest = ({ kind }) => kind === "command" || kind === "settle";
-  const waitStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
-  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= waitStep && !isAnswer);
-  const fromStep = isActive && waitStep > 1 ? waitStep : 0;
-  const silentNodes = world.nodes.filter((node, index) => {
-    const { provided } = world.states[index];
-    return provided?.staysDown || !runsProgram(provided) && !messages.some(({ from }) => from === node);
-  });
-  const wrappedNodes = world.nodes.filter((_, index) => world.states[index].provided?.types);
-  const lastStep = world.step;
-  const exchanges = listExchanges(messages, {
-    fromStep,
-    lastStep,
-    waiting,
-    silentNodes,
-    wrappedNodes
-  });
-  const loop = findAnsweredLoop(exchanges);
-  const mayMatter = ({ from, to, type }) => loop === void 0 ? !silentNodes.includes(from) && !silentNodes.includes(to) : from === loop.from && loop.to.includes(to) && type === (splitMessage(loop.payload).type ?? "");
-  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter), requestStep) };
-}
-function findIdleTimer({ firings }, node, fromStep) {
-  const ownFirings = firings.filter((each) => each.node === node && each.step >= fromStep);
-  const idle = [...Map.groupBy(ownFirings, ({ name }) => name).values()].find((group) => group.length > 1 && group.every(({ isSilent }) => isSilent));
-  return idle && { name: String(toJson(idle[0].name)), count: idle.length };
-}
-function readFinalState(node, { world, runContext: { guest } }) {
-  const index = world.indexOf(node);
-  const { provided, process, timers } = world.states[index];
-  const fields = describeNode(guest, world, index);
-  const fieldTypes = selectProgramTypes(provided, findFieldTypes(guest, process.node, fields));
-  return {
-    fields: shortenValue(selectProgramFields(provided, fields)),
-    ...fieldTypes && { fieldTypes },
-    timers: [...timers.values()].filter(({ name }) => !isWrapperTimer(provided, name)).slice(0, TIMERS_MAX).map(({ name, atMs }) => ({ name: String(toJson(name)), inMs: clampMs(atMs - world.nowMs) }))
-  };
-}
-function hideWrappers(monitor, world) {
-  return {
-    observe(moment, seen) {
-      const code = world.states[world.indexOf(moment.node)]?.provided;
-      const isHidden = seen.kind === "fire" ? isWrapperTimer(code, seen.timer) : "message" in seen && seen.kind !== "threw" && isWrapperMessage(code, seen.kind === "send" ? seen.to : seen.from, seen.message);
-      return isHidden ? void 0 : monitor.observe(moment, seen);
+      stats.schedules += runCount;
+      return { found, ...end, coverage: `${runCount} schedules with crashes` };
     }
   };
 }
-function recordEventsUntil(lastStep, run) {
-  const recorder = new Recorder(run.runContext.guest, { eventsMax: lastStep });
-  replayUntil(lastStep, run, { recorder });
-  return recorder.events;
+function listSchedules(runContext, scenario) {
+  const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
+  const counter = new CrashPointCounter();
+  const calmScenario = { ...scenario, settleMs: 0 };
+  const { seed } = runContext;
+  walkScenario({ runContext, scenario: calmScenario, seed, monitors: [counter], recorder });
+  const { schedule } = recorder;
+  return counter.points.slice(0, CRASH_POINTS_MAX).flatMap(({ node, step, torn }) => {
+    const before = schedule.slice(0, step - 1);
+    const crash = { ...schedule[step - 1], torn };
+    const { atMs } = crash;
+    const again = [{ kind: "restart", node, atMs }, { kind: "crash", node, atMs }];
+    const settle = { kind: "settle", forMs: scenario.settleMs ?? 0, atMs };
+    return [[...before, crash, settle], [...before.flatMap(addCopy), crash, ...again, settle]];
+  });
 }
-function rankNodes({ world, suspects }, { waiting, repeats, log }) {
-  const retries = repeats.filter(({ kind }) => kind === "fire").flatMap(({ sends }) => sends);
-  const ignoredRequest = repeats.find(
-    ({ node, payload, sends }) => sends.length === 0 && retries.some((retry) => retry.to === node && findType(retry.payload) === findType(payload))
+function tearRestart(schedule, { node, effects }) {
+  if (schedule.some(({ kind }) => kind === "restart")) return [];
+  const { atMs } = schedule.at(-1);
+  return listRecoveryCrashPoints(effects).map(
+    (torn) => schedule.toSpliced(-1, 0, { kind: "restart", node, atMs, torn })
   );
-  const ranked = /* @__PURE__ */ new Set([
-    ignoredRequest?.node,
-    waiting,
-    ...repeats.flatMap(({ node, from }) => [node, from]),
-    ...suspects,
-    log.activityOf(waiting).lastContact,
-    ...world.nodes.filter((node) => log.activityOf(node).restartStep !== void 0)
-  ]);
-  const isOwn = (node) => {
-    const { process, provided } = world.states[world.indexOf(node ?? "")] ?? {};
-    return process?.isRunning && runsProgram(provided) && !provided?.staysDown;
-  };
-  const nodes = [...ranked].filter(isOwn);
-  return nodes.length > 0 ? nodes : world.nodes.filter(isOwn);
 }
-function findIdleRepeat(node, repeats) {
-  const own = repeats.filter((repeat) => repeat.node === node);
-  const deliveries = own.filter(({ kind }) => kind === "deliver");
-  return deliveries.find(({ sends }) => sends.length === 0) ?? deliveries[0] ?? own[0];
-}
-function listChances({ restartStep, requestStep, lastInputStep, lastStep }, repeat) {
-  const steps = repeat?.kind === "deliver" ? [restartStep, requestStep, repeat.step] : [restartStep, requestStep, lastInputStep, repeat?.step ?? lastStep];
-  return [...new Set(steps)].filter((step) => step !== void 0).sort((one, other) => one - other);
-}
-function chooseRepeats(repeats, nodes) {
-  const countShownNodes = ({ node, from = node }) => [node, from].filter((id) => nodes.some((each) => each.node === id)).length;
-  return [...new Set(repeats)].sort((one, other) => countShownNodes(other) - countShownNodes(one)).slice(0, REPEATS_MAX).sort((one, other) => one.step - other.step);
-}
-function traceLines(steps, run) {
-  const tracedSteps = steps.filter((step) => step > 0 && step <= TRACED_STEP_MAX);
-  const lines = new Map(tracedSteps.map((step) => [step, /* @__PURE__ */ new Set()]));
-  const { runContext } = run;
-  if (lines.size === 0 || runContext.guest.withLineListener === void 0) return /* @__PURE__ */ new Map();
-  const current = {};
-  const observer = {
-    // The top level of the file runs before a node starts.
-    observe: ({ step }, { kind }) => void (kind === "start" && lines.get(step)?.clear())
-  };
-  try {
-    const guest = runContext.guest.withLineListener((line) => {
-      const linesOfStep = lines.get(current.world?.step ?? 0);
-      linesOfStep?.delete(line);
-      linesOfStep?.add(line);
-    });
-    const monitors = [stopAt(Math.max(...tracedSteps))];
-    current.world = createWorld({
-      ...run,
-      runContext: { ...runContext, guest },
-      monitors,
-      observer
-    });
-    replay(current.world, run.schedule);
-    return lines;
-  } catch (error) {
-    if (error instanceof LimitExceededError || error instanceof GuestError) return /* @__PURE__ */ new Map();
-    throw error;
-  }
-}
-function clampMs(ms) {
-  return Math.min(Math.max(0, ms), Number.MAX_SAFE_INTEGER);
-}
-function replayUntil(lastStep, { runContext, scenario, seed, schedule }, watchers) {
-  const monitors = [stopAt(lastStep)];
-  replay(createWorld({ runContext, scenario, seed, monitors, ...watchers }), schedule);
-}
-function stopAt(lastStep) {
-  return { observe: ({ step }) => step < lastStep ? void 0 : { message: "", steps: [] } };
-}
-
-// engine/schedulers/sort_plans_by_cost.ts
-var COSTS = {
-  script: 0,
-  walks: 1,
-  pct: 2,
-  swarm: 3,
-  search: 4
-};
-function sortPlansByCost(plans) {
-  const costOf = ({ kind = "walks" }) => COSTS[kind];
-  return [...new Set(plans)].sort((one, other) => costOf(one) - costOf(other));
-}
-function isRandomPlan({ kind = "walks" }) {
-  return kind === "walks" || kind === "pct" || kind === "swarm";
-}
-
-// engine/counterexamples/output_buffer.ts
-var LINES_AT_EACH_END = 100;
-var LINE_LENGTH_MAX = 300;
-var OutputBuffer = class {
-  #lines = [];
-  #isCut = false;
-  /** Undefined if nothing was printed. */
-  get output() {
-    if (this.#lines.length === 0) return void 0;
-    return { lines: [...this.#lines], ...this.#isCut && { gapAt: LINES_AT_EACH_END } };
-  }
-  /** Reads the program's values, so it must run under the fuel meter unless they are JSON data. */
-  add(values, place = {}) {
-    const text = values.map((value) => typeof value === "string" ? value : formatPrinted(value)).join(" ");
-    const shown = text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}\u2026` : text;
-    this.#lines.push({ ...place, text: shown.toWellFormed() });
-    if (this.#lines.length <= 2 * LINES_AT_EACH_END) return;
-    this.#lines.splice(LINES_AT_EACH_END, 1);
-    this.#isCut = true;
+var RestartLog = class {
+  node = "";
+  effects = [];
+  #step = -1;
+  observe({ node, step }, observation) {
+    if (step === this.#step) this.effects.push(observation);
+    else if (observation.kind === "start" && observation.restarted) {
+      this.node = node;
+      this.effects = [];
+      this.#step = step;
+    }
   }
 };
-function formatPrinted(value) {
-  return formatData(toJson(value)).replace(/"(undefined|NaN|-?Infinity)"/g, "$1");
+function addCopy(action) {
+  return action.kind === "deliver" ? [{ ...action, kind: "duplicate" }, action] : [action];
 }
-
-// engine/counterexamples/trace_failed_call.ts
-function traceFailedCall(options) {
-  return new FailedCallTracer(options);
-}
-var FailedCallTracer = class {
-  #guest;
-  #report;
-  #monitor;
-  /**
-   * By name of a function or method of the program: the lines that its last call ran, and what it
-   * logged.
-   */
-  #lastCalls = /* @__PURE__ */ new Map();
-  #step = 0;
-  #hasFailed = false;
-  constructor({ monitor, runContext, scenario, guest, exports, report }) {
-    this.#guest = guest;
-    this.#report = report;
-    const tracedGuest = interceptCalls(guest, exports, (call) => this.#traceCall(call));
-    this.#monitor = monitor({ ...runContext, guest: tracedGuest }, scenario);
-    this.#takeExecutedCode();
-  }
-  observe(moment, observation) {
-    this.#step = moment.step;
-    this.#runMonitor(() => this.#monitor.observe(moment, observation));
-  }
-  finish() {
-    this.#runMonitor(() => this.#monitor.finish?.());
-  }
-  #runMonitor(callMonitor) {
-    if (this.#hasFailed) return;
-    this.#report(this.#step, this.#takeExecutedCode());
-    this.#lastCalls.clear();
-    let violation;
-    this.#hasFailed = true;
-    try {
-      violation = callMonitor();
-      this.#hasFailed = violation !== void 0;
-    } finally {
-      this.#takeExecutedCode();
-      const step = violation?.steps.at(-1) ?? this.#step;
-      if (this.#hasFailed) {
-        for (const code of this.#lastCalls.values()) this.#report(step, code);
+var CrashPointCounter = class {
+  /** A step, and the number of its effects that happen before the crash. */
+  points = [];
+  /** Number of effects of the current handler so far; undefined while the nodes start. */
+  effectCount;
+  observe({ node, step }, { kind }) {
+    if (kind === "deliver" || kind === "fire" || kind === "command") this.effectCount = 0;
+    else if (this.effectCount !== void 0) {
+      this.effectCount++;
+      if (kind === "setTimer" || kind === "clearTimer" || kind === "note") return;
+      if (this.points.at(-1)?.step !== step) {
+        this.points.push({ node, step, torn: this.effectCount - 1 });
       }
-    }
-  }
-  /** Returns the lines that ran since the last call of this method, and what they logged. */
-  #takeExecutedCode() {
-    return { lines: this.#guest.takeLines(), logs: this.#guest.takeLogs() };
-  }
-  /** Makes a call of the monitor, and remembers what it ran. */
-  #traceCall({ name, proceed }) {
-    this.#takeExecutedCode();
-    try {
-      return proceed();
-    } finally {
-      this.#lastCalls.delete(name);
-      this.#lastCalls.set(name, this.#takeExecutedCode());
+      this.points.push({ node, step, torn: this.effectCount });
     }
   }
 };
 
-// engine/counterexamples/record_output.ts
-var LINES_PER_CALL_MAX = 250;
-function recordFailureOutput(options) {
-  const { runContext, scenario, seed, schedule, monitor, exports, lastStep } = options;
-  return listen(runContext.guest, (guest, buffer) => {
-    const nodes = /* @__PURE__ */ new Map();
-    const report = (step2, { logs }) => {
-      const node = nodes.get(step2);
-      if (step2 > lastStep) return;
-      for (const values of logs) buffer.add(values, { step: step2, ...node && { node } });
-    };
-    let step = 0;
-    const flush = () => report(step, { logs: guest.takeLogs() });
-    const observer = {
-      observe(moment) {
-        flush();
-        step = moment.step;
-        nodes.set(step, moment.node);
-      }
-    };
-    const monitors = monitor === void 0 ? [] : [traceFailedCall({ monitor, runContext, scenario, guest, exports, report })];
-    try {
-      const run = { runContext: { ...runContext, guest }, scenario, seed, monitors, observer };
-      replay(createWorld(run), schedule);
-    } finally {
-      flush();
-    }
+// engine/schedulers/swarm/message_faults.ts
+var FATES = { loss: "lost", delay: "held", duplication: "repeated" };
+function listFates({ faults }) {
+  return faults.flatMap((fault) => FATES[fault] ?? []);
+}
+function drawFaultPair(world, { shapes, nodeCount }, random) {
+  return Array.from({ length: shapes.length > 0 ? 2 : 0 }, () => {
+    const node = random.between(0, nodeCount - 1);
+    const scope = random.pick([{}, { from: node }, { to: node }]);
+    return { shape: random.pick(shapes), fate: random.pick(listFates(world)), ...scope };
   });
 }
-function listen(original, run) {
-  const buffer = new OutputBuffer();
-  let logs = [];
-  const takeLogs = () => logs.splice(0);
-  try {
-    const guest = original.withLogListener?.((...values) => {
-      if (logs.length === LINES_PER_CALL_MAX) logs.splice(LINES_PER_CALL_MAX / 2, 1);
-      logs.push(values.map((value) => toJson(value)));
-    });
-    if (guest === void 0) return void 0;
-    try {
-      guest.instantiate();
-    } finally {
-      for (const values of takeLogs()) buffer.add(values);
-    }
-    const instantiate = (random) => {
-      const earlierLogs = takeLogs();
-      const exports = guest.instantiate(random);
-      logs = earlierLogs;
-      return exports;
-    };
-    run({ ...guest, instantiate, takeLogs, takeLines: () => [] }, buffer);
-  } catch (error) {
-    const kinds = [GuestError, GuestExceptionError, LimitExceededError];
-    if (!kinds.some((kind) => error instanceof kind)) throw error;
-  }
-  return buffer.output;
+function findFault(faults, { from, node }, shape) {
+  return faults.find(
+    (fault) => fault.shape === shape && (fault.from ?? from) === from && (fault.to ?? node) === node
+  );
 }
 
-// engine/counterexamples/build_failure_report.ts
-var STALL_EVENTS_MAX = 300;
-var START_LENGTH_MAX = 2e4;
-var COUNT_OF_NODES = /\b(majority|quorum)\b|\b(of|all) (the )?\d (?!ms\b|seconds?\b)[a-z]+s\b/i;
-function buildFailureReport(options) {
-  const { runContext, plan, check: check2, seed, declaredWorld, exports = {}, run } = options;
-  const { schedule, world } = run;
-  const repeatable = { runContext, scenario: scenarioOfRun(plan, seed), seed, schedule };
-  const { violation, events } = investigate(run, repeatable);
-  const culprit = violation.steps.at(-1) ?? world.step;
-  const { monitor, plans = [] } = check2;
-  const isInevitable = listPlans([{ plans }]).find((each) => each.isInevitable)?.isInevitable;
-  const pointOfNoReturn = monitor && findPointOfNoReturn({ ...repeatable, steps: run.steps, monitor, isInevitable });
-  const details = readViolationDetails(violation, events.length, world.nodes);
-  const namedNodes = listNamedNodes(details.sentence);
-  const idleNodes = findIdleNodes({ ...run, events });
-  const stall = idleNodes && describeStall(violation, {
-    ...repeatable,
-    world,
-    culprit,
-    events,
-    suspects: [...idleNodes, ...namedNodes]
-  });
-  const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
-  const firstNaN = findFirstNaN(events, start);
-  const counterexample = extendToStall({
-    check: check2.name,
-    plan: plan.name,
-    seed,
-    schedule,
-    program: runContext.guest.source,
-    trace: {
-      version: TRACE_VERSION,
-      slug: runContext.slug,
-      seed,
-      nodes: world.nodes,
-      ...listProvidedNodes(world),
-      events
-    },
-    culprit,
-    slice: causalSlice(events, violation.steps),
-    ...pointOfNoReturn === void 0 ? {} : { doomedFrom: pointOfNoReturn.step },
-    ...pointOfNoReturn?.isProved ? { isDoomProved: true } : {},
-    ...violation.operations && { operations: violation.operations },
-    ...details,
-    ...stall && { stall },
-    ...firstNaN && { firstNaN },
-    ...JSON.stringify(start).length <= START_LENGTH_MAX && { start }
-  }, repeatable);
-  const trace2 = addCalls({
-    ...counterexample.trace,
-    nodes: listLanes(counterexample, namedNodes),
-    ...selectTraceFields(declaredWorld),
-    events: abridgeEvents(counterexample)
-  }, { ...repeatable, monitor, exports, violation });
-  const lastStep = trace2.events.length;
-  const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
-  return {
-    name: check2.name,
-    promise: check2.promise,
-    verdict: "failed",
-    message: `${violation.message} ${check2.promise}`,
-    counterexample: { ...counterexample, trace: trace2, ...output && { output } },
-    coverage: ""
-  };
+// engine/schedulers/swarm/program_constants.ts
+var CONSTANTS_MAX = 24;
+var COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+var WHOLE_NUMBER = /(?<![\w.$])\d[\d_]*(?:e\d+)?/g;
+function readProgramConstants(source, allNumbers = findNumbers(source)) {
+  const numbers = allNumbers.filter((number) => number >= 2 && Number.isSafeInteger(number));
+  const literals = [...new Set(numbers)].sort((one, other) => one - other).slice(-CONSTANTS_MAX);
+  return { literals, timerDelaysMs: [] };
 }
-function investigate({ violation, world, events }, run) {
-  const count = countEventsToShow(violation, world);
-  const observer = violation.investigate?.(violation);
-  if (observer !== void 0) replayUntil(world.step, run, { observer });
-  const better = observer?.finish?.();
-  const lastStep = Math.max(count, ...better?.otherSteps ?? []);
-  return better === void 0 || lastStep > Math.min(count + STALL_EVENTS_MAX, EVENTS_MAX) ? { violation, events: events.slice(0, count) } : { violation: better, events: recordEventsUntil(lastStep, run) };
+function findNumbers(source) {
+  return (source.replace(COMMENT, "").match(WHOLE_NUMBER) ?? []).map((text) => Number(text.replaceAll("_", "")));
 }
-function readViolationDetails(violation, eventCount, cluster = []) {
-  const { label, position, exception } = violation;
-  const sentence = splitViolation(violation, cluster);
-  return {
-    ...label !== void 0 && { label },
-    sentence,
-    namedSteps: listNamedSteps(sentence).filter((step) => step <= eventCount),
-    ...position && { position },
-    ...exception && { exception }
-  };
+function addTimerDelays(constants, delaysMs) {
+  const { literals, timerDelaysMs } = constants;
+  if (timerDelaysMs.length >= CONSTANTS_MAX) return constants;
+  const newDelaysMs = [...delaysMs].filter((delayMs) => !timerDelaysMs.includes(delayMs));
+  if (newDelaysMs.length === 0) return constants;
+  const allDelaysMs = [...new Set(timerDelaysMs.concat(newDelaysMs))];
+  return { literals, timerDelaysMs: allDelaysMs.slice(0, CONSTANTS_MAX) };
 }
-function describeStall(violation, options) {
-  const details = readStallDetails(violation, options.events ?? []);
-  const { requestStep = 0 } = details;
-  const culprit = requestStep > options.culprit + STALL_EVENTS_MAX ? requestStep : options.culprit;
-  return { ...findStall({ ...options, culprit, requestStep }), ...details };
+function drawDurationNearConstant({ literals, timerDelaysMs }, random, [minMs, maxMs]) {
+  const durationsMs = [
+    ...literals,
+    ...timerDelaysMs,
+    ...timerDelaysMs.slice(0, 3).flatMap((delayMs) => literals.map((count) => count * delayMs))
+  ].filter((ms2) => ms2 >= minMs && ms2 <= maxMs);
+  if (durationsMs.length === 0) return void 0;
+  const ms = random.pick(durationsMs);
+  const nearMs = random.pick([ms - 1, ms + 1, ms + 20, Math.ceil(1.2 * ms), 2 * ms + 20]);
+  return Math.max(minMs, Math.min(maxMs, nearMs));
 }
-function readStallDetails({ awaited, harmStep, stuckSteps, underlyingCheck }, events) {
-  if (harmStep !== void 0) return { harmStep };
-  const first = awaited && events[awaited.sinceStep - 1];
-  return {
-    ...first?.kind === "command" && { requestStep: first.step },
-    // The protocol is stuck in a step that did happen, so no lost message explains it.
-    ...stuckSteps && { stuckSteps, losses: [] },
-    ...underlyingCheck && { underlyingCheck }
-  };
-}
-function extendToStall(counterexample, run) {
-  const { trace: trace2, culprit, stall, namedSteps = [] } = counterexample;
-  if (stall === void 0 || culprit > trace2.events.length) return counterexample;
-  const { exchanges = [], nodes, requestStep = 0 } = stall;
-  const stepMax = Math.min(Math.max(culprit, requestStep) + STALL_EVENTS_MAX, EVENTS_MAX);
-  const steps = [
-    ...exchanges.slice(0, 2).map(({ sentStep, arrivalStep = sentStep }) => arrivalStep),
-    ...nodes.flatMap(({ handlers }) => handlers.map(({ step }) => step))
-  ].filter((step) => step <= stepMax);
-  const lastStep = Math.min(stepMax, stall.lastStep);
-  const events = lastStep > trace2.events.length ? recordEventsUntil(lastStep, run) : trace2.events;
-  const extend = (shownSteps, length = 0) => ({
-    ...counterexample,
-    trace: {
-      ...trace2,
-      events: events.slice(0, Math.max(trace2.events.length, length, ...shownSteps))
-    },
-    namedSteps: [.../* @__PURE__ */ new Set([...namedSteps, ...shownSteps])]
-  });
-  const lastNews = findLastNews(events.slice(Math.max(culprit, requestStep), lastStep));
-  const chances = steps.filter((step) => nodes[0]?.handlers.some((each) => each.step === step));
-  const extensions = [
-    extend(steps, lastNews),
-    ...[steps, chances, steps.slice(0, 1)].map((shownSteps) => extend(shownSteps))
-  ];
-  return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
-}
-function findLastNews(events) {
-  const bySort = Map.groupBy(
-    events,
-    ({ node, from, kind, payload, effects }) => [node, from, kind === "fire" ? payload : findType(payload), effects.map(({ kind: kind2 }) => kind2)].join()
-  );
-  return Math.max(0, ...[...bySort.values()].map(([first]) => first.step));
-}
-function listLanes(counterexample, namedNodes) {
-  const { trace: trace2, stall, sentence = [] } = counterexample;
-  if (COUNT_OF_NODES.test(joinSentence(sentence))) return [...trace2.nodes];
-  const named = [
-    ...namedNodes,
-    ...stall?.nodes.map(({ node }) => node) ?? [],
-    ...stall?.exchanges?.flatMap(({ from, to }) => [from, ...to]) ?? [],
-    ...listExplainedSteps(counterexample).flatMap((step) => trace2.events[step - 1]?.effects.flatMap(({ to }) => to ?? []) ?? [])
-  ];
-  const involved = trace2.nodes.filter(
-    (node) => trace2.events.some((event) => eventInvolvesNode(event, node))
-  );
-  return trace2.nodes.filter(
-    (node) => involved.length === 0 || involved.includes(node) || named.includes(node)
-  );
-}
-function eventInvolvesNode({ node, from, message }, other) {
-  const linkNodes = message?.replace(/#.*/, "").split(">") ?? [];
-  return node === other || from === other || linkNodes.includes(other);
+function drawCountNearConstant({ literals }, random, [min, max]) {
+  const counts = literals.filter((count2) => count2 >= min && count2 < max);
+  if (counts.length === 0) return void 0;
+  const count = random.pick(counts);
+  return Math.min(max, random.pick([count + 1, count + 3, 2 * count + 2]));
 }
 
-// engine/counterexamples/describe_coverage.ts
-var SCENARIOS_NAMED_MAX = 3;
-var MISSED_SCENARIO = "1 scenario that went differently";
-var SKIPPED_RUN = "without a run that was too large for this program";
-var AFTER_SEARCH = "after the search's limit";
-var SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
-var RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
-function describeCoverage(lines) {
-  const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
-  const randomRunCounts = lines.flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? []).map(Number);
-  const otherLines = lines.filter(
-    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) && line !== MISSED_SCENARIO && line !== SKIPPED_RUN
-  );
-  const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
-  const parts = scenarios.length > SCENARIOS_NAMED_MAX ? [`${scenarios.length} scenarios`] : scenarios;
-  return [
-    ...parts,
-    ...formatMissed(missedCount),
-    ...formatRandomRuns(randomRunCounts),
-    ...otherLines,
-    ...lines.includes(SKIPPED_RUN) ? [SKIPPED_RUN] : []
-  ].join("; ");
+// engine/schedulers/swarm/fault_mix.ts
+var ALL_FAULTS_SHARE = 0.15;
+var QUORUMS_SHARE = 0.3;
+var SHORT_OUTAGE_MS_MAX = 2500;
+function drawFaultMix(world, nodeCount, random) {
+  const hasAll = random.chance(ALL_FAULTS_SHARE);
+  const faults = new Set(world.faults.filter(() => hasAll || random.chance(0.5)));
+  const drawShare = (fault, percentMax) => faults.has(fault) ? drawByMagnitude(random, 2, percentMax) / 100 : 0;
+  const mayWithhold = faults.has("loss") || faults.has("delay");
+  const hasQuorums = mayWithhold && nodeCount > 2 && random.chance(QUORUMS_SHARE);
+  const hasBadStreams = mayWithhold && random.chance(0.6);
+  return {
+    faults,
+    loss: drawShare("loss", hasBadStreams ? 15 : 50),
+    duplication: drawShare("duplication", 40),
+    slow: drawShare("delay", 60),
+    slowMsMax: drawByMagnitude(random, 20, SHORT_OUTAGE_MS_MAX),
+    badStreams: hasBadStreams ? random.between(10, 50) / 100 : 0,
+    quorums: hasQuorums ? random.pick([0.5, 0.8, 1]) : 0,
+    held: world.faults.includes("delay") ? random.pick([0, 0.3, 1]) : 0,
+    outageChance: drawByMagnitude(random, 5, 50) / 100,
+    outagesMax: drawByMagnitude(random, 1, 16),
+    outageMsMax: drawByMagnitude(random, 100, SHORT_OUTAGE_MS_MAX),
+    victim: random.chance(0.35) ? random.between(0, nodeCount - 1) : void 0
+  };
 }
-function formatMissed(count) {
-  if (count === 0) return [];
-  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that went differently`];
-}
-function formatRandomRuns(counts) {
-  if (counts.length === 0) return [];
-  const formatTotal = (parity) => counts.filter((_, index) => index % 2 === parity).reduce((all, count) => all + count, 0).toLocaleString("en-US");
-  return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
+function drawByMagnitude(random, min, max) {
+  const lowerBounds = [min];
+  for (let bound = Math.max(1, 2 * min); bound < max; bound *= 2) lowerBounds.push(bound);
+  const index = random.between(0, lowerBounds.length - 1);
+  return random.between(lowerBounds[index], (lowerBounds[index + 1] ?? max + 1) - 1);
 }
 
-// engine/monitors/combine_monitors.ts
-function combineMonitors(...factories) {
-  return (runContext, scenario) => new CombinedMonitor(factories.map((create) => create(runContext, scenario)));
-}
-var CombinedMonitor = class {
-  constructor(monitors) {
-    this.monitors = monitors;
-    this.observedKinds = selectKinds(...monitors);
-  }
-  monitors;
-  observedKinds;
-  observe(moment, observation) {
-    return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);
-  }
-  finish() {
-    let undecided;
-    for (const monitor of this.monitors) {
-      try {
-        const violation = monitor.finish?.();
-        if (violation !== void 0) return violation;
-      } catch (error) {
-        if (!(error instanceof UndecidedError)) throw error;
-        undecided ??= error;
-      }
-    }
-    if (undecided !== void 0) throw undecided;
-  }
-  hasJudged() {
-    const answers = this.monitors.map((monitor) => monitor.hasJudged?.());
-    if (answers.includes(true)) return true;
-    return answers.includes(void 0) ? void 0 : false;
-  }
-  describeProgress() {
-    return combineProgress(this.monitors);
-  }
-};
-function combineProgress(monitors) {
-  const all = monitors.flatMap((monitor) => monitor.describeProgress?.() ?? []);
-  if (all.length === 0) return void 0;
-  const findLongest = (field) => {
-    const times = all.flatMap((progress) => progress[field] ?? []);
-    return times.length === 0 ? void 0 : Math.max(...times);
-  };
+// engine/schedulers/swarm/pace.ts
+var MANY_COMMANDS_MIN = 16;
+function drawPace(random, spec, warmUpMs) {
+  const { commandCount } = spec;
+  const hasPair = spec.messageFaults !== void 0;
+  const hasManyCommands = commandCount >= MANY_COMMANDS_MIN;
+  const firstCommandMs = random.chance(0.85) ? warmUpMs : random.between(0, warmUpMs);
+  const hasLongOutage = !hasManyCommands && spec.longOutageMs > 0;
+  const isOutageEarly = hasPair || hasManyCommands && random.chance(0.6);
+  const isOutageFirst = commandCount === 0 || (hasPair || hasLongOutage) && random.chance(0.2);
+  const firstOutageCommand = isOutageEarly ? Math.max(1, commandCount - 4) : 1;
   return {
-    recoveryMs: findLongest("recoveryMs"),
-    commandMs: findLongest("commandMs"),
-    createClients: all.find(({ createClients }) => createClients)?.createClients
+    firstCommandMs,
+    firstOutageMs: random.chance(0.5) ? firstCommandMs : 0,
+    gapMsMax: drawByMagnitude(random, 4, hasManyCommands ? 64 : 1024),
+    afterAnswer: random.pick([0, 0.3, 0.9]),
+    afterUnusualStep: random.pick([0, 0, 0.3]),
+    longOutageCommand: isOutageFirst ? 0 : random.between(firstOutageCommand, commandCount),
+    longOutageSteps: drawByMagnitude(random, 1, commandCount === 0 ? 100 : 24),
+    isSteady: hasPair || hasLongOutage && random.chance(0.5),
+    tailMs: drawByMagnitude(random, commandCount === 0 ? 400 : 50, 3200)
+  };
+}
+
+// engine/schedulers/swarm/run_sizes.ts
+var PAIR_DURATIONS_MS = [3e3, 3e3, 3e4];
+var PAIR_COMMANDS_MAX = 24;
+var STEERED_COMMANDS = [8, 48];
+function listRunKinds(world, canSteer = false) {
+  const { commands, outageMsMax = OUTAGE_MS_MAX } = world;
+  const shares = /* @__PURE__ */ new Map([["small", 0.6]]);
+  if (outageMsMax > SHORT_OUTAGE_MS_MAX) shares.set("long outage", 0.2);
+  if ((commands?.countMax ?? 0) > MANY_COMMANDS_MIN) shares.set("many commands", 0.2);
+  if (shares.has("long outage") && listFates(world).length > 0) shares.set("fault pair", 0.15);
+  if (canSteer) shares.set("steered", 0.4);
+  return shares;
+}
+function drawRunSize(kind, world, random, constants) {
+  const { nodes: { min, usual, max }, commands, outageMsMax = OUTAGE_MS_MAX } = world;
+  const countMax = commands?.countMax ?? 0;
+  const otherNodeCount = random.chance(0.2) ? max : random.between(min, random.between(usual, max));
+  const size = {
+    nodeCount: random.chance(kind === "small" ? 0.5 : 0.75) ? usual : otherNodeCount,
+    commandCount: Math.min(countMax, drawByMagnitude(random, 2, MANY_COMMANDS_MIN - 1)),
+    longOutageMs: 0
+  };
+  if (kind === "long outage") {
+    const range = [SHORT_OUTAGE_MS_MAX, outageMsMax];
+    const nearConstant = drawDurationNearConstant(constants, random, range);
+    const commandCount = Math.min(size.commandCount, drawByMagnitude(random, 1, 12));
+    return { ...size, commandCount, longOutageMs: drawLarge(random, range, nearConstant) };
+  }
+  if (kind === "fault pair") {
+    const commandCount = Math.min(PAIR_COMMANDS_MAX, Math.ceil(0.75 * countMax));
+    const longOutageMs = Math.min(outageMsMax, random.pick(PAIR_DURATIONS_MS));
+    return { ...size, commandCount, longOutageMs };
+  }
+  if (kind === "steered") {
+    const commandCount = Math.min(countMax, drawByMagnitude(random, ...STEERED_COMMANDS));
+    return { ...size, commandCount, nodeCount: Math.max(usual, size.nodeCount) };
+  }
+  if (kind === "many commands") {
+    const range = [MANY_COMMANDS_MIN, countMax];
+    const commandCount = drawLarge(random, range, drawCountNearConstant(constants, random, range));
+    const longOutageMs = random.pick([0, Math.min(outageMsMax, 20 * commandCount)]);
+    return { ...size, commandCount, longOutageMs };
+  }
+  return size;
+}
+var STEADY_SHARE = 0.3;
+function drawSteadyCount(countMax, random) {
+  if (countMax <= 0 || !random.chance(STEADY_SHARE)) return 0;
+  return random.chance(0.5) ? countMax : random.between(Math.ceil(countMax / 4), countMax);
+}
+function drawLarge(random, [min, max], nearConstant) {
+  if (nearConstant !== void 0 && random.chance(0.5)) return nearConstant;
+  return random.chance(0.15) ? max : drawByMagnitude(random, min, max);
+}
+function drawSmallerSize(size, world, random) {
+  const reduce = (value) => random.chance(0.4) ? value : Math.ceil(value * random.unit());
+  const leastNodeCount = Math.min(size.nodeCount, world.nodes.min);
+  return {
+    nodeCount: Math.max(leastNodeCount, reduce(size.nodeCount)),
+    commandCount: reduce(size.commandCount),
+    longOutageMs: reduce(size.longOutageMs)
   };
 }
 
@@ -10048,6 +9253,15 @@ function withStandIns(scenario, nodes, spawnStandIn = () => markProvided({})) {
     const standIn = spawnStandIn(context, program);
     standIns.add(standIn);
     return standIn;
+  };
+  return { ...scenario, spawn };
+}
+function withLostNodes(scenario, nodes) {
+  const started = /* @__PURE__ */ new WeakSet();
+  const spawn = (context, program) => {
+    if (started.has(context)) return markProvided({}, { staysDown: true });
+    if (nodes.includes(context.id)) started.add(context);
+    return scenario.spawn(context, program);
   };
   return { ...scenario, spawn };
 }
@@ -10244,11 +9458,6 @@ var Closing = class {
   }
 };
 
-// engine/schedulers/send_last.ts
-function sendLast(...commands) {
-  return { next: () => void 0, afterRecovery: () => commands };
-}
-
 // engine/schedulers/swarm/clients.ts
 var CommandSource = class {
   /** Index of the node that ran the last handler. */
@@ -10354,2619 +9563,6 @@ var CommandSource = class {
     return this.#world.isRunning(node) && !this.#world.states[node].isPaused;
   }
 };
-
-// engine/schedulers/create_ending.ts
-function createEnding(ending, seed) {
-  const random = new Random(seed, `end of ${ending.planName}`);
-  const close = (world, run) => {
-    const clients = ending.createClients?.({ random }) ?? repeatLastCommand(world, ending);
-    const commands = new CommandSource(world, random, Infinity, () => clients);
-    world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
-  };
-  return {
-    patienceMs: ending.isHard ? ending.recoveryMs : 0,
-    recover: (world) => close(world, (closing) => closing.recover()),
-    end(world) {
-      if (ending.isOnRequest) return;
-      if (world.nodes.some((_, node) => isStandIn(world, node) && world.countSent(node) > 0)) {
-        return;
-      }
-      close(world, (closing, hasLeaders) => {
-        if (world.currentCalm === void 0 && world.miss === void 0) {
-          closing.addLastFault(random);
-        }
-        const mayBeBrief = ending.isHard && hasLeaders && closing.findLateCommand() === void 0;
-        if (!mayBeBrief || !closing.servesSoon()) closing.recover();
-      });
-    }
-  };
-}
-function repeatLastCommand(world, ending) {
-  const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
-  if (last === void 0 || hasUniqueValues(ending.world)) return sendLast();
-  return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
-}
-
-// engine/schedulers/find_ending.ts
-function findEnding(suite, plan, runContext) {
-  if (plan.kind === "search") return void 0;
-  const world = plan.world ?? suite.world;
-  const progress = combineProgress(
-    listChecksOf(suite.checks, plan).map(({ monitor }) => monitor(runContext, plan.scenario))
-  );
-  const recoveryMs = progress?.recoveryMs ?? findLongestDeadlineMs(world) ?? (plan.scenario.settleMs || void 0);
-  if (progress === void 0 || recoveryMs === void 0) return void 0;
-  const { basicWork = {}, otherBasicWork = {} } = suite.scoring ?? {};
-  const isBasic = [basicWork, otherBasicWork].flatMap(Object.values).includes(plan.name);
-  const isHard = (plan.kind === "swarm" || suite.isHidden === true && !plan.isPublic) && !isBasic;
-  const planName = isHard ? plan.name : "";
-  const isOnRequest = suite.isEarlyStage === true && plan.kind === "script";
-  const ending = { ...progress, recoveryMs, planName, world, isHard, isOnRequest };
-  return { ...ending, createForRun: (seed) => createEnding(ending, seed) };
-}
-
-// engine/run_plan.ts
-function runPlan(suite, plan, suiteContext, options = {}) {
-  const { isWanted = () => true, monitorSeed, renewGuest = () => suiteContext.guest } = options;
-  const ending = findEnding(suite, plan, {
-    ...suiteContext,
-    seed: monitorSeed ?? suiteContext.seed
-  });
-  const runContext = { ...suiteContext, ending };
-  const checks = listChecksOf(suite.checks, plan).filter(isWanted);
-  const indexes = /* @__PURE__ */ new WeakMap();
-  const askingIndexes = /* @__PURE__ */ new Set();
-  const skippingIndexes = /* @__PURE__ */ new Set();
-  const monitors = checks.map((check2, index) => {
-    const watchCalls = createCallWatcher(() => askingIndexes.add(index));
-    const onSkip = () => void skippingIndexes.add(index);
-    return (context, scenario) => {
-      const [guest2, seed] = [watchCalls(context.guest), monitorSeed ?? context.seed];
-      const monitor = check2.monitor({ ...context, guest: guest2, seed, onSkip }, scenario);
-      indexes.set(monitor, index);
-      return monitor;
-    };
-  });
-  const violatedIndexes = /* @__PURE__ */ new Set();
-  const onViolation = (monitor) => void violatedIndexes.add(indexes.get(monitor));
-  const judged = checks.map(() => false);
-  const undecided = checks.map(() => void 0);
-  const onFinish = (world) => {
-    for (const monitor of world.monitors) {
-      const index = indexes.get(monitor);
-      if (index === void 0) continue;
-      judged[index] ||= monitor.hasJudged?.() ?? ((world.hasEffects || askingIndexes.has(index)) && world.miss === void 0);
-      undecided[index] ??= world.undecided.get(monitor);
-    }
-    runContext.onFinish?.(world);
-  };
-  const result = runUntilLimit(plan, { ...runContext, onViolation, onFinish }, monitors);
-  let guest;
-  const found = monitors.map((monitor, index) => {
-    if (result.found[index] !== void 0 || !violatedIndexes.has(index)) {
-      return result.found[index];
-    }
-    guest ??= renewGuest();
-    return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
-  });
-  result.judged?.forEach((isJudged, index) => judged[index] ||= isJudged);
-  const skipped = checks.map((_, index) => skippingIndexes.has(index));
-  return { ...result, checks, found, judged, skipped, undecided };
-}
-function createCallWatcher(onCall) {
-  let last;
-  return (guest) => {
-    if (last?.guest === guest) return last.wrapper;
-    const enter = () => {
-      onCall();
-      guest.enter();
-    };
-    last = { guest, wrapper: { ...guest, enter } };
-    return last.wrapper;
-  };
-}
-function runUntilLimit(plan, runContext, monitors) {
-  try {
-    return plan.run(runContext, monitors);
-  } catch (error) {
-    const part = { found: [], coverage: `a part of "${plan.name}"` };
-    if (error instanceof LimitExceededError) return { ...part, limit: error };
-    if (error instanceof UndecidedError) return { ...part, cutOff: error.message };
-    throw error;
-  }
-}
-
-// engine/counterexamples/report_endless_run.ts
-var NAMED_STEPS_MAX = 4;
-var InputRecorder = class extends Recorder {
-  constructor(guest, seed) {
-    super(guest, { eventsMax: 0 });
-    this.seed = seed;
-  }
-  seed;
-  inputs = /* @__PURE__ */ new Map();
-  world;
-  deliver(world, message, torn) {
-    super.deliver(this.world = world, message, torn);
-    this.inputs.set(world.step, message);
-  }
-  fire(world, timer, torn) {
-    super.fire(this.world = world, timer, torn);
-    this.inputs.set(world.step, timer);
-  }
-};
-function reportEndlessRun(options) {
-  const { runContext, plan, check: check2, reason } = options;
-  const { name, promise } = check2;
-  let last;
-  const createRecorder = (seed2) => last = new InputRecorder(runContext.guest, seed2);
-  runPlan(options.suite, plan, { ...runContext, createRecorder }, {
-    isWanted: (each) => each.name === name
-  });
-  const loop = last?.world?.cutOff === void 0 ? void 0 : findLoop(last.inputs);
-  if (last === void 0 || loop === void 0) return null;
-  const { seed } = last;
-  const base = { runContext, scenario: scenarioOfRun(plan, seed), seed };
-  try {
-    const events = recordEventsUntil(loop.nextStep + 1, { ...base, schedule: last.schedule });
-    const schedule = splitSchedule({ ...last, events, world: last.world }, {
-      step: loop.nextStep,
-      isInstead: false
-    }).before;
-    const violation = describeLoop(loop, reason);
-    const run = { ...replayScenario({ ...base, schedule }), violation };
-    const report = buildFailureReport({ ...options, check: { name, promise }, seed, run });
-    return { ...report.counterexample, isEndless: true };
-  } catch (error) {
-    if (error instanceof LimitExceededError) return null;
-    throw error;
-  }
-}
-function findLoop(inputs) {
-  const names = groupBusyInputs([...inputs.values()].slice(-RECENT_COUNT)).map(([input]) => nameInput(input));
-  const depths = /* @__PURE__ */ new Map();
-  let end = 0;
-  for (const [step, input] of inputs) {
-    if (step >= EVENTS_MAX || !names.includes(nameInput(input))) continue;
-    depths.set(step, 1 + (depths.get(input.causeStep) ?? 0));
-    if (nameInput(input) === names[0] && depths.get(step) > (depths.get(end) ?? 0)) end = step;
-  }
-  const chain = [];
-  for (let step = end; depths.has(step); step = inputs.get(step).causeStep) chain.unshift(step);
-  for (const hasContent of [true, false]) {
-    const keys = chain.map((step) => {
-      const input = inputs.get(step);
-      return `${input.node} ${nameInput(input)} ${hasContent && digest(input.payload)}`;
-    });
-    const next = keys.findIndex((key, place) => keys.indexOf(key) < place);
-    if (next < 0) continue;
-    const round = chain.slice(keys.indexOf(keys[next]), next);
-    return { originStep: inputs.get(chain[0]).causeStep, round, nextStep: chain[next] };
-  }
-}
-function describeLoop({ originStep, round, nextStep }, reason) {
-  const origin = originStep === 0 ? "when the nodes start" : `at step ${originStep}`;
-  const steps = round.length > NAMED_STEPS_MAX ? `steps ${round[0]} to ${round.at(-1)}` : `${round.length > 1 ? "steps" : "step"} ${joinNames(round.map(String))}`;
-  return {
-    message: `A loop begins ${origin}. One round of it takes ${steps}, and the next one starts at step ${nextStep}. ${reason}`,
-    steps: round,
-    otherSteps: [originStep, nextStep],
-    label: "and so on"
-  };
-}
-
-// engine/scoring/has_held.ts
-function hasHeld(check2) {
-  return check2.verdict === "passed" || check2.verdict === "not run" && check2.isUnreached === true;
-}
-
-// engine/scoring/award_points.ts
-var POINTS_MAX = 100;
-var POINTS_PER_CHECK = 20;
-var BASIC_POINTS = 40;
-var COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
-var NO_BASIC_WORK = {
-  score: 0,
-  scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
-};
-function awardPoints(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
-  const hasPassedAll = checks.every(({ verdict }) => verdict === "passed");
-  if (hasPassedAll) return { score: POINTS_MAX, scoreReason: "Every check passed." };
-  const open = checks.filter((check2) => !hasHeld(check2));
-  if (open.length === 0) {
-    return doesBasicWork2 ? { score: POINTS_MAX, scoreReason: "No check failed." } : NO_BASIC_WORK;
-  }
-  const openRules = open.filter((check2) => isSafetyRule(scoring, check2));
-  const costly = open.filter(({ verdict }) => verdict !== "not run");
-  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault) && !checks.some(({ isUnreached }) => isUnreached);
-  if (!doesBasicWork2 && !failsOnlyAfterFaults) return NO_BASIC_WORK;
-  const failures = open.filter(({ verdict }) => verdict === "failed");
-  const isSettled = arePointsSettled(scoring, { checks: failures, doesBasicWork: doesBasicWork2 });
-  if (!isSettled && openRules.some(({ verdict }) => verdict !== "failed")) {
-    return {
-      score: BASIC_POINTS / 2,
-      scoreReason: `The basic work earns ${BASIC_POINTS} points. Grading stopped before it could judge all main safety rules, which halves that to ${BASIC_POINTS / 2}.`
-    };
-  }
-  const count = Math.max(1, countCostly(costly));
-  const { points, calculation: deduction } = deductPoints(count);
-  const calculation = count < costly.length ? `Some of these failures often come from one mistake, and count together. ${deduction}` : deduction;
-  if (openRules.length > 0) {
-    const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
-    return { score: points / 2, scoreReason };
-  }
-  return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
-}
-function arePointsSettled(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
-  const rules = checks.filter((check2) => isSafetyRule(scoring, check2));
-  if (rules.some(({ verdict }) => verdict === "ran out")) return true;
-  const failures = checks.filter(({ verdict }) => verdict === "failed");
-  const isUnsafe = rules.length > 0;
-  return doesBasicWork2 ? isUnsafe && countCostly(failures) >= COSTLY_CHECKS_MAX : isUnsafe || !failures.every(needsFault);
-}
-function countCostly(checks) {
-  return checks.filter(({ isBackstop }) => !isBackstop).length;
-}
-function isSafetyRule({ safetyRules }, { name }) {
-  return safetyRules === "all" || safetyRules.includes(name);
-}
-function deductPoints(checkCount) {
-  const points = POINTS_MAX - POINTS_PER_CHECK * checkCount;
-  const checks = checkCount === 1 ? "1 check costs" : `${checkCount} checks cost`;
-  const cost = `${checks} ${POINTS_PER_CHECK} points${checkCount === 1 ? "" : " each"}`;
-  return points < BASIC_POINTS ? { points: BASIC_POINTS, calculation: `${cost}, but the basic work keeps ${BASIC_POINTS}.` } : { points, calculation: `${cost}, which leaves ${points}.` };
-}
-var FAULT_KINDS2 = [
-  "drop",
-  "duplicate",
-  "crash",
-  "pause",
-  "cut",
-  "skew"
-];
-function needsFault({ counterexample }) {
-  return counterexample?.schedule.some(
-    (action) => FAULT_KINDS2.includes(action.kind) || "torn" in action && action.torn !== void 0
-  ) ?? false;
-}
-
-// engine/scoring/does_basic_work.ts
-var WORK_SHARE = 1 / 8;
-function doesBasicWork(suite, guest, seed) {
-  const { basicWork = {}, otherBasicWork } = suite.scoring ?? {};
-  const stats = { schedules: 0, events: 0, states: 0 };
-  const runContext = { guest, seed, slug: suite.slug, stats };
-  return [basicWork, otherBasicWork].some(
-    (work) => work !== void 0 && passesAll(suite, work, runContext)
-  );
-}
-function passesAll(suite, work, runContext) {
-  return listBasicRuns(suite, work).every(({ check: check2, plan }) => {
-    const result = runPlan(suite, plan, runContext, {
-      isWanted: ({ name }) => name === check2.name
-    });
-    const { found: [run], judged: [hasJudged], undecided: [doubt], exception, cutOff, limit } = result;
-    return hasJudged && [run, doubt, exception, cutOff, limit].every((each) => each === void 0);
-  });
-}
-function doesBasicWorkWithinLimit(suite, guest, { seed, workMax = SUITE_WORK_MAX }) {
-  return doesBasicWork(suite, limitWork(guest, WORK_SHARE * workMax).guest, seed);
-}
-function listBasicRuns({ slug, checks, scoring }, work = scoring?.basicWork ?? {}) {
-  return Object.entries(work).map(([checkName, planName]) => {
-    const check2 = checks.find(({ name }) => name === checkName);
-    const plan = check2 && listPlans([check2]).find(({ name }) => name === planName);
-    if (check2 === void 0 || plan === void 0) {
-      throw new Error(
-        `${slug} has no check "${checkName}" with a plan "${planName}": fix scoring.basicWork`
-      );
-    }
-    return { check: check2, plan };
-  });
-}
-
-// engine/scoring/find_worst_outcome.ts
-function findWorstOutcome(results) {
-  if (results.some(({ verdict }) => verdict === "failed")) return "failed";
-  return results.some(({ verdict }) => verdict === "ran out") ? "ran out" : "passed";
-}
-
-// engine/scoring/score_results.ts
-function scoreResults({ scoring }, results) {
-  const { checks } = results;
-  const points = scoring === void 0 ? { score: computePercentPassed(results) } : awardPoints(scoring, results);
-  const worst = findWorstOutcome(checks);
-  const isUnjudged = points.score === 0 && checks.some(({ isUnreached }) => isUnreached);
-  return { verdict: worst === "passed" && isUnjudged ? "ran out" : worst, ...points };
-}
-function computePercentPassed({ checks }) {
-  const own = checks.filter(({ name, isUnreached }) => name !== NO_EXCEPTION.name && !isUnreached);
-  const passed = own.filter(({ verdict }) => verdict === "passed");
-  return own.length === 0 ? 0 : Math.floor(100 * passed.length / own.length);
-}
-
-// engine/run_suite.ts
-var SAMPLE_EVENTS_MAX = 5e4;
-var FAILED_EVENTS_MAX = 5e5;
-var COUNTEREXAMPLES_BYTES_MAX = 195e4;
-var RESERVED_BYTES = 15e4;
-var SMALL_COUNTEREXAMPLE_BYTES_MAX = 1e5;
-var TOO_LONG_TO_SHOW = "This run is too large to show here.";
-var UNREACHED = "Not judged: what this check looks at never happened in the runs of this program.";
-var SKIPPED = "Not judged: this check found no mistake, but had to skip its largest test. The program needs too much work or data for that test.";
-function runSuite(suite, guest, options) {
-  setNotation(guest.notation);
-  return new SuiteRun(suite, guest, options).run();
-}
-var SuiteRun = class {
-  #suite;
-  #options;
-  #runContext;
-  /** The program as the plans get it. Explanations have budgets of their own. */
-  #limited;
-  #workMax;
-  #checks;
-  /** All plans, in execution order. */
-  #plans;
-  /** By check: its last plan. If the check still holds after it, it passes. */
-  #lastPlans = /* @__PURE__ */ new Map();
-  #results = /* @__PURE__ */ new Map();
-  #coverage = /* @__PURE__ */ new Map();
-  /**
-   * By check: why one of its runs was stopped early. The check can still fail, but no longer pass.
-   */
-  #cutOffs = /* @__PURE__ */ new Map();
-  /** Names of the checks that have seen their situation: see `Monitor.hasJudged`. */
-  #judged = /* @__PURE__ */ new Set();
-  /** Names of the checks that have left out one of their own tests: see `RunContext.onSkip`. */
-  #skipped = /* @__PURE__ */ new Set();
-  /** By check: its first failure as a backstop. A failure in its own plans takes precedence. */
-  #backstopFailures = /* @__PURE__ */ new Map();
-  /** Number of events in all plans except searches. */
-  #eventsRun = 0;
-  /** Size of all counterexamples, as JSON. */
-  #counterexamplesBytes = 0;
-  #knownBasicWork;
-  constructor(suite, guest, options) {
-    this.#suite = suite;
-    this.#options = options;
-    const { seed, only, sample, effort, moreRuns, workMax = SUITE_WORK_MAX } = options;
-    this.#limited = limitWork(guest, workMax);
-    this.#workMax = workMax;
-    const stats = { schedules: 0, events: 0, states: 0 };
-    this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
-    const isWanted = (plan) => moreRuns === void 0 || isRandomPlan(plan);
-    this.#checks = suite.checks.filter(
-      (check2) => (only?.includes(check2.name) ?? true) && (moreRuns === void 0 || listPlans([check2]).some(isRandomPlan))
-    );
-    this.#plans = sortPlansByCost(listPlans(this.#checks)).filter(isWanted);
-    for (const check2 of this.#checks) {
-      const plans = new Set(listPlans([check2]));
-      this.#lastPlans.set(check2.name, this.#plans.findLast((plan) => plans.has(plan)));
-    }
-  }
-  run() {
-    this.#runContext.guest.instantiate();
-    for (const check2 of this.#checks) if (check2.plans.length === 0) this.#reportHeld(check2);
-    for (const plan of this.#plans) {
-      if (this.#hasSeenEnough() || !this.#runPlan(plan)) break;
-    }
-    this.#reportUndecided();
-    const names = [NO_EXCEPTION.name, ...this.#checks.map((check2) => check2.name)];
-    const checks = names.map((name) => this.#results.get(name));
-    const { stats } = this.#runContext;
-    const asksForBasicWork = this.#suite.scoring !== void 0 && checks.some(({ verdict: verdict2 }) => verdict2 !== "passed");
-    const results = {
-      checks,
-      ...asksForBasicWork && { doesBasicWork: this.#doesBasicWork() }
-    };
-    const { verdict, score } = scoreResults(this.#suite, results);
-    return { verdict, score, ...results, stats };
-  }
-  /**
-   * Returns whether the remaining plans can be skipped: when confirming an earlier result, after
-   * `SAMPLE_EVENTS_MAX` events; otherwise once the points are settled, or after `FAILED_EVENTS_MAX`.
-   */
-  #hasSeenEnough() {
-    const { sample, stats } = this.#runContext;
-    if (sample !== void 0) return stats.events > SAMPLE_EVENTS_MAX;
-    if (this.#stopsForPoints()) return true;
-    if (this.#eventsRun <= FAILED_EVENTS_MAX) return false;
-    if (this.#cutOffs.size > 0) return true;
-    return this.#isSettled();
-  }
-  /** Plans may do less only then. Otherwise, one mistake could hide another that costs more. */
-  #isSettled() {
-    return this.#suite.scoring === void 0 ? this.#hasFailed() : this.#arePointsSettled();
-  }
-  #stopsForPoints() {
-    return this.#options.stopsWhenSettled === true && this.#arePointsSettled();
-  }
-  #arePointsSettled() {
-    const { scoring } = this.#suite;
-    if (scoring === void 0 || !this.#hasFailed()) return false;
-    const stopped = this.#checks.filter(({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)).map((check2) => createRanOutResult(check2, ""));
-    const checks = [...this.#results.values(), ...stopped].filter(
-      ({ verdict }) => verdict === "failed" || verdict === "ran out"
-    );
-    return arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
-  }
-  #doesBasicWork() {
-    const { guest } = this.#runContext;
-    return this.#knownBasicWork ??= doesBasicWorkWithinLimit(this.#suite, guest, this.#options);
-  }
-  #hasFailed() {
-    return [...this.#results.values()].some(({ verdict }) => verdict === "failed");
-  }
-  /** Runs a plan. Returns false if the program threw or exceeded a limit, which ends the suite. */
-  #runPlan(plan) {
-    const checks = listChecksOf(this.#checks, plan).filter((check2) => this.#needsRuns(check2));
-    if (checks.length === 0) return true;
-    this.#options.onPlan?.(this.#hasFailed());
-    try {
-      const result = this.#collectResult(plan, checks);
-      this.#reportPlanResult(plan, result);
-      if (result.limit !== void 0) throw result.limit;
-      return result.exception === void 0 && this.#limited.hasWorkLeft();
-    } catch (error) {
-      if (!(error instanceof LimitExceededError)) throw error;
-      const { message, position } = error;
-      checks.filter(({ name }) => !this.#results.has(name)).forEach((check2, index) => {
-        const result = index === 0 && error instanceof EndlessRunError ? this.#explainCutOff(plan, check2, message) : createRanOutResult(check2, message);
-        this.#report({ ...result, ...position && { position } });
-      });
-      return false;
-    }
-  }
-  /**
-   * Returns whether a check still needs runs. A check with a stopped run can only fail, which is
-   * irrelevant once another check has failed.
-   */
-  #needsRuns({ name }) {
-    return !this.#results.has(name) && !(this.#cutOffs.has(name) && this.#hasFailed());
-  }
-  #collectResult(plan, checks) {
-    const { guest, hasWorkLeft } = this.#limited;
-    const { seed, moreRuns } = this.#options;
-    const runContext = { ...this.#runContext, guest, isSettled: this.#isSettled(), ...moreRuns };
-    const eventsBefore = runContext.stats.events;
-    const result = runPlan(this.#suite, plan, runContext, {
-      isWanted: ({ name }) => checks.some((check2) => check2.name === name),
-      monitorSeed: runContext.seed === seed ? void 0 : seed,
-      renewGuest: () => limitWork(this.#runContext.guest, this.#workMax).guest
-    });
-    if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
-    return hasWorkLeft() || result.limit ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
-  }
-  #reportPlanResult(plan, result) {
-    const isComplete = result.exception === void 0 && result.limit === void 0;
-    result.checks.forEach((check2, index) => {
-      this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
-      if (result.judged[index]) this.#judged.add(check2.name);
-      if (result.skipped[index] && !isBackstopOf(check2, plan)) this.#skipped.add(check2.name);
-      const run = result.found[index];
-      const isUndecided = result.cutOff === void 0;
-      const reason = result.cutOff ?? result.undecided[index];
-      if (run !== void 0) this.#recordFailure(plan, check2, run);
-      else if (reason !== void 0) this.#cutOffs.set(check2.name, { reason, plan, isUndecided });
-      else if (isComplete && this.#lastPlans.get(check2.name) === plan) this.#reportHeld(check2);
-      if (this.#lastPlans.get(check2.name) === plan) this.#reportBackstopFailure(check2);
-    });
-    if (result.exception !== void 0) {
-      this.#report(this.#explain(plan, NO_EXCEPTION, result.exception));
-    }
-  }
-  #recordFailure(plan, check2, run) {
-    if (this.#stopsForPoints()) return;
-    const explain = () => this.#explain(plan, check2, run);
-    if (!isBackstopOf(check2, plan)) this.#report(explain());
-    else if (!this.#backstopFailures.has(check2.name)) {
-      this.#backstopFailures.set(check2.name, explain);
-    }
-  }
-  #reportBackstopFailure({ name }) {
-    const explain = this.#backstopFailures.get(name);
-    if (explain === void 0 || this.#results.has(name) || this.#stopsForPoints()) return;
-    this.#report({ ...explain(), ...!this.#cutOffs.has(name) && { isBackstop: true } });
-  }
-  /** Shrinks a failing run and describes it for the learner. */
-  #explain(plan, check2, run) {
-    const runContext = this.#runContext;
-    const { timeShrinking = (work) => work(), keepsScripts } = this.#options;
-    const shorten2 = keepsScripts && "record" in plan ? { all: cutAtFailure, stalls: shrinkUnlessStalled }[keepsScripts] : shrink;
-    return timeShrinking(() => {
-      const shrunk = shorten2({
-        ...run,
-        runContext,
-        scenario: scenarioOfRun(plan, run.seed),
-        keepsSeed: plan.scenarioOf !== void 0,
-        monitor: check2.monitor,
-        backlogMax: this.#suite.world?.commands?.backlogMax,
-        allowedFaults: this.#suite.world?.faults
-      });
-      if (shrunk === void 0) {
-        throw new Error(`Cannot reproduce ${check2.name} in plan ${plan.name}`);
-      }
-      const report = buildFailureReport({
-        runContext,
-        plan,
-        check: check2,
-        seed: shrunk.seed,
-        declaredWorld: this.#suite.world,
-        exports: this.#suite.exports,
-        run: shrunk
-      });
-      return this.#fitIn({ ...report, coverage: describeCoverage(this.#coverageOf(check2)) });
-    });
-  }
-  /** Returns the result of a check with a stopped run, and that run if it is wanted. */
-  #explainCutOff(plan, check2, reason) {
-    const result = createRanOutResult(check2, reason);
-    if (!this.#options.showsEndlessRun || reason === TOO_MUCH_WORK_MESSAGE) return result;
-    const { world: declaredWorld, exports } = this.#suite;
-    const runContext = { ...this.#runContext, stats: { ...this.#runContext.stats } };
-    const options = { suite: this.#suite, runContext, plan, check: check2, declaredWorld, exports, reason };
-    return { ...result, counterexample: reportEndlessRun(options) };
-  }
-  /** Removes the counterexample of a failure if there is no room for it. The check still fails. */
-  #fitIn(failure) {
-    const { culprit, schedule } = failure.counterexample;
-    const bytes = new TextEncoder().encode(JSON.stringify(failure.counterexample)).length;
-    const reservedBytes = bytes > SMALL_COUNTEREXAMPLE_BYTES_MAX ? RESERVED_BYTES : 0;
-    const isTooLong = Math.max(culprit, schedule.length) > EVENTS_MAX || this.#counterexamplesBytes + bytes + reservedBytes > COUNTEREXAMPLES_BYTES_MAX;
-    if (isTooLong) {
-      const { message, promise } = failure;
-      const observation = message.slice(0, message.length - promise.length);
-      return {
-        ...failure,
-        message: `${observation}${TOO_LONG_TO_SHOW} ${promise}`,
-        counterexample: null,
-        isTooLongToShow: true
-      };
-    }
-    this.#counterexamplesBytes += bytes;
-    return failure;
-  }
-  /** Reports a check that has held in its last plan. */
-  #reportHeld(check2) {
-    if (this.#cutOffs.has(check2.name) || this.#backstopFailures.has(check2.name)) return;
-    const result = {
-      ...createEmptyResult(check2),
-      coverage: describeCoverage(this.#coverageOf(check2))
-    };
-    const message = this.#explainUnjudged(check2);
-    if (message === void 0) this.#report({ ...result, verdict: "passed" });
-    else this.#report({ ...result, verdict: "not run", message, isUnreached: true });
-  }
-  #explainUnjudged({ name }) {
-    if (this.#options.sample !== void 0) return void 0;
-    if (this.#skipped.has(name)) return SKIPPED;
-    return this.#judged.has(name) ? void 0 : UNREACHED;
-  }
-  /** Reports the checks that no plan has decided. */
-  #reportUndecided() {
-    this.#checks.forEach((check2) => this.#reportBackstopFailure(check2));
-    const stoppedCheck = this.#checks.find(
-      ({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)
-    );
-    if (stoppedCheck !== void 0) {
-      const { plan, reason: reason2 } = this.#cutOffs.get(stoppedCheck.name);
-      this.#report(this.#explainCutOff(plan, stoppedCheck, reason2));
-    }
-    const stoppingResult = [...this.#results.values()].find(
-      (result) => result.name === NO_EXCEPTION.name || result.verdict === "ran out"
-    );
-    const reason = this.#explainNotRun(stoppingResult);
-    if (!this.#results.has(NO_EXCEPTION.name)) {
-      const verdict = stoppingResult === void 0 && !this.#stopsForPoints() ? "passed" : "not run";
-      this.#report({ ...createEmptyResult(NO_EXCEPTION), verdict });
-    }
-    for (const check2 of this.#checks) {
-      if (this.#results.has(check2.name)) continue;
-      const cutOff = this.#cutOffs.get(check2.name);
-      const message = cutOff?.isUndecided ? `Not judged. ${cutOff.reason}` : `Not judged: ${reason}.`;
-      this.#report({ ...createEmptyResult(check2), verdict: "not run", message });
-    }
-  }
-  #explainNotRun(stopped) {
-    if (stopped?.name === NO_EXCEPTION.name) {
-      return "the program threw an exception before the check was done";
-    }
-    if (stopped !== void 0) return "the program exceeded a limit before the check was done";
-    return this.#stopsForPoints() ? "grading stopped early. Fix the failed checks first" : "another check failed, and the program had already taken many steps";
-  }
-  #coverageOf(check2) {
-    return this.#coverage.get(check2.name) ?? [];
-  }
-  #report(result) {
-    this.#results.set(result.name, result);
-    this.#options.onCheck?.(result);
-  }
-};
-function createEmptyResult(check2) {
-  return {
-    name: check2.name,
-    promise: check2.promise,
-    message: "",
-    counterexample: null,
-    coverage: ""
-  };
-}
-function createRanOutResult(check2, message) {
-  return { ...createEmptyResult(check2), verdict: "ran out", message };
-}
-
-// engine/public_check_seed.ts
-var PUBLIC_CHECK_SEED = 1;
-
-// engine/with_public_plans.ts
-var originals = /* @__PURE__ */ new WeakMap();
-function withPublicPlans(hidden, examples = { checks: [] }, ownMonitors = []) {
-  const hiddenPlans = listPlans(hidden.checks);
-  const hiddenNames = new Set(hiddenPlans.map(({ name }) => name));
-  const copies = new Map(
-    listPlans(examples.checks).map((plan) => [
-      plan,
-      hiddenPlans.find((each) => originals.get(each) === plan) ?? copyPlan(plan, hiddenNames)
-    ])
-  );
-  const listAdded = (example, ownPlans) => listMonitoredPlans(example).filter(({ plan }) => !ownPlans.includes(plan) && !ownPlans.includes(copies.get(plan))).map(({ plan, monitor }) => ({ plan: copies.get(plan), monitor: withPublicSeed(monitor) }));
-  const checks = hidden.checks.map((check2) => {
-    const example = examples.checks.find(({ name }) => name === check2.name);
-    if (example === void 0) return check2;
-    const added = listAdded(example, listPlans([check2])).map((entry) => ownMonitors.includes(check2.name) ? entry.plan : entry);
-    return { ...check2, plans: [...check2.plans, ...added] };
-  });
-  const backstops = examples.checks.filter(({ name }) => !checks.some((check2) => check2.name === name)).map((example) => ({
-    ...example,
-    plans: listAdded(example, []).map((entry) => ({ ...entry, isBackstop: true }))
-  }));
-  return { ...hidden, isHidden: true, checks: [...checks, ...backstops] };
-}
-function copyPlan(plan, hiddenNames) {
-  const copy = {
-    ...plan,
-    // Counterexamples refer to a plan by its name.
-    name: hiddenNames.has(plan.name) ? `${plan.name} (public)` : plan.name,
-    isPublic: true,
-    run(runContext, monitors) {
-      const seed = runContext.effort === void 0 ? PUBLIC_CHECK_SEED : runContext.seed;
-      return plan.run({ ...runContext, seed }, monitors);
-    }
-  };
-  originals.set(copy, plan);
-  return copy;
-}
-function withPublicSeed(monitor) {
-  return (runContext, scenario) => monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario);
-}
-
-// engine/world/assert_methods.ts
-function assertMethods(object, className, names) {
-  const missing = names.find((name) => typeof object[name] !== "function");
-  if (missing === void 0) return object;
-  throw new TypeError(`${className} has no method ${missing}: write one`);
-}
-
-// engine/schedulers/deliver_chosen.ts
-function deliverChosen(world, { from, to, isChosen }) {
-  const messages = [];
-  for (const receiver of to.filter((node) => world.isRunning(node))) {
-    for (const sender of from) {
-      for (const message of world.messagesOn(sender, receiver).values()) {
-        if (isChosen(message)) messages.push(message);
-      }
-    }
-  }
-  const steps = [];
-  for (const message of messages) {
-    if (world.isOver) break;
-    world.advanceTo(message.dueMs);
-    world.deliver(message);
-    steps.push(world.step);
-  }
-  return steps;
-}
-
-// engine/schedulers/batch_edges.ts
-var EDGE_SHARE_MAX = 0.6;
-var OCCURRENCES_MAX = 3;
-var FIELDS_MAX2 = 8;
-var DEPTH_MAX4 = 3;
-var EdgeFinder = class {
-  /** Index of the command that is running. */
-  command = 0;
-  #steps = [];
-  /** By node and key: the last value on the disk. */
-  #values = /* @__PURE__ */ new Map();
-  #current;
-  #effectCount = 0;
-  /** By node: the exercise's code, whose effects don't count. */
-  provided = /* @__PURE__ */ new Map();
-  observe({ node, step }, observation) {
-    const { kind } = observation;
-    if (kind === "deliver" || kind === "fire" || kind === "command") {
-      this.#current = { node, step, command: this.command, crashPoints: [0], shape: [] };
-      this.#effectCount = 0;
-      return;
-    }
-    this.#effectCount++;
-    const description = this.#describeEffect(node, observation);
-    if (description === void 0 || this.#current?.step !== step) return;
-    const { shape, crashPoints } = this.#current;
-    if (shape.length === 0) this.#steps.push(this.#current);
-    if (shape.at(-1) !== description) shape.push(description);
-    else if (crashPoints.length > shape.length + 1) crashPoints.pop();
-    crashPoints.push(this.#effectCount);
-  }
-  /** Returns the first edge of each shape, then the second of each, and so on. */
-  listEdges() {
-    const laterSteps = this.#steps.filter(({ command }) => command > 0);
-    const groups = /* @__PURE__ */ new Map();
-    for (const step of laterSteps) {
-      const key = `${step.node} ${step.shape.join()}`;
-      if (!groups.has(key)) groups.set(key, []);
-      groups.get(key).push(step);
-    }
-    const rare = [...groups.values()].filter(
-      ({ length }) => length <= EDGE_SHARE_MAX * this.command
-    );
-    return Array.from(
-      { length: OCCURRENCES_MAX },
-      (_, index) => rare.flatMap((steps) => steps[index] ?? [])
-    ).flat();
-  }
-  #describeEffect(node, effect) {
-    const { kind } = effect;
-    const code = this.provided.get(node);
-    if (!runsProgram(code)) return void 0;
-    if (kind === "sync" || kind === "apply" || kind === "reply") return kind;
-    if (kind === "send") {
-      const { to, message } = effect;
-      if (isProvidedMessage(code, to, message)) return void 0;
-      return typeof message === "object" ? `send ${withoutNumbers(findType(message))}` : "send";
-    }
-    if (kind !== "save" && kind !== "write" || isProvidedKey(code, effect.key)) return void 0;
-    const place = `${node} ${effect.key}`;
-    const change = describeChange(this.#values.get(place), effect.value, DEPTH_MAX4);
-    this.#values.set(place, effect.value);
-    return `${kind} ${withoutNumbers(effect.key)} ${change}`;
-  }
-};
-function describeChange(before, after, depth) {
-  if (before === after) return "same";
-  if (before === void 0 || before === null) return "new";
-  if (after === void 0 || after === null) return "gone";
-  if (typeof before !== "object" || typeof after !== "object") return "changed";
-  const size = sizeOf(after);
-  const growth = Math.sign(size - sizeOf(before));
-  const hasFields2 = depth > 0 && size <= FIELDS_MAX2 && (growth === 0 || !Array.isArray(after));
-  const changes = (hasFields2 ? Object.keys(after) : []).filter((field) => Object.hasOwn(before, field)).flatMap((field) => {
-    const change = describeChange(
-      Reflect.get(before, field),
-      Reflect.get(after, field),
-      depth - 1
-    );
-    return change === "same" ? [] : `${withoutNumbers(field)} ${change}`;
-  });
-  if (growth !== 0) changes.push(growth > 0 ? "larger" : "smaller");
-  return changes.length === 0 ? "same" : `{${changes.join()}}`;
-}
-function sizeOf(value) {
-  if (Array.isArray(value)) return value.length;
-  return value instanceof Map || value instanceof Set ? value.size : Object.keys(value).length;
-}
-function withoutNumbers(name) {
-  return name.replace(/\d+/g, "#");
-}
-
-// engine/schedulers/script/patience.ts
-var ANSWER_MS_MAX = 50;
-var slowRuns = /* @__PURE__ */ new WeakSet();
-function markSlow(world) {
-  slowRuns.add(world);
-}
-function isSlow(world) {
-  return slowRuns.has(world);
-}
-function awaitMessage(world, node) {
-  const { lastStep } = world.states[node];
-  const isDone = () => listSentSince(world, node, lastStep).length > 0;
-  return giveTime(world, node, { isDone });
-}
-function awaitAnswer(world, node, asker) {
-  const { lastStep } = world.states[node];
-  const untilMs = world.nowMs + ANSWER_MS_MAX;
-  const isDone = () => messagesOnLink(world, node, asker).some(({ causeStep }) => causeStep >= lastStep);
-  if (!giveTime(world, node, { isDone, firesAllTimers: true })) world.advanceTo(untilMs);
-}
-function awaitReaction(world, node) {
-  if (isSlow(world)) giveTime(world, node, { isDone: () => false });
-  else awaitMessage(world, node);
-}
-function deliverAndCrash(world, message, effectCount) {
-  const { node } = message;
-  const firstStep = world.step + 1;
-  let workLeft = effectCount;
-  let hasSent = false;
-  const crash = (effects) => {
-    hasSent = effects.some(({ kind }) => kind === "send");
-    if (world.step === firstStep && (hasSent || effectCount === 0)) return effectCount;
-    const last = effects.findIndex(({ kind }) => !kind.endsWith("Timer") && --workLeft === 0);
-    return last < 0 ? void 0 : last + 1;
-  };
-  world.deliver(message, crash);
-  giveTime(world, node, { isDone: () => hasSent, crash });
-  if (!world.isOver && world.isRunning(node)) world.crash(node, !world.faults.tornKeepsCache);
-}
-function giveTime(world, node, wait) {
-  const { isDone, firesAllTimers, crash } = wait;
-  const state = world.states[node];
-  const untilMs = world.nowMs + ANSWER_MS_MAX;
-  const hasStepsLeft = world.limitSteps();
-  while (!isDone() && !world.isOver && world.isRunning(node) && !state.isPaused) {
-    const [next] = [...state.timers.values(), ...messagesOnLink(world, node, node)].filter(
-      ({ atMs, delayMs }) => atMs <= untilMs && (firesAllTimers || delayMs <= ANSWER_MS_MAX)
-    ).sort((one, other) => one.atMs - other.atMs || one.order - other.order);
-    if (next === void 0) break;
-    if (!hasStepsLeft()) throw new EndlessRunError("fuel", world.cutOff);
-    world.advanceTo(next.atMs);
-    if (next.kind === "timer") world.fire(next, crash);
-    else deliverOrDrop(world, next);
-  }
-  return isDone();
-}
-
-// engine/schedulers/script/exchange.ts
-var EXCHANGED_MESSAGES_MAX = 300;
-var QUICK_MS_MAX = 30;
-var WAITS_MAX2 = 12;
-function exchange(world, group, isLost = () => false) {
-  new Exchange(world, group).run(isLost);
-}
-var Exchange = class {
-  #world;
-  #group;
-  #handledSteps = /* @__PURE__ */ new Set();
-  /** The nodes that have got a message, and sent nothing since. Each may expect an answer or not. */
-  #silent = /* @__PURE__ */ new Map();
-  #waitCounts;
-  /** By sender: the last message to the first node. */
-  #lastToFirst = /* @__PURE__ */ new Map();
-  constructor(world, group) {
-    this.#world = world;
-    this.#group = group;
-    this.#waitCounts = world.nodes.map(() => 0);
-  }
-  run(isLost) {
-    const world = this.#world;
-    const isWithinGroup = ({ from, node }) => this.#group.includes(from) && this.#group.includes(node);
-    const quickUntilMs = world.nowMs + QUICK_MS_MAX;
-    let messagesLeft = EXCHANGED_MESSAGES_MAX;
-    while (!world.isOver && messagesLeft-- > 0) {
-      const event = oldestMessage(world, isWithinGroup) ?? this.#findQuickTimer(quickUntilMs);
-      if (event?.kind === "message" && isLost(event)) world.drop(event);
-      else if (event !== void 0) this.#handle(event);
-      else if (!this.#awaitSilentNode()) return;
-    }
-  }
-  #findQuickTimer(untilMs) {
-    const { states } = this.#world;
-    return this.#group.filter((node) => !states[node].isPaused).flatMap((node) => [...states[node].timers.values()]).filter(({ causeStep, atMs }) => this.#handledSteps.has(causeStep) && atMs <= untilMs).sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
-  }
-  #handle(event) {
-    const world = this.#world;
-    const { node } = event;
-    if (event.kind === "timer") {
-      world.advanceTo(event.atMs);
-      world.fire(event);
-    } else deliverOrDrop(world, event);
-    this.#handledSteps.add(world.step);
-    if (world.states[node].lastStep !== world.step) return;
-    if (listSentSince(world, node, world.step).length > 0) this.#silent.delete(node);
-    else if (event.kind === "message" && !this.#isRepeated(event)) {
-      const owesAnswer = !event.isReply || this.#silent.get(node)?.owesAnswer === true;
-      this.#silent.set(node, { owesAnswer });
-    }
-  }
-  /** The first node's heartbeats never end. Once the answers repeat themselves, it gets no more time. */
-  #isRepeated(message) {
-    if (message.node !== this.#group[0] || !isSlow(this.#world)) return false;
-    const last = this.#lastToFirst.get(message.from);
-    this.#lastToFirst.set(message.from, message);
-    return last !== void 0 && digest(last.payload) === digest(message.payload);
-  }
-  /** Gives one of the silent nodes the time that it may need. Returns false if there is none. */
-  #awaitSilentNode() {
-    const world = this.#world;
-    const [next] = this.#silent;
-    if (next === void 0) return false;
-    const [node, { owesAnswer }] = next;
-    this.#silent.delete(node);
-    if (this.#waitCounts[node]++ >= WAITS_MAX2) return true;
-    const { unsynced } = world.states[node].process;
-    if (!owesAnswer && !isSlow(world)) giveTime(world, node, { isDone: () => unsynced.size === 0 });
-    else if (awaitMessage(world, node)) markSlow(world);
-    return true;
-  }
-};
-
-// engine/schedulers/script/elect.ts
-var PLAIN_ATTEMPTS = 2;
-var ATTEMPTS_AMONG_VOTERS = 4;
-var ATTEMPTS_MAX = 6;
-var STEP_DOWN_MS_MAX = 1300;
-function elect(world, election) {
-  const { candidate, voters, isHeard, mayLose } = election;
-  const others = [...world.nodes.keys()].filter(
-    (node) => node !== candidate && world.states[node].provided === void 0
-  );
-  const reign = new Reign(world.nodes[candidate]);
-  const isLost = ({ from, node, payload }) => {
-    if (!readMessage(payload).isFromLeader) return false;
-    if (from !== candidate) return !voters.includes(from);
-    return !voters.includes(node) || !isHeard && reign.isNew;
-  };
-  const attemptsMax = mayLose ? ATTEMPTS_AMONG_VOTERS : ATTEMPTS_MAX;
-  return world.watch(reign, () => {
-    for (let attempt = 1; attempt <= attemptsMax && !world.isOver; attempt++) {
-      const asked = attempt > ATTEMPTS_AMONG_VOTERS ? others : voters;
-      if (attempt > PLAIN_ATTEMPTS) asked.forEach((voter) => timeOut(world, voter, candidate));
-      if (!urge(world, candidate, voters[0])) return false;
-      exchange(world, [candidate, ...asked], isLost);
-      if (reign.isNew || reign.hasFollower) return true;
-    }
-    return false;
-  });
-}
-function timeOut(world, voter, candidate) {
-  const firstStep = world.step + 1;
-  const untilMs = world.nowMs + STEP_DOWN_MS_MAX;
-  const listRequests = () => listSentSince(world, voter, firstStep).filter(({ payload }) => readMessage(payload).isRequest);
-  const hasDueTimer = () => [...world.states[voter].timers.values()].some(({ atMs }) => atMs <= world.nowMs);
-  for (let count = 0; count < TIMER_FIRINGS_MAX && world.nowMs < untilMs; count++) {
-    const isDone = listRequests().length > 0 && !hasDueTimer();
-    if (world.isOver || isDone || !fireNextTimer(world, voter)) break;
-  }
-  const request = listRequests().findLast(({ node }) => node === candidate);
-  if (!world.isOver && request !== void 0 && canReceive(world, request)) {
-    world.deliver(request);
-    awaitReaction(world, candidate);
-  }
-  for (const node of [voter, candidate]) {
-    for (const message of listSentSince(world, node, firstStep)) {
-      if (!world.isOver) world.drop(message);
-    }
-  }
-}
-var Reign = class {
-  constructor(leader) {
-    this.leader = leader;
-  }
-  leader;
-  isNew = false;
-  hasFollower = false;
-  #askedTerm;
-  #ledTerm;
-  observe({ node }, seen) {
-    if (node !== this.leader || seen.kind !== "send" && seen.kind !== "deliver") return;
-    const { type, term, isFromLeader } = readMessage(seen.message);
-    if (seen.kind === "deliver") {
-      if (type === "AppendEntriesReply" || type === "InstallSnapshotReply") {
-        this.hasFollower = term === this.#ledTerm;
-      }
-    } else if (type === "RequestVote") this.#askedTerm = term;
-    else if (isFromLeader) {
-      this.#ledTerm = term;
-      this.isNew = term === this.#askedTerm;
-    }
-  }
-};
-function readMessage(message) {
-  const { type, term } = message ?? {};
-  const isFromLeader = type === "AppendEntries" || type === "InstallSnapshot";
-  const isReply = typeof type === "string" && type.endsWith("Reply");
-  return { type, term, isFromLeader, isRequest: !isFromLeader && !isReply };
-}
-
-// engine/schedulers/script/expectations.ts
-var EXPECTATION = /^(?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?(?: within (?<ms>\d+)ms)?$/;
-var ANY_NODE = "any";
-var Expectations = class {
-  #observations = /* @__PURE__ */ new Map();
-  observe({ node }, observation) {
-    this.#observations.set(`${node} ${observation.kind}`, observation);
-    this.#observations.set(`${ANY_NODE} ${observation.kind}`, observation);
-  }
-  /**
-   * Gives a node time to do what is expected, and returns how the run differs from it, if it does.
-   *
-   * @param runsOnMs time for which the whole cluster may run, if the line allows less.
-   */
-  findDifference(world, expectation, runsOnMs) {
-    const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
-    const isKnown = node === ANY_NODE || world.nodes.includes(node);
-    if (!isKnown) throw new SyntaxError('expected "expect NODE KIND", and then fields as JSON');
-    const key = `${node} ${kind}`;
-    const expected = JSON.parse(fields);
-    const isDone = () => hasFields(this.#observations.get(key), expected);
-    const untilMs = world.nowMs + Math.max(Number(ms), runsOnMs);
-    if (node !== ANY_NODE) giveTime(world, world.indexOf(node), { isDone });
-    while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, 1);
-    const holds = isDone();
-    const last = this.#observations.get(key);
-    if (kind !== "save") this.#observations.delete(key);
-    if (holds) return void 0;
-    return last === void 0 ? `${node} has no new ${kind}` : `the last is ${formatData(last)}`;
-  }
-};
-function hasFields(value, expected) {
-  if (typeof expected !== "object" || expected === null) return value === expected;
-  if (typeof value !== "object" || value === null) return false;
-  if (Array.isArray(expected) && value.length !== expected.length) return false;
-  return Object.entries(expected).every(
-    ([key, field]) => hasFields(value[key], field)
-  );
-}
-
-// engine/schedulers/script.ts
-var DELIVERED_MESSAGES_MAX = 2e3;
-var SCRIPT_CLIENT = "story";
-var LINGER_WORK_MAX = 1e4;
-var LINGER_PENDING_MAX = 3500;
-var LINGER_STEP_MS = 5e3;
-function runScript(world, script) {
-  const lines = parseScript(script);
-  const expectations = new Expectations();
-  const run = () => lines.forEach((line, index) => runLine(world, line, expectations, lines[index - 1]));
-  if (lines.some(({ verb }) => verb === EXPECT)) world.watch(expectations, run);
-  else run();
-}
-function runLine(world, line, expectations, previous) {
-  if (world.isOver) return;
-  const describe = (problem) => `Line ${line.number}: "${line.text}" ${problem}`;
-  if (line.verb === EXPECT) {
-    const mayRunOn = previous?.verb === "run" && !line.isOptional;
-    const runsOnMs = mayRunOn ? world.ending?.patienceMs ?? 0 : 0;
-    const difference = withLineNumber(
-      line,
-      () => expectations.findDifference(world, line.rest, runsOnMs)
-    );
-    if (difference !== void 0 && !line.isOptional) {
-      world.miss ??= describe(`does not hold: ${difference}`);
-    }
-  } else if (!performLine(world, line) && !line.isOptional) {
-    const problem = describe(`cannot happen at step ${world.step}`);
-    world.miss ??= problem;
-    if (ACTIONS_BY_VERB[line.verb] !== performElection) throw new ScriptError(problem);
-  }
-}
-var ScriptError = class extends Error {
-  name = "StoryError";
-};
-var EXPECT = "expect";
-var HANDLER_LINE = /^(?:timeout |command |restart |deliver (?!(?:.* )?all$))/;
-var IRREGULAR_SPACE = /[^\S ]| (?!\S)/;
-var ACTIONS_BY_VERB = {
-  run: (world, rest) => runFor(world, readMs(rest)),
-  linger: (world, rest) => linger(world, readMs(rest)),
-  settle: performSettle,
-  timeout: performTimeout,
-  deliver: (world, rest, line) => rest === "all" ? deliverAll(world) : performMessageAction(world, "deliver", line),
-  drop: (world, _, line) => performMessageAction(world, "drop", line),
-  duplicate: (world, _, line) => performMessageAction(world, "duplicate", line),
-  hold: (world, rest) => {
-    const [from, to] = readLink2(world, rest);
-    const [message] = messagesOnLink(world, from, to);
-    if (message !== void 0) world.queue.remove(message);
-    return message !== void 0;
-  },
-  urge: (world, rest) => {
-    const [from, to] = readLink2(world, rest);
-    return urge(world, from, to);
-  },
-  await: (world, rest) => {
-    const [node, asker] = readLink2(world, rest);
-    if (asker === void 0) awaitReaction(world, node);
-    else awaitAnswer(world, node, asker);
-    return true;
-  },
-  exchange: (world, rest) => {
-    exchange(world, readNodes(world, rest));
-    return true;
-  },
-  elect: performElection,
-  campaign: performElection,
-  partition: performPartition,
-  cut: (world, rest) => performLinkChange(world, "cut", rest),
-  heal: (world, rest) => rest === "" ? healAll2(world) : performLinkChange(world, "heal", rest),
-  crash: (world, rest) => performNodeAction(world, "crash", rest),
-  power: (world, rest) => performPowerOff(world, rest),
-  restart: performRestart,
-  pause: (world, rest) => performNodeAction(world, "pause", rest),
-  resume: (world, rest) => performNodeAction(world, "resume", rest),
-  skew: performSkew,
-  command: performCommand,
-  wait: (world, rest) => {
-    world.advanceTo(world.nowMs + readMs(rest));
-    return true;
-  }
-};
-function parseScript(script) {
-  const lines = [];
-  script.split("\n").forEach((raw, index) => {
-    const text = (raw.includes("#") ? raw.replace(/(^|\s)#.*$/, "") : raw).trim();
-    if (text !== "") lines.push(parseLine(text, index + 1));
-  });
-  return lines;
-}
-function parseLine(text, number) {
-  const isOptional = text.endsWith("?");
-  const required = isOptional ? text.slice(0, -1).trimEnd() : text;
-  const crash = required.includes(", crash") ? /^(.*), crash after (\d+)$/.exec(required) : null;
-  const action = crash?.[1] ?? required;
-  if (crash !== null && !HANDLER_LINE.test(action)) {
-    throw new SyntaxError(
-      `Line ${number}: "crash after" needs one handler: expected timeout, command, deliver or restart`
-    );
-  }
-  const words = IRREGULAR_SPACE.test(action) ? action.trim().replace(/\s+/g, " ") : action;
-  const [verb] = words.split(" ", 1);
-  if (!Object.hasOwn(ACTIONS_BY_VERB, verb) && verb !== EXPECT) {
-    const verbs = [...Object.keys(ACTIONS_BY_VERB), EXPECT].join(", ");
-    throw new SyntaxError(`Line ${number}: unknown verb "${verb}": expected ${verbs}`);
-  }
-  const torn = crash === null ? void 0 : Number(crash[2]);
-  return { number, text, verb, rest: words.slice(verb.length + 1), isOptional, torn };
-}
-function performLine(world, line) {
-  return withLineNumber(line, () => ACTIONS_BY_VERB[line.verb](world, line.rest, line));
-}
-function withLineNumber(line, perform2) {
-  try {
-    return perform2();
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    throw new SyntaxError(`Line ${line.number}: ${error.message}`);
-  }
-}
-function linger(world, forMs) {
-  const untilMs = world.nowMs + forMs;
-  const workMax = world.work + LINGER_WORK_MAX;
-  while (world.work < workMax && world.queue.items.length < LINGER_PENDING_MAX) {
-    if (world.isOver || world.nowMs >= untilMs) return true;
-    runFor(world, Math.min(LINGER_STEP_MS, untilMs - world.nowMs));
-  }
-  const busy = world.nodes.filter(
-    (_, node) => world.isRunning(node) && !world.states[node].isPaused
-  );
-  for (const node of busy) performNodeAction(world, "pause", node);
-  runFor(world, untilMs - world.nowMs);
-  for (const node of busy) performNodeAction(world, "resume", node);
-  return true;
-}
-function performSettle(world, rest) {
-  if (rest !== "") world.settle(readMs(rest));
-  else if (world.ending !== void 0) world.ending.recover(world);
-  else world.miss ??= '"settle" needs a time, since no monitor of this plan checks progress';
-  return true;
-}
-function performElection(world, rest, { verb, isOptional }) {
-  const [candidate, ...voters] = readNodes(world, rest);
-  if (voters.length === 0) throw new SyntaxError(`expected "${verb} n1 n2"`);
-  return elect(world, { candidate, voters, isHeard: verb === "elect", mayLose: isOptional });
-}
-function performTimeout(world, rest, { torn }) {
-  const [id, ...words] = rest.split(" ");
-  return fireNextTimer(world, readNode(world, id), words.join(" ") || void 0, torn);
-}
-function performMessageAction(world, kind, { rest, torn, isOptional }) {
-  const match = /^(\S+?)\s*>\s*(\S+?)(?:#(\d+)|( all))?$/.exec(rest);
-  if (match === null) throw new SyntaxError(`expected "${kind} n1>n2", not "${kind} ${rest}"`);
-  const [, sender, receiver, ordinal, all] = match;
-  const [from, to] = [readNode(world, sender), readNode(world, receiver)];
-  const listMessages2 = () => messagesOnLink(world, from, to).filter((message) => ordinal === void 0 || message.ordinal === Number(ordinal));
-  if (!isOptional || kind !== "drop" && isSlow(world)) {
-    giveTime(world, from, { isDone: () => listMessages2().length > 0 });
-  }
-  const chosen = all === void 0 ? listMessages2().slice(0, 1) : listMessages2();
-  if (chosen.length === 0 || world.isOver) return world.isOver;
-  if (torn === void 0) {
-    return chosen.every((message) => performOnMessage(world, { kind, atMs: world.nowMs }, message));
-  }
-  if (!canReceive(world, chosen[0])) return false;
-  deliverAndCrash(world, chosen[0], torn);
-  return true;
-}
-function deliverAll(world) {
-  const stepsMax = world.step + DELIVERED_MESSAGES_MAX;
-  while (!world.isOver && world.step < stepsMax) {
-    const message = oldestMessage(world, () => true);
-    if (message === void 0) break;
-    deliverOrDrop(world, message);
-  }
-  return true;
-}
-function performPartition(world, rest) {
-  const groups = rest.split("|").map((group) => readNodes(world, group));
-  if (groups.length < 2) throw new SyntaxError(`expected "partition n1 | n2 n3"`);
-  for (const group of groups) {
-    world.cut(group, groups.filter((other) => other !== group).flat());
-  }
-  return true;
-}
-function performLinkChange(world, kind, rest) {
-  const sides = rest.split(">");
-  if (sides.length !== 2) throw new SyntaxError(`expected "${kind} n1 > n2 n3"`);
-  world[kind](readNodes(world, sides[0]), readNodes(world, sides[1]));
-  return true;
-}
-function healAll2(world) {
-  const all = world.nodes.map((_, index) => index);
-  world.heal(all, all);
-  return true;
-}
-function performNodeAction(world, kind, rest) {
-  readNode(world, rest);
-  return perform(world, { kind, node: rest, atMs: world.nowMs });
-}
-function performRestart(world, node, { torn }) {
-  readNode(world, node);
-  return perform(world, { kind: "restart", node, atMs: world.nowMs, torn });
-}
-function performPowerOff(world, rest) {
-  const id = rest.replace(/^off\s+/, "");
-  readNode(world, id);
-  return perform(world, { kind: "crash", node: id, losesUnsynced: true, atMs: world.nowMs });
-}
-function performSkew(world, rest) {
-  const [id, by] = rest.split(" ");
-  readNode(world, id);
-  const sign = by?.startsWith("-") ? -1 : 1;
-  const byMs = sign * readMs((by ?? "").replace(/^[+-]/, ""));
-  return perform(world, { kind: "skew", node: id, byMs, atMs: world.nowMs });
-}
-function performCommand(world, rest, { torn }) {
-  const [, node, id = `c${world.step + 1}`, client = SCRIPT_CLIENT, json] = /^(\S*) ?(?:id=(\S+) )?(?:client=(\S+) )?(.*)$/.exec(rest);
-  readNode(world, node);
-  const command = { id, client, body: readJson(json) };
-  return perform(world, { kind: "command", node, command, atMs: world.nowMs, torn });
-}
-function readNode(world, id) {
-  const index = id === void 0 ? -1 : world.indexOf(id);
-  if (index < 0) throw new SyntaxError(`no node "${id}": expected ${world.nodes.join(", ")}`);
-  return index;
-}
-function readLink2(world, text) {
-  return text.split(">").map((id) => readNode(world, id.trim()));
-}
-function readNodes(world, text) {
-  return text.trim().split(" ").map((id) => readNode(world, id));
-}
-function readMs(text) {
-  const match = /^(\d+)\s*ms$/.exec(text);
-  if (match === null) throw new SyntaxError(`expected a time such as 300ms, not "${text}"`);
-  return Number(match[1]);
-}
-function readJson(text) {
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new SyntaxError(`expected a command as JSON, not ${text}`);
-  }
-}
-
-// engine/schedulers/play_and_finish.ts
-function playAndFinish(world, play) {
-  try {
-    play();
-  } catch (error) {
-    if (!(error instanceof ScriptError)) throw error;
-  }
-  world.finish();
-}
-
-// engine/schedulers/plan_long_history.ts
-var WORK_MAX = 6e4;
-var STEP_MS = 50;
-var SHORTER_LENGTHS = [130, 20];
-var COPIED_MESSAGES_MAX = 12;
-function planLongHistory(name, scenario, history) {
-  return {
-    kind: "walks",
-    name,
-    scenario,
-    run(runContext, factories) {
-      const runFirst = (length) => {
-        const commands = history.commands.slice(0, length);
-        return runOnce({ runContext, scenario, factories, history: { ...history, commands } });
-      };
-      const whole = runFirst(Infinity);
-      if (whole.isSkipped) return { ...whole, coverage: SKIPPED_RUN };
-      let { found, exception } = whole;
-      for (const length of SHORTER_LENGTHS) {
-        if (exception === void 0 && !found.some(Boolean)) break;
-        const shorter = runFirst(length);
-        if (shorter.exception === void 0 && !shorter.found.some(Boolean)) break;
-        found = found.map((run, index) => shorter.found[index] ?? run);
-        exception = shorter.exception ?? exception;
-      }
-      const { miss } = whole;
-      const coverage = miss === void 0 ? `the scenario "${name}"` : MISSED_SCENARIO;
-      return { found, exception, miss, coverage };
-    }
-  };
-}
-function runOnce({ runContext, scenario, factories, history }) {
-  const { seed, stats, guest } = runContext;
-  const log = history.createLog?.() ?? new ReplyLog();
-  const observer = { observe: (moment, seen) => void log.observe(moment, seen) };
-  const recorder = runContext.createRecorder?.(seed) ?? new Recorder(guest, { eventsMax: 0 });
-  const monitors = factories.map((factory) => factory(runContext, scenario));
-  const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
-  const skipped = { found: monitors.map(() => void 0), isSkipped: true };
-  try {
-    playAndFinish(world, () => {
-      const [earlyCopies, lateCopies] = runHistory(world, history, log);
-      for (const copy of earlyCopies) world.queue.push(copy);
-      runScript(world, `run ${STEP_MS}ms
-${history.ending}`);
-      for (const copy of lateCopies) world.queue.push(copy);
-      runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
-    });
-  } catch (error) {
-    if (error instanceof LimitExceededError) return skipped;
-    throw error;
-  }
-  const { violations, exception, step, miss } = world;
-  stats.schedules++;
-  stats.events += step;
-  if (world.isTooLarge) return skipped;
-  const run = { seed, schedule: recorder.schedule };
-  const found = violations.map((violation) => violation && run);
-  return { found, exception: exception && run, miss };
-}
-function runHistory(world, history, log) {
-  const copies = [[], []];
-  const originals2 = /* @__PURE__ */ new Set();
-  for (const [index, command] of history.commands.entries()) {
-    if (world.work >= WORK_MAX || log.open.size > 0) break;
-    runScript(world, command);
-    const stepMs = index === 0 ? 1 : STEP_MS;
-    for (let ms = 0; log.open.size > 0 && ms < history.waitMsMax && !world.isOver; ms += stepMs) {
-      for (const message of index === 0 ? listMessages(world) : []) {
-        if (originals2.has(message) || originals2.size === COPIED_MESSAGES_MAX) continue;
-        originals2.add(message);
-        for (const set of copies) {
-          set.push(world.duplicate(message));
-          world.queue.remove(set.at(-1));
-        }
-      }
-      runScript(world, `run ${stepMs}ms`);
-    }
-  }
-  return copies;
-}
-function listMessages({ queue }) {
-  return queue.items.filter(
-    ({ kind, isGone, from, node }) => kind === "message" && !isGone && from !== node
-  );
-}
-var ReplyLog = class {
-  open = /* @__PURE__ */ new Set();
-  observe(_, observation) {
-    if (observation.kind === "command") this.open.add(observation.command.id);
-    else if (observation.kind === "reply") this.open.delete(observation.id);
-  }
-};
-
-// engine/schedulers/plan_batch_edges.ts
-var HISTORY_WORK_MAX = 2e4;
-var CRASH_STEPS_MAX = 12e3;
-var STEP_MS2 = 10;
-var COPIED_MESSAGES_MAX2 = 4;
-function planBatchEdges(name, cluster, history) {
-  const scenario = { ...cluster, faults: { ...cluster.faults, delayMs: [1, 1] } };
-  return {
-    kind: "walks",
-    name,
-    scenario,
-    run: (runContext, factories) => new EdgeSweep({ runContext, scenario, factories, history }).run()
-  };
-}
-var EdgeSweep = class {
-  #options;
-  #found;
-  #exception;
-  #runCount = 0;
-  constructor(options) {
-    this.#options = options;
-    this.#found = options.factories.map(() => void 0);
-  }
-  run() {
-    const { stats, sample } = this.#options.runContext;
-    const crashRuns = this.#runHistory();
-    const eventsMax = stats.events + CRASH_STEPS_MAX;
-    for (const crashRun of crashRuns.slice(0, sample?.runs)) {
-      const isDecided = this.#exception !== void 0 || !this.#found.includes(void 0);
-      if (isDecided || stats.events >= eventsMax) break;
-      this.#watch((world) => this.#runWithCrash(world, crashRun));
-    }
-    const coverage = `${this.#runCount} schedules with crashes`;
-    return { found: this.#found, exception: this.#exception, coverage };
-  }
-  /** Runs the commands without faults, and returns the runs to try. */
-  #runHistory() {
-    const { commands, waitMsMax, createLog } = this.#options.history;
-    const log = createLog?.() ?? new ReplyLog();
-    const finder = new EdgeFinder();
-    const observer = {
-      observe(moment, observation) {
-        log.observe(moment, observation);
-        return finder.observe(moment, observation);
-      }
-    };
-    const crashRuns = [];
-    this.#watch((world, recorder) => {
-      world.nodes.forEach((node, index) => finder.provided.set(node, world.states[index].provided));
-      const commandEnds = [];
-      for (const [index, command] of commands.entries()) {
-        if (world.isOver || world.work >= HISTORY_WORK_MAX || log.open.size > 0) break;
-        finder.command = index;
-        runScript(world, command);
-        for (let ms = 0; log.open.size > 0 && ms < waitMsMax && !world.isOver; ms += STEP_MS2) {
-          runScript(world, `run ${STEP_MS2}ms`);
-        }
-        commandEnds.push(recorder.schedule.length);
-      }
-      for (const edge of finder.listEdges()) {
-        crashRuns.push(...listCrashRuns(edge, recorder, commandEnds));
-      }
-      if (!world.isOver) world.settle(this.#options.scenario.settleMs ?? 0);
-    }, observer);
-    return crashRuns;
-  }
-  #runWithCrash(world, { node, before, crash }) {
-    const { history, scenario } = this.#options;
-    const copies = [];
-    const actions = [...before, crash];
-    const copied = actions.filter((action) => action.kind === "deliver" && action.message.to === node).slice(-COPIED_MESSAGES_MAX2);
-    for (const action of actions) {
-      if (world.isOver) return;
-      const message = "message" in action && copied.includes(action) && findMessage(world, action.message);
-      if (message) {
-        copies.push(world.duplicate(message));
-        world.queue.remove(copies.at(-1));
-      }
-      perform(world, action);
-    }
-    runScript(world, `restart ${node}?
-${history.ending}`);
-    for (const copy of copies) world.queue.push(copy);
-    runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
-  }
-  /** Judges one run. One that exceeds a limit is skipped: a correct program may be that wasteful. */
-  #watch(run, observer) {
-    const { runContext, scenario, factories } = this.#options;
-    const { seed, stats, guest } = runContext;
-    const recorder = new Recorder(guest, { eventsMax: 0 });
-    const monitors = factories.map((factory) => factory(runContext, scenario));
-    const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
-    try {
-      playAndFinish(world, () => run(world, recorder));
-    } catch (error) {
-      if (error instanceof LimitExceededError) return;
-      throw error;
-    } finally {
-      stats.schedules++;
-      stats.events += world.step;
-    }
-    if (world.isTooLarge) return;
-    this.#runCount++;
-    const failingRun = { seed, schedule: recorder.schedule };
-    world.violations.forEach((violation, index) => this.#found[index] ??= violation && failingRun);
-    this.#exception ??= world.exception && failingRun;
-  }
-};
-function listCrashRuns({ node, step, command, crashPoints }, { schedule, steps }, commandEnds) {
-  const index = steps.indexOf(step);
-  const inside = index < 0 ? [] : crashPoints.map((torn) => {
-    return { node, before: schedule.slice(0, index), crash: { ...schedule[index], torn } };
-  });
-  const after = commandEnds.slice(command, command + 2).map((end) => {
-    const crash = {
-      kind: "crash",
-      node,
-      losesUnsynced: true,
-      atMs: schedule[end - 1].atMs
-    };
-    return { node, before: schedule.slice(0, end), crash };
-  });
-  return [...inside, ...after];
-}
-
-// engine/schedulers/plan_crash_points.ts
-var CRASH_POINTS_MAX = 60;
-var SCHEDULES_MAX = 4 * CRASH_POINTS_MAX;
-function planCrashPoints(name, scenario) {
-  return {
-    kind: "walks",
-    name,
-    scenario,
-    run(runContext, monitors) {
-      const { seed, stats, sample } = runContext;
-      const found = monitors.map(() => void 0);
-      let end;
-      let runCount = 0;
-      const schedules = listSchedules({ ...runContext, ending: void 0 }, scenario);
-      const runsMax = Math.min(sample?.runs ?? Infinity, SCHEDULES_MAX);
-      for (const planned of schedules) {
-        if (end !== void 0 || !found.includes(void 0) || runCount >= runsMax) break;
-        const created = monitors.map((monitor) => monitor(runContext, scenario));
-        const observer = new RestartLog();
-        const recorder = runContext.createRecorder?.(seed) ?? new Recorder(runContext.guest, { eventsMax: 0 });
-        const world = createWorld({
-          runContext,
-          scenario,
-          seed,
-          monitors: created,
-          observer,
-          recorder
-        });
-        replay(world, planned);
-        const { schedule } = recorder;
-        schedules.push(...tearRestart(planned, observer));
-        runCount++;
-        stats.events += world.step;
-        world.violations.forEach((violation, index) => {
-          found[index] ??= violation && { seed, schedule };
-        });
-        if (world.exception !== void 0) end = { exception: { seed, schedule } };
-        else if (world.cutOff !== void 0) end = { cutOff: world.cutOff };
-      }
-      stats.schedules += runCount;
-      return { found, ...end, coverage: `${runCount} schedules with crashes` };
-    }
-  };
-}
-function listSchedules(runContext, scenario) {
-  const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
-  const counter = new CrashPointCounter();
-  const calmScenario = { ...scenario, settleMs: 0 };
-  const { seed } = runContext;
-  walkScenario({ runContext, scenario: calmScenario, seed, monitors: [counter], recorder });
-  const { schedule } = recorder;
-  return counter.points.slice(0, CRASH_POINTS_MAX).flatMap(({ node, step, torn }) => {
-    const before = schedule.slice(0, step - 1);
-    const crash = { ...schedule[step - 1], torn };
-    const { atMs } = crash;
-    const again = [{ kind: "restart", node, atMs }, { kind: "crash", node, atMs }];
-    const settle = { kind: "settle", forMs: scenario.settleMs ?? 0, atMs };
-    return [[...before, crash, settle], [...before.flatMap(addCopy), crash, ...again, settle]];
-  });
-}
-function tearRestart(schedule, { node, effects }) {
-  if (schedule.some(({ kind }) => kind === "restart")) return [];
-  const { atMs } = schedule.at(-1);
-  return listRecoveryCrashPoints(effects).map(
-    (torn) => schedule.toSpliced(-1, 0, { kind: "restart", node, atMs, torn })
-  );
-}
-var RestartLog = class {
-  node = "";
-  effects = [];
-  #step = -1;
-  observe({ node, step }, observation) {
-    if (step === this.#step) this.effects.push(observation);
-    else if (observation.kind === "start" && observation.restarted) {
-      this.node = node;
-      this.effects = [];
-      this.#step = step;
-    }
-  }
-};
-function addCopy(action) {
-  return action.kind === "deliver" ? [{ ...action, kind: "duplicate" }, action] : [action];
-}
-var CrashPointCounter = class {
-  /** A step, and the number of its effects that happen before the crash. */
-  points = [];
-  /** Number of effects of the current handler so far; undefined while the nodes start. */
-  effectCount;
-  observe({ node, step }, { kind }) {
-    if (kind === "deliver" || kind === "fire" || kind === "command") this.effectCount = 0;
-    else if (this.effectCount !== void 0) {
-      this.effectCount++;
-      if (kind === "setTimer" || kind === "clearTimer" || kind === "note") return;
-      if (this.points.at(-1)?.step !== step) {
-        this.points.push({ node, step, torn: this.effectCount - 1 });
-      }
-      this.points.push({ node, step, torn: this.effectCount });
-    }
-  }
-};
-
-// engine/schedulers/pct_run.ts
-var DELIVERIES_PER_TIMER = 2;
-function countFaultChoices(nodes, faults) {
-  const { crashes = 0, drops = 0, duplicates = 0 } = faults;
-  return (2 * nodes) ** crashes * (nodes * (nodes - 1)) ** (drops + duplicates);
-}
-var PctRun = class {
-  world;
-  /** Number of steps so far. At the end of the run, it is k in the paper that `planPct` names. */
-  steps = 0;
-  #options;
-  #chains = [];
-  /** By link: the chain of its messages. */
-  #linkChains = [];
-  #commands;
-  /** By step: the new priority of the chain that takes this step. It is below all others. */
-  #changePoints = /* @__PURE__ */ new Map();
-  #deliveryCount = 0;
-  /** Number of undelivered messages. */
-  #undeliveredCount = 0;
-  #commandsDone = 0;
-  constructor(world, options) {
-    this.world = world;
-    this.#options = options;
-    const { random, depth, priorityChangeStepMax: stepMax, commands } = options;
-    for (let point = 1; point < depth; point++) {
-      this.#changePoints.set(random.between(1, Math.max(1, stepMax)), -point);
-    }
-    this.#commands = commands.filter(({ isAfterHealing }) => !isAfterHealing).toSorted((one, other) => one.atMs - other.atMs);
-    world.nodes.forEach((_, node) => this.#addChain("timers", node));
-    if (this.#commands.length > 0) this.#addChain("commands", -1);
-    this.#addFaults();
-  }
-  #addFaults() {
-    const { random, faults: { crashes = 0, drops = 0, duplicates = 0 } } = this.#options;
-    const last = this.world.nodes.length - 1;
-    for (let crash = 0; crash < crashes; crash++) {
-      const node = random.between(0, last);
-      this.#addChain("crash", node, { eventsLeft: 2, losesUnsynced: random.chance(0.5) });
-    }
-    for (let fault = 0; last > 0 && fault < drops + duplicates; fault++) {
-      const from = random.between(0, last);
-      const to = (from + random.between(1, last)) % (last + 1);
-      const kind = fault < drops ? "drop" : "duplicate";
-      this.#addChain(kind, from * (last + 1) + to, { eventsLeft: 1 });
-    }
-  }
-  /** Number of chains with at least one step: n in the paper that `planPct` names. */
-  get chainCount() {
-    return this.#chains.filter((chain) => chain.hasMoved).length;
-  }
-  run() {
-    const { world } = this;
-    const { stepsMax, settleMs } = this.#options;
-    this.#collectMessages();
-    while (!world.isOver && world.step < stepsMax) {
-      const chain = this.#findHighestChain(false) ?? this.#findHighestChain(true);
-      if (chain === void 0) break;
-      this.#performNextEvent(chain);
-      this.steps++;
-      chain.hasMoved = true;
-      chain.priority = this.#changePoints.get(this.steps) ?? chain.priority;
-      this.#collectMessages();
-    }
-    if (settleMs > 0 && !world.isOver) this.#settle(settleMs);
-    world.finish();
-  }
-  /**
-   * Adds the messages that were sent since the last step to the chains of their links. Timers are
-   * read directly from the nodes.
-   */
-  #collectMessages() {
-    const { world } = this;
-    for (let item = world.queue.pop(); item !== void 0; item = world.queue.pop()) {
-      if (item.isGone || item.kind !== "message") continue;
-      const linkIndex = item.from * world.nodes.length + item.node;
-      const chain = this.#linkChains[linkIndex] ??= this.#addChain("link", -1);
-      let index = chain.messages.push(item) - 1;
-      for (; index > chain.next && chain.messages[index - 1].order > item.order; index--) {
-        chain.messages[index] = chain.messages[index - 1];
-      }
-      chain.messages[index] = item;
-      this.#undeliveredCount++;
-    }
-  }
-  #addChain(kind, node, { eventsLeft = 0, losesUnsynced = false } = {}) {
-    const priority = 1 + this.#options.random.unit();
-    const chain = {
-      kind,
-      priority,
-      messages: [],
-      next: 0,
-      node,
-      firesAfterDeliveries: 0,
-      eventsLeft,
-      losesUnsynced,
-      hasMoved: false
-    };
-    this.#chains.push(chain);
-    return chain;
-  }
-  /**
-   * Returns the enabled chain with the highest priority. With `includesWaitingTimers`, timers that
-   * should still wait count as enabled.
-   */
-  #findHighestChain(includesWaitingTimers) {
-    let highest;
-    for (const chain of this.#chains) {
-      if (highest !== void 0 && chain.priority <= highest.priority) continue;
-      if (this.#canMove(chain, includesWaitingTimers)) highest = chain;
-    }
-    return highest;
-  }
-  #canMove(chain, includesWaitingTimers) {
-    if (chain.kind === "link") return chain.next < chain.messages.length;
-    if (chain.kind === "crash") return this.#canCrash(chain);
-    if (chain.kind === "drop" || chain.kind === "duplicate") {
-      const link = this.#linkChains[chain.node];
-      return chain.eventsLeft > 0 && link !== void 0 && link.next < link.messages.length;
-    }
-    if (chain.kind === "commands") {
-      const nextCommand = this.#commands[this.#commandsDone];
-      return nextCommand !== void 0 && (includesWaitingTimers || nextCommand.atMs <= this.world.nowMs);
-    }
-    const isDue = includesWaitingTimers || this.#undeliveredCount === 0 || this.#deliveryCount >= chain.firesAfterDeliveries;
-    return isDue && this.world.states[chain.node].timers.size > 0;
-  }
-  /** Returns whether the next step of a crash chain is possible: first a crash, then a restart. */
-  #canCrash({ node, eventsLeft }) {
-    return eventsLeft > 0 && this.world.isRunning(node) === (eventsLeft === 2);
-  }
-  #performNextEvent(chain) {
-    if (chain.eventsLeft > 0) this.#applyFault(chain);
-    else if (chain.kind === "link") this.#deliver(chain);
-    else if (chain.kind === "timers") this.#fire(chain);
-    else this.#sendCommand();
-  }
-  #applyFault(chain) {
-    const { world } = this;
-    const isFirst = chain.eventsLeft-- === 2;
-    if (chain.kind === "crash") {
-      if (isFirst) world.crash(chain.node, chain.losesUnsynced);
-      else world.restart(chain.node);
-      return;
-    }
-    const link = this.#linkChains[chain.node];
-    if (chain.kind === "duplicate") world.duplicate(link.messages[link.next]);
-    else world.drop(this.#takeOldest(link));
-  }
-  #takeOldest(chain) {
-    const message = chain.messages[chain.next++];
-    if (chain.next > 64 && chain.next * 2 > chain.messages.length) {
-      chain.messages.splice(0, chain.next);
-      chain.next = 0;
-    }
-    this.#undeliveredCount--;
-    return message;
-  }
-  #deliver(chain) {
-    const { world } = this;
-    const message = this.#takeOldest(chain);
-    this.#deliveryCount++;
-    world.advanceTo(message.atMs);
-    if (world.isRunning(message.node)) world.deliver(message);
-    else world.drop(message);
-  }
-  #fire(chain) {
-    const { world } = this;
-    let nextTimer;
-    for (const timer of world.states[chain.node].timers.values()) {
-      const isSooner = nextTimer === void 0 || timer.atMs < nextTimer.atMs || timer.atMs === nextTimer.atMs && timer.order < nextTimer.order;
-      if (isSooner) nextTimer = timer;
-    }
-    chain.firesAfterDeliveries = this.#deliveryCount + DELIVERIES_PER_TIMER * world.nodes.length;
-    world.advanceTo(nextTimer.atMs);
-    world.fire(nextTimer);
-  }
-  #sendCommand() {
-    const { node, command, atMs } = this.#commands[this.#commandsDone++];
-    this.world.advanceTo(atMs);
-    this.world.command(this.#pickNode(node), command);
-  }
-  #pickNode(id) {
-    return id === void 0 ? this.#options.random.between(0, this.world.nodes.length - 1) : this.world.indexOf(id);
-  }
-  /**
-   * Ends all faults. For `settleMs` afterwards, everything that is due happens in order of time.
-   * Commands that are planned for this time arrive in between.
-   */
-  #settle(settleMs) {
-    const { world } = this;
-    const startMs = world.nowMs;
-    const commandsAfterHealing = this.#options.commands.filter(
-      ({ isAfterHealing }) => isAfterHealing
-    ).toSorted((one, other) => one.atMs - other.atMs);
-    for (const { node, command, atMs } of commandsAfterHealing) {
-      if (world.isOver || atMs > settleMs) break;
-      world.settle(Math.max(0, startMs + atMs - world.nowMs));
-      if (!world.isOver) world.command(this.#pickNode(node), command);
-    }
-    if (!world.isOver) world.settle(startMs + settleMs - world.nowMs);
-  }
-};
-
-// engine/schedulers/plan_pct.ts
-function planPct(name, scenario, options) {
-  const { crashes = 0, drops = 0, duplicates = 0 } = options.faults ?? {};
-  if ([crashes, drops, duplicates].some((count) => !Number.isSafeInteger(count) || count < 0)) {
-    throw new RangeError(
-      `Cannot have ${crashes} crashes, ${drops} drops and ${duplicates} duplicates in a run: expected whole numbers from 0`
-    );
-  }
-  if (options.depth < 1) {
-    throw new RangeError(`Cannot look for bugs of depth ${options.depth}: expected 1 or more`);
-  }
-  return {
-    kind: "pct",
-    name,
-    scenario,
-    run: (runContext, monitors) => new PctPlanRuns(name, scenario, options, runContext, monitors).run()
-  };
-}
-var PctPlanRuns = class {
-  #name;
-  #scenario;
-  #options;
-  #runContext;
-  #monitors;
-  constructor(name, scenario, options, runContext, monitors) {
-    this.#name = name;
-    this.#scenario = scenario;
-    this.#options = options;
-    this.#runContext = runContext;
-    this.#monitors = monitors;
-  }
-  run() {
-    const { depth } = this.#options;
-    const runs = this.#runContext.sample === void 0 ? this.#options.runs : 1;
-    const monitors = this.#monitors;
-    const found = monitors.map(() => void 0);
-    let exception;
-    let cutOffReason;
-    let chainCount = 0;
-    let longestRunSteps = 0;
-    let run = 0;
-    for (; run < runs && found.includes(void 0); run++) {
-      if (exception !== void 0 || cutOffReason !== void 0) break;
-      const seed = deriveSeed(this.#runContext.seed, this.#name, run);
-      const expectedSteps = run === 0 ? this.#scenario.stepsMax : longestRunSteps;
-      const passingIndexes = monitors.map((_, index) => index).filter(
-        (index) => found[index] === void 0
-      );
-      const finishedRun = this.#runOnce(
-        seed,
-        expectedSteps,
-        passingIndexes.map((index) => monitors[index])
-      );
-      finishedRun.world.violations.forEach((violation, place) => {
-        if (violation === void 0) return;
-        found[passingIndexes[place]] = this.#record(seed, expectedSteps, [
-          monitors[passingIndexes[place]]
-        ]);
-      });
-      if (finishedRun.world.exception !== void 0) {
-        exception = this.#record(seed, expectedSteps, []);
-      }
-      cutOffReason = finishedRun.world.cutOff;
-      longestRunSteps = Math.max(longestRunSteps, finishedRun.steps);
-      chainCount = Math.max(chainCount, finishedRun.chainCount);
-    }
-    const faultChoices = countFaultChoices(this.#scenario.nodes.length, this.#options.faults ?? {});
-    const inverseProbability = faultChoices * chainCount * longestRunSteps ** (depth - 1);
-    const coverage = `${run} schedules by priority (each finds a bug of depth ${depth} with a probability of 1 in ${inverseProbability} at the least)`;
-    return { found, exception, cutOff: cutOffReason, coverage };
-  }
-  #runOnce(seed, expectedSteps, monitors, recorder) {
-    const runContext = this.#runContext;
-    const scenario = this.#scenario;
-    const createdMonitors = monitors.map((monitor) => monitor(runContext, scenario));
-    const world = createWorld({ runContext, scenario, seed, monitors: createdMonitors, recorder });
-    const run = new PctRun(world, {
-      random: new Random(seed, "pct"),
-      depth: this.#options.depth,
-      faults: this.#options.faults ?? {},
-      priorityChangeStepMax: expectedSteps,
-      stepsMax: scenario.stepsMax,
-      settleMs: scenario.settleMs ?? 0,
-      commands: scenario.commands?.(new Random(seed, "commands")) ?? []
-    });
-    run.run();
-    runContext.stats.schedules++;
-    runContext.stats.events += world.step;
-    return run;
-  }
-  #record(seed, expectedSteps, monitors) {
-    const recorder = new Recorder(this.#runContext.guest, { eventsMax: 0 });
-    this.#runOnce(seed, expectedSteps, monitors, recorder);
-    return { seed, schedule: recorder.schedule };
-  }
-};
-
-// engine/schedulers/plan_walks.ts
-function planWalks(name, scenario, runs) {
-  return {
-    kind: "walks",
-    name,
-    scenario,
-    run: (runContext, monitors) => runWalks({ name, scenario, runs, runContext, monitors })
-  };
-}
-var IDLE_STEP_WORK = 0.3;
-function runWalks(options) {
-  const { name, scenario, runContext, monitors } = options;
-  const runsOnlyHalf = runContext.isSettled || runContext.sample !== void 0;
-  const runs = runsOnlyHalf ? Math.ceil(options.runs / 2) : options.runs;
-  const found = monitors.map(() => void 0);
-  const eventsBefore = runContext.stats.events;
-  let exception;
-  let cutOffReason;
-  const { first, runs: count } = runContext.sample ?? { first: 0, runs };
-  let workLeft = runs * (scenario.meanWorkMax ?? Infinity);
-  const offset = workLeft < Infinity ? 0 : first;
-  let run = 0;
-  for (; run < Math.min(count, runs) && workLeft > 0; run++) {
-    if (exception !== void 0 || cutOffReason !== void 0 || !found.includes(void 0)) break;
-    const seed = deriveSeed(runContext.seed, name, (offset + run) % runs);
-    const passingIndexes = monitors.map((_, index) => index).filter(
-      (index) => found[index] === void 0
-    );
-    const world = walkScenario({
-      runContext,
-      scenario,
-      seed,
-      monitors: passingIndexes.map((index) => monitors[index](runContext, scenario))
-    });
-    world.violations.forEach((violation, place) => {
-      if (violation === void 0) return;
-      found[passingIndexes[place]] = createFailingRun(
-        options,
-        seed,
-        monitors[passingIndexes[place]]
-      );
-    });
-    if (world.exception !== void 0) exception = createFailingRun(options, seed);
-    cutOffReason = world.cutOff;
-    workLeft -= world.work - (1 - IDLE_STEP_WORK) * world.idleSteps;
-  }
-  const events = runContext.stats.events - eventsBefore;
-  return {
-    found,
-    exception,
-    cutOff: cutOffReason,
-    coverage: `${run} random schedules (${events} events)`
-  };
-}
-function createFailingRun(options, seed, monitor) {
-  const { runContext, scenario } = options;
-  const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
-  return {
-    seed,
-    schedule: recordWalk({ runContext, scenario, seed, monitors, eventsMax: 0 }).schedule
-  };
-}
-
-// engine/schedulers/search/is_violation_inevitable.ts
-var STATES_MAX = 1e3;
-var DEPTH_MAX5 = 60;
-function isViolationInevitable(options) {
-  try {
-    return exploreInFastestMode(
-      options,
-      (searchStart) => new EscapeSearch(searchStart).alwaysEndsInViolation()
-    );
-  } catch (error) {
-    const isInconclusive = error instanceof LimitExceededError || error instanceof HiddenStateError || error instanceof NotCopyableError || error instanceof NotSearchableError;
-    if (isInconclusive) return false;
-    throw error;
-  }
-}
-var EscapeSearch = class {
-  #searchStart;
-  /**
-   * By state: true while it is on the current path; false once every path from it has ended in a
-   * violation.
-   */
-  #isOnPath = /* @__PURE__ */ new Map();
-  #successorRows = [];
-  #successorCount = 0;
-  #violatingAction = -1;
-  #hasThrown = false;
-  constructor(searchStart) {
-    this.#searchStart = searchStart;
-  }
-  alwaysEndsInViolation() {
-    const { hasThrown, hasFailed, start } = this.#searchStart;
-    if (hasThrown) return false;
-    return hasFailed[0] || this.#alwaysLeadsToViolation(start, 0);
-  }
-  state(action, words, length) {
-    this.#successorCount++;
-    if (action !== this.#violatingAction) this.#successorRows.push(words.slice(0, length));
-  }
-  violation(action) {
-    this.#violatingAction = action;
-  }
-  exception() {
-    this.#hasThrown = true;
-  }
-  /** Returns true if every path from here ends in a violation. */
-  #alwaysLeadsToViolation(row, depth) {
-    const key = row.join();
-    const isOnPath = this.#isOnPath.get(key);
-    if (isOnPath !== void 0) return !isOnPath;
-    if (depth >= DEPTH_MAX5 || this.#isOnPath.size >= STATES_MAX) return false;
-    this.#isOnPath.set(key, true);
-    this.#successorRows = [];
-    this.#successorCount = 0;
-    this.#violatingAction = -1;
-    this.#searchStart.space.expand(row, this);
-    const successorRows = this.#successorRows;
-    if (this.#successorCount === 0 || this.#hasThrown) return false;
-    if (!successorRows.every((next) => this.#alwaysLeadsToViolation(next, depth + 1))) return false;
-    this.#isOnPath.set(key, false);
-    return true;
-  }
-};
-
-// engine/schedulers/search/suspicions.ts
-var REPLAYED_PATHS_MAX = 100;
-var Suspicions = class {
-  /** For each monitor, a run in which it reported a violation. */
-  found;
-  exception;
-  /** The limit that the program exceeded in a replay: see `PlanResult.cutOff`. */
-  cutOff;
-  #options;
-  /** By monitor, or undefined for exceptions: number of paths that did not fail. */
-  #unconfirmedCounts = /* @__PURE__ */ new Map();
-  constructor(options) {
-    this.#options = options;
-    this.found = options.monitors.map(() => void 0);
-    for (const { monitor, violation } of options.searchStart.space.failuresAtStart) {
-      this.confirm({ actions: [], violation }, monitor);
-    }
-  }
-  get unconfirmedCount() {
-    return [...this.#unconfirmedCounts.values()].reduce((sum, count) => sum + count, 0);
-  }
-  /**
-   * Returns whether a path fails in the simulator, and records its run if so.
-   *
-   * @throws NotSearchableError if the monitor is the reason why it does not.
-   */
-  confirm(path, monitor) {
-    const count = this.#unconfirmedCounts.get(monitor) ?? 0;
-    const isReplayed = count < REPLAYED_PATHS_MAX && this.cutOff === void 0;
-    const run = isReplayed ? this.#findRun(path, monitor, count) : void 0;
-    if (run === void 0) this.#unconfirmedCounts.set(monitor, count + 1);
-    else if (monitor === void 0) this.exception = run;
-    else this.found[monitor] = run;
-    return run !== void 0;
-  }
-  #findRun(path, monitor, attempt) {
-    const { runContext, scenario, searchStart: { space, before }, commands } = this.#options;
-    const actions = path.actions.map(
-      (code) => toScheduleAction(space, code, { scenario, commands })
-    );
-    const schedule = [...before, ...actions];
-    const factory = monitor === void 0 ? void 0 : this.#options.monitors[monitor];
-    const create = () => factory?.(runContext, scenario);
-    const { seed } = runContext;
-    try {
-      if (this.#fails({ seed, schedule }, create())) return { seed, schedule };
-      if (factory !== void 0) this.#assertMonitorIsRight(factory, path.violation, schedule);
-      if (before.length > 0) return void 0;
-      const otherRun = { seed: deriveSeed(seed, "suspicion", attempt), schedule };
-      return this.#fails(otherRun, create()) ? otherRun : void 0;
-    } catch (error) {
-      if (!(error instanceof LimitExceededError)) throw error;
-      this.cutOff = error.message;
-    }
-  }
-  #fails(run, monitor) {
-    const { runContext, scenario } = this.#options;
-    const replay2 = replayScenario({ runContext, scenario, ...run, monitor, eventsMax: 0 });
-    return (monitor === void 0 ? replay2.exception : replay2.violation) !== void 0;
-  }
-  #assertMonitorIsRight(factory, violation, schedule) {
-    const { runContext, scenario, searchStart: { before } } = this.#options;
-    const { seed } = runContext;
-    const runWith = (monitor, actions) => {
-      const world = createWorld({ runContext, scenario, seed, monitors: [monitor] });
-      for (const action of actions) if (!world.isOver) perform(world, action);
-      return world.violations[0];
-    };
-    const fresh = factory(runContext, scenario);
-    if (before.length > 0) runWith(fresh, before);
-    if (!listBatchesBefore(violation).some((batch) => observeBatch(fresh, batch) !== void 0)) {
-      throw createHiddenMonitorStateError();
-    }
-    const inner = factory(runContext, scenario);
-    const withoutTime = {
-      observe: ({ node }, observation) => observeBatch(inner, { node, seen: [observation] })
-    };
-    if (runWith(withoutTime, schedule) === void 0) return;
-    throw new NotSearchableError(
-      "Cannot search with a monitor that depends on the time or the step number: both are 0 in a search. Give its check only other plans"
-    );
-  }
-};
-
-// engine/schedulers/search/walk_within_bounds.ts
-var STEPS_MAX_CHOICES = [50, 50, 50, 200, 1e3];
-var DISTURBANCE_RATES = [0.03, 0.1, 0.4];
-function walkWithinBounds(world, random, bounds, commands = []) {
-  const walk3 = new BoundedWalk(world, random, bounds, commands);
-  const lastStep = world.step + random.pick(STEPS_MAX_CHOICES);
-  const disturbanceRate = random.pick(DISTURBANCE_RATES);
-  while (!world.isOver && world.step < lastStep) {
-    if (!walk3.step(disturbanceRate)) return;
-  }
-}
-var BoundedWalk = class {
-  constructor(world, random, bounds, commands) {
-    this.world = world;
-    this.random = random;
-    this.bounds = bounds;
-    this.commands = commands;
-    this.#timeoutsLeft = bounds.timeouts;
-    this.#crashesLeft = bounds.crashes ?? 0;
-    this.#duplicatesLeft = bounds.duplicates ?? 0;
-  }
-  world;
-  random;
-  bounds;
-  commands;
-  #timeoutsLeft;
-  #crashesLeft;
-  #duplicatesLeft;
-  #commandsSent = 0;
-  /** Returns false if no step is possible. */
-  step(disturbanceRate) {
-    const { world, random, bounds: { isWithin } } = this;
-    const messages = world.queue.items.filter(
-      (item) => item.kind === "message" && !item.isGone && canReceive(world, item) && (isWithin?.(item.payload) ?? true)
-    );
-    const isDisturbed = messages.length === 0 || random.chance(disturbanceRate);
-    const others = isDisturbed ? this.#listOtherSteps(messages) : [];
-    if (others.length > 0) random.pick(others)();
-    else if (messages.length > 0) world.deliver(random.pick(messages), this.#tear);
-    return others.length + messages.length > 0;
-  }
-  #listOtherSteps(messages) {
-    const steps = this.world.nodes.flatMap((_, node) => this.#listStepsOf(node));
-    if (this.#duplicatesLeft === 0 || messages.length === 0) return steps;
-    return [...steps, () => {
-      this.#duplicatesLeft--;
-      this.world.duplicate(this.random.pick(messages));
-    }];
-  }
-  #listStepsOf(node) {
-    const { world, random } = this;
-    if (!world.isRunning(node)) return [() => world.restart(node, this.#tear)];
-    const steps = [];
-    const timers = [...world.states[node].timers.values()];
-    if (this.#timeoutsLeft > 0 && timers.length > 0) {
-      steps.push(() => {
-        const timer = timers.reduce((first, other) => other.atMs < first.atMs ? other : first);
-        this.#timeoutsLeft--;
-        world.advanceTo(timer.atMs);
-        world.fire(timer, this.#tear);
-      });
-    }
-    if (this.#crashesLeft > 0) {
-      steps.push(() => {
-        this.#crashesLeft--;
-        world.crash(node, random.chance(0.5));
-      });
-    }
-    const next = this.commands.at(this.#commandsSent);
-    if (next !== void 0 && (next.node ?? world.nodes[node]) === world.nodes[node]) {
-      steps.push(() => {
-        this.#commandsSent++;
-        world.command(node, next.command, this.#tear);
-      });
-    }
-    return steps;
-  }
-  #tear = ({ length }) => {
-    const mayTear = this.bounds.isTorn && this.#crashesLeft > 0 && length > 0;
-    if (!mayTear || !this.random.chance(DISTURBANCE_RATES[1])) return void 0;
-    this.#crashesLeft--;
-    return this.random.between(0, length - 1);
-  };
-};
-
-// engine/schedulers/plan_search.ts
-var WORK_PER_STATE = 0.25;
-var RANDOM_RUNS_MAX = 1e3;
-function planSearch(name, scenario, plan) {
-  return {
-    kind: "search",
-    name,
-    scenario,
-    isInevitable: ({ monitor, ...prefix }) => isViolationInevitable(() => ({
-      ...prefix,
-      monitors: [monitor(prefix.runContext, prefix.scenario)],
-      bounds: { timeouts: prefix.scenario.nodes.length }
-    })),
-    run: (runContext, monitors) => runContext.sample === void 0 ? new SearchPlanRun(scenario, plan, runContext, monitors).run(name) : { found: monitors.map(() => void 0), coverage: "no search in a sample" }
-  };
-}
-var SearchPlanRun = class {
-  #scenario;
-  #plan;
-  #runContext;
-  #monitors;
-  #hasReachedLimit = false;
-  constructor(scenario, plan, runContext, monitors) {
-    this.#scenario = scenario;
-    this.#plan = plan;
-    this.#runContext = runContext;
-    this.#monitors = monitors;
-  }
-  run(name) {
-    const result = this.#searchFrom(this.#runPrelude());
-    return this.#hasReachedLimit && isOpen(result) ? this.#addRandomRuns(name, result) : result;
-  }
-  get #statesMax() {
-    const { statesMax, statesMaxOnceFailed = statesMax } = this.#plan;
-    return this.#runContext.isSettled ? statesMaxOnceFailed : statesMax;
-  }
-  #addRandomRuns(name, searched) {
-    const { from, bounds, commands } = this.#plan;
-    const scenario = {
-      ...this.#scenario,
-      meanWorkMax: this.#statesMax * WORK_PER_STATE / RANDOM_RUNS_MAX,
-      walk(world, random) {
-        if (from !== void 0) playPrelude(world, from);
-        if (!world.isOver) removeCutsAndPauses(world);
-        walkWithinBounds(world, random, bounds, commands);
-      }
-    };
-    const open = this.#monitors.filter((_, index) => searched.found[index] === void 0);
-    const walked = planWalks(name, scenario, RANDOM_RUNS_MAX).run(this.#runContext, open);
-    const found = walked.found.values();
-    return {
-      ...searched,
-      ...walked,
-      found: searched.found.map((run) => run ?? found.next().value),
-      coverage: `${searched.coverage}; ${walked.coverage} ${AFTER_SEARCH}`
-    };
-  }
-  #searchFrom(prelude) {
-    const { result, mode } = this.#exploreFrom(prelude);
-    if (!isOpen(result) || !comparesInputs(mode)) return result;
-    try {
-      const deeper = this.#exploreFrom(prelude, { ...mode, comparison: "visible state" }).result;
-      return {
-        ...deeper,
-        found: result.found.map((run, index) => run ?? deeper.found[index]),
-        unfinished: result.unfinished,
-        coverage: `${result.coverage}; ${deeper.coverage}`
-      };
-    } catch (error) {
-      if (error instanceof LimitExceededError) return result;
-      throw error;
-    }
-  }
-  #exploreFrom(prelude, first) {
-    return exploreInFastestMode(
-      () => this.#createSearchOptions(prelude.schedule),
-      (searchStart, mode) => ({ result: this.#explore(searchStart, mode, prelude), mode }),
-      first
-    );
-  }
-  #explore(searchStart, mode, prelude) {
-    const { words } = prelude;
-    const { hasFailed, hasThrown, before } = searchStart;
-    const failingRun = { seed: this.#runContext.seed, schedule: before };
-    const found = hasFailed.map((failed) => failed ? failingRun : void 0);
-    if (hasThrown) {
-      return {
-        found,
-        exception: failingRun,
-        coverage: `no search${words}: the program threw before`
-      };
-    }
-    const passingIndexes = hasFailed.flatMap((failed, index) => failed ? [] : [index]);
-    const haveAllFailed = passingIndexes.length === 0 && this.#monitors.length > 0;
-    if (haveAllFailed) return { found, coverage: `no search${words}: it had failed before` };
-    const { result, suspicions } = this.#search(
-      searchStart,
-      passingIndexes.map((index) => this.#monitors[index]),
-      { ...this.#plan, statesMax: this.#statesMax }
-    );
-    this.#hasReachedLimit ||= !result.isFinished;
-    passingIndexes.forEach((monitor, place) => found[monitor] = suspicions.found[place]);
-    const judged = searchStart.space.listJudged();
-    const { exception, cutOff, unconfirmedCount } = suspicions;
-    const isFinished = result.isFinished && unconfirmedCount === 0 && mode.comparison !== "visible state";
-    return {
-      found,
-      judged: hasFailed.map((failed, index) => failed || judged[passingIndexes.indexOf(index)]),
-      exception,
-      cutOff,
-      unfinished: prelude.unfinished ?? explainUnfinished(result, unconfirmedCount),
-      coverage: this.#describe({ ...result, isFinished }, mode, words) + describeUnconfirmed(unconfirmedCount)
-    };
-  }
-  /** Searches for failures that also happen in the simulator. */
-  #search(searchStart, monitors, limits) {
-    const runContext = this.#runContext;
-    const suspicions = new Suspicions({
-      runContext,
-      scenario: this.#scenario,
-      searchStart,
-      monitors,
-      commands: limits.commands
-    });
-    const result = search(searchStart.space, searchStart.start, {
-      ...limits,
-      monitors: monitors.length,
-      confirm: (path, monitor) => suspicions.confirm(path, monitor)
-    });
-    runContext.stats.states += result.distinctStates;
-    runContext.stats.events += result.states;
-    return { result, suspicions };
-  }
-  #createSearchOptions(schedule) {
-    const runContext = this.#runContext;
-    const scenario = this.#scenario;
-    const createdMonitors = this.#monitors.map((monitor) => monitor(runContext, scenario));
-    const { dice, symmetricNodes, symmetry, bounds, commands } = this.#plan;
-    return {
-      runContext,
-      scenario,
-      schedule,
-      monitors: createdMonitors,
-      bounds,
-      commands,
-      dice,
-      symmetricNodes,
-      symmetry
-    };
-  }
-  /** Runs as much of the script as the program allows. The search starts from there. */
-  #runPrelude() {
-    const { from } = this.#plan;
-    if (from === void 0) return { schedule: [], words: "" };
-    const runContext = this.#runContext;
-    const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
-    const { seed } = runContext;
-    const world = createWorld({
-      runContext,
-      scenario: this.#scenario,
-      seed,
-      monitors: [],
-      recorder
-    });
-    const stop = playPrelude(world, from);
-    const { schedule } = recorder;
-    if (stop === void 0) return { schedule, words: ", from where the script ends" };
-    return {
-      schedule,
-      words: `, from where the script stopped (${stop})`,
-      unfinished: `its script stopped (${stop}): fix the line, or end it with ?`
-    };
-  }
-  #describe(result, mode, words) {
-    const { distinctStates: distinct, isFinished, depth } = result;
-    const count = distinct.toLocaleString("en-US");
-    const { boundsInWords } = this.#plan;
-    const { length } = this.#scenario.nodes;
-    const boundsText = `${length} nodes, ${boundsInWords}${words}`;
-    const extentText = isFinished ? `all ${count} states of ${boundsText}` : `${count} states of ${boundsText}, to a depth of ${depth} steps; not all`;
-    if (mode.comparison === "visible state") {
-      return `${extentText}, told apart by their visible parts`;
-    }
-    if (!comparesInputs(mode)) return extentText;
-    return `${extentText}, by replaying, since the program hides some of its state`;
-  }
-};
-function playPrelude(world, script) {
-  try {
-    runScript(world, script);
-  } catch (error) {
-    if (!(error instanceof ScriptError)) throw error;
-  }
-  return world.miss;
-}
-function isOpen({ unfinished, exception, cutOff, found }) {
-  return unfinished !== void 0 && exception === void 0 && cutOff === void 0 && found.includes(void 0);
-}
-function explainUnfinished(result, unconfirmedCount) {
-  if (unconfirmedCount > 0) {
-    return "it found failures that do not happen in the simulator, where random() varies and all clocks advance: set `dice`, or check this property without a search";
-  }
-  if (result.isFinished) return void 0;
-  return `it stopped after ${result.distinctStates} states: lower its bounds, or raise \`statesMax\` or \`depthMax\``;
-}
-function describeUnconfirmed(count) {
-  return count === 0 ? "" : `; ${count} suspicions did not hold`;
-}
-
-// engine/schedulers/swarm/message_faults.ts
-var FATES = { loss: "lost", delay: "held", duplication: "repeated" };
-function listFates({ faults }) {
-  return faults.flatMap((fault) => FATES[fault] ?? []);
-}
-function drawFaultPair(world, { shapes, nodeCount }, random) {
-  return Array.from({ length: shapes.length > 0 ? 2 : 0 }, () => {
-    const node = random.between(0, nodeCount - 1);
-    const scope = random.pick([{}, { from: node }, { to: node }]);
-    return { shape: random.pick(shapes), fate: random.pick(listFates(world)), ...scope };
-  });
-}
-function findFault(faults, { from, node }, shape) {
-  return faults.find(
-    (fault) => fault.shape === shape && (fault.from ?? from) === from && (fault.to ?? node) === node
-  );
-}
-
-// engine/schedulers/swarm/program_constants.ts
-var CONSTANTS_MAX = 24;
-var COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
-var WHOLE_NUMBER = /(?<![\w.$])\d[\d_]*(?:e\d+)?/g;
-function readProgramConstants(source, allNumbers = findNumbers(source)) {
-  const numbers = allNumbers.filter((number) => number >= 2 && Number.isSafeInteger(number));
-  const literals = [...new Set(numbers)].sort((one, other) => one - other).slice(-CONSTANTS_MAX);
-  return { literals, timerDelaysMs: [] };
-}
-function findNumbers(source) {
-  return (source.replace(COMMENT, "").match(WHOLE_NUMBER) ?? []).map((text) => Number(text.replaceAll("_", "")));
-}
-function addTimerDelays(constants, delaysMs) {
-  const { literals, timerDelaysMs } = constants;
-  if (timerDelaysMs.length >= CONSTANTS_MAX) return constants;
-  const newDelaysMs = [...delaysMs].filter((delayMs) => !timerDelaysMs.includes(delayMs));
-  if (newDelaysMs.length === 0) return constants;
-  const allDelaysMs = [...new Set(timerDelaysMs.concat(newDelaysMs))];
-  return { literals, timerDelaysMs: allDelaysMs.slice(0, CONSTANTS_MAX) };
-}
-function drawDurationNearConstant({ literals, timerDelaysMs }, random, [minMs, maxMs]) {
-  const durationsMs = [
-    ...literals,
-    ...timerDelaysMs,
-    ...timerDelaysMs.slice(0, 3).flatMap((delayMs) => literals.map((count) => count * delayMs))
-  ].filter((ms2) => ms2 >= minMs && ms2 <= maxMs);
-  if (durationsMs.length === 0) return void 0;
-  const ms = random.pick(durationsMs);
-  const nearMs = random.pick([ms - 1, ms + 1, ms + 20, Math.ceil(1.2 * ms), 2 * ms + 20]);
-  return Math.max(minMs, Math.min(maxMs, nearMs));
-}
-function drawCountNearConstant({ literals }, random, [min, max]) {
-  const counts = literals.filter((count2) => count2 >= min && count2 < max);
-  if (counts.length === 0) return void 0;
-  const count = random.pick(counts);
-  return Math.min(max, random.pick([count + 1, count + 3, 2 * count + 2]));
-}
-
-// engine/schedulers/swarm/fault_mix.ts
-var ALL_FAULTS_SHARE = 0.15;
-var QUORUMS_SHARE = 0.3;
-var SHORT_OUTAGE_MS_MAX = 2500;
-function drawFaultMix(world, nodeCount, random) {
-  const hasAll = random.chance(ALL_FAULTS_SHARE);
-  const faults = new Set(world.faults.filter(() => hasAll || random.chance(0.5)));
-  const drawShare = (fault, percentMax) => faults.has(fault) ? drawByMagnitude(random, 2, percentMax) / 100 : 0;
-  const mayWithhold = faults.has("loss") || faults.has("delay");
-  const hasQuorums = mayWithhold && nodeCount > 2 && random.chance(QUORUMS_SHARE);
-  const hasBadStreams = mayWithhold && random.chance(0.6);
-  return {
-    faults,
-    loss: drawShare("loss", hasBadStreams ? 15 : 50),
-    duplication: drawShare("duplication", 40),
-    slow: drawShare("delay", 60),
-    slowMsMax: drawByMagnitude(random, 20, SHORT_OUTAGE_MS_MAX),
-    badStreams: hasBadStreams ? random.between(10, 50) / 100 : 0,
-    quorums: hasQuorums ? random.pick([0.5, 0.8, 1]) : 0,
-    held: world.faults.includes("delay") ? random.pick([0, 0.3, 1]) : 0,
-    outageChance: drawByMagnitude(random, 5, 50) / 100,
-    outagesMax: drawByMagnitude(random, 1, 16),
-    outageMsMax: drawByMagnitude(random, 100, SHORT_OUTAGE_MS_MAX),
-    victim: random.chance(0.35) ? random.between(0, nodeCount - 1) : void 0
-  };
-}
-function drawByMagnitude(random, min, max) {
-  const lowerBounds = [min];
-  for (let bound = Math.max(1, 2 * min); bound < max; bound *= 2) lowerBounds.push(bound);
-  const index = random.between(0, lowerBounds.length - 1);
-  return random.between(lowerBounds[index], (lowerBounds[index + 1] ?? max + 1) - 1);
-}
-
-// engine/schedulers/swarm/pace.ts
-var MANY_COMMANDS_MIN = 16;
-function drawPace(random, spec, warmUpMs) {
-  const { commandCount } = spec;
-  const hasPair = spec.messageFaults !== void 0;
-  const hasManyCommands = commandCount >= MANY_COMMANDS_MIN;
-  const firstCommandMs = random.chance(0.85) ? warmUpMs : random.between(0, warmUpMs);
-  const hasLongOutage = !hasManyCommands && spec.longOutageMs > 0;
-  const isOutageEarly = hasPair || hasManyCommands && random.chance(0.6);
-  const isOutageFirst = commandCount === 0 || (hasPair || hasLongOutage) && random.chance(0.2);
-  const firstOutageCommand = isOutageEarly ? Math.max(1, commandCount - 4) : 1;
-  return {
-    firstCommandMs,
-    firstOutageMs: random.chance(0.5) ? firstCommandMs : 0,
-    gapMsMax: drawByMagnitude(random, 4, hasManyCommands ? 64 : 1024),
-    afterAnswer: random.pick([0, 0.3, 0.9]),
-    afterUnusualStep: random.pick([0, 0, 0.3]),
-    longOutageCommand: isOutageFirst ? 0 : random.between(firstOutageCommand, commandCount),
-    longOutageSteps: drawByMagnitude(random, 1, commandCount === 0 ? 100 : 24),
-    isSteady: hasPair || hasLongOutage && random.chance(0.5),
-    tailMs: drawByMagnitude(random, commandCount === 0 ? 400 : 50, 3200)
-  };
-}
-
-// engine/schedulers/swarm/run_sizes.ts
-var PAIR_DURATIONS_MS = [3e3, 3e3, 3e4];
-var PAIR_COMMANDS_MAX = 24;
-var STEERED_COMMANDS = [8, 48];
-function listRunKinds(world, canSteer = false) {
-  const { commands, outageMsMax = OUTAGE_MS_MAX } = world;
-  const shares = /* @__PURE__ */ new Map([["small", 0.6]]);
-  if (outageMsMax > SHORT_OUTAGE_MS_MAX) shares.set("long outage", 0.2);
-  if ((commands?.countMax ?? 0) > MANY_COMMANDS_MIN) shares.set("many commands", 0.2);
-  if (shares.has("long outage") && listFates(world).length > 0) shares.set("fault pair", 0.15);
-  if (canSteer) shares.set("steered", 0.4);
-  return shares;
-}
-function drawRunSize(kind, world, random, constants) {
-  const { nodes: { min, usual, max }, commands, outageMsMax = OUTAGE_MS_MAX } = world;
-  const countMax = commands?.countMax ?? 0;
-  const otherNodeCount = random.chance(0.2) ? max : random.between(min, random.between(usual, max));
-  const size = {
-    nodeCount: random.chance(kind === "small" ? 0.5 : 0.75) ? usual : otherNodeCount,
-    commandCount: Math.min(countMax, drawByMagnitude(random, 2, MANY_COMMANDS_MIN - 1)),
-    longOutageMs: 0
-  };
-  if (kind === "long outage") {
-    const range = [SHORT_OUTAGE_MS_MAX, outageMsMax];
-    const nearConstant = drawDurationNearConstant(constants, random, range);
-    const commandCount = Math.min(size.commandCount, drawByMagnitude(random, 1, 12));
-    return { ...size, commandCount, longOutageMs: drawLarge(random, range, nearConstant) };
-  }
-  if (kind === "fault pair") {
-    const commandCount = Math.min(PAIR_COMMANDS_MAX, Math.ceil(0.75 * countMax));
-    const longOutageMs = Math.min(outageMsMax, random.pick(PAIR_DURATIONS_MS));
-    return { ...size, commandCount, longOutageMs };
-  }
-  if (kind === "steered") {
-    const commandCount = Math.min(countMax, drawByMagnitude(random, ...STEERED_COMMANDS));
-    return { ...size, commandCount, nodeCount: Math.max(usual, size.nodeCount) };
-  }
-  if (kind === "many commands") {
-    const range = [MANY_COMMANDS_MIN, countMax];
-    const commandCount = drawLarge(random, range, drawCountNearConstant(constants, random, range));
-    const longOutageMs = random.pick([0, Math.min(outageMsMax, 20 * commandCount)]);
-    return { ...size, commandCount, longOutageMs };
-  }
-  return size;
-}
-var STEADY_SHARE = 0.3;
-function drawSteadyCount(countMax, random) {
-  if (countMax <= 0 || !random.chance(STEADY_SHARE)) return 0;
-  return random.chance(0.5) ? countMax : random.between(Math.ceil(countMax / 4), countMax);
-}
-function drawLarge(random, [min, max], nearConstant) {
-  if (nearConstant !== void 0 && random.chance(0.5)) return nearConstant;
-  return random.chance(0.15) ? max : drawByMagnitude(random, min, max);
-}
-function drawSmallerSize(size, world, random) {
-  const reduce = (value) => random.chance(0.4) ? value : Math.ceil(value * random.unit());
-  const leastNodeCount = Math.min(size.nodeCount, world.nodes.min);
-  return {
-    nodeCount: Math.max(leastNodeCount, reduce(size.nodeCount)),
-    commandCount: reduce(size.commandCount),
-    longOutageMs: reduce(size.longOutageMs)
-  };
-}
 
 // engine/schedulers/holding_network.ts
 var HoldingNetwork = class {
@@ -13950,6 +10546,610 @@ function withSize(spec, size) {
   return { ...spec, ...size, seed: (spec.seed & ~NODE_COUNT_MASK | size.nodeCount) >>> 0 };
 }
 
+// engine/schedulers/plan_walks.ts
+function planWalks(name, scenario, runs) {
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run: (runContext, monitors) => runWalks({ name, scenario, runs, runContext, monitors })
+  };
+}
+var IDLE_STEP_WORK = 0.3;
+function runWalks(options) {
+  const { name, scenario, runContext, monitors } = options;
+  const runsOnlyHalf = runContext.isSettled || runContext.sample !== void 0;
+  const runs = runsOnlyHalf ? Math.ceil(options.runs / 2) : options.runs;
+  const found = monitors.map(() => void 0);
+  const eventsBefore = runContext.stats.events;
+  let exception;
+  let cutOffReason;
+  const { first, runs: count } = runContext.sample ?? { first: 0, runs };
+  let workLeft = runs * (scenario.meanWorkMax ?? Infinity);
+  const offset = workLeft < Infinity ? 0 : first;
+  let run = 0;
+  for (; run < Math.min(count, runs) && workLeft > 0; run++) {
+    if (exception !== void 0 || cutOffReason !== void 0 || !found.includes(void 0)) break;
+    const seed = deriveSeed(runContext.seed, name, (offset + run) % runs);
+    const passingIndexes = monitors.map((_, index) => index).filter(
+      (index) => found[index] === void 0
+    );
+    const world = walkScenario({
+      runContext,
+      scenario,
+      seed,
+      monitors: passingIndexes.map((index) => monitors[index](runContext, scenario))
+    });
+    world.violations.forEach((violation, place) => {
+      if (violation === void 0) return;
+      found[passingIndexes[place]] = createFailingRun(
+        options,
+        seed,
+        monitors[passingIndexes[place]]
+      );
+    });
+    if (world.exception !== void 0) exception = createFailingRun(options, seed);
+    cutOffReason = world.cutOff;
+    workLeft -= world.work - (1 - IDLE_STEP_WORK) * world.idleSteps;
+  }
+  const events = runContext.stats.events - eventsBefore;
+  return {
+    found,
+    exception,
+    cutOff: cutOffReason,
+    coverage: `${run} random schedules (${events} events)`
+  };
+}
+function createFailingRun(options, seed, monitor) {
+  const { runContext, scenario } = options;
+  const monitors = monitor === void 0 ? [] : [monitor(runContext, scenario)];
+  return {
+    seed,
+    schedule: recordWalk({ runContext, scenario, seed, monitors, eventsMax: 0 }).schedule
+  };
+}
+
+// engine/counterexamples/describe_coverage.ts
+var SCENARIOS_NAMED_MAX = 3;
+var MISSED_SCENARIO = "1 scenario that went differently";
+var SKIPPED_RUN = "without a run that was too large for this program";
+var AFTER_SEARCH = "after the search's limit";
+var SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
+var RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
+function describeCoverage(lines) {
+  const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
+  const randomRunCounts = lines.flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? []).map(Number);
+  const otherLines = lines.filter(
+    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) && line !== MISSED_SCENARIO && line !== SKIPPED_RUN
+  );
+  const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
+  const parts = scenarios.length > SCENARIOS_NAMED_MAX ? [`${scenarios.length} scenarios`] : scenarios;
+  return [
+    ...parts,
+    ...formatMissed(missedCount),
+    ...formatRandomRuns(randomRunCounts),
+    ...otherLines,
+    ...lines.includes(SKIPPED_RUN) ? [SKIPPED_RUN] : []
+  ].join("; ");
+}
+function formatMissed(count) {
+  if (count === 0) return [];
+  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that went differently`];
+}
+function formatRandomRuns(counts) {
+  if (counts.length === 0) return [];
+  const formatTotal = (parity) => counts.filter((_, index) => index % 2 === parity).reduce((all, count) => all + count, 0).toLocaleString("en-US");
+  return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
+}
+
+// engine/script_client.ts
+var SCRIPT_CLIENT = "story";
+
+// engine/schedulers/script/patience.ts
+var ANSWER_MS_MAX = 50;
+var slowRuns = /* @__PURE__ */ new WeakSet();
+function markSlow(world) {
+  slowRuns.add(world);
+}
+function isSlow(world) {
+  return slowRuns.has(world);
+}
+function awaitMessage(world, node) {
+  const { lastStep } = world.states[node];
+  const isDone = () => listSentSince(world, node, lastStep).length > 0;
+  return giveTime(world, node, { isDone });
+}
+function awaitAnswer(world, node, asker) {
+  const { lastStep } = world.states[node];
+  const untilMs = world.nowMs + ANSWER_MS_MAX;
+  const isDone = () => messagesOnLink(world, node, asker).some(({ causeStep }) => causeStep >= lastStep);
+  if (!giveTime(world, node, { isDone, firesAllTimers: true })) world.advanceTo(untilMs);
+}
+function awaitReaction(world, node) {
+  if (isSlow(world)) giveTime(world, node, { isDone: () => false });
+  else awaitMessage(world, node);
+}
+function deliverAndCrash(world, message, effectCount) {
+  const { node } = message;
+  const firstStep = world.step + 1;
+  let workLeft = effectCount;
+  let hasSent = false;
+  const crash = (effects) => {
+    hasSent = effects.some(({ kind }) => kind === "send");
+    if (world.step === firstStep && (hasSent || effectCount === 0)) return effectCount;
+    const last = effects.findIndex(({ kind }) => !kind.endsWith("Timer") && --workLeft === 0);
+    return last < 0 ? void 0 : last + 1;
+  };
+  world.deliver(message, crash);
+  giveTime(world, node, { isDone: () => hasSent, crash });
+  if (!world.isOver && world.isRunning(node)) world.crash(node, !world.faults.tornKeepsCache);
+}
+function giveTime(world, node, wait) {
+  const { isDone, firesAllTimers, crash } = wait;
+  const state = world.states[node];
+  const untilMs = world.nowMs + ANSWER_MS_MAX;
+  const hasStepsLeft = world.limitSteps();
+  while (!isDone() && !world.isOver && world.isRunning(node) && !state.isPaused) {
+    const [next] = [...state.timers.values(), ...messagesOnLink(world, node, node)].filter(
+      ({ atMs, delayMs }) => atMs <= untilMs && (firesAllTimers || delayMs <= ANSWER_MS_MAX)
+    ).sort((one, other) => one.atMs - other.atMs || one.order - other.order);
+    if (next === void 0) break;
+    if (!hasStepsLeft()) throw new EndlessRunError("fuel", world.cutOff);
+    world.advanceTo(next.atMs);
+    if (next.kind === "timer") world.fire(next, crash);
+    else deliverOrDrop(world, next);
+  }
+  return isDone();
+}
+
+// engine/schedulers/script/exchange.ts
+var EXCHANGED_MESSAGES_MAX = 300;
+var QUICK_MS_MAX = 30;
+var WAITS_MAX2 = 12;
+function exchange(world, group, isLost = () => false) {
+  new Exchange(world, group).run(isLost);
+}
+var Exchange = class {
+  #world;
+  #group;
+  #handledSteps = /* @__PURE__ */ new Set();
+  /** The nodes that have got a message, and sent nothing since. Each may expect an answer or not. */
+  #silent = /* @__PURE__ */ new Map();
+  #waitCounts;
+  /** By sender: the last message to the first node. */
+  #lastToFirst = /* @__PURE__ */ new Map();
+  constructor(world, group) {
+    this.#world = world;
+    this.#group = group;
+    this.#waitCounts = world.nodes.map(() => 0);
+  }
+  run(isLost) {
+    const world = this.#world;
+    const isWithinGroup = ({ from, node }) => this.#group.includes(from) && this.#group.includes(node);
+    const quickUntilMs = world.nowMs + QUICK_MS_MAX;
+    let messagesLeft = EXCHANGED_MESSAGES_MAX;
+    while (!world.isOver && messagesLeft-- > 0) {
+      const event = oldestMessage(world, isWithinGroup) ?? this.#findQuickTimer(quickUntilMs);
+      if (event?.kind === "message" && isLost(event)) world.drop(event);
+      else if (event !== void 0) this.#handle(event);
+      else if (!this.#awaitSilentNode()) return;
+    }
+  }
+  #findQuickTimer(untilMs) {
+    const { states } = this.#world;
+    return this.#group.filter((node) => !states[node].isPaused).flatMap((node) => [...states[node].timers.values()]).filter(({ causeStep, atMs }) => this.#handledSteps.has(causeStep) && atMs <= untilMs).sort((one, other) => one.atMs - other.atMs || one.order - other.order)[0];
+  }
+  #handle(event) {
+    const world = this.#world;
+    const { node } = event;
+    if (event.kind === "timer") {
+      world.advanceTo(event.atMs);
+      world.fire(event);
+    } else deliverOrDrop(world, event);
+    this.#handledSteps.add(world.step);
+    if (world.states[node].lastStep !== world.step) return;
+    if (listSentSince(world, node, world.step).length > 0) this.#silent.delete(node);
+    else if (event.kind === "message" && !this.#isRepeated(event)) {
+      const owesAnswer = !event.isReply || this.#silent.get(node)?.owesAnswer === true;
+      this.#silent.set(node, { owesAnswer });
+    }
+  }
+  /** The first node's heartbeats never end. Once the answers repeat themselves, it gets no more time. */
+  #isRepeated(message) {
+    if (message.node !== this.#group[0] || !isSlow(this.#world)) return false;
+    const last = this.#lastToFirst.get(message.from);
+    this.#lastToFirst.set(message.from, message);
+    return last !== void 0 && digest(last.payload) === digest(message.payload);
+  }
+  /** Gives one of the silent nodes the time that it may need. Returns false if there is none. */
+  #awaitSilentNode() {
+    const world = this.#world;
+    const [next] = this.#silent;
+    if (next === void 0) return false;
+    const [node, { owesAnswer }] = next;
+    this.#silent.delete(node);
+    if (this.#waitCounts[node]++ >= WAITS_MAX2) return true;
+    const { unsynced } = world.states[node].process;
+    if (!owesAnswer && !isSlow(world)) giveTime(world, node, { isDone: () => unsynced.size === 0 });
+    else if (awaitMessage(world, node)) markSlow(world);
+    return true;
+  }
+};
+
+// engine/schedulers/script/elect.ts
+var PLAIN_ATTEMPTS = 2;
+var ATTEMPTS_AMONG_VOTERS = 4;
+var ATTEMPTS_MAX = 6;
+var STEP_DOWN_MS_MAX = 1300;
+function elect(world, election) {
+  const { candidate, voters, isHeard, mayLose } = election;
+  const others = [...world.nodes.keys()].filter(
+    (node) => node !== candidate && world.states[node].provided === void 0
+  );
+  const reign = new Reign(world.nodes[candidate]);
+  const isLost = ({ from, node, payload }) => {
+    if (!readMessage(payload).isFromLeader) return false;
+    if (from !== candidate) return !voters.includes(from);
+    return !voters.includes(node) || !isHeard && reign.isNew;
+  };
+  const attemptsMax = mayLose ? ATTEMPTS_AMONG_VOTERS : ATTEMPTS_MAX;
+  return world.watch(reign, () => {
+    for (let attempt = 1; attempt <= attemptsMax && !world.isOver; attempt++) {
+      const asked = attempt > ATTEMPTS_AMONG_VOTERS ? others : voters;
+      if (attempt > PLAIN_ATTEMPTS) asked.forEach((voter) => timeOut(world, voter, candidate));
+      if (!urge(world, candidate, voters[0])) return false;
+      exchange(world, [candidate, ...asked], isLost);
+      if (reign.isNew || reign.hasFollower) return true;
+    }
+    return false;
+  });
+}
+function timeOut(world, voter, candidate) {
+  const firstStep = world.step + 1;
+  const untilMs = world.nowMs + STEP_DOWN_MS_MAX;
+  const listRequests = () => listSentSince(world, voter, firstStep).filter(({ payload }) => readMessage(payload).isRequest);
+  const hasDueTimer = () => [...world.states[voter].timers.values()].some(({ atMs }) => atMs <= world.nowMs);
+  for (let count = 0; count < TIMER_FIRINGS_MAX && world.nowMs < untilMs; count++) {
+    const isDone = listRequests().length > 0 && !hasDueTimer();
+    if (world.isOver || isDone || !fireNextTimer(world, voter)) break;
+  }
+  const request = listRequests().findLast(({ node }) => node === candidate);
+  if (!world.isOver && request !== void 0 && canReceive(world, request)) {
+    world.deliver(request);
+    awaitReaction(world, candidate);
+  }
+  for (const node of [voter, candidate]) {
+    for (const message of listSentSince(world, node, firstStep)) {
+      if (!world.isOver) world.drop(message);
+    }
+  }
+}
+var Reign = class {
+  constructor(leader) {
+    this.leader = leader;
+  }
+  leader;
+  isNew = false;
+  hasFollower = false;
+  #askedTerm;
+  #ledTerm;
+  observe({ node }, seen) {
+    if (node !== this.leader || seen.kind !== "send" && seen.kind !== "deliver") return;
+    const { type, term, isFromLeader } = readMessage(seen.message);
+    if (seen.kind === "deliver") {
+      if (type === "AppendEntriesReply" || type === "InstallSnapshotReply") {
+        this.hasFollower = term === this.#ledTerm;
+      }
+    } else if (type === "RequestVote") this.#askedTerm = term;
+    else if (isFromLeader) {
+      this.#ledTerm = term;
+      this.isNew = term === this.#askedTerm;
+    }
+  }
+};
+function readMessage(message) {
+  const { type, term } = message ?? {};
+  const isFromLeader = type === "AppendEntries" || type === "InstallSnapshot";
+  const isReply = typeof type === "string" && type.endsWith("Reply");
+  return { type, term, isFromLeader, isRequest: !isFromLeader && !isReply };
+}
+
+// engine/schedulers/script/expectations.ts
+var EXPECTATION = /^(?<node>\S+) (?<kind>\S+)(?: (?<fields>\{.*\}))?(?: within (?<ms>\d+)ms)?$/;
+var ANY_NODE = "any";
+var Expectations = class {
+  #observations = /* @__PURE__ */ new Map();
+  observe({ node }, observation) {
+    this.#observations.set(`${node} ${observation.kind}`, observation);
+    this.#observations.set(`${ANY_NODE} ${observation.kind}`, observation);
+  }
+  /**
+   * Gives a node time to do what is expected, and returns how the run differs from it, if it does.
+   *
+   * @param runsOnMs time for which the whole cluster may run, if the line allows less.
+   */
+  findDifference(world, expectation, runsOnMs) {
+    const { node, kind, fields = "{}", ms = "0" } = EXPECTATION.exec(expectation)?.groups ?? {};
+    const isKnown = node === ANY_NODE || world.nodes.includes(node);
+    if (!isKnown) throw new SyntaxError('expected "expect NODE KIND", and then fields as JSON');
+    const key = `${node} ${kind}`;
+    const expected = JSON.parse(fields);
+    const isDone = () => hasFields(this.#observations.get(key), expected);
+    const untilMs = world.nowMs + Math.max(Number(ms), runsOnMs);
+    if (node !== ANY_NODE) giveTime(world, world.indexOf(node), { isDone });
+    while (!isDone() && !world.isOver && world.nowMs < untilMs) runFor(world, 1);
+    const holds = isDone();
+    const last = this.#observations.get(key);
+    if (kind !== "save") this.#observations.delete(key);
+    if (holds) return void 0;
+    return last === void 0 ? `${node} has no new ${kind}` : `the last is ${formatData(last)}`;
+  }
+};
+function hasFields(value, expected) {
+  if (typeof expected !== "object" || expected === null) return value === expected;
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(expected) && value.length !== expected.length) return false;
+  return Object.entries(expected).every(
+    ([key, field]) => hasFields(value[key], field)
+  );
+}
+
+// engine/schedulers/script.ts
+var DELIVERED_MESSAGES_MAX = 2e3;
+var LINGER_WORK_MAX = 1e4;
+var LINGER_PENDING_MAX = 3500;
+var LINGER_STEP_MS = 5e3;
+function runScript(world, script) {
+  const lines = parseScript(script);
+  const expectations = new Expectations();
+  const run = () => lines.forEach((line, index) => runLine(world, line, expectations, lines[index - 1]));
+  if (lines.some(({ verb }) => verb === EXPECT)) world.watch(expectations, run);
+  else run();
+}
+function runLine(world, line, expectations, previous) {
+  if (world.isOver) return;
+  const describe = (problem) => `Line ${line.number}: "${line.text}" ${problem}`;
+  if (line.verb === EXPECT) {
+    const mayRunOn = previous?.verb === "run" && !line.isOptional;
+    const runsOnMs = mayRunOn ? world.ending?.patienceMs ?? 0 : 0;
+    const difference = withLineNumber(
+      line,
+      () => expectations.findDifference(world, line.rest, runsOnMs)
+    );
+    if (difference !== void 0 && !line.isOptional) {
+      world.miss ??= describe(`does not hold: ${difference}`);
+    }
+  } else if (!performLine(world, line) && !line.isOptional) {
+    const problem = describe(`cannot happen at step ${world.step}`);
+    world.miss ??= problem;
+    if (ACTIONS_BY_VERB[line.verb] !== performElection) throw new ScriptError(problem);
+  }
+}
+var ScriptError = class extends Error {
+  name = "StoryError";
+};
+var EXPECT = "expect";
+var HANDLER_LINE = /^(?:timeout |command |restart |deliver (?!(?:.* )?all$))/;
+var IRREGULAR_SPACE = /[^\S ]| (?!\S)/;
+var ACTIONS_BY_VERB = {
+  run: (world, rest) => runFor(world, readMs(rest)),
+  linger: (world, rest) => linger(world, readMs(rest)),
+  settle: performSettle,
+  timeout: performTimeout,
+  deliver: (world, rest, line) => rest === "all" ? deliverAll(world) : performMessageAction(world, "deliver", line),
+  drop: (world, _, line) => performMessageAction(world, "drop", line),
+  duplicate: (world, _, line) => performMessageAction(world, "duplicate", line),
+  hold: (world, rest) => {
+    const [from, to] = readLink2(world, rest);
+    const [message] = messagesOnLink(world, from, to);
+    if (message !== void 0) world.queue.remove(message);
+    return message !== void 0;
+  },
+  urge: (world, rest) => {
+    const [from, to] = readLink2(world, rest);
+    return urge(world, from, to);
+  },
+  await: (world, rest) => {
+    const [node, asker] = readLink2(world, rest);
+    if (asker === void 0) awaitReaction(world, node);
+    else awaitAnswer(world, node, asker);
+    return true;
+  },
+  exchange: (world, rest) => {
+    exchange(world, readNodes(world, rest));
+    return true;
+  },
+  elect: performElection,
+  campaign: performElection,
+  partition: performPartition,
+  cut: (world, rest) => performLinkChange(world, "cut", rest),
+  heal: (world, rest) => rest === "" ? healAll2(world) : performLinkChange(world, "heal", rest),
+  crash: (world, rest) => performNodeAction(world, "crash", rest),
+  power: (world, rest) => performPowerOff(world, rest),
+  restart: performRestart,
+  pause: (world, rest) => performNodeAction(world, "pause", rest),
+  resume: (world, rest) => performNodeAction(world, "resume", rest),
+  skew: performSkew,
+  command: performCommand,
+  wait: (world, rest) => {
+    world.advanceTo(world.nowMs + readMs(rest));
+    return true;
+  }
+};
+function parseScript(script) {
+  const lines = [];
+  script.split("\n").forEach((raw, index) => {
+    const text = (raw.includes("#") ? raw.replace(/(^|\s)#.*$/, "") : raw).trim();
+    if (text !== "") lines.push(parseLine(text, index + 1));
+  });
+  return lines;
+}
+function parseLine(text, number) {
+  const isOptional = text.endsWith("?");
+  const required = isOptional ? text.slice(0, -1).trimEnd() : text;
+  const crash = required.includes(", crash") ? /^(.*), crash after (\d+)$/.exec(required) : null;
+  const action = crash?.[1] ?? required;
+  if (crash !== null && !HANDLER_LINE.test(action)) {
+    throw new SyntaxError(
+      `Line ${number}: "crash after" needs one handler: expected timeout, command, deliver or restart`
+    );
+  }
+  const words = IRREGULAR_SPACE.test(action) ? action.trim().replace(/\s+/g, " ") : action;
+  const [verb] = words.split(" ", 1);
+  if (!Object.hasOwn(ACTIONS_BY_VERB, verb) && verb !== EXPECT) {
+    const verbs = [...Object.keys(ACTIONS_BY_VERB), EXPECT].join(", ");
+    throw new SyntaxError(`Line ${number}: unknown verb "${verb}": expected ${verbs}`);
+  }
+  const torn = crash === null ? void 0 : Number(crash[2]);
+  return { number, text, verb, rest: words.slice(verb.length + 1), isOptional, torn };
+}
+function performLine(world, line) {
+  return withLineNumber(line, () => ACTIONS_BY_VERB[line.verb](world, line.rest, line));
+}
+function withLineNumber(line, perform2) {
+  try {
+    return perform2();
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    throw new SyntaxError(`Line ${line.number}: ${error.message}`);
+  }
+}
+function linger(world, forMs) {
+  const untilMs = world.nowMs + forMs;
+  const workMax = world.work + LINGER_WORK_MAX;
+  while (world.work < workMax && world.queue.items.length < LINGER_PENDING_MAX) {
+    if (world.isOver || world.nowMs >= untilMs) return true;
+    runFor(world, Math.min(LINGER_STEP_MS, untilMs - world.nowMs));
+  }
+  const busy = world.nodes.filter(
+    (_, node) => world.isRunning(node) && !world.states[node].isPaused
+  );
+  for (const node of busy) performNodeAction(world, "pause", node);
+  runFor(world, untilMs - world.nowMs);
+  for (const node of busy) performNodeAction(world, "resume", node);
+  return true;
+}
+function performSettle(world, rest) {
+  if (rest !== "") world.settle(readMs(rest));
+  else if (world.ending !== void 0) world.ending.recover(world);
+  else world.miss ??= '"settle" needs a time, since no monitor of this plan checks progress';
+  return true;
+}
+function performElection(world, rest, { verb, isOptional }) {
+  const [candidate, ...voters] = readNodes(world, rest);
+  if (voters.length === 0) throw new SyntaxError(`expected "${verb} n1 n2"`);
+  return elect(world, { candidate, voters, isHeard: verb === "elect", mayLose: isOptional });
+}
+function performTimeout(world, rest, { torn }) {
+  const [id, ...words] = rest.split(" ");
+  return fireNextTimer(world, readNode(world, id), words.join(" ") || void 0, torn);
+}
+function performMessageAction(world, kind, { rest, torn, isOptional }) {
+  const match = /^(\S+?)\s*>\s*(\S+?)(?:#(\d+)|( all))?$/.exec(rest);
+  if (match === null) throw new SyntaxError(`expected "${kind} n1>n2", not "${kind} ${rest}"`);
+  const [, sender, receiver, ordinal, all] = match;
+  const [from, to] = [readNode(world, sender), readNode(world, receiver)];
+  const listMessages2 = () => messagesOnLink(world, from, to).filter((message) => ordinal === void 0 || message.ordinal === Number(ordinal));
+  if (!isOptional || kind !== "drop" && isSlow(world)) {
+    giveTime(world, from, { isDone: () => listMessages2().length > 0 });
+  }
+  const chosen = all === void 0 ? listMessages2().slice(0, 1) : listMessages2();
+  if (chosen.length === 0 || world.isOver) return world.isOver;
+  if (torn === void 0) {
+    return chosen.every((message) => performOnMessage(world, { kind, atMs: world.nowMs }, message));
+  }
+  if (!canReceive(world, chosen[0])) return false;
+  deliverAndCrash(world, chosen[0], torn);
+  return true;
+}
+function deliverAll(world) {
+  const stepsMax = world.step + DELIVERED_MESSAGES_MAX;
+  while (!world.isOver && world.step < stepsMax) {
+    const message = oldestMessage(world, () => true);
+    if (message === void 0) break;
+    deliverOrDrop(world, message);
+  }
+  return true;
+}
+function performPartition(world, rest) {
+  const groups = rest.split("|").map((group) => readNodes(world, group));
+  if (groups.length < 2) throw new SyntaxError(`expected "partition n1 | n2 n3"`);
+  for (const group of groups) {
+    world.cut(group, groups.filter((other) => other !== group).flat());
+  }
+  return true;
+}
+function performLinkChange(world, kind, rest) {
+  const sides = rest.split(">");
+  if (sides.length !== 2) throw new SyntaxError(`expected "${kind} n1 > n2 n3"`);
+  world[kind](readNodes(world, sides[0]), readNodes(world, sides[1]));
+  return true;
+}
+function healAll2(world) {
+  const all = world.nodes.map((_, index) => index);
+  world.heal(all, all);
+  return true;
+}
+function performNodeAction(world, kind, rest) {
+  readNode(world, rest);
+  return perform(world, { kind, node: rest, atMs: world.nowMs });
+}
+function performRestart(world, node, { torn }) {
+  readNode(world, node);
+  return perform(world, { kind: "restart", node, atMs: world.nowMs, torn });
+}
+function performPowerOff(world, rest) {
+  const id = rest.replace(/^off\s+/, "");
+  readNode(world, id);
+  return perform(world, { kind: "crash", node: id, losesUnsynced: true, atMs: world.nowMs });
+}
+function performSkew(world, rest) {
+  const [id, by] = rest.split(" ");
+  readNode(world, id);
+  const sign = by?.startsWith("-") ? -1 : 1;
+  const byMs = sign * readMs((by ?? "").replace(/^[+-]/, ""));
+  return perform(world, { kind: "skew", node: id, byMs, atMs: world.nowMs });
+}
+function performCommand(world, rest, { torn }) {
+  const [, node, id = `c${world.step + 1}`, client = SCRIPT_CLIENT, json] = /^(\S*) ?(?:id=(\S+) )?(?:client=(\S+) )?(.*)$/.exec(rest);
+  readNode(world, node);
+  const command = { id, client, body: readJson(json) };
+  return perform(world, { kind: "command", node, command, atMs: world.nowMs, torn });
+}
+function readNode(world, id) {
+  const index = id === void 0 ? -1 : world.indexOf(id);
+  if (index < 0) throw new SyntaxError(`no node "${id}": expected ${world.nodes.join(", ")}`);
+  return index;
+}
+function readLink2(world, text) {
+  return text.split(">").map((id) => readNode(world, id.trim()));
+}
+function readNodes(world, text) {
+  return text.trim().split(" ").map((id) => readNode(world, id));
+}
+function readMs(text) {
+  const match = /^(\d+)\s*ms$/.exec(text);
+  if (match === null) throw new SyntaxError(`expected a time such as 300ms, not "${text}"`);
+  return Number(match[1]);
+}
+function readJson(text) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new SyntaxError(`expected a command as JSON, not ${text}`);
+  }
+}
+
+// engine/schedulers/play_and_finish.ts
+function playAndFinish(world, play) {
+  try {
+    play();
+  } catch (error) {
+    if (!(error instanceof ScriptError)) throw error;
+  }
+  world.finish();
+}
+
 // engine/schedulers/scripted_plan.ts
 function scriptedPlan(name, scenario, script) {
   return {
@@ -13994,11 +11194,180 @@ function runScriptOnce(options, recorder) {
   return world;
 }
 
-// engine/world/adversarial_node_ids.ts
-var ADVERSARIAL_NODE_IDS = [
-  ["n1", "n11", "n17", "n33", "n65", "n101", "n129", "n201", "n257"],
-  ["n1", "n9", "n13", "n21", "n25", "n51", "n513", "n1001", "n1025"]
-];
+// engine/service/description.ts
+function formatBody({ op, ...fields }) {
+  return `${op}(${Object.values(fields).map((value) => JSON.stringify(value)).join(", ")})`;
+}
+function declareField(what, field) {
+  return "length" in field ? { what, choices: field } : { what, ...field };
+}
+
+// engine/service/single_copy.ts
+function encodeAnswer(answer) {
+  return canonicalText(answer ?? null);
+}
+var SingleCopy = class {
+  initial;
+  #description;
+  #states = /* @__PURE__ */ new Map();
+  constructor(description) {
+    this.#description = description;
+    this.initial = this.#findState(description.initial);
+  }
+  run(state, body) {
+    let outcome = state.outcomes.get(body);
+    if (outcome === void 0) state.outcomes.set(body, outcome = this.#compute(state, body));
+    return outcome;
+  }
+  apply(state, body) {
+    return this.run(state, body).next;
+  }
+  allows(state, body, answerText) {
+    return (this.run(state, body).answerText ?? answerText) === answerText;
+  }
+  keyOf({ key }) {
+    return key;
+  }
+  isRead({ op }) {
+    return isRead(this.#description, op);
+  }
+  isOverwrite() {
+    return false;
+  }
+  matters() {
+    return true;
+  }
+  #compute(state, body) {
+    const { reads, updates } = this.#description;
+    const value = copyData(state.value, "the model's state");
+    const fields = body;
+    if (this.isRead(body)) {
+      const answer = reads[body.op](value, fields) ?? null;
+      return { next: state, answer, answerText: encodeAnswer(answer) };
+    }
+    const result = updates[body.op](value, fields);
+    if (!Array.isArray(result) || result[0] === void 0 || result.length > 2) {
+      throw new TypeError(`The update ${body.op} must return [next state, answer]`);
+    }
+    const next = this.#findState(result[0]);
+    if (result.length === 1) return { next, answer: void 0, answerText: void 0 };
+    return { next, answer: result[1] ?? null, answerText: encodeAnswer(result[1]) };
+  }
+  #findState(value) {
+    const text = encodeState(value);
+    let state = this.#states.get(text);
+    if (state === void 0) {
+      state = { key: String(this.#states.size), value, outcomes: /* @__PURE__ */ new Map() };
+      this.#states.set(text, state);
+    }
+    return state;
+  }
+};
+function isRead({ reads = {} }, op) {
+  return Object.hasOwn(reads, op);
+}
+function encodeState(value) {
+  if (typeof value !== "object" || value === null) return canonicalText(value);
+  const isList = Array.isArray(value) || value instanceof Map || value instanceof Set;
+  const parts = isList ? [...value] : Object.entries(value);
+  return `${Array.isArray(value) ? "" : value.constructor?.name}[${parts.map(encodeState)}]`;
+}
+
+// engine/service/command_draws.ts
+var READ_REPEATED_SHARE = 0.9;
+var UPDATE_REPEATED_SHARES = [0, 0.4, 0.9];
+var CommandDraws = class {
+  reads;
+  updates;
+  #description;
+  #random;
+  #values;
+  #repeatedShare;
+  #sources = /* @__PURE__ */ new Map();
+  constructor(description, random, values) {
+    this.#description = description;
+    this.#random = random;
+    this.#values = values ?? new ValueDraws(random, { literals: [], timerDelaysMs: [] });
+    this.#repeatedShare = random.pick(UPDATE_REPEATED_SHARES);
+    this.reads = Object.keys(description.reads ?? {});
+    this.updates = Object.keys(description.updates);
+  }
+  draw(op) {
+    const fields = Object.entries(this.#description.commands[op]).map(([name, field]) => [name, this.#drawValue(field, isRead(this.#description, op))]);
+    const body = { op, ...Object.fromEntries(fields) };
+    this.remember(body);
+    return body;
+  }
+  /** Counts the values of a command as used. */
+  remember(body) {
+    if (isRead(this.#description, body.op)) return;
+    for (const [name, field] of Object.entries(this.#description.commands[body.op])) {
+      this.#findSource(field).used.push(body[name]);
+    }
+  }
+  #drawValue(field, isForRead) {
+    const { draw, used } = this.#findSource(field);
+    const isUnique = "isUnique" in field && field.isUnique && !isForRead;
+    const repeatedShare = isForRead ? READ_REPEATED_SHARE : this.#repeatedShare;
+    const others = isForRead ? used : used.filter((value2) => value2 !== used.at(-1));
+    if (!isUnique && others.length > 0 && this.#random.chance(repeatedShare)) {
+      return this.#random.pick(others);
+    }
+    let value = draw();
+    while (isUnique && used.includes(value)) value = draw();
+    return value;
+  }
+  #findSource(field) {
+    const key = canonicalText(field);
+    if (!this.#sources.has(key)) {
+      const declared = declareField("", field);
+      const draw = () => {
+        if ("choices" in declared) return this.#random.pick(declared.choices);
+        return "min" in declared ? this.#values.number(declared) : this.#values.text(declared);
+      };
+      this.#sources.set(key, { draw, used: [] });
+    }
+    return this.#sources.get(key);
+  }
+};
+var SAMPLE_LENGTH = 12;
+function sampleOutcomes(description, seriesCount) {
+  const ops = Object.keys(description.commands);
+  const outcomes = new Map(ops.map((op) => [op, []]));
+  for (let seed = 0; seed < seriesCount; seed++) {
+    const random = new Random(seed, "sample");
+    const draws = new CommandDraws(description, random);
+    const copy = new SingleCopy(description);
+    let state = copy.initial;
+    for (let count = 0; count < SAMPLE_LENGTH; count++) {
+      const op = random.pick(ops);
+      const outcome = copy.run(state, draws.draw(op));
+      outcomes.get(op).push(outcome);
+      state = outcome.next;
+    }
+  }
+  return outcomes;
+}
+
+// engine/schedulers/deliver_chosen.ts
+function deliverChosen(world, { from, to, isChosen }) {
+  const messages = [];
+  for (const receiver of to.filter((node) => world.isRunning(node))) {
+    for (const sender of from) {
+      for (const message of world.messagesOn(sender, receiver).values()) {
+        if (isChosen(message)) messages.push(message);
+      }
+    }
+  }
+  const steps = [];
+  for (const message of messages) {
+    if (world.isOver) break;
+    world.advanceTo(message.dueMs);
+    world.deliver(message);
+    steps.push(world.step);
+  }
+  return steps;
+}
 
 // engine/schedulers/steered_network.ts
 var WAITING_MAX = 100;
@@ -14132,28 +11501,84 @@ var SteeredNetwork = class extends HoldingNetwork {
   }
 };
 
-// engine/monitors/format_ms.ts
-function formatMs(ms) {
-  if (ms < 1e3 || ms % 1e3 !== 0) return `${ms} ms`;
-  return ms === 1e3 ? "1 second" : `${ms / 1e3} seconds`;
-}
-
-// engine/linearizability/client_operations.ts
-function describeOperation(operation) {
-  return `${operation.node} ${operation.label} (${describeOperationSteps(operation)})`;
-}
-function describeOperationSteps(operation) {
-  const { calledStep, answeredStep, retryStep } = operation;
-  const retryText = retryStep === void 0 ? "" : `, sent again at step ${retryStep}`;
-  if (answeredStep === void 0) return `asked at step ${calledStep}${retryText}, no answer`;
-  return answeredStep === calledStep ? `step ${calledStep}${retryText}` : `steps ${calledStep} to ${answeredStep}${retryText}`;
-}
-function listOperationSteps(operations) {
-  const steps = operations.flatMap(
-    ({ calledStep, retryStep, answeredStep }) => [calledStep, retryStep, answeredStep].filter((step) => step !== void 0)
-  );
-  return [...new Set(steps)].sort((one, other) => one - other);
-}
+// engine/service/quorum_network.ts
+var HOP_MS = 5;
+var CALM_MS_MAX = 1e3;
+var QuorumNetwork = class extends SteeredNetwork {
+  group;
+  /** Held messages are delayed, and the network drops them if there are too many. */
+  #mayHold;
+  #mayCopy;
+  /** How often the nodes that know the least are preferred. */
+  #ignorantShare;
+  #minorityShare;
+  /** All nodes, beginning with the one that has been out of touch for the longest time. */
+  #byLastContact;
+  constructor(faults, world, random) {
+    super(world, random);
+    this.#mayHold = faults.includes("delay") && faults.includes("loss");
+    this.#mayCopy = this.#mayHold && faults.includes("duplication");
+    this.#ignorantShare = random.pick([0.5, 0.9, 1]);
+    this.#minorityShare = random.pick([0, 0, 0, 0.5]);
+    this.group = this.#byLastContact = random.shuffle(this.nodes);
+    const drawShare = (fault, share) => faults.includes(fault) && random.chance(0.25) ? share : 0;
+    this.shares = {
+      lost: this.#mayHold ? 0 : drawShare("loss", 0.2),
+      copied: this.#mayCopy ? drawShare("duplication", 0.2) : 0,
+      torn: drawShare("crash", 0.04)
+    };
+  }
+  /** Chooses a new group with these nodes in it: usually a bare majority, sometimes one node less. */
+  regroup(...members) {
+    const { random, nodes } = this;
+    const size = (nodes.length >> 1) + (random.chance(this.#minorityShare) ? 0 : 1);
+    this.group = [.../* @__PURE__ */ new Set([...members, ...this.rankNodes()])].slice(0, Math.max(1, size));
+  }
+  /** Returns all nodes, usually beginning with those that have missed the most. */
+  rankNodes() {
+    const { random } = this;
+    return random.chance(this.#ignorantShare) ? this.#byLastContact : random.shuffle(this.nodes);
+  }
+  /** Records that these nodes have been in touch, the last one most recently. */
+  recordContact(nodes) {
+    const newestFirst = new Set([...this.#byLastContact, ...nodes].reverse());
+    this.#byLastContact = [...newestFirst].reverse();
+  }
+  /** Runs without faults until `isDone`. With `keepsCopies`, each message will arrive again later. */
+  runCalmly(isDone, keepsCopies) {
+    const { shares } = this;
+    this.shares = { copied: keepsCopies && this.#mayCopy ? 1 : 0 };
+    this.run(CALM_MS_MAX, isDone);
+    this.shares = shares;
+  }
+  hop() {
+    const untilMs = this.world.nowMs + HOP_MS;
+    this.run(HOP_MS);
+    this.world.advanceTo(untilMs);
+  }
+  /** Lets one more hop reach these nodes, and then holds everything. Returns what it has held. */
+  interrupt(receivers) {
+    const earlier = new Set(this.late);
+    for (const group of [receivers, []]) {
+      this.group = group;
+      this.hop();
+    }
+    this.recordContact(receivers);
+    return [...this.late.difference(earlier)];
+  }
+  /** Delivers those of the messages that are still held, and go to one of the receivers. */
+  release(messages, receivers) {
+    for (const message of messages) {
+      if (this.world.isOver || message.isGone || !receivers.includes(message.node)) continue;
+      if (this.late.delete(message)) super.handle(message);
+    }
+  }
+  handle(event) {
+    const isHeard = this.group.includes(event.from) && this.group.includes(event.node);
+    if (event.kind === "timer" || isHeard || !this.#mayHold) super.handle(event);
+    else this.holdBack(event);
+  }
+};
 
 // engine/monitors/assert_options.ts
 function assertCallbacks(monitor, options, names) {
@@ -14290,6 +11715,4032 @@ function readDetails({ nodes, label, node, step, awaited, harmStep }) {
   };
 }
 
+// engine/monitors/answered.ts
+var OpenCommands = class {
+  /** @param excusedNodes nodes that owe no answers, since they may be down for good. */
+  constructor(excusedNodes = []) {
+    this.excusedNodes = excusedNodes;
+  }
+  excusedNodes;
+  open = /* @__PURE__ */ new Map();
+  observe({ node, step }, observation) {
+    if (observation.kind === "command" && !this.excusedNodes.includes(node)) {
+      const { id, body } = observation.command;
+      this.open.set(id, { id, body, node, step });
+    } else if (observation.kind === "reply") this.open.delete(observation.id);
+    else if (observation.kind === "crash") {
+      for (const command of this.open.values()) {
+        if (command.node === node) this.open.delete(command.id);
+      }
+    }
+  }
+  findOpenTask() {
+    const [oldest] = this.open.values();
+    if (oldest === void 0) return void 0;
+    const { node, step } = oldest;
+    return { step, node, nodes: [node], ...this.describe(oldest) };
+  }
+  /** Says what is missing. Override it to use the words of your task. */
+  describe({ id, node, step }) {
+    return {
+      words: `${node} never answered ${id} (step ${step})`,
+      label: "command never answered",
+      awaited: { what: `answer ${id}`, name: "reply", target: id }
+    };
+  }
+};
+function answeredOnce() {
+  return new AnsweredOnce();
+}
+var AnsweredOnce = class {
+  answers = /* @__PURE__ */ new Map();
+  hasSeenAnswer = false;
+  observe({ node, step }, observation) {
+    if (observation.kind === "crash") {
+      for (const [id2, answer] of this.answers) if (answer.node === node) this.answers.delete(id2);
+    }
+    if (observation.kind !== "reply") return;
+    const { id } = observation;
+    const first = this.answers.get(id);
+    this.hasSeenAnswer = true;
+    this.answers.set(id, { node, step });
+    if (first === void 0) return;
+    return {
+      message: first.node === node ? `${node} answered ${id} twice: at step ${first.step} and at step ${step}.` : `${node} answered ${id} at step ${step}, after ${first.node} had at step ${first.step}.`,
+      steps: [.../* @__PURE__ */ new Set([first.step, step])],
+      nodes: [.../* @__PURE__ */ new Set([first.node, node])]
+    };
+  }
+  hasJudged() {
+    return this.hasSeenAnswer;
+  }
+};
+
+// engine/linearizability/client_operations.ts
+function describeOperation(operation) {
+  return `${operation.node} ${operation.label} (${describeOperationSteps(operation)})`;
+}
+function describeOperationSteps(operation) {
+  const { calledStep, answeredStep, retryStep } = operation;
+  const retryText = retryStep === void 0 ? "" : `, sent again at step ${retryStep}`;
+  if (answeredStep === void 0) return `asked at step ${calledStep}${retryText}, no answer`;
+  return answeredStep === calledStep ? `step ${calledStep}${retryText}` : `steps ${calledStep} to ${answeredStep}${retryText}`;
+}
+function listOperationSteps(operations) {
+  const steps = operations.flatMap(
+    ({ calledStep, retryStep, answeredStep }) => [calledStep, retryStep, answeredStep].filter((step) => step !== void 0)
+  );
+  return [...new Set(steps)].sort((one, other) => one - other);
+}
+
+// engine/monitors/report_unreadable.ts
+function reportUnreadable({ node, step }, { callback, value, expected }) {
+  return {
+    message: `The check cannot read what happened at ${node} at step ${step}: its ${callback} returned ${formatValue(canonicalText(value))}, but must return ${expected}.`,
+    steps: [step],
+    nodes: [node]
+  };
+}
+
+// engine/monitors/linearizable.ts
+function linearizable(options) {
+  assertCallbacks("linearizable", options, ["readCommand", "readAnswer"]);
+  const { model } = options;
+  if (typeof model?.apply !== "function" || typeof model.allows !== "function") {
+    throw new TypeError(
+      "The suite cannot use linearizable: model is not a model, such as registerModel() returns"
+    );
+  }
+  return new Linearizable(options);
+}
+var CONTEXT_SHOWN_MAX = 3;
+var OPERATIONS_SHOWN_MAX = 20;
+var Linearizable = class {
+  constructor(options) {
+    this.options = options;
+  }
+  options;
+  observedKinds = selectKinds("command", "reply");
+  calls = /* @__PURE__ */ new Map();
+  /** Logical time: the number of events so far. Only their order matters. */
+  logicalTime = 0;
+  observe({ node, step }, observation) {
+    if (observation.kind === "command") this.recordCall(observation.command, node, step);
+    if (observation.kind !== "reply") return;
+    const unreadable = this.recordAnswer(observation.id, observation.result, { node, step });
+    return unreadable ?? (step === 0 ? this.finish() : void 0);
+  }
+  finish() {
+    const operations = [...this.calls].map(([id, call]) => ({
+      id,
+      client: call.client,
+      input: call.input,
+      output: call.output,
+      calledAt: call.calledAt,
+      returnedAt: call.returnedAt
+    }));
+    const result = checkLinearizability(this.options.model, operations);
+    if (result.verdict === "unknown") {
+      throw new UndecidedError(
+        `The checker gave up on a run with ${operations.length} operations: too many of them were open at once, and it found no order that explains their answers.`
+      );
+    }
+    return result.verdict === "illegal" ? this.explain(result.operations, result.context, operations) : void 0;
+  }
+  hasJudged() {
+    return this.calls.values().some(
+      ({ input, returnedAt }) => returnedAt !== Infinity && this.hasWrongAnswers(input)
+    );
+  }
+  /** Returns false for an operation whose answer the model ignores, such as a write. */
+  hasWrongAnswers(input) {
+    const { model } = this.options;
+    try {
+      return !model.allows(model.initial, input, /* @__PURE__ */ Symbol("no answer"));
+    } catch {
+      return true;
+    }
+  }
+  explain(conflicting, context, history) {
+    const hasOnlyReads = context.length === 0 && conflicting.every(({ input }) => this.options.model.isRead(input));
+    const writes = new Set(this.findWritesOfReads(conflicting, hasOnlyReads ? history : context));
+    for (const write of context.toReversed()) {
+      if (writes.size < CONTEXT_SHOWN_MAX) writes.add(write);
+    }
+    const shown = [...conflicting, ...writes].sort((one, other) => one.calledAt - other.calledAt);
+    const skipped = shown.splice(
+      OPERATIONS_SHOWN_MAX / 2,
+      Math.max(0, shown.length - OPERATIONS_SHOWN_MAX)
+    );
+    const texts = shown.map((each) => this.describe(each));
+    if (skipped.length > 0) texts.splice(OPERATIONS_SHOWN_MAX / 2, 0, `${skipped.length} more`);
+    const culpritAt = Math.max(...conflicting.map(({ returnedAt }) => returnedAt).filter(isFinite));
+    const operations = shown.map((each) => ({
+      ...this.toClientOperation(each),
+      ...each.returnedAt === culpritAt && { isCulprit: true }
+    }));
+    const hiddenCount = context.length - writes.size;
+    return {
+      message: `No order of the operations explains these answers: ${texts.join("; ")}.` + (hiddenCount > 0 ? ` Other writes that are not listed: ${hiddenCount}.` : ""),
+      steps: listOperationSteps(operations),
+      nodes: operations.map(({ node }) => node),
+      operations
+    };
+  }
+  /** Returns for each read the last of the candidates that writes the value that it returned. */
+  findWritesOfReads(conflicting, candidates) {
+    const { model } = this.options;
+    return conflicting.flatMap((read) => {
+      const isReadFrom = (state) => model.allows(state, read.input, read.output);
+      if (!model.isRead(read.input) || isReadFrom(model.initial)) return [];
+      return candidates.findLast(
+        ({ input, calledAt }) => calledAt < read.returnedAt && isReadFrom(model.apply(model.initial, input))
+      ) ?? [];
+    });
+  }
+  recordCall(command, node, step) {
+    const known = this.calls.get(command.id);
+    if (known !== void 0) {
+      known.retryStep = step;
+      return;
+    }
+    const input = this.options.readCommand(command);
+    if (input === void 0) return;
+    this.calls.set(command.id, {
+      node,
+      client: command.client,
+      input,
+      calledAt: this.logicalTime++,
+      calledStep: step,
+      retryStep: -1,
+      returnedAt: Infinity,
+      returnedStep: -1
+    });
+  }
+  /** Returns a violation if `readAnswer` returns something that is not an answer. */
+  recordAnswer(id, result, { node, step }) {
+    const call = this.calls.get(id);
+    if (call === void 0) return;
+    const answer = this.options.readAnswer(result, call.input);
+    if (answer === void 0 || answer === null) return;
+    if (answer.kind !== "done" && answer.kind !== "refused") {
+      const expected = '{kind: "done", output}, {kind: "refused"} or undefined';
+      return reportUnreadable({ node, step }, { callback: "readAnswer", value: answer, expected });
+    }
+    if (call.returnedAt !== Infinity) {
+      if (answer.kind === "done") this.recordFurtherAnswer(id, answer.output, { node, step });
+    } else if (answer.kind === "done") {
+      call.node = node;
+      call.output = answer.output;
+      call.returnedAt = this.logicalTime++;
+      call.returnedStep = step;
+    } else if (call.retryStep < 0) {
+      this.calls.delete(id);
+    }
+  }
+  /** Records another value that a read has returned, as a read of its own. */
+  recordFurtherAnswer(id, output, { node, step }) {
+    const call = this.calls.get(id);
+    if (!this.options.model.isRead(call.input)) return;
+    const text = canonicalText(output);
+    const furtherId = `${id}
+${text}`;
+    if (text === canonicalText(call.output) || this.calls.has(furtherId)) return;
+    const returnedAt = this.logicalTime++;
+    this.calls.set(furtherId, { ...call, node, output, returnedAt, returnedStep: step });
+  }
+  toClientOperation({ id, input, output }) {
+    const { node, calledStep, retryStep, returnedStep } = this.calls.get(id);
+    const answerText = returnedStep < 0 ? "" : `: ${formatData2(output)}`;
+    return {
+      node,
+      label: this.options.describe?.(input, output) ?? formatData2(input) + answerText,
+      calledStep,
+      ...returnedStep >= 0 && { answeredStep: returnedStep },
+      ...retryStep >= 0 && { retryStep }
+    };
+  }
+  describe(operation) {
+    const shown = this.toClientOperation(operation);
+    if (this.options.describe !== void 0) return describeOperation(shown);
+    const { client, input, output } = operation;
+    const asker = client === SCRIPT_CLIENT ? "a client" : client;
+    const asked = `${asker} asked ${formatData2(input)} at step ${shown.calledStep}`;
+    return shown.answeredStep === void 0 ? `${asked} and got no answer from ${shown.node}` : `${asked} and got ${formatData2(output)} from ${shown.node} at step ${shown.answeredStep}`;
+  }
+};
+function formatData2(data) {
+  return formatValue(canonicalText(data));
+}
+
+// engine/schedulers/send_last.ts
+function sendLast(...commands) {
+  return { next: () => void 0, afterRecovery: () => commands };
+}
+
+// engine/service/agreement.ts
+var Agreement = class {
+  /** @param onDue gets the recent updates each time that the copies must agree. */
+  constructor(description, onDue) {
+    this.description = description;
+    this.onDue = onDue;
+  }
+  description;
+  onDue;
+  /** The updates since the copies last had to agree. */
+  recent = [];
+  /** True from the time at which they must agree until the next update or crash. */
+  isDue = false;
+  /** The nodes that have crashed since an agreement. They may still have to learn it again. */
+  forgetfulNodes = /* @__PURE__ */ new Set();
+  #hasAgreedOnUpdates = false;
+  #lastChangeMs = 0;
+  #calm = CalmPeriod.NONE;
+  observe({ node, step, timeMs, calm }, observation) {
+    const { kind } = observation;
+    if (kind === "command" || kind === "crash" || kind === "settle") this.catchUp();
+    if (kind === "settle") this.#calm = calm;
+    else if (kind === "reply") {
+      const update = this.recent.findLast(({ id }) => id === observation.id);
+      if (update !== void 0) update.answeredStep ??= step;
+    } else if (kind === "crash") {
+      if (this.#hasAgreedOnUpdates) this.forgetfulNodes.add(node);
+      this.#recordChange(timeMs);
+    } else if (kind === "command") {
+      const { id } = observation.command;
+      const body = observation.command.body;
+      if (isRead(this.description, body.op)) return;
+      const bit = 1n << BigInt(this.recent.length);
+      this.recent.push({ id, body, node, step, bit, after: this.isInOrder(node) ? bit - 1n : 0n });
+      this.#recordChange(timeMs);
+    }
+  }
+  /** Accounts for the last `settle`. Call it only between two actions, when that is over. */
+  catchUp() {
+    if (this.isDue || this.#calm.countMs(this.#lastChangeMs) < this.description.answersWithinMs) {
+      return;
+    }
+    this.isDue = true;
+    this.#hasAgreedOnUpdates ||= this.recent.length > 0;
+    this.forgetfulNodes.clear();
+    this.onDue?.(this.recent);
+    this.recent = [];
+  }
+  /** Returns whether an update at this node would have to come after all recent ones. */
+  isInOrder(node) {
+    return this.recent.every((update) => update.node === node && "answeredStep" in update);
+  }
+  #recordChange(timeMs) {
+    this.isDue = false;
+    this.#lastChangeMs = timeMs;
+  }
+};
+
+// engine/service/explore_orders.ts
+var POSSIBILITIES_MAX = 1e5;
+function exploreOrders(copy, starts, updates) {
+  const keyOf = ({ state, applied }) => `${state.key} ${applied}`;
+  const found = new Map(starts.map((start) => [keyOf(start), start]));
+  for (const { state, applied } of found.values()) {
+    for (const { body, bit, after } of updates) {
+      if ((applied & bit) !== 0n || (applied & after) !== after) continue;
+      const next = { state: copy.apply(state, body), applied: applied | bit };
+      found.set(keyOf(next), next);
+    }
+    if (found.size > POSSIBILITIES_MAX) {
+      throw new UndecidedError("The checker gave up: too many updates could come in any order.");
+    }
+  }
+  return [...found.values()];
+}
+
+// engine/service/report_answers.ts
+var SHOWN_MAX = 4;
+function describeAnswer({ node, body, text, answeredStep }) {
+  return `${node} answered ${formatBody(body)} with ${formatValue(text)} at step ${answeredStep}`;
+}
+function listAnswers(copy, states, body) {
+  const texts = [...new Set(states.map((state) => copy.run(state, body).answerText))];
+  const shown = texts.slice(0, SHOWN_MAX).map(formatValue).join(" or ");
+  return texts.length > SHOWN_MAX ? `${shown} or the like` : shown;
+}
+function listUpdates(updates) {
+  const names = updates.slice(-SHOWN_MAX).map(
+    ({ body, step }) => `${formatBody(body)} at step ${step}`
+  );
+  return joinNames(updates.length > SHOWN_MAX ? ["earlier updates", ...names] : names);
+}
+function reportAnswers(message, updates, calls) {
+  const shown = updates.slice(-SHOWN_MAX);
+  const steps = [
+    ...shown.map(({ step }) => step),
+    ...calls.map(({ answeredStep }) => answeredStep)
+  ];
+  const nodes = [...shown, ...calls].map(({ node }) => node);
+  return { message, steps: [...new Set(steps)], nodes: [...new Set(nodes)] };
+}
+
+// engine/service/copies_agree.ts
+var CopiesAgree = class {
+  #copy;
+  #agreement;
+  /** The reads since the copies have had to agree. Another update or a crash excuses them. */
+  #openReads = /* @__PURE__ */ new Map();
+  #answeredReads = [];
+  /** The states that the copies may have agreed on. */
+  #states;
+  #updates = [];
+  #hasJudged = false;
+  constructor(description) {
+    this.#copy = new SingleCopy(description);
+    this.#states = [this.#copy.initial];
+    this.#agreement = new Agreement(description, (updates) => this.#agreeOn(updates));
+  }
+  observe(moment, observation) {
+    const { node, step } = moment;
+    this.#agreement.observe(moment, observation);
+    if (!this.#agreement.isDue) return void this.#openReads.clear();
+    if (observation.kind === "command") {
+      const { id, body } = observation.command;
+      this.#openReads.set(id, { body, node, step });
+    }
+    if (observation.kind !== "reply") return;
+    const read = this.#openReads.get(observation.id);
+    const text = encodeAnswer(observation.result);
+    return read && this.#judge({ ...read, node, answeredStep: step, text });
+  }
+  hasJudged() {
+    return this.#hasJudged;
+  }
+  describeProgress() {
+    return { recoveryMs: this.#agreement.description.answersWithinMs };
+  }
+  #agreeOn(updates) {
+    if (updates.length === 0) return;
+    const confirmed = updates.filter(({ answeredStep }) => answeredStep !== void 0).reduce((sum, { bit }) => sum | bit, 0n);
+    const starts = this.#states.map((state) => ({ state, applied: 0n }));
+    const possibilities = exploreOrders(this.#copy, starts, updates).filter(({ applied }) => (applied & confirmed) === confirmed);
+    this.#states = [...new Set(possibilities.map(({ state }) => state))];
+    this.#updates = [...this.#updates, ...updates];
+    this.#answeredReads = [];
+  }
+  #judge(read) {
+    const fitting = this.#states.filter((state) => this.#copy.allows(state, read.body, read.text));
+    this.#hasJudged ||= this.#updates.length > 0;
+    if (fitting.length === 0) return this.#explain(read);
+    this.#states = fitting;
+    this.#answeredReads.push(read);
+  }
+  #explain(read) {
+    const { answersWithinMs } = this.#agreement.description;
+    const time = `although there had been no fault and no update for ${answersWithinMs} ms`;
+    const asked = formatBody(read.body);
+    const other = this.#answeredReads.find(({ body }) => formatBody(body) === asked);
+    if (other !== void 0) {
+      const message2 = `${describeAnswer(other)}, but ${describeAnswer(read)}, ${time}.`;
+      return reportAnswers(message2, [], [other, read]);
+    }
+    const updates = this.#updates;
+    const cause = updates.length === 0 ? "Without updates" : `After ${listUpdates(updates)}`;
+    const message = `${describeAnswer(read)}, ${time}. ${cause}, the answer is ${listAnswers(this.#copy, this.#states, read.body)}.`;
+    return reportAnswers(message, updates, [read]);
+  }
+};
+
+// engine/service/possible_answers.ts
+var UPDATES_MAX = 6;
+var PossibleAnswers = class {
+  #copy;
+  #calls = /* @__PURE__ */ new Map();
+  #updates = [];
+  #possibilities;
+  /** Number of the updates that `#possibilities` account for. */
+  #exploredCount = 0;
+  #hasJudged = false;
+  constructor(description) {
+    this.#copy = new SingleCopy(description);
+    this.#possibilities = [{ state: this.#copy.initial, applied: 0n }];
+  }
+  observe({ node, step }, observation) {
+    if (this.#updates.length > UPDATES_MAX) return;
+    if (observation.kind === "command") {
+      const body2 = observation.command.body;
+      const bit2 = this.#copy.isRead(body2) ? 0n : 1n << BigInt(this.#updates.length);
+      const call2 = { body: body2, node, step, bit: bit2, after: 0n };
+      this.#calls.set(observation.command.id, call2);
+      if (bit2 !== 0n) this.#updates.push(call2);
+    }
+    const call = observation.kind === "reply" ? this.#calls.get(observation.id) : void 0;
+    if (observation.kind !== "reply" || call === void 0) return;
+    const { body, bit } = call;
+    const text = encodeAnswer(observation.result);
+    const states = this.#explore().filter(({ applied }) => (applied & bit) === 0n).map(({ state }) => state);
+    this.#hasJudged = true;
+    if (states.some((state) => this.#copy.allows(state, body, text))) return;
+    const answered = { ...call, node, answeredStep: step, text };
+    const message = `${describeAnswer(answered)}. Even a copy that has missed updates would answer ${listAnswers(this.#copy, states, body)}.`;
+    return reportAnswers(message, [], [answered]);
+  }
+  hasJudged() {
+    return this.#hasJudged;
+  }
+  #explore() {
+    if (this.#exploredCount < this.#updates.length) {
+      this.#possibilities = exploreOrders(this.#copy, this.#possibilities, this.#updates);
+      this.#exploredCount = this.#updates.length;
+    }
+    return this.#possibilities;
+  }
+};
+
+// engine/world/assert_methods.ts
+function assertMethods(object, className, names) {
+  const missing = names.find((name) => typeof object[name] !== "function");
+  if (missing === void 0) return object;
+  throw new TypeError(`${className} has no method ${missing}: write one`);
+}
+
+// engine/service/service.ts
+var COMMAND_COUNT_MAX = 400;
+var BACKLOG_MAX = 12;
+var Service = class {
+  constructor(description) {
+    this.description = description;
+    this.world = deriveWorld(description);
+  }
+  description;
+  world;
+  #revealingUpdates;
+  /** @param nodes their ids, or their number. */
+  createCluster(nodes = this.world.nodes.usual) {
+    const name = this.description.node;
+    return {
+      nodes: typeof nodes === "number" ? Array.from({ length: nodes }, (_, index) => `n${index + 1}`) : nodes,
+      stepsMax: 200,
+      spawn(context, program) {
+        const node = new program[name](context);
+        return assertMethods(node, name, ["onCommand", "onMessage"]);
+      }
+    };
+  }
+  /** Lists the updates whose answers depend on the state. */
+  listRevealingUpdates() {
+    return this.#revealingUpdates ??= [...sampleOutcomes(this.description, 8)].filter(
+      ([op, outcomes]) => !isRead(this.description, op) && new Set(outcomes.map(({ answerText }) => answerText)).size > 1
+    ).map(([op]) => op);
+  }
+};
+function deriveWorld(description) {
+  const { nodes, commands, promise, worksWith, answersWithinMs: ms } = description;
+  const faults = new Set(description.faults);
+  if (faults.has("torn crash") || faults.has("power failure")) faults.add("crash");
+  if (faults.has("crash")) faults.add("torn crash");
+  const fields = Object.entries(commands).flatMap(
+    ([op, byName]) => Object.entries(byName).map(([name, field]) => ({ op, name, field, text: canonicalText(field) }))
+  );
+  const values = fields.map(({ op, name, field, text }) => {
+    const isAmbiguous = fields.some((other) => other.name === name && other.text !== text);
+    const what = isAmbiguous ? `\`${name}\` of \`${op}\`` : `\`${name}\``;
+    return [what, declareField(what, field)];
+  });
+  const condition = worksWith === void 0 ? "" : `, even if only ${worksWith} is left,`;
+  const answered = { what: `after the faults${condition || ","} a command is answered within`, ms };
+  const agreed = { what: "after the faults and the last update, all nodes agree within", ms };
+  return {
+    nodes: { ...nodes, usual: Math.max(nodes.min, Math.min(3, nodes.max)) },
+    faults: [...faults],
+    commands: { what: "commands", countMax: COMMAND_COUNT_MAX, backlogMax: BACKLOG_MAX },
+    values: Object.fromEntries(values),
+    deadlines: promise === "one copy" ? { answered } : { answered, agreed }
+  };
+}
+
+// engine/service/update_gates.ts
+function createUpdateGate(description, random) {
+  return description.promise === "one copy" ? new OneCopyGate(description) : new AgreementGate(description, random.chance(ONE_WRITER_SHARE));
+}
+var POSSIBILITIES_MAX2 = 32;
+var UNCLEAR_UPDATES_MAX = 3;
+var OneCopyGate = class {
+  #copy;
+  #open = /* @__PURE__ */ new Map();
+  /** Undefined once they have stayed too many without an open update, as the orders of a log do. */
+  #possibilities;
+  #unclearCount = 0;
+  #nextBit = 1n;
+  constructor(description) {
+    this.#copy = new SingleCopy(description);
+    this.#possibilities = [{ state: this.#copy.initial, applied: 0n }];
+  }
+  observe({ node }, observation) {
+    if (observation.kind === "command") {
+      const body = observation.command.body;
+      if (!this.#copy.isRead(body)) this.#begin(observation.command.id, node, body);
+    } else if (observation.kind === "reply") {
+      const bit = this.#open.get(observation.id)?.bit;
+      if (bit === void 0) return;
+      this.#open.delete(observation.id);
+      this.#possibilities = this.#possibilities?.filter(({ applied }) => (applied & bit) !== 0n);
+    } else if (observation.kind === "crash") {
+      for (const update of this.#open.values()) if (update.node === node) update.isLost = true;
+    }
+  }
+  admit(nodes) {
+    if (this.#hasRoom()) return nodes;
+    const isIdle = this.#open.values().every(({ isLost }) => isLost);
+    return isIdle && this.#unclearCount < UNCLEAR_UPDATES_MAX ? nodes : [];
+  }
+  #hasRoom() {
+    return (this.#possibilities?.length ?? Infinity) <= POSSIBILITIES_MAX2;
+  }
+  #begin(id, node, body) {
+    if (!this.#hasRoom()) {
+      this.#possibilities = void 0;
+      if (this.#open.size > 0) this.#unclearCount++;
+    }
+    this.#open.set(id, { body, node, bit: this.#nextBit, after: 0n });
+    this.#nextBit <<= 1n;
+    this.#possibilities &&= exploreOrders(this.#copy, this.#possibilities, [
+      ...this.#open.values()
+    ]);
+  }
+};
+var UNORDERED_UPDATES_MAX = 6;
+var ONE_WRITER_SHARE = 0.35;
+var AgreementGate = class {
+  constructor(description, hasOneWriter) {
+    this.hasOneWriter = hasOneWriter;
+    this.#agreement = new Agreement(description);
+  }
+  hasOneWriter;
+  #agreement;
+  observe(moment, observation) {
+    this.#agreement.observe(moment, observation);
+  }
+  admit(nodes) {
+    const agreement = this.#agreement;
+    agreement.catchUp();
+    const hasRoom = !this.hasOneWriter && agreement.recent.length < UNORDERED_UPDATES_MAX;
+    return nodes.filter(
+      (node) => !agreement.forgetfulNodes.has(node) && (hasRoom || agreement.isInOrder(node))
+    );
+  }
+};
+
+// engine/service/service_clients.ts
+var WEIGHTS = [1, 2, 2, 5];
+var REVEALING_COUNT = 4;
+var ServiceClients = class {
+  #service;
+  #options;
+  #draws;
+  #gate;
+  #commands = new OpenCommands();
+  /** Each name as often as its weight says. */
+  #ops;
+  #sentCount = 0;
+  constructor(service, options) {
+    const { description } = service;
+    const { random, values } = options;
+    this.#service = service;
+    this.#options = options;
+    this.#draws = new CommandDraws(description, random, values);
+    this.#gate = createUpdateGate(description, random);
+    this.#ops = Object.keys(description.commands).flatMap((op) => Array(random.pick(WEIGHTS)).fill(op));
+  }
+  /** Tells the clients of commands that a script has sent. */
+  remember(bodies) {
+    for (const body of bodies) this.#draws.remember(body);
+    return this;
+  }
+  next() {
+    const { random, nodes } = this.#options;
+    const op = random.pick(this.#ops);
+    if (this.#draws.reads.includes(op)) return this.#address(op, nodes);
+    return this.nextUpdate() ?? (random.chance(0.5) ? this.nextRead() : void 0);
+  }
+  /** Returns undefined while too many updates could come in any order. */
+  nextUpdate() {
+    const { random, nodes } = this.#options;
+    const admitted = this.#gate.admit(nodes);
+    if (admitted.length === 0) return void 0;
+    const ops = this.#ops.filter((op) => this.#draws.updates.includes(op));
+    return this.#address(random.pick(ops), admitted);
+  }
+  /** Returns a command that shows the state. Without reads, it is an update such as "dequeue". */
+  nextRead() {
+    const { random, nodes } = this.#options;
+    const { reads } = this.#draws;
+    if (reads.length > 0) return this.#address(random.pick(reads), nodes);
+    const revealing = this.#service.listRevealingUpdates();
+    const isAdmitted = revealing.length > 0 && this.#gate.admit(nodes).length > 0;
+    return isAdmitted ? this.#address(random.pick(revealing), nodes) : void 0;
+  }
+  observe(moment, observation) {
+    if (observation.kind === "command") this.#sentCount++;
+    this.#commands.observe(moment, observation);
+    this.#gate.observe(moment, observation);
+  }
+  countOpen() {
+    return this.#commands.open.size;
+  }
+  isOpen(id) {
+    return this.#commands.open.has(id);
+  }
+  afterRecovery() {
+    const { random, nodes } = this.#options;
+    const draws = this.#draws;
+    const updates = this.#listFinalUpdates().map((op) => ({ node: random.pick(nodes), body: draws.draw(op) }));
+    const drawn = draws.reads.flatMap((op) => nodes.map(() => draws.draw(op)));
+    const bodies = new Map(drawn.map((body) => [formatBody(body), body]));
+    const reads = random.shuffle([...bodies.values()]).flatMap((body) => random.shuffle(nodes).map((node) => ({ node, body })));
+    return [...updates, ...reads].slice(0, BACKLOG_MAX);
+  }
+  #address(op, nodes) {
+    if (this.#sentCount >= COMMAND_COUNT_MAX - BACKLOG_MAX) return void 0;
+    const { random, pickNode = (among) => random.pick(among) } = this.#options;
+    return { node: pickNode(nodes), body: this.#draws.draw(op) };
+  }
+  /** Copies could not be compared after another update. */
+  #listFinalUpdates() {
+    if (this.#service.description.promise === "copies agree") return [];
+    const { random } = this.#options;
+    const revealing = this.#service.listRevealingUpdates();
+    if (revealing.length === 0) return [random.pick(this.#draws.updates)];
+    return Array.from({ length: REVEALING_COUNT }, () => random.pick(revealing));
+  }
+};
+
+// engine/service/service_checks.ts
+var SERVICE_HINTS = {
+  "one-copy": [
+    { when: ["crash"], text: "What did the node know before its crash, and what had it saved?" },
+    { when: ["duplicate"], text: "A message arrived twice. Did it take effect twice?" },
+    "Which nodes knew of the earlier command when it was answered, and did the later one ask them?"
+  ],
+  "agree": [
+    { when: ["crash"], text: "What had the node saved, and does it pass that on after a restart?" },
+    { when: ["loss"], text: "A message was lost. How does its receiver ever learn of the update?" },
+    "Does every update reach every node, with the same result in whatever order they arrive?"
+  ],
+  "possible-answers": [
+    { when: ["duplicate"], text: "A message arrived twice. Did it take effect twice?" },
+    "Follow the node's state step by step. Where does it differ from what its updates give?"
+  ],
+  "one-answer": "Does the node forget a command once it has answered?",
+  "answered": [
+    { when: ["loss"], text: "A message was lost. Who sends it again, and how soon?" },
+    "What is the node waiting for, and who should have sent it?"
+  ]
+};
+function createChecks(service, plans, furtherChecks = []) {
+  const { answersWithinMs, checks: ownChecks = [] } = service.description;
+  const checks = [
+    ...listSafetyChecks(service),
+    { name: "one-answer", promise: "No command is answered twice.", monitor: answeredOnce },
+    {
+      name: "answered",
+      promise: "After the faults, every command is answered in time.",
+      monitor(_, cluster) {
+        const condition = cluster.stoppedNodes?.length ? "enough nodes had no faults" : void 0;
+        return allDoneWithin(new ServiceCommands(service, cluster), answersWithinMs, condition);
+      }
+    },
+    ...ownChecks,
+    ...furtherChecks
+  ];
+  return checks.map((check2) => ({ ...check2, plans: [...plans, ...check2.plans ?? []] }));
+}
+function listSafetyChecks(service) {
+  const { description } = service;
+  if (description.promise === "one copy") {
+    const promise = "A single copy could have given all the answers.";
+    return [{ name: "one-copy", promise, monitor: () => watchOneCopy(service) }];
+  }
+  return [{
+    name: "agree",
+    promise: "After the faults, all nodes soon answer like one copy with all confirmed updates.",
+    monitor: () => new CopiesAgree(description)
+  }, {
+    name: "possible-answers",
+    promise: "Even an outdated answer fits some of the updates so far.",
+    monitor: () => new PossibleAnswers(description)
+  }];
+}
+function watchOneCopy({ description }) {
+  return linearizable({
+    model: new SingleCopy(description),
+    readCommand: ({ body }) => body,
+    readAnswer: (result) => ({ kind: "done", output: encodeAnswer(result) }),
+    describe: (body, text) => text === void 0 ? `got ${formatBody(body)}` : `answered ${formatBody(body)} with ${formatValue(text)}`
+  });
+}
+var ServiceCommands = class extends OpenCommands {
+  createClients;
+  constructor(service, { stoppedNodes = [] }) {
+    super(stoppedNodes);
+    this.createClients = ({ random, nodes, bodies }) => {
+      const clients = new ServiceClients(service, { random, nodes }).remember(bodies);
+      return sendLast(...clients.afterRecovery());
+    };
+  }
+  describe(command) {
+    const { node, body, step } = command;
+    const words = `${node} never answered ${formatBody(body)} from step ${step}`;
+    return { ...super.describe(command), words };
+  }
+};
+
+// engine/service/find_description_problems.ts
+var FAULTS = [...FAULTS_EXCEPT_CLOCKS, "clock drift", "clock jump"];
+var DEADLINE_MS_MIN = 500;
+var DEADLINE_MS_MAX = 1e4;
+var NAME2 = /^[a-z][a-zA-Z0-9]*$/;
+function findDescriptionProblems(description) {
+  return [...checkCluster(description), ...checkPromise(description), ...checkModel(description)];
+}
+function* checkCluster({ node, nodes, faults }) {
+  if (!/^[A-Z]\w*$/.test(node ?? "")) yield `node is ${node}: name a class, such as "Counter"`;
+  if (!isInRange(nodes?.min, 1, NODES_MAX) || !isInRange(nodes.max, nodes.min, NODES_MAX)) {
+    yield `nodes needs a min and a max from 1 to ${NODES_MAX}`;
+  }
+  if (!Array.isArray(faults)) yield "faults needs a list, which may be empty";
+  else {
+    for (const fault of faults.filter((each) => !FAULTS.includes(each))) {
+      yield `there is no fault "${fault}": choose from ${FAULTS.join(", ")}`;
+    }
+  }
+}
+function* checkPromise(description) {
+  const { promise, answersWithinMs, worksWith, nodes, reads = {} } = description;
+  if (promise !== "one copy" && promise !== "copies agree") {
+    yield 'promise must be "one copy" or "copies agree"';
+  }
+  if (promise === "copies agree" && Object.keys(reads).length === 0) {
+    yield "copies can only be compared by reading them: add a command to reads";
+  }
+  if (!isInRange(answersWithinMs, DEADLINE_MS_MIN, DEADLINE_MS_MAX)) {
+    yield `answersWithinMs must be a whole number from ${DEADLINE_MS_MIN} to ${DEADLINE_MS_MAX}`;
+  }
+  if (![void 0, "a majority", "one node"].includes(worksWith)) {
+    yield 'worksWith must be "a majority" or "one node"';
+  }
+  if (worksWith === "one node" && promise === "one copy") {
+    yield 'no program acts like one copy if each node must answer alone: use "a majority"';
+  }
+  if (worksWith === "a majority" && nodes?.max < 3) yield "a majority needs at least 3 nodes";
+}
+function* checkModel(description) {
+  const { commands = {}, updates = {}, reads = {}, initial } = description;
+  if (initial === void 0) yield "initial is missing: give the state before the first command";
+  if (Object.keys(updates).length === 0) yield "updates is empty: add a command that changes state";
+  for (const op of Object.keys({ ...updates, ...reads })) {
+    if (!Object.hasOwn(commands, op)) yield `${op} is no command: add it to commands`;
+  }
+  for (const [op, fields] of Object.entries(commands)) {
+    if (!NAME2.test(op)) yield `the command "${op}" needs a name like addItem`;
+    if (Object.hasOwn(updates, op) === Object.hasOwn(reads, op)) {
+      yield `${op} needs one function, either in updates or in reads`;
+    }
+    for (const [name, field] of Object.entries(fields)) {
+      if (!NAME2.test(name) || name === "op") yield `${op} can't have a field "${name}": rename it`;
+      if (isField(field)) continue;
+      yield `${name} of ${op} needs values: { min: 1, max: 9 }, { stem: "job" } or ["x", "y"]`;
+    }
+  }
+}
+function isField(field) {
+  if (typeof field !== "object" || field === null) return false;
+  if ("length" in field) return field.length > 0 && field.every((each) => typeof each !== "object");
+  if ("stem" in field) return typeof field.stem === "string";
+  return Number.isSafeInteger(field.min) && isInRange(field.max, field.min, Infinity);
+}
+function isInRange(number, min, max) {
+  return Number.isSafeInteger(number) && number >= min && number <= max;
+}
+
+// engine/service/translate_example.ts
+var NODE = /\bn(\d+)\b/g;
+var STEP2 = /(?:"(?:[^"\\]|\\.)*"|[^;\n])+/g;
+var PART = /(?:"(?:[^"\\]|\\.)*"|[^&])+/g;
+var WORD2 = /"(?:[^"\\]|\\.)*"|\S+/g;
+var FAULTS_OF_VERBS = {
+  drop: "loss",
+  duplicate: "duplication",
+  hold: "delay",
+  partition: "partition",
+  cut: "partition",
+  crash: "crash",
+  power: "power failure",
+  pause: "pause",
+  skew: "clock jump"
+};
+function translateExample(service, name, example) {
+  const steps = (example.match(STEP2) ?? []).map((step) => splitStep(step));
+  const script = steps.flatMap((parts) => {
+    const lines = parts.map(
+      (part) => isCommand(part) ? translateCommand(service, part) : checkLine(service, part)
+    );
+    return parts.some(isCommand) ? [...lines, formatPause(service)] : lines;
+  });
+  const addresses = steps.flat().map((part) => isCommand(part) ? part.split(" ")[0] : part);
+  const numbers = [...addresses.join(" ").matchAll(NODE)].map(([, number]) => Number(number));
+  const { usual, max } = service.world.nodes;
+  const count = Math.max(usual, ...numbers);
+  if (count > max) throw new SyntaxError(`there is no n${count}, since nodes.max is ${max}`);
+  return scriptedPlan(name, service.createCluster(count), script.join("\n"));
+}
+function formatPause({ description }) {
+  return `run ${Math.ceil(description.answersWithinMs / 4)}ms`;
+}
+function splitStep(step) {
+  return (step.match(PART) ?? []).map((part) => part.trim()).filter((part) => part !== "");
+}
+function isCommand(part) {
+  return /^n\d+\b/.test(part);
+}
+function translateCommand({ description: { commands } }, part) {
+  const [node, op = "", ...words] = part.match(WORD2);
+  if (!Object.hasOwn(commands, op)) {
+    throw new SyntaxError(
+      `"${part}" has no known command: use ${Object.keys(commands).join(", ")}`
+    );
+  }
+  const fields = Object.entries(commands[op]);
+  if (words.length !== fields.length) {
+    const names = fields.map(([name]) => name.toUpperCase());
+    throw new SyntaxError(`write "${part}" as "${[node, op, ...names].join(" ")}"`);
+  }
+  const values = fields.map(([name, field], index) => {
+    const value = readValue(field, words[index]);
+    if (value !== void 0) return [name, value];
+    throw new SyntaxError(`in "${part}", ${words[index]} is not among the values of ${name}`);
+  });
+  const body = { op, ...Object.fromEntries(values) };
+  return `command ${node} ${JSON.stringify(body).replaceAll("#", "\\u0023")}`;
+}
+function readValue(field, word) {
+  const text = word.startsWith('"') ? JSON.parse(word) : word;
+  if ("length" in field) return field.find((choice) => String(choice) === text);
+  if ("stem" in field) return text;
+  const number = Number(word);
+  return Number.isInteger(number) && number >= field.min && number <= field.max ? number : void 0;
+}
+function checkLine({ world }, line) {
+  const [{ verb, torn } = { verb: "", torn: void 0 }] = parseScript(line);
+  if (verb === "command") throw new SyntaxError(`write "${line}" like "n1 add 5"`);
+  const fault = torn === void 0 ? FAULTS_OF_VERBS[verb] : "crash";
+  if (fault === void 0 || world.faults.includes(fault)) return line;
+  throw new SyntaxError(`"${line}" needs "${fault}" in faults`);
+}
+
+// engine/service/service_suite.ts
+var BASIC_WORK = "one command after another";
+var PUBLIC_SWARM_WORK = 6e3;
+var STOPPED_SHARE = 0.3;
+function serviceSuite(typedDescription) {
+  const description = typedDescription;
+  const { slug, node, examples } = description;
+  assertNoProblems(slug, findDescriptionProblems(description));
+  const service = new Service(description);
+  const plans = [
+    planBasicWork(service),
+    ...planExamples(service, examples),
+    planServiceSwarm(service, "a few random runs", PUBLIC_SWARM_WORK)
+  ];
+  const checks = createChecks(service, plans);
+  return { slug, exports: { [node]: "class" }, world: service.world, checks, service };
+}
+function planExamples(service, examples = {}) {
+  const problems = [];
+  const plans = Object.entries(examples).flatMap(([name, example]) => {
+    try {
+      return translateExample(service, name, example);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      problems.push(`the example "${name}": ${error.message.replace(/^Line 1: /, "")}`);
+      return [];
+    }
+  });
+  assertNoProblems(service.description.slug, problems);
+  return plans;
+}
+function planServiceSwarm(service, name, work) {
+  return planSwarm(service.world, {
+    name,
+    work,
+    setUp: (nodes, random) => drawCluster(service, nodes, random),
+    createClients({ scenario: { nodes, stoppedNodes = [] }, ...context }) {
+      const working = nodes.filter((node) => !stoppedNodes.includes(node));
+      return new ServiceClients(service, { ...context, nodes: working });
+    }
+  });
+}
+function drawCluster(service, nodes, random) {
+  const cluster = service.createCluster(nodes);
+  const { worksWith } = service.description;
+  if (worksWith === void 0 || !random.chance(STOPPED_SHARE)) return cluster;
+  const countMax = worksWith === "a majority" ? nodes.length - 1 >> 1 : nodes.length - 1;
+  const count = random.chance(0.6) ? countMax : random.between(0, countMax);
+  const stoppedNodes = random.shuffle(nodes).slice(0, count);
+  return { ...withStandIns(cluster, stoppedNodes), stoppedNodes };
+}
+function planBasicWork(service) {
+  const cluster = service.createCluster();
+  const draws = new CommandDraws(service.description, new Random(1, BASIC_WORK));
+  const lines = ["n1", "n1", cluster.nodes.at(-1)].flatMap(
+    (node) => [...draws.updates, ...draws.reads].flatMap((op) => [`command ${node} ${JSON.stringify(draws.draw(op))}`, formatPause(service)])
+  );
+  return scriptedPlan(BASIC_WORK, cluster, lines.join("\n"));
+}
+function assertNoProblems(slug, problems) {
+  if (problems.length === 0) return;
+  throw new Error([`The description of ${slug} has mistakes:`, ...problems].join("\n  "));
+}
+
+// engine/service/steer_service.ts
+var HOPS_MAX = 30;
+function steerService(steering, world, random) {
+  const clients = new ServiceClients(steering.service, { random, nodes: world.nodes });
+  const run = new SteeredRun(steering, clients, world, random);
+  world.watch({ observe: (moment, seen) => void clients.observe(moment, seen) }, () => run.play());
+}
+var SteeredRun = class {
+  constructor(steering, clients, world, random) {
+    this.steering = steering;
+    this.clients = clients;
+    this.world = world;
+    this.random = random;
+    const { faults } = steering.service.world;
+    this.#network = new QuorumNetwork(faults, world, random);
+    this.#rates = {
+      read: random.pick([0, 0.1, 0.4]),
+      race: random.pick([0, 0.1, 0.5]),
+      stall: random.pick([0.3, 0.4, 0.8]),
+      regroup: random.pick([0.1, 0.7]),
+      late: random.pick([0, 0, 0, 0.2]),
+      resume: random.pick([0.1, 0.4]),
+      crash: faults.includes("crash") ? random.pick([0, 0, 0.25]) : 0
+    };
+  }
+  steering;
+  clients;
+  world;
+  random;
+  #network;
+  /** How often this run does each thing. */
+  #rates;
+  #stalled = [];
+  /** Number of hops that the last update took. At first, those of two round trips. */
+  #updateHopCount = 4;
+  play() {
+    const { steering: { historyLength = 0, cluster }, random, world } = this;
+    for (let count = 0; count < historyLength && this.clients.countOpen() === 0; count++) {
+      const sent = this.#send(this.clients.nextUpdate());
+      if (sent === void 0) break;
+      this.#network.runCalmly(() => !this.clients.isOpen(sent.id), count === 0);
+    }
+    const roundCount = historyLength > 0 ? 30 : random.between(3, 10);
+    for (let round = 0; round < roundCount && !world.isOver; round++) this.#playRound();
+    for (const node of cluster.stoppedNodes ?? []) this.#network.restart(node);
+    this.#network.returnAll();
+  }
+  #playRound() {
+    const { random } = this;
+    const network = this.#network;
+    if (this.#stalled.length > 0 && random.chance(this.#rates.resume)) this.#resume();
+    else if (random.chance(this.#rates.read)) this.#overtakeRead();
+    else if (random.chance(this.#rates.race)) this.#race();
+    else this.#update();
+    if (random.chance(this.#rates.crash)) {
+      const nodes = random.chance(0.3) ? network.nodes : [random.pick(network.nodes)];
+      for (const node of nodes) network.restart(node);
+    }
+    const { promise } = this.steering.service.description;
+    if (promise === "copies agree" && random.chance(0.2)) this.#agree();
+  }
+  /** Reads follow many updates, since a later update would cover up what they have done. */
+  #update() {
+    const { random } = this;
+    const sent = this.#send(this.clients.nextUpdate());
+    if (sent === void 0) return this.#read();
+    if (random.chance(this.#rates.stall)) {
+      const hopsMax = random.chance(0.75) ? this.#updateHopCount - 2 : random.between(0, 4);
+      const stalled = this.#stall(sent, hopsMax);
+      if (random.chance(0.7)) this.#readAround(stalled);
+      return;
+    }
+    const hopCount = this.#follow(sent);
+    if (!this.clients.isOpen(sent.id)) this.#updateHopCount = hopCount;
+    if (random.chance(0.25)) this.#read();
+  }
+  /** Two updates stall before either has heard of the other, and go on in any order. */
+  #race() {
+    for (let count = 0; count < 2; count++) {
+      const sent = this.#send(this.clients.nextUpdate());
+      if (sent !== void 0) this.#stall(sent, this.#updateHopCount - 2);
+    }
+    for (let count = 0; count < 2 && this.#stalled.length > 0; count++) this.#resume();
+    this.#read();
+  }
+  #stall(sent, hopsMax) {
+    const { node } = sent;
+    const { random } = this;
+    this.#follow(sent, { hopsMax });
+    const receivers = random.pick([[], [node], [node], [node, random.pick(this.#network.nodes)]]);
+    this.#stalled.push({ ...sent, receivers, messages: this.#network.interrupt(receivers) });
+    return this.#stalled.at(-1);
+  }
+  /** One read may hear of a stalled update. The next one tries to miss it. */
+  #readAround({ node, messages, receivers }) {
+    const { random } = this;
+    const network = this.#network;
+    const reader = random.chance(0.25) ? receivers.at(-1) ?? node : network.rankNodes()[0];
+    const leakHop = random.pick([0, 1, 1, 2, 3, 3]);
+    const onHop = (hop) => network.release(hop === leakHop ? messages : [], [reader]);
+    this.#read(reader, random.chance(0.5) ? { witness: node } : { onHop });
+    network.recordContact([node, reader]);
+    this.#read();
+  }
+  /** An update passes a read whose answers are held back. They arrive after its node's next read. */
+  #overtakeRead() {
+    const sent = this.#send(this.clients.nextRead());
+    if (sent === void 0) return this.#update();
+    const { node, messages } = this.#stall(sent, this.random.pick([1, 1, 3]));
+    this.#network.recordContact([node]);
+    this.#update();
+    this.#read(node, { onHop: () => this.#network.release(messages, [node]) });
+  }
+  /** Lets a stalled command go on, with a majority or only with the node of another one. */
+  #resume() {
+    const { random } = this;
+    const network = this.#network;
+    const [stalled] = this.#stalled.splice(random.between(0, this.#stalled.length - 1), 1);
+    const witness = this.#stalled.at(-1)?.node ?? stalled.node;
+    const isPartial = random.chance(0.4);
+    network.regroup(stalled.node, witness);
+    if (isPartial) network.group = network.group.slice(0, 2);
+    network.release(stalled.messages, network.group);
+    network.hop();
+    network.recordContact(network.group);
+    if (isPartial) this.#stalled.push(stalled);
+    else this.#follow(stalled);
+    this.#read();
+  }
+  #read(node = this.#network.rankNodes()[0], options) {
+    const read = this.clients.nextRead();
+    const sent = this.#send(read && { ...read, node: this.world.nodes[node] });
+    if (sent !== void 0) this.#follow(sent, options);
+  }
+  /** Runs until a command is answered, and returns the number of hops. */
+  #follow({ id, node }, options = {}) {
+    const { random } = this;
+    const network = this.#network;
+    const { hopsMax = HOPS_MAX, witness = node, onHop } = options;
+    let hop = 0;
+    for (; hop < hopsMax && this.clients.isOpen(id) && !this.world.isOver; hop++) {
+      const isNewRoundTrip = hop % 2 === 0 && random.chance(this.#rates.regroup);
+      if (hop === 0 || isNewRoundTrip) network.regroup(node, witness);
+      onHop?.(hop);
+      if (random.chance(this.#rates.late)) network.deliverLate(random.pick(network.group), 0.5);
+      network.hop();
+    }
+    network.recordContact([...network.group, node]);
+    return hop;
+  }
+  /** Gives the copies time to agree, and compares them. Later updates must come after all these. */
+  #agree() {
+    const { answersWithinMs } = this.steering.service.description;
+    const network = this.#network;
+    network.group = network.nodes;
+    network.settle(answersWithinMs);
+    for (const read of this.clients.afterRecovery()) this.#send(read);
+    network.run(answersWithinMs, () => this.clients.countOpen() === 0);
+  }
+  #send(command) {
+    if (command === void 0 || this.clients.countOpen() >= BACKLOG_MAX) return void 0;
+    const id = `c${this.world.commands.length + 1}`;
+    this.#network.command(command.node, command.body, id);
+    return { id, node: this.world.indexOf(command.node) };
+  }
+};
+
+// engine/service/hidden_service_suite.ts
+var SWARM_WORK = 12e4;
+var STEERED_RUNS = { "one copy": 1200, "copies agree": 480 };
+var STOPPED_RUNS = 60;
+var LONG_RUNS = 4;
+var HISTORY_LENGTH = 260;
+var STEERED_RUN_WORK = 300;
+var WORK_PER_UPDATE = 20;
+var CRASH_RUN_GAP_MS = 100;
+function hiddenServiceSuite(suite, additions = {}) {
+  const { service } = suite;
+  const plans = [
+    // Own checks may have plans that the first one lacks.
+    ...listPlans(suite.checks.slice(0, 1)).filter(({ kind }) => kind === "script"),
+    ...planExamples(service, additions.examples),
+    ...planLongOutages(service),
+    ...planCrashes(service),
+    ...planSteeredRuns(service),
+    planServiceSwarm(service, "swarm", SWARM_WORK)
+  ];
+  const safetyRules = listSafetyChecks(service).map(({ name }) => name);
+  const basicWork = { [safetyRules[0]]: BASIC_WORK, answered: BASIC_WORK };
+  const checks = createChecks(service, plans, additions.checks);
+  return { ...suite, checks, scoring: { basicWork, safetyRules } };
+}
+function planCrashes(service) {
+  const { world, description } = service;
+  if (!world.faults.includes("crash")) return [];
+  const cluster = service.createCluster();
+  const updates = Object.keys(description.updates);
+  return [.../* @__PURE__ */ new Set([cluster.nodes[0], cluster.nodes.at(-1)])].map((node) => {
+    const draws = new CommandDraws(description, new Random(1, `crashes at ${node}`));
+    const commands = updates.map((op, index) => ({
+      atMs: index * CRASH_RUN_GAP_MS,
+      node,
+      command: { id: `c${index + 1}`, client: "client", body: draws.draw(op) }
+    }));
+    const forMs = (updates.length + 1) * CRASH_RUN_GAP_MS;
+    const scenario = { ...cluster, forMs, commands: () => commands };
+    return planCrashPoints(`a crash during an update at ${node}`, scenario);
+  });
+}
+function planLongOutages(service) {
+  const cluster = service.createCluster();
+  const { nodes } = cluster;
+  if (!service.world.faults.includes("partition") || nodes.length === 1) return [];
+  const draws = new CommandDraws(service.description, new Random(1, "long outage"));
+  const deaf = nodes.at(-1);
+  const script = `cut ${nodes.slice(0, -1).join(" ")} > ${deaf}
+    command ${deaf} ${JSON.stringify(draws.draw(draws.updates[0]))}
+    linger ${OUTAGE_MS_MAX}ms`;
+  return [scriptedPlan("a node hears nothing for minutes", cluster, script)];
+}
+function planSteeredRuns(service) {
+  const { world: { nodes: { usual, max, hasSparseIds } }, description } = service;
+  const counts = new Set([0, 1, 2].map((more) => Math.min(max, usual + more)));
+  const plans = [...counts].map((count) => {
+    const cluster2 = service.createCluster(hasSparseIds ? SPARSE_NODE_IDS.slice(0, count) : count);
+    const runs = STEERED_RUNS[description.promise] / counts.size;
+    return planSteered(`${count} nodes, and chosen quorums`, { service, cluster: cluster2 }, runs);
+  });
+  const long = { service, cluster: service.createCluster(), historyLength: HISTORY_LENGTH };
+  plans.push(planSteered("faults after a long history", long, LONG_RUNS));
+  if (description.worksWith === void 0 || description.promise !== "one copy") return plans;
+  const whole = service.createCluster(Math.max(3, usual));
+  const stoppedNodes = whole.nodes.slice(0, 1);
+  const cluster = { ...withLostNodes(whole, stoppedNodes), stoppedNodes };
+  return [...plans, planSteered("a node stops for good", { service, cluster }, STOPPED_RUNS)];
+}
+function planSteered(name, steering, runs) {
+  return planWalks(name, {
+    ...steering.cluster,
+    faults: { delayMs: [HOP_MS, HOP_MS] },
+    meanWorkMax: STEERED_RUN_WORK + WORK_PER_UPDATE * (steering.historyLength ?? 0),
+    walk: (world, random) => steerService(steering, world, random)
+  }, runs);
+}
+
+// engine/suite.ts
+function scenarioOfRun(plan, seed) {
+  return plan.scenarioOf?.(seed) ?? plan.scenario;
+}
+
+// engine/counterexamples/intercept_calls.ts
+function interceptCalls(guest, exports, intercept2) {
+  let objectCount = 0;
+  function wrapMember(owner, key, object) {
+    const member = Reflect.get(owner, key);
+    if (typeof member !== "function") return member;
+    return (...values) => {
+      const proceed = () => Reflect.apply(member, owner, values);
+      return intercept2({ name: String(key), values, object, proceed });
+    };
+  }
+  function wrapClass(type) {
+    const target = Object.defineProperty(class {
+    }, "length", {
+      value: countRequiredArguments(type)
+    });
+    return new Proxy(target, {
+      construct(_, values) {
+        const instance = Reflect.construct(type, values);
+        const object = objectCount++;
+        return new Proxy({}, { get: (_2, key) => wrapMember(instance, key, object) });
+      }
+    });
+  }
+  return {
+    ...guest,
+    instantiate(random) {
+      const program = guest.instantiate(random);
+      const wrapped = Object.entries(program).map(([name, value]) => {
+        if (exports[name] === "class") return [name, wrapClass(value)];
+        return [name, exports[name] === "function" ? wrapMember(program, name) : value];
+      });
+      return Object.fromEntries(wrapped);
+    }
+  };
+}
+
+// engine/counterexamples/logged_call.ts
+function logCall(call, log) {
+  const { name, object, values } = call;
+  const before = values.map(copyValue);
+  const finish = (outcome) => log({ name, object, before, after: values.map(copyValue), outcome });
+  try {
+    const result = call.proceed();
+    finish({ result: copyValue(result) });
+    return result;
+  } catch (thrown) {
+    finish({ thrown });
+    throw thrown;
+  }
+}
+function toTraceCall(call, guest) {
+  const { name, object, count, before, after, outcome } = call;
+  return {
+    name,
+    ...object !== void 0 && { object },
+    arguments: before.map((value, index) => toTraceArgument(value, after[index])),
+    ..."result" in outcome ? { result: describePayload(outcome.result) } : { threw: guest.explain(outcome.thrown) },
+    ...count !== void 0 && { count }
+  };
+}
+function toTraceArgument(before, after) {
+  const isChanged = encode(before) !== encode(after);
+  return { ...describePayload(before), ...isChanged && { changedTo: describePayload(after) } };
+}
+function copyValue(value) {
+  try {
+    return copyData(value);
+  } catch {
+    return "(not data)";
+  }
+}
+
+// engine/counterexamples/add_calls.ts
+var CALLS_LENGTH_MAX = 5e4;
+var CHECK_CALLS_MAX = 40;
+function addCalls(trace2, options) {
+  if (!Object.values(trace2.provided ?? {}).some(({ isLibrary }) => isLibrary)) return trace2;
+  const events = [...trace2.events];
+  let lengthLeft = CALLS_LENGTH_MAX;
+  const add = (step, field, calls = []) => {
+    const { length } = JSON.stringify(calls);
+    if (calls.length === 0 || length > lengthLeft || events[step - 1] === void 0) return;
+    lengthLeft -= length;
+    events[step - 1] = { ...events[step - 1], [field]: calls };
+  };
+  const namedSteps = options.violation?.steps.toReversed() ?? [];
+  const nodeCalls = unlessProgramFails(() => recordNodeCalls(trace2.events, options));
+  add(namedSteps[0], "checkCalls", unlessProgramFails(() => recordCheckCalls(options)));
+  const stepsFromBothEnds = events.flatMap(({ step }) => [step, events.length + 1 - step]);
+  for (const step of /* @__PURE__ */ new Set([...namedSteps, ...stepsFromBothEnds])) {
+    add(step, "calls", nodeCalls?.[step - 1]);
+  }
+  return { ...trace2, events };
+}
+function recordNodeCalls(events, options) {
+  const { runContext, exports, schedule } = options;
+  const recorder = new Recorder(runContext.guest, { eventsMax: events.length + 1 });
+  const logs = events.map(() => []);
+  const guest = interceptCalls(runContext.guest, exports, (call) => {
+    const log = logs[recorder.events.length - 1];
+    if (log === void 0) return call.proceed();
+    return logCall({ ...call, object: void 0 }, (logged) => appendOrCount(log, logged));
+  });
+  const run = { ...options, runContext: { ...runContext, guest }, monitors: [], recorder };
+  replay(createWorld(run), schedule);
+  const divergence = events.findIndex((event, row) => !isSameEvent(event, recorder.events[row]));
+  return logs.slice(0, divergence < 0 ? void 0 : divergence).map((log) => log.map((call) => toTraceCall(call, guest)));
+}
+function appendOrCount(log, call) {
+  const last = log.at(-1);
+  if (last?.name === call.name && encode(last.before) === encode(call.before)) {
+    log[log.length - 1] = { ...call, count: (last.count ?? 1) + 1 };
+  } else log.push(call);
+}
+function recordCheckCalls(options) {
+  const { runContext, scenario, exports, schedule, monitor, violation } = options;
+  if (monitor === void 0 || violation === void 0) return [];
+  if (!hasFailingCalls(violation)) return [];
+  const log = [];
+  const guest = interceptCalls(runContext.guest, exports, (call) => {
+    if (!mayShowFailure(call, violation)) return call.proceed();
+    if (log.length === CHECK_CALLS_MAX) log.shift();
+    return logCall(call, (logged) => log.push(logged));
+  });
+  const monitors = [monitor({ ...runContext, guest }, scenario)];
+  const world = createWorld({ ...options, monitors });
+  replay(world, schedule);
+  if (world.violations[0]?.message !== violation.message) return [];
+  const evidence = selectFailingCalls(log, violation).filter(({ outcome }) => violation.position === void 0 || "thrown" in outcome);
+  return renumberObjects(evidence).map((call) => toTraceCall(call, guest));
+}
+function hasFailingCalls({ lastCalls, lastObjects, position }) {
+  return (lastCalls ?? lastObjects ?? position) !== void 0;
+}
+function mayShowFailure({ name }, violation) {
+  return (violation.lastObjects ?? violation.position ?? violation.lastCalls?.[name]) !== void 0;
+}
+function selectFailingCalls(calls, violation) {
+  const { lastCalls = {}, lastObjects, position } = violation;
+  const log = calls.filter((call) => mayShowFailure(call, violation)).slice(-CHECK_CALLS_MAX);
+  if (position !== void 0) return log.slice(-1);
+  if (lastObjects !== void 0) {
+    const objects = listObjects(log).slice(-lastObjects);
+    return log.filter(({ object = -1 }) => objects.includes(object));
+  }
+  const selected = Object.entries(lastCalls).flatMap(([name, count]) => log.filter((call) => call.name === name).slice(-count));
+  return log.filter((call) => selected.includes(call));
+}
+function renumberObjects(calls) {
+  const objects = listObjects(calls);
+  return calls.map(
+    (call) => call.object === void 0 ? call : { ...call, object: objects.indexOf(call.object) }
+  );
+}
+function listObjects(calls) {
+  return [...new Set(calls.flatMap(({ object }) => object ?? []))].sort((a, b) => a - b);
+}
+function unlessProgramFails(record) {
+  try {
+    return record();
+  } catch (error) {
+    const kinds = [GuestError, GuestExceptionError, LimitExceededError];
+    if (!kinds.some((kind) => error instanceof kind)) throw error;
+  }
+}
+
+// engine/counterexamples/find_first_nan.ts
+var NAN_TEXT = "NaN";
+var EFFECT_PLACES = {
+  send: "message",
+  save: "disk",
+  write: "disk",
+  reply: "answer",
+  apply: "result",
+  note: "result"
+};
+function findFirstNaN(events, start) {
+  const event = events.find((each) => findPath(each) !== void 0);
+  if (event === void 0 || event.node === null) return void 0;
+  for (const { node: node2, fields } of start) {
+    const path2 = findPath(fields);
+    if (path2 !== void 0) return { step: 0, node: node2, place: "field", path: path2.join(".") };
+  }
+  if (findPath(event.payload) !== void 0) return void 0;
+  const { step, node } = event;
+  const inFields = event.changes.map(({ path: path2, after }) => findPath(after, [path2]));
+  const places = [
+    ...inFields.map((path2) => ({ place: "field", path: path2 })),
+    ...event.effects.map(({ kind, payload }) => ({
+      place: EFFECT_PLACES[kind],
+      path: findPath(payload)
+    }))
+  ];
+  const { place, path } = places.find(({ path: path2 }) => path2 !== void 0) ?? {};
+  return place && path && { step, node, place, path: path.join(".") };
+}
+function findPath(value, path = []) {
+  if (value === NAN_TEXT) return path;
+  if (typeof value !== "object" || value === null) return void 0;
+  for (const [name, part] of listParts(value)) {
+    const found = findPath(part, [...path, name]);
+    if (found !== void 0) return found;
+  }
+}
+
+// engine/counterexamples/find_point_of_no_return.ts
+var CONTINUATIONS_TRIED = 4;
+var CONTINUATION_MS = 2e3;
+var SCHEDULE_LENGTH_MAX = 60;
+var CONTINUATION_WORK_MAX = 2e4;
+function findPointOfNoReturn(options) {
+  const { schedule, steps, runContext, scenario, seed, monitor, isInevitable } = options;
+  if (schedule.length > SCHEDULE_LENGTH_MAX) return void 0;
+  let length = schedule.length;
+  const budget = new WorkBudget(CONTINUATION_WORK_MAX);
+  while (length > 1 && alwaysFailsAfter(options, schedule.slice(0, length - 1), budget)) length--;
+  if (length === schedule.length) return void 0;
+  const prefix = { runContext, scenario, seed, monitor, schedule: schedule.slice(0, length) };
+  const isProved = isInevitable?.(prefix) ?? false;
+  return { step: steps[length - 1], isProved };
+}
+function alwaysFailsAfter(options, prefix, budget) {
+  const { runContext, scenario, seed, monitor } = options;
+  const forMs = scenario.settleMs || CONTINUATION_MS;
+  const schedule = [...prefix, { kind: "settle", forMs, atMs: 0 }];
+  for (let attempt = 0; attempt < CONTINUATIONS_TRIED; attempt++) {
+    if (budget.isSpent) return false;
+    const runSeed = attempt === 0 ? seed : deriveSeed(seed, "future", attempt);
+    try {
+      const runMonitor = monitor(runContext, scenario);
+      const run = replayScenario({
+        runContext,
+        scenario,
+        seed: runSeed,
+        schedule,
+        monitor: runMonitor,
+        eventsMax: 0
+      });
+      budget.spend(run.world.work);
+      if (run.violation === void 0) return false;
+    } catch (error) {
+      if (error instanceof LimitExceededError) return false;
+      throw error;
+    }
+  }
+  return true;
+}
+
+// engine/counterexamples/activity_log.ts
+var REPEATS_MIN = 3;
+var VALUE_LENGTH_MAX2 = 300;
+var FIELDS_MAX = 24;
+var ActivityLog = class {
+  #fromStep;
+  #fromMs = 0;
+  #nodes = /* @__PURE__ */ new Map();
+  #groups = /* @__PURE__ */ new Map();
+  #call;
+  constructor(fromStep) {
+    this.#fromStep = fromStep;
+  }
+  observe({ node, step, timeMs }, observation) {
+    if (step <= this.#fromStep) this.#fromMs = timeMs;
+    if (step !== this.#call?.step) this.#endCall();
+    const activity = this.activityOf(node);
+    const { kind } = observation;
+    if (kind === "start" && observation.restarted) activity.restartStep = step;
+    else if (kind === "send") {
+      if (observation.to !== node) activity.lastContact = observation.to;
+      this.#call?.sends.push(observation);
+    } else if (kind === "deliver" || kind === "fire" || kind === "command") {
+      const from = kind === "deliver" ? observation.from : void 0;
+      const payload = kind === "deliver" ? observation.message : kind === "fire" ? observation.timer : observation.command.body;
+      if (from !== void 0 && from !== node) activity.lastContact = from;
+      activity.lastStep = step;
+      if (kind !== "fire") activity.lastInputStep = step;
+      if (step === this.#fromStep || kind === "command" && step > this.#fromStep) {
+        activity.requestStep = step;
+      }
+      this.#call = { node, kind, from, step, timeMs, payload, sends: [] };
+    }
+  }
+  activityOf(node) {
+    if (!this.#nodes.has(node)) this.#nodes.set(node, {});
+    return this.#nodes.get(node);
+  }
+  /** Returns the events that still repeat in the second half of the time up to `endMs`. */
+  listRepeats(endMs) {
+    this.#endCall();
+    return [...this.#groups.values()].filter(({ count, last }) => count >= REPEATS_MIN && 2 * last.timeMs >= this.#fromMs + endMs).map(({ step, count, last: { node, kind, from, payload, sends } }) => ({
+      node,
+      kind,
+      ...from !== void 0 && { from },
+      payload: shortenValue(toJson(payload)),
+      step,
+      count,
+      sends: [...new Map(sends.map(({ to, message }) => [to, message]))].map(([to, message]) => ({ to, payload: shortenValue(toJson(message)) }))
+    }));
+  }
+  #endCall() {
+    const call = this.#call;
+    this.#call = void 0;
+    if (call === void 0 || call.step <= this.#fromStep) return;
+    const { node, kind, from, payload, sends, step } = call;
+    const type = kind === "fire" ? String(payload).replace(/\d+/g, "0") : findType(payload);
+    const key = `${node} ${kind} ${from} ${type} ${sends.length > 0 && findType(sends[0].message)}`;
+    const group = this.#groups.get(key);
+    this.#groups.set(key, {
+      step: group?.step ?? step,
+      count: (group?.count ?? 0) + 1,
+      last: call
+    });
+  }
+};
+function shortenValue(value) {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return cutValue(value);
+  const fields = Object.entries(value).slice(0, FIELDS_MAX);
+  return Object.fromEntries(fields.map(([key, part]) => [key, cutValue(part)]));
+}
+function cutValue(value) {
+  if (typeof value !== "object" || value === null) return value;
+  const parts = Array.isArray(value) ? Object.entries(value).reverse() : Object.entries(value);
+  let length = 0;
+  const kept = parts.filter((part) => (length += JSON.stringify(part).length) <= VALUE_LENGTH_MAX2);
+  if (kept.length === parts.length) return value;
+  if (!Array.isArray(value)) return Object.fromEntries([...kept, [CUT, CUT]]);
+  return [
+    `${CUT} ${countParts(value) - kept.length} more`,
+    ...kept.map(([, item]) => item).reverse()
+  ];
+}
+
+// engine/counterexamples/message_log.ts
+var MessageLog = class extends Recorder {
+  messages = [];
+  firings = [];
+  #messagesByOrigin = /* @__PURE__ */ new Map();
+  /** The message that the running handler has received. */
+  #received;
+  #sent = [];
+  constructor(guest) {
+    super(guest, { eventsMax: 0 });
+  }
+  deliver(world, message) {
+    this.#received = this.#find(message);
+    if (this.#received !== void 0) this.#received.arrivalStep ??= world.step;
+  }
+  drop(world, message) {
+    const logged = this.#find(message);
+    if (logged !== void 0) logged.dropStep ??= world.step;
+  }
+  fire(world, { node, name }) {
+    if (isWrapperTimer(world.states[node].provided, name)) return;
+    this.firings.push({ node: world.nodes[node], name, step: world.step, isSilent: true });
+  }
+  effect(world, effect, sent) {
+    if (sent !== void 0 || effect.kind === "reply") {
+      const firing = this.firings.at(-1);
+      if (firing?.step === world.step) firing.isSilent = false;
+      if (this.#received !== void 0) this.#received.hasReaction = true;
+    }
+    if (sent === void 0 || !belongsToProgram(world, sent)) return;
+    const { payload } = sent;
+    const [from, to] = [world.nodes[sent.from], world.nodes[sent.node]];
+    const { type = "" } = splitMessage(payload);
+    const logged = { from, to, payload, type, digest: digest(payload), sentStep: world.step };
+    const origin = describeOrigin(sent);
+    this.#messagesByOrigin.set(origin, [...this.#messagesByOrigin.get(origin) ?? [], logged]);
+    this.messages.push(logged);
+    this.#sent.push(logged);
+  }
+  afterHandler(world, _index) {
+    const [received, sent] = [this.#received, this.#sent];
+    [this.#received, this.#sent] = [void 0, []];
+    if (received?.arrivalStep !== world.step || received.isAnswer) return;
+    const typesToOthers = new Set(sent.flatMap(({ to, type }) => to === received.from ? [] : type));
+    received.answer = sent.find(({ type }) => !typesToOthers.has(type));
+    if (received.answer !== void 0) received.answer.isAnswer = true;
+  }
+  /** A duplicate has the origin and the content of its original. */
+  #find(message) {
+    const content = digest(message.payload);
+    const equals = this.#messagesByOrigin.get(describeOrigin(message))?.filter((each) => each.digest === content);
+    return equals?.find((each) => (each.arrivalStep ?? each.dropStep) === void 0) ?? equals?.[0];
+  }
+};
+function describeOrigin({ from, node, causeStep }) {
+  return `${from} ${node} ${causeStep}`;
+}
+function belongsToProgram({ states, nodes }, { from, node, payload }) {
+  const [sender, receiver] = [states[from].provided, states[node].provided];
+  return (runsProgram(sender) || runsProgram(receiver)) && !isWrapperMessage(sender, nodes[node], payload) && !isWrapperMessage(receiver, nodes[from], payload);
+}
+
+// engine/counterexamples/tally_messages.ts
+var EXCHANGES_MAX = 5;
+var ANSWER_KINDS_MAX = 3;
+var LOSSES_MAX = 2;
+var LOOP_ROUNDS_MIN = 3;
+function listExchanges(messages, options) {
+  const { fromStep, lastStep, waiting, silentNodes, wrappedNodes } = options;
+  const lastSendSteps = new Map(messages.map((each) => [`${each.from} ${each.to}`, each.sentStep]));
+  const findSilence = (series) => {
+    const [{ from, to, sentStep }] = series;
+    const hasArrived = series.some(({ arrivalStep }) => arrivalStep !== void 0);
+    if (!hasArrived || from === to || silentNodes.includes(to)) return void 0;
+    const hasSentBack = (lastSendSteps.get(`${to} ${from}`) ?? -1) > sentStep;
+    if (!hasSentBack && !wrappedNodes.includes(to)) return "to the end";
+    return series.some(({ hasReaction }) => hasReaction) ? void 0 : "on arrival";
+  };
+  const counted = messages.filter(({ sentStep }) => sentStep >= fromStep);
+  const allSeries = groupBy(counted, ({ from, to, type }) => [from, to, type]).filter((series) => series.some(({ isAnswer }) => !isAnswer));
+  const groups = groupBy(allSeries, (series) => [
+    series[0].from,
+    series.map(({ digest: digest3 }) => digest3),
+    [...new Set(listAnswers2(series).map(describeKind))].sort(),
+    findSilence(series),
+    silentNodes.includes(series[0].to)
+  ]);
+  const rank = (group) => [
+    Number(!silentNodes.includes(group[0][0].to)),
+    Number(group.some(([{ from, to }]) => from === waiting || to === waiting)),
+    Number(group[0].length > 1 && 2 * group[0].at(-1).sentStep >= fromStep + lastStep),
+    Number(group[0][0].from === waiting),
+    group[0][0].sentStep
+  ];
+  return groups.sort((one, other) => compareRanks(rank(other), rank(one))).slice(0, EXCHANGES_MAX).map((group) => createExchange(group, findSilence(group[0])));
+}
+function findAnsweredLoop([first]) {
+  return first?.count >= LOOP_ROUNDS_MIN && first.answers.length > 0 ? first : void 0;
+}
+function listLosses(messages, requestStep = 0) {
+  return groupBy(messages, ({ from, to, type }) => [from, to, type]).flatMap((series) => {
+    const lastByContent = new Map(series.map((each) => [each.digest, each]));
+    const arrived = new Set(series.flatMap((each) => each.arrivalStep ? each.digest : []));
+    const lost = series.findLast(
+      (each) => each.dropStep !== void 0 && lastByContent.get(each.digest) === each && !arrived.has(each.digest)
+    );
+    if (lost === void 0) return [];
+    const { from, to, payload, sentStep, dropStep } = lost;
+    const isAnsweredLater = series.some((each) => each.sentStep >= requestStep && each.answer);
+    if (dropStep < requestStep && isAnsweredLater) return [];
+    return [{
+      from,
+      to,
+      ...describeBriefly(payload),
+      sentStep,
+      lostStep: dropStep,
+      earlierCount: series.filter((each) => each !== lost && each.digest === lost.digest).length,
+      laterCount: series.filter((each) => each.sentStep > sentStep).length
+    }];
+  }).sort((one, other) => one.laterCount - other.laterCount).slice(0, LOSSES_MAX);
+}
+function createExchange(group, silence) {
+  const [series] = group;
+  const all = group.flat().sort((one, other) => one.sentStep - other.sentStep);
+  const arrivalSteps = all.flatMap(({ arrivalStep }) => arrivalStep ?? []);
+  const answers = groupBy(listAnswers2(all), describeKind).sort((one, other) => other.length - one.length).slice(0, ANSWER_KINDS_MAX);
+  const varying = findVaryingField(series);
+  return {
+    from: series[0].from,
+    to: group.map(([{ to }]) => to),
+    ...tally(series),
+    ...varying && { varying },
+    sentStep: series[0].sentStep,
+    ...arrivalSteps.length > 0 && { arrivalStep: arrivalSteps.reduce((one, other) => Math.min(one, other)) },
+    arrivalCount: arrivalSteps.length,
+    answers: answers.map(tally),
+    ...silence && { silence }
+  };
+}
+function tally(series) {
+  const last = series.at(-1);
+  return {
+    count: series.length,
+    ...describeBriefly(last.payload),
+    ...series.every(({ digest: digest3 }) => digest3 === last.digest) && { areEqual: true }
+  };
+}
+function describeBriefly(message) {
+  const described = describePayload(message);
+  return { ...described, payload: shortenValue(described.payload) };
+}
+function listAnswers2(series) {
+  return series.flatMap(({ answer }) => answer ?? []).sort((one, other) => one.sentStep - other.sentStep);
+}
+function describeKind({ type, payload }) {
+  const flags = Object.entries(Object(payload)).filter(([, value]) => typeof value === "boolean");
+  return JSON.stringify([type, flags]);
+}
+function findVaryingField(series) {
+  const fields = Object.entries(Object(toJson(series[0].payload))).flatMap(([name, first]) => {
+    if (typeof series[0].payload !== "object" || typeof first === "object") return [];
+    const values = series.map(({ payload }) => Object(payload)[name]);
+    const isPlain = values.every((value) => typeof value === "number" || typeof value === "string");
+    return isPlain ? [{ name, count: new Set(values).size }] : [];
+  });
+  return fields.filter(({ count }) => count > 1).sort((one, other) => other.count - one.count)[0];
+}
+function groupBy(items, findKey) {
+  return [...Map.groupBy(items, (item) => JSON.stringify(findKey(item))).values()];
+}
+function compareRanks(one, other) {
+  return one.map((value, index) => value - other[index]).find((gap) => gap !== 0) ?? 0;
+}
+
+// engine/counterexamples/find_stall.ts
+var NODES_MAX2 = 2;
+var REPEATS_MAX = 4;
+var TIMERS_MAX = 8;
+var TRACED_STEP_MAX = 3e3;
+function findStall(options) {
+  const { world, culprit, suspects, runContext: { guest } } = options;
+  const log = new ActivityLog(culprit);
+  const messageLog = new MessageLog(guest);
+  replayUntil(world.step, options, { observer: hideWrappers(log, world), recorder: messageLog });
+  const allRepeats = log.listRepeats(world.nowMs);
+  const waiting = suspects[0] ?? allRepeats[0]?.node ?? world.nodes[0];
+  const repeatsOfWaiting = allRepeats.filter(({ node, from }) => [node, from].includes(waiting));
+  const tally2 = tallyRun(messageLog, waiting, options);
+  const candidates = rankNodes(options, { waiting, repeats: repeatsOfWaiting, log }).slice(0, NODES_MAX2).map((node) => {
+    const activity = log.activityOf(node);
+    const repeat = findIdleRepeat(node, [...repeatsOfWaiting, ...allRepeats]);
+    return { ...activity, node, steps: listChances(activity, repeat) };
+  });
+  const lines = traceLines(candidates.flatMap(({ steps }) => steps), options);
+  const nodes = candidates.map(({ node, restartStep, lastStep, steps }) => {
+    const idleTimer = !findAnsweredLoop(tally2.exchanges) && findIdleTimer(messageLog, node, tally2.fromStep);
+    return {
+      node,
+      ...restartStep !== void 0 && { restartStep },
+      ...lastStep !== void 0 && { lastStep },
+      ...readFinalState(node, options),
+      ...idleTimer && { idleTimer },
+      handlers: steps.map((step) => ({ step, lines: [...lines.get(step) ?? []] }))
+    };
+  });
+  const repeatsAtNodes = allRepeats.filter(({ node }) => nodes.some((each) => each.node === node));
+  const repeats = chooseRepeats([...repeatsOfWaiting, ...repeatsAtNodes], nodes);
+  return { lastStep: world.step, endMs: world.nowMs, repeats, nodes, ...tally2 };
+}
+function tallyRun({ messages }, waiting, { world, culprit, events = [], requestStep = 0 }) {
+  const isRequest = ({ kind }) => kind === "command" || kind === "settle";
+  const waitStep = 2 + events.slice(0, culprit - 1).findLastIndex((event) => !isRequest(event));
+  const isActive = messages.some(({ sentStep, isAnswer }) => sentStep >= waitStep && !isAnswer);
+  const fromStep = isActive && waitStep > 1 ? waitStep : 0;
+  const silentNodes = world.nodes.filter((node, index) => {
+    const { provided } = world.states[index];
+    return provided?.staysDown || !runsProgram(provided) && !messages.some(({ from }) => from === node);
+  });
+  const wrappedNodes = world.nodes.filter((_, index) => world.states[index].provided?.types);
+  const lastStep = world.step;
+  const exchanges = listExchanges(messages, {
+    fromStep,
+    lastStep,
+    waiting,
+    silentNodes,
+    wrappedNodes
+  });
+  const loop = findAnsweredLoop(exchanges);
+  const mayMatter = ({ from, to, type }) => loop === void 0 ? !silentNodes.includes(from) && !silentNodes.includes(to) : from === loop.from && loop.to.includes(to) && type === (splitMessage(loop.payload).type ?? "");
+  return { fromStep, exchanges, losses: listLosses(messages.filter(mayMatter), requestStep) };
+}
+function findIdleTimer({ firings }, node, fromStep) {
+  const ownFirings = firings.filter((each) => each.node === node && each.step >= fromStep);
+  const idle = [...Map.groupBy(ownFirings, ({ name }) => name).values()].find((group) => group.length > 1 && group.every(({ isSilent }) => isSilent));
+  return idle && { name: String(toJson(idle[0].name)), count: idle.length };
+}
+function readFinalState(node, { world, runContext: { guest } }) {
+  const index = world.indexOf(node);
+  const { provided, process, timers } = world.states[index];
+  const fields = describeNode(guest, world, index);
+  const fieldTypes = selectProgramTypes(provided, findFieldTypes(guest, process.node, fields));
+  return {
+    fields: shortenValue(selectProgramFields(provided, fields)),
+    ...fieldTypes && { fieldTypes },
+    timers: [...timers.values()].filter(({ name }) => !isWrapperTimer(provided, name)).slice(0, TIMERS_MAX).map(({ name, atMs }) => ({ name: String(toJson(name)), inMs: clampMs(atMs - world.nowMs) }))
+  };
+}
+function hideWrappers(monitor, world) {
+  return {
+    observe(moment, seen) {
+      const code = world.states[world.indexOf(moment.node)]?.provided;
+      const isHidden = seen.kind === "fire" ? isWrapperTimer(code, seen.timer) : "message" in seen && seen.kind !== "threw" && isWrapperMessage(code, seen.kind === "send" ? seen.to : seen.from, seen.message);
+      return isHidden ? void 0 : monitor.observe(moment, seen);
+    }
+  };
+}
+function recordEventsUntil(lastStep, run) {
+  const recorder = new Recorder(run.runContext.guest, { eventsMax: lastStep });
+  replayUntil(lastStep, run, { recorder });
+  return recorder.events;
+}
+function rankNodes({ world, suspects }, { waiting, repeats, log }) {
+  const retries = repeats.filter(({ kind }) => kind === "fire").flatMap(({ sends }) => sends);
+  const ignoredRequest = repeats.find(
+    ({ node, payload, sends }) => sends.length === 0 && retries.some((retry) => retry.to === node && findType(retry.payload) === findType(payload))
+  );
+  const ranked = /* @__PURE__ */ new Set([
+    ignoredRequest?.node,
+    waiting,
+    ...repeats.flatMap(({ node, from }) => [node, from]),
+    ...suspects,
+    log.activityOf(waiting).lastContact,
+    ...world.nodes.filter((node) => log.activityOf(node).restartStep !== void 0)
+  ]);
+  const isOwn = (node) => {
+    const { process, provided } = world.states[world.indexOf(node ?? "")] ?? {};
+    return process?.isRunning && runsProgram(provided) && !provided?.staysDown;
+  };
+  const nodes = [...ranked].filter(isOwn);
+  return nodes.length > 0 ? nodes : world.nodes.filter(isOwn);
+}
+function findIdleRepeat(node, repeats) {
+  const own = repeats.filter((repeat) => repeat.node === node);
+  const deliveries = own.filter(({ kind }) => kind === "deliver");
+  return deliveries.find(({ sends }) => sends.length === 0) ?? deliveries[0] ?? own[0];
+}
+function listChances({ restartStep, requestStep, lastInputStep, lastStep }, repeat) {
+  const steps = repeat?.kind === "deliver" ? [restartStep, requestStep, repeat.step] : [restartStep, requestStep, lastInputStep, repeat?.step ?? lastStep];
+  return [...new Set(steps)].filter((step) => step !== void 0).sort((one, other) => one - other);
+}
+function chooseRepeats(repeats, nodes) {
+  const countShownNodes = ({ node, from = node }) => [node, from].filter((id) => nodes.some((each) => each.node === id)).length;
+  return [...new Set(repeats)].sort((one, other) => countShownNodes(other) - countShownNodes(one)).slice(0, REPEATS_MAX).sort((one, other) => one.step - other.step);
+}
+function traceLines(steps, run) {
+  const tracedSteps = steps.filter((step) => step > 0 && step <= TRACED_STEP_MAX);
+  const lines = new Map(tracedSteps.map((step) => [step, /* @__PURE__ */ new Set()]));
+  const { runContext } = run;
+  if (lines.size === 0 || runContext.guest.withLineListener === void 0) return /* @__PURE__ */ new Map();
+  const current = {};
+  const observer = {
+    // The top level of the file runs before a node starts.
+    observe: ({ step }, { kind }) => void (kind === "start" && lines.get(step)?.clear())
+  };
+  try {
+    const guest = runContext.guest.withLineListener((line) => {
+      const linesOfStep = lines.get(current.world?.step ?? 0);
+      linesOfStep?.delete(line);
+      linesOfStep?.add(line);
+    });
+    const monitors = [stopAt(Math.max(...tracedSteps))];
+    current.world = createWorld({
+      ...run,
+      runContext: { ...runContext, guest },
+      monitors,
+      observer
+    });
+    replay(current.world, run.schedule);
+    return lines;
+  } catch (error) {
+    if (error instanceof LimitExceededError || error instanceof GuestError) return /* @__PURE__ */ new Map();
+    throw error;
+  }
+}
+function clampMs(ms) {
+  return Math.min(Math.max(0, ms), Number.MAX_SAFE_INTEGER);
+}
+function replayUntil(lastStep, { runContext, scenario, seed, schedule }, watchers) {
+  const monitors = [stopAt(lastStep)];
+  replay(createWorld({ runContext, scenario, seed, monitors, ...watchers }), schedule);
+}
+function stopAt(lastStep) {
+  return { observe: ({ step }) => step < lastStep ? void 0 : { message: "", steps: [] } };
+}
+
+// engine/schedulers/sort_plans_by_cost.ts
+var COSTS = {
+  script: 0,
+  walks: 1,
+  pct: 2,
+  swarm: 3,
+  search: 4
+};
+function sortPlansByCost(plans) {
+  const costOf = ({ kind = "walks" }) => COSTS[kind];
+  return [...new Set(plans)].sort((one, other) => costOf(one) - costOf(other));
+}
+function isRandomPlan({ kind = "walks" }) {
+  return kind === "walks" || kind === "pct" || kind === "swarm";
+}
+
+// engine/counterexamples/output_buffer.ts
+var LINES_AT_EACH_END = 100;
+var LINE_LENGTH_MAX = 300;
+var OutputBuffer = class {
+  #lines = [];
+  #isCut = false;
+  /** Undefined if nothing was printed. */
+  get output() {
+    if (this.#lines.length === 0) return void 0;
+    return { lines: [...this.#lines], ...this.#isCut && { gapAt: LINES_AT_EACH_END } };
+  }
+  /** Reads the program's values, so it must run under the fuel meter unless they are JSON data. */
+  add(values, place = {}) {
+    const text = values.map((value) => typeof value === "string" ? value : formatPrinted(value)).join(" ");
+    const shown = text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}\u2026` : text;
+    this.#lines.push({ ...place, text: shown.toWellFormed() });
+    if (this.#lines.length <= 2 * LINES_AT_EACH_END) return;
+    this.#lines.splice(LINES_AT_EACH_END, 1);
+    this.#isCut = true;
+  }
+};
+function formatPrinted(value) {
+  return formatData(toJson(value)).replace(/"(undefined|NaN|-?Infinity)"/g, "$1");
+}
+
+// engine/counterexamples/trace_failed_call.ts
+function traceFailedCall(options) {
+  return new FailedCallTracer(options);
+}
+var FailedCallTracer = class {
+  #guest;
+  #report;
+  #monitor;
+  /**
+   * By name of a function or method of the program: the lines that its last call ran, and what it
+   * logged.
+   */
+  #lastCalls = /* @__PURE__ */ new Map();
+  #step = 0;
+  #hasFailed = false;
+  constructor({ monitor, runContext, scenario, guest, exports, report }) {
+    this.#guest = guest;
+    this.#report = report;
+    const tracedGuest = interceptCalls(guest, exports, (call) => this.#traceCall(call));
+    this.#monitor = monitor({ ...runContext, guest: tracedGuest }, scenario);
+    this.#takeExecutedCode();
+  }
+  observe(moment, observation) {
+    this.#step = moment.step;
+    this.#runMonitor(() => this.#monitor.observe(moment, observation));
+  }
+  finish() {
+    this.#runMonitor(() => this.#monitor.finish?.());
+  }
+  #runMonitor(callMonitor) {
+    if (this.#hasFailed) return;
+    this.#report(this.#step, this.#takeExecutedCode());
+    this.#lastCalls.clear();
+    let violation;
+    this.#hasFailed = true;
+    try {
+      violation = callMonitor();
+      this.#hasFailed = violation !== void 0;
+    } finally {
+      this.#takeExecutedCode();
+      const step = violation?.steps.at(-1) ?? this.#step;
+      if (this.#hasFailed) {
+        for (const code of this.#lastCalls.values()) this.#report(step, code);
+      }
+    }
+  }
+  /** Returns the lines that ran since the last call of this method, and what they logged. */
+  #takeExecutedCode() {
+    return { lines: this.#guest.takeLines(), logs: this.#guest.takeLogs() };
+  }
+  /** Makes a call of the monitor, and remembers what it ran. */
+  #traceCall({ name, proceed }) {
+    this.#takeExecutedCode();
+    try {
+      return proceed();
+    } finally {
+      this.#lastCalls.delete(name);
+      this.#lastCalls.set(name, this.#takeExecutedCode());
+    }
+  }
+};
+
+// engine/counterexamples/record_output.ts
+var LINES_PER_CALL_MAX = 250;
+function recordFailureOutput(options) {
+  const { runContext, scenario, seed, schedule, monitor, exports, lastStep } = options;
+  return listen(runContext.guest, (guest, buffer) => {
+    const nodes = /* @__PURE__ */ new Map();
+    const report = (step2, { logs }) => {
+      const node = nodes.get(step2);
+      if (step2 > lastStep) return;
+      for (const values of logs) buffer.add(values, { step: step2, ...node && { node } });
+    };
+    let step = 0;
+    const flush = () => report(step, { logs: guest.takeLogs() });
+    const observer = {
+      observe(moment) {
+        flush();
+        step = moment.step;
+        nodes.set(step, moment.node);
+      }
+    };
+    const monitors = monitor === void 0 ? [] : [traceFailedCall({ monitor, runContext, scenario, guest, exports, report })];
+    try {
+      const run = { runContext: { ...runContext, guest }, scenario, seed, monitors, observer };
+      replay(createWorld(run), schedule);
+    } finally {
+      flush();
+    }
+  });
+}
+function listen(original, run) {
+  const buffer = new OutputBuffer();
+  let logs = [];
+  const takeLogs = () => logs.splice(0);
+  try {
+    const guest = original.withLogListener?.((...values) => {
+      if (logs.length === LINES_PER_CALL_MAX) logs.splice(LINES_PER_CALL_MAX / 2, 1);
+      logs.push(values.map((value) => toJson(value)));
+    });
+    if (guest === void 0) return void 0;
+    try {
+      guest.instantiate();
+    } finally {
+      for (const values of takeLogs()) buffer.add(values);
+    }
+    const instantiate = (random) => {
+      const earlierLogs = takeLogs();
+      const exports = guest.instantiate(random);
+      logs = earlierLogs;
+      return exports;
+    };
+    run({ ...guest, instantiate, takeLogs, takeLines: () => [] }, buffer);
+  } catch (error) {
+    const kinds = [GuestError, GuestExceptionError, LimitExceededError];
+    if (!kinds.some((kind) => error instanceof kind)) throw error;
+  }
+  return buffer.output;
+}
+
+// engine/counterexamples/build_failure_report.ts
+var STALL_EVENTS_MAX = 300;
+var START_LENGTH_MAX = 2e4;
+var COUNT_OF_NODES = /\b(majority|quorum)\b|\b(of|all) (the )?\d (?!ms\b|seconds?\b)[a-z]+s\b/i;
+function buildFailureReport(options) {
+  const { runContext, plan, check: check2, seed, declaredWorld, exports = {}, run } = options;
+  const { schedule, world } = run;
+  const repeatable = { runContext, scenario: scenarioOfRun(plan, seed), seed, schedule };
+  const { violation, events } = investigate(run, repeatable);
+  const culprit = violation.steps.at(-1) ?? world.step;
+  const { monitor, plans = [] } = check2;
+  const isInevitable = listPlans([{ plans }]).find((each) => each.isInevitable)?.isInevitable;
+  const pointOfNoReturn = monitor && findPointOfNoReturn({ ...repeatable, steps: run.steps, monitor, isInevitable });
+  const details = readViolationDetails(violation, events.length, world.nodes);
+  const namedNodes = listNamedNodes(details.sentence);
+  const idleNodes = findIdleNodes({ ...run, events });
+  const stall = idleNodes && describeStall(violation, {
+    ...repeatable,
+    world,
+    culprit,
+    events,
+    suspects: [...idleNodes, ...namedNodes]
+  });
+  const start = describeStart(runContext.guest, createWorld({ ...repeatable, monitors: [] }));
+  const firstNaN = findFirstNaN(events, start);
+  const counterexample = extendToStall({
+    check: check2.name,
+    plan: plan.name,
+    seed,
+    schedule,
+    program: runContext.guest.source,
+    trace: {
+      version: TRACE_VERSION,
+      slug: runContext.slug,
+      seed,
+      nodes: world.nodes,
+      ...listProvidedNodes(world),
+      events
+    },
+    culprit,
+    slice: causalSlice(events, violation.steps),
+    ...pointOfNoReturn === void 0 ? {} : { doomedFrom: pointOfNoReturn.step },
+    ...pointOfNoReturn?.isProved ? { isDoomProved: true } : {},
+    ...violation.operations && { operations: violation.operations },
+    ...details,
+    ...stall && { stall },
+    ...firstNaN && { firstNaN },
+    ...JSON.stringify(start).length <= START_LENGTH_MAX && { start }
+  }, repeatable);
+  const trace2 = addCalls({
+    ...counterexample.trace,
+    nodes: listLanes(counterexample, namedNodes),
+    ...selectTraceFields(declaredWorld),
+    events: abridgeEvents(counterexample)
+  }, { ...repeatable, monitor, exports, violation });
+  const lastStep = trace2.events.length;
+  const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
+  return {
+    name: check2.name,
+    promise: check2.promise,
+    verdict: "failed",
+    message: `${violation.message} ${check2.promise}`,
+    counterexample: { ...counterexample, trace: trace2, ...output && { output } },
+    coverage: ""
+  };
+}
+function investigate({ violation, world, events }, run) {
+  const count = countEventsToShow(violation, world);
+  const observer = violation.investigate?.(violation);
+  if (observer !== void 0) replayUntil(world.step, run, { observer });
+  const better = observer?.finish?.();
+  const lastStep = Math.max(count, ...better?.otherSteps ?? []);
+  return better === void 0 || lastStep > Math.min(count + STALL_EVENTS_MAX, EVENTS_MAX) ? { violation, events: events.slice(0, count) } : { violation: better, events: recordEventsUntil(lastStep, run) };
+}
+function readViolationDetails(violation, eventCount, cluster = []) {
+  const { label, position, exception } = violation;
+  const sentence = splitViolation(violation, cluster);
+  return {
+    ...label !== void 0 && { label },
+    sentence,
+    namedSteps: listNamedSteps(sentence).filter((step) => step <= eventCount),
+    ...position && { position },
+    ...exception && { exception }
+  };
+}
+function describeStall(violation, options) {
+  const details = readStallDetails(violation, options.events ?? []);
+  const { requestStep = 0 } = details;
+  const culprit = requestStep > options.culprit + STALL_EVENTS_MAX ? requestStep : options.culprit;
+  return { ...findStall({ ...options, culprit, requestStep }), ...details };
+}
+function readStallDetails({ awaited, harmStep, stuckSteps, underlyingCheck }, events) {
+  if (harmStep !== void 0) return { harmStep };
+  const first = awaited && events[awaited.sinceStep - 1];
+  return {
+    ...first?.kind === "command" && { requestStep: first.step },
+    // The protocol is stuck in a step that did happen, so no lost message explains it.
+    ...stuckSteps && { stuckSteps, losses: [] },
+    ...underlyingCheck && { underlyingCheck }
+  };
+}
+function extendToStall(counterexample, run) {
+  const { trace: trace2, culprit, stall, namedSteps = [] } = counterexample;
+  if (stall === void 0 || culprit > trace2.events.length) return counterexample;
+  const { exchanges = [], nodes, requestStep = 0 } = stall;
+  const stepMax = Math.min(Math.max(culprit, requestStep) + STALL_EVENTS_MAX, EVENTS_MAX);
+  const steps = [
+    ...exchanges.slice(0, 2).map(({ sentStep, arrivalStep = sentStep }) => arrivalStep),
+    ...nodes.flatMap(({ handlers }) => handlers.map(({ step }) => step))
+  ].filter((step) => step <= stepMax);
+  const lastStep = Math.min(stepMax, stall.lastStep);
+  const events = lastStep > trace2.events.length ? recordEventsUntil(lastStep, run) : trace2.events;
+  const extend = (shownSteps, length = 0) => ({
+    ...counterexample,
+    trace: {
+      ...trace2,
+      events: events.slice(0, Math.max(trace2.events.length, length, ...shownSteps))
+    },
+    namedSteps: [.../* @__PURE__ */ new Set([...namedSteps, ...shownSteps])]
+  });
+  const lastNews = findLastNews(events.slice(Math.max(culprit, requestStep), lastStep));
+  const chances = steps.filter((step) => nodes[0]?.handlers.some((each) => each.step === step));
+  const extensions = [
+    extend(steps, lastNews),
+    ...[steps, chances, steps.slice(0, 1)].map((shownSteps) => extend(shownSteps))
+  ];
+  return extensions.find((each) => countRows(each) <= EVENTS_SHOWN) ?? counterexample;
+}
+function findLastNews(events) {
+  const bySort = Map.groupBy(
+    events,
+    ({ node, from, kind, payload, effects }) => [node, from, kind === "fire" ? payload : findType(payload), effects.map(({ kind: kind2 }) => kind2)].join()
+  );
+  return Math.max(0, ...[...bySort.values()].map(([first]) => first.step));
+}
+function listLanes(counterexample, namedNodes) {
+  const { trace: trace2, stall, sentence = [] } = counterexample;
+  if (COUNT_OF_NODES.test(joinSentence(sentence))) return [...trace2.nodes];
+  const named = [
+    ...namedNodes,
+    ...stall?.nodes.map(({ node }) => node) ?? [],
+    ...stall?.exchanges?.flatMap(({ from, to }) => [from, ...to]) ?? [],
+    ...listExplainedSteps(counterexample).flatMap((step) => trace2.events[step - 1]?.effects.flatMap(({ to }) => to ?? []) ?? [])
+  ];
+  const involved = trace2.nodes.filter(
+    (node) => trace2.events.some((event) => eventInvolvesNode(event, node))
+  );
+  return trace2.nodes.filter(
+    (node) => involved.length === 0 || involved.includes(node) || named.includes(node)
+  );
+}
+function eventInvolvesNode({ node, from, message }, other) {
+  const linkNodes = message?.replace(/#.*/, "").split(">") ?? [];
+  return node === other || from === other || linkNodes.includes(other);
+}
+
+// engine/monitors/combine_monitors.ts
+function combineMonitors(...factories) {
+  return (runContext, scenario) => new CombinedMonitor(factories.map((create) => create(runContext, scenario)));
+}
+var CombinedMonitor = class {
+  constructor(monitors) {
+    this.monitors = monitors;
+    this.observedKinds = selectKinds(...monitors);
+  }
+  monitors;
+  observedKinds;
+  observe(moment, observation) {
+    return this.monitors.map((monitor) => monitor.observe(moment, observation)).find(Boolean);
+  }
+  finish() {
+    let undecided;
+    for (const monitor of this.monitors) {
+      try {
+        const violation = monitor.finish?.();
+        if (violation !== void 0) return violation;
+      } catch (error) {
+        if (!(error instanceof UndecidedError)) throw error;
+        undecided ??= error;
+      }
+    }
+    if (undecided !== void 0) throw undecided;
+  }
+  hasJudged() {
+    const answers = this.monitors.map((monitor) => monitor.hasJudged?.());
+    if (answers.includes(true)) return true;
+    return answers.includes(void 0) ? void 0 : false;
+  }
+  describeProgress() {
+    return combineProgress(this.monitors);
+  }
+};
+function combineProgress(monitors) {
+  const all = monitors.flatMap((monitor) => monitor.describeProgress?.() ?? []);
+  if (all.length === 0) return void 0;
+  const findLongest = (field) => {
+    const times = all.flatMap((progress) => progress[field] ?? []);
+    return times.length === 0 ? void 0 : Math.max(...times);
+  };
+  return {
+    recoveryMs: findLongest("recoveryMs"),
+    commandMs: findLongest("commandMs"),
+    createClients: all.find(({ createClients }) => createClients)?.createClients
+  };
+}
+
+// engine/schedulers/create_ending.ts
+function createEnding(ending, seed) {
+  const random = new Random(seed, `end of ${ending.planName}`);
+  const close = (world, run) => {
+    const bodies = world.commands.map(({ command }) => command.body);
+    const clients = ending.createClients?.({ random, nodes: world.nodes, bodies }) ?? repeatLastCommand(world, ending);
+    const commands = new CommandSource(world, random, Infinity, () => clients);
+    world.watch(commands, () => run(new Closing(world, ending, commands), commands.hasLeaders));
+  };
+  return {
+    patienceMs: ending.isHard ? ending.recoveryMs : 0,
+    recover: (world) => close(world, (closing) => closing.recover()),
+    end(world) {
+      if (ending.isOnRequest) return;
+      if (world.nodes.some((_, node) => isStandIn(world, node) && world.countSent(node) > 0)) {
+        return;
+      }
+      close(world, (closing, hasLeaders) => {
+        if (world.currentCalm === void 0 && world.miss === void 0) {
+          closing.addLastFault(random);
+        }
+        const mayBeBrief = ending.isHard && hasLeaders && closing.findLateCommand() === void 0;
+        if (!mayBeBrief || !closing.servesSoon()) closing.recover();
+      });
+    }
+  };
+}
+function repeatLastCommand(world, ending) {
+  const last = world.commands.findLast(({ node }) => !isStandIn(world, world.indexOf(node)));
+  if (last === void 0 || hasUniqueValues(ending.world)) return sendLast();
+  return sendLast({ node: last.node, client: last.command.client, body: last.command.body });
+}
+
+// engine/schedulers/find_ending.ts
+function findEnding(suite, plan, runContext) {
+  if (plan.kind === "search") return void 0;
+  const world = plan.world ?? suite.world;
+  const progress = combineProgress(
+    listChecksOf(suite.checks, plan).map(({ monitor }) => monitor(runContext, plan.scenario))
+  );
+  const recoveryMs = progress?.recoveryMs ?? findLongestDeadlineMs(world) ?? (plan.scenario.settleMs || void 0);
+  if (progress === void 0 || recoveryMs === void 0) return void 0;
+  const { basicWork = {}, otherBasicWork = {} } = suite.scoring ?? {};
+  const isBasic = [basicWork, otherBasicWork].flatMap(Object.values).includes(plan.name);
+  const isHard = (plan.kind === "swarm" || suite.isHidden === true && !plan.isPublic) && !isBasic;
+  const planName = isHard ? plan.name : "";
+  const isOnRequest = suite.isEarlyStage === true && plan.kind === "script";
+  const ending = { ...progress, recoveryMs, planName, world, isHard, isOnRequest };
+  return { ...ending, createForRun: (seed) => createEnding(ending, seed) };
+}
+
+// engine/run_plan.ts
+function runPlan(suite, plan, suiteContext, options = {}) {
+  const { isWanted = () => true, monitorSeed, renewGuest = () => suiteContext.guest } = options;
+  const ending = findEnding(suite, plan, {
+    ...suiteContext,
+    seed: monitorSeed ?? suiteContext.seed
+  });
+  const runContext = { ...suiteContext, ending };
+  const checks = listChecksOf(suite.checks, plan).filter(isWanted);
+  const indexes = /* @__PURE__ */ new WeakMap();
+  const askingIndexes = /* @__PURE__ */ new Set();
+  const skippingIndexes = /* @__PURE__ */ new Set();
+  const monitors = checks.map((check2, index) => {
+    const watchCalls = createCallWatcher(() => askingIndexes.add(index));
+    const onSkip = () => void skippingIndexes.add(index);
+    return (context, scenario) => {
+      const [guest2, seed] = [watchCalls(context.guest), monitorSeed ?? context.seed];
+      const monitor = check2.monitor({ ...context, guest: guest2, seed, onSkip }, scenario);
+      indexes.set(monitor, index);
+      return monitor;
+    };
+  });
+  const violatedIndexes = /* @__PURE__ */ new Set();
+  const onViolation = (monitor) => void violatedIndexes.add(indexes.get(monitor));
+  const judged = checks.map(() => false);
+  const undecided = checks.map(() => void 0);
+  const onFinish = (world) => {
+    for (const monitor of world.monitors) {
+      const index = indexes.get(monitor);
+      if (index === void 0) continue;
+      judged[index] ||= monitor.hasJudged?.() ?? ((world.hasEffects || askingIndexes.has(index)) && world.miss === void 0);
+      undecided[index] ??= world.undecided.get(monitor);
+    }
+    runContext.onFinish?.(world);
+  };
+  const result = runUntilLimit(plan, { ...runContext, onViolation, onFinish }, monitors);
+  let guest;
+  const found = monitors.map((monitor, index) => {
+    if (result.found[index] !== void 0 || !violatedIndexes.has(index)) {
+      return result.found[index];
+    }
+    guest ??= renewGuest();
+    return runUntilLimit(plan, { ...runContext, guest }, [monitor]).found[0];
+  });
+  result.judged?.forEach((isJudged, index) => judged[index] ||= isJudged);
+  const skipped = checks.map((_, index) => skippingIndexes.has(index));
+  return { ...result, checks, found, judged, skipped, undecided };
+}
+function createCallWatcher(onCall) {
+  let last;
+  return (guest) => {
+    if (last?.guest === guest) return last.wrapper;
+    const enter = () => {
+      onCall();
+      guest.enter();
+    };
+    last = { guest, wrapper: { ...guest, enter } };
+    return last.wrapper;
+  };
+}
+function runUntilLimit(plan, runContext, monitors) {
+  try {
+    return plan.run(runContext, monitors);
+  } catch (error) {
+    const part = { found: [], coverage: `a part of "${plan.name}"` };
+    if (error instanceof LimitExceededError) return { ...part, limit: error };
+    if (error instanceof UndecidedError) return { ...part, cutOff: error.message };
+    throw error;
+  }
+}
+
+// engine/counterexamples/report_endless_run.ts
+var NAMED_STEPS_MAX = 4;
+var InputRecorder = class extends Recorder {
+  constructor(guest, seed) {
+    super(guest, { eventsMax: 0 });
+    this.seed = seed;
+  }
+  seed;
+  inputs = /* @__PURE__ */ new Map();
+  world;
+  deliver(world, message, torn) {
+    super.deliver(this.world = world, message, torn);
+    this.inputs.set(world.step, message);
+  }
+  fire(world, timer, torn) {
+    super.fire(this.world = world, timer, torn);
+    this.inputs.set(world.step, timer);
+  }
+};
+function reportEndlessRun(options) {
+  const { runContext, plan, check: check2, reason } = options;
+  const { name, promise } = check2;
+  let last;
+  const createRecorder = (seed2) => last = new InputRecorder(runContext.guest, seed2);
+  runPlan(options.suite, plan, { ...runContext, createRecorder }, {
+    isWanted: (each) => each.name === name
+  });
+  const loop = last?.world?.cutOff === void 0 ? void 0 : findLoop(last.inputs);
+  if (last === void 0 || loop === void 0) return null;
+  const { seed } = last;
+  const base = { runContext, scenario: scenarioOfRun(plan, seed), seed };
+  try {
+    const events = recordEventsUntil(loop.nextStep + 1, { ...base, schedule: last.schedule });
+    const schedule = splitSchedule({ ...last, events, world: last.world }, {
+      step: loop.nextStep,
+      isInstead: false
+    }).before;
+    const violation = describeLoop(loop, reason);
+    const run = { ...replayScenario({ ...base, schedule }), violation };
+    const report = buildFailureReport({ ...options, check: { name, promise }, seed, run });
+    return { ...report.counterexample, isEndless: true };
+  } catch (error) {
+    if (error instanceof LimitExceededError) return null;
+    throw error;
+  }
+}
+function findLoop(inputs) {
+  const names = groupBusyInputs([...inputs.values()].slice(-RECENT_COUNT)).map(([input]) => nameInput(input));
+  const depths = /* @__PURE__ */ new Map();
+  let end = 0;
+  for (const [step, input] of inputs) {
+    if (step >= EVENTS_MAX || !names.includes(nameInput(input))) continue;
+    depths.set(step, 1 + (depths.get(input.causeStep) ?? 0));
+    if (nameInput(input) === names[0] && depths.get(step) > (depths.get(end) ?? 0)) end = step;
+  }
+  const chain = [];
+  for (let step = end; depths.has(step); step = inputs.get(step).causeStep) chain.unshift(step);
+  for (const hasContent of [true, false]) {
+    const keys = chain.map((step) => {
+      const input = inputs.get(step);
+      return `${input.node} ${nameInput(input)} ${hasContent && digest(input.payload)}`;
+    });
+    const next = keys.findIndex((key, place) => keys.indexOf(key) < place);
+    if (next < 0) continue;
+    const round = chain.slice(keys.indexOf(keys[next]), next);
+    return { originStep: inputs.get(chain[0]).causeStep, round, nextStep: chain[next] };
+  }
+}
+function describeLoop({ originStep, round, nextStep }, reason) {
+  const origin = originStep === 0 ? "when the nodes start" : `at step ${originStep}`;
+  const steps = round.length > NAMED_STEPS_MAX ? `steps ${round[0]} to ${round.at(-1)}` : `${round.length > 1 ? "steps" : "step"} ${joinNames(round.map(String))}`;
+  return {
+    message: `A loop begins ${origin}. One round of it takes ${steps}, and the next one starts at step ${nextStep}. ${reason}`,
+    steps: round,
+    otherSteps: [originStep, nextStep],
+    label: "and so on"
+  };
+}
+
+// engine/scoring/has_held.ts
+function hasHeld(check2) {
+  return check2.verdict === "passed" || check2.verdict === "not run" && check2.isUnreached === true;
+}
+
+// engine/scoring/award_points.ts
+var POINTS_MAX = 100;
+var POINTS_PER_CHECK = 20;
+var BASIC_POINTS = 40;
+var COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
+var NO_BASIC_WORK = {
+  score: 0,
+  scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
+};
+function awardPoints(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
+  const hasPassedAll = checks.every(({ verdict }) => verdict === "passed");
+  if (hasPassedAll) return { score: POINTS_MAX, scoreReason: "Every check passed." };
+  const open = checks.filter((check2) => !hasHeld(check2));
+  if (open.length === 0) {
+    return doesBasicWork2 ? { score: POINTS_MAX, scoreReason: "No check failed." } : NO_BASIC_WORK;
+  }
+  const openRules = open.filter((check2) => isSafetyRule(scoring, check2));
+  const costly = open.filter(({ verdict }) => verdict !== "not run");
+  const failsOnlyAfterFaults = openRules.length === 0 && costly.every(needsFault) && !checks.some(({ isUnreached }) => isUnreached);
+  if (!doesBasicWork2 && !failsOnlyAfterFaults) return NO_BASIC_WORK;
+  const failures = open.filter(({ verdict }) => verdict === "failed");
+  const isSettled = arePointsSettled(scoring, { checks: failures, doesBasicWork: doesBasicWork2 });
+  if (!isSettled && openRules.some(({ verdict }) => verdict !== "failed")) {
+    return {
+      score: BASIC_POINTS / 2,
+      scoreReason: `The basic work earns ${BASIC_POINTS} points. Grading stopped before it could judge all main safety rules, which halves that to ${BASIC_POINTS / 2}.`
+    };
+  }
+  const count = Math.max(1, countCostly(costly));
+  const { points, calculation: deduction } = deductPoints(count);
+  const calculation = count < costly.length ? `Some of these failures often come from one mistake, and count together. ${deduction}` : deduction;
+  if (openRules.length > 0) {
+    const scoreReason = `${calculation} A broken main safety rule halves that to ${points / 2}.`;
+    return { score: points / 2, scoreReason };
+  }
+  return { score: points, scoreReason: `${calculation} All main safety rules hold.` };
+}
+function arePointsSettled(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
+  const rules = checks.filter((check2) => isSafetyRule(scoring, check2));
+  if (rules.some(({ verdict }) => verdict === "ran out")) return true;
+  const failures = checks.filter(({ verdict }) => verdict === "failed");
+  const isUnsafe = rules.length > 0;
+  return doesBasicWork2 ? isUnsafe && countCostly(failures) >= COSTLY_CHECKS_MAX : isUnsafe || !failures.every(needsFault);
+}
+function countCostly(checks) {
+  return checks.filter(({ isBackstop }) => !isBackstop).length;
+}
+function isSafetyRule({ safetyRules }, { name }) {
+  return safetyRules === "all" || safetyRules.includes(name);
+}
+function deductPoints(checkCount) {
+  const points = POINTS_MAX - POINTS_PER_CHECK * checkCount;
+  const checks = checkCount === 1 ? "1 check costs" : `${checkCount} checks cost`;
+  const cost = `${checks} ${POINTS_PER_CHECK} points${checkCount === 1 ? "" : " each"}`;
+  return points < BASIC_POINTS ? { points: BASIC_POINTS, calculation: `${cost}, but the basic work keeps ${BASIC_POINTS}.` } : { points, calculation: `${cost}, which leaves ${points}.` };
+}
+var FAULT_KINDS2 = [
+  "drop",
+  "duplicate",
+  "crash",
+  "pause",
+  "cut",
+  "skew"
+];
+function needsFault({ counterexample }) {
+  return counterexample?.schedule.some(
+    (action) => FAULT_KINDS2.includes(action.kind) || "torn" in action && action.torn !== void 0
+  ) ?? false;
+}
+
+// engine/scoring/does_basic_work.ts
+var WORK_SHARE = 1 / 8;
+function doesBasicWork(suite, guest, seed) {
+  const { basicWork = {}, otherBasicWork } = suite.scoring ?? {};
+  const stats = { schedules: 0, events: 0, states: 0 };
+  const runContext = { guest, seed, slug: suite.slug, stats };
+  return [basicWork, otherBasicWork].some(
+    (work) => work !== void 0 && passesAll(suite, work, runContext)
+  );
+}
+function passesAll(suite, work, runContext) {
+  return listBasicRuns(suite, work).every(({ check: check2, plan }) => {
+    const result = runPlan(suite, plan, runContext, {
+      isWanted: ({ name }) => name === check2.name
+    });
+    const { found: [run], judged: [hasJudged], undecided: [doubt], exception, cutOff, limit } = result;
+    return hasJudged && [run, doubt, exception, cutOff, limit].every((each) => each === void 0);
+  });
+}
+function doesBasicWorkWithinLimit(suite, guest, { seed, workMax = SUITE_WORK_MAX }) {
+  return doesBasicWork(suite, limitWork(guest, WORK_SHARE * workMax).guest, seed);
+}
+function listBasicRuns({ slug, checks, scoring }, work = scoring?.basicWork ?? {}) {
+  return Object.entries(work).map(([checkName, planName]) => {
+    const check2 = checks.find(({ name }) => name === checkName);
+    const plan = check2 && listPlans([check2]).find(({ name }) => name === planName);
+    if (check2 === void 0 || plan === void 0) {
+      throw new Error(
+        `${slug} has no check "${checkName}" with a plan "${planName}": fix scoring.basicWork`
+      );
+    }
+    return { check: check2, plan };
+  });
+}
+
+// engine/scoring/find_worst_outcome.ts
+function findWorstOutcome(results) {
+  if (results.some(({ verdict }) => verdict === "failed")) return "failed";
+  return results.some(({ verdict }) => verdict === "ran out") ? "ran out" : "passed";
+}
+
+// engine/scoring/score_results.ts
+function scoreResults({ scoring }, results) {
+  const { checks } = results;
+  const points = scoring === void 0 ? { score: computePercentPassed(results) } : awardPoints(scoring, results);
+  const worst = findWorstOutcome(checks);
+  const isUnjudged = points.score === 0 && checks.some(({ isUnreached }) => isUnreached);
+  return { verdict: worst === "passed" && isUnjudged ? "ran out" : worst, ...points };
+}
+function computePercentPassed({ checks }) {
+  const own = checks.filter(({ name, isUnreached }) => name !== NO_EXCEPTION.name && !isUnreached);
+  const passed = own.filter(({ verdict }) => verdict === "passed");
+  return own.length === 0 ? 0 : Math.floor(100 * passed.length / own.length);
+}
+
+// engine/run_suite.ts
+var SAMPLE_EVENTS_MAX = 5e4;
+var FAILED_EVENTS_MAX = 5e5;
+var COUNTEREXAMPLES_BYTES_MAX = 195e4;
+var RESERVED_BYTES = 15e4;
+var SMALL_COUNTEREXAMPLE_BYTES_MAX = 1e5;
+var TOO_LONG_TO_SHOW = "This run is too large to show here.";
+var UNREACHED = "Not judged: what this check looks at never happened in the runs of this program.";
+var SKIPPED = "Not judged: this check found no mistake, but had to skip its largest test. The program needs too much work or data for that test.";
+function runSuite(suite, guest, options) {
+  setNotation(guest.notation);
+  return new SuiteRun(suite, guest, options).run();
+}
+var SuiteRun = class {
+  #suite;
+  #options;
+  #runContext;
+  /** The program as the plans get it. Explanations have budgets of their own. */
+  #limited;
+  #workMax;
+  #checks;
+  /** All plans, in execution order. */
+  #plans;
+  /** By check: its last plan. If the check still holds after it, it passes. */
+  #lastPlans = /* @__PURE__ */ new Map();
+  #results = /* @__PURE__ */ new Map();
+  #coverage = /* @__PURE__ */ new Map();
+  /**
+   * By check: why one of its runs was stopped early. The check can still fail, but no longer pass.
+   */
+  #cutOffs = /* @__PURE__ */ new Map();
+  /** Names of the checks that have seen their situation: see `Monitor.hasJudged`. */
+  #judged = /* @__PURE__ */ new Set();
+  /** Names of the checks that have left out one of their own tests: see `RunContext.onSkip`. */
+  #skipped = /* @__PURE__ */ new Set();
+  /** By check: its first failure as a backstop. A failure in its own plans takes precedence. */
+  #backstopFailures = /* @__PURE__ */ new Map();
+  /** Number of events in all plans except searches. */
+  #eventsRun = 0;
+  /** Size of all counterexamples, as JSON. */
+  #counterexamplesBytes = 0;
+  #knownBasicWork;
+  constructor(suite, guest, options) {
+    this.#suite = suite;
+    this.#options = options;
+    const { seed, only, sample, effort, moreRuns, workMax = SUITE_WORK_MAX } = options;
+    this.#limited = limitWork(guest, workMax);
+    this.#workMax = workMax;
+    const stats = { schedules: 0, events: 0, states: 0 };
+    this.#runContext = { guest, seed, slug: suite.slug, stats, sample, effort };
+    const isWanted = (plan) => moreRuns === void 0 || isRandomPlan(plan);
+    this.#checks = suite.checks.filter(
+      (check2) => (only?.includes(check2.name) ?? true) && (moreRuns === void 0 || listPlans([check2]).some(isRandomPlan))
+    );
+    this.#plans = sortPlansByCost(listPlans(this.#checks)).filter(isWanted);
+    for (const check2 of this.#checks) {
+      const plans = new Set(listPlans([check2]));
+      this.#lastPlans.set(check2.name, this.#plans.findLast((plan) => plans.has(plan)));
+    }
+  }
+  run() {
+    this.#runContext.guest.instantiate();
+    for (const check2 of this.#checks) if (check2.plans.length === 0) this.#reportHeld(check2);
+    for (const plan of this.#plans) {
+      if (this.#hasSeenEnough() || !this.#runPlan(plan)) break;
+    }
+    this.#reportUndecided();
+    const names = [NO_EXCEPTION.name, ...this.#checks.map((check2) => check2.name)];
+    const checks = names.map((name) => this.#results.get(name));
+    const { stats } = this.#runContext;
+    const asksForBasicWork = this.#suite.scoring !== void 0 && checks.some(({ verdict: verdict2 }) => verdict2 !== "passed");
+    const results = {
+      checks,
+      ...asksForBasicWork && { doesBasicWork: this.#doesBasicWork() }
+    };
+    const { verdict, score } = scoreResults(this.#suite, results);
+    return { verdict, score, ...results, stats };
+  }
+  /**
+   * Returns whether the remaining plans can be skipped: when confirming an earlier result, after
+   * `SAMPLE_EVENTS_MAX` events; otherwise once the points are settled, or after `FAILED_EVENTS_MAX`.
+   */
+  #hasSeenEnough() {
+    const { sample, stats } = this.#runContext;
+    if (sample !== void 0) return stats.events > SAMPLE_EVENTS_MAX;
+    if (this.#stopsForPoints()) return true;
+    if (this.#eventsRun <= FAILED_EVENTS_MAX) return false;
+    if (this.#cutOffs.size > 0) return true;
+    return this.#isSettled();
+  }
+  /** Plans may do less only then. Otherwise, one mistake could hide another that costs more. */
+  #isSettled() {
+    return this.#suite.scoring === void 0 ? this.#hasFailed() : this.#arePointsSettled();
+  }
+  #stopsForPoints() {
+    return this.#options.stopsWhenSettled === true && this.#arePointsSettled();
+  }
+  #arePointsSettled() {
+    const { scoring } = this.#suite;
+    if (scoring === void 0 || !this.#hasFailed()) return false;
+    const stopped = this.#checks.filter(({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)).map((check2) => createRanOutResult(check2, ""));
+    const checks = [...this.#results.values(), ...stopped].filter(
+      ({ verdict }) => verdict === "failed" || verdict === "ran out"
+    );
+    return arePointsSettled(scoring, { checks, doesBasicWork: this.#doesBasicWork() });
+  }
+  #doesBasicWork() {
+    const { guest } = this.#runContext;
+    return this.#knownBasicWork ??= doesBasicWorkWithinLimit(this.#suite, guest, this.#options);
+  }
+  #hasFailed() {
+    return [...this.#results.values()].some(({ verdict }) => verdict === "failed");
+  }
+  /** Runs a plan. Returns false if the program threw or exceeded a limit, which ends the suite. */
+  #runPlan(plan) {
+    const checks = listChecksOf(this.#checks, plan).filter((check2) => this.#needsRuns(check2));
+    if (checks.length === 0) return true;
+    this.#options.onPlan?.(this.#hasFailed());
+    try {
+      const result = this.#collectResult(plan, checks);
+      this.#reportPlanResult(plan, result);
+      if (result.limit !== void 0) throw result.limit;
+      return result.exception === void 0 && this.#limited.hasWorkLeft();
+    } catch (error) {
+      if (!(error instanceof LimitExceededError)) throw error;
+      const { message, position } = error;
+      checks.filter(({ name }) => !this.#results.has(name)).forEach((check2, index) => {
+        const result = index === 0 && error instanceof EndlessRunError ? this.#explainCutOff(plan, check2, message) : createRanOutResult(check2, message);
+        this.#report({ ...result, ...position && { position } });
+      });
+      return false;
+    }
+  }
+  /**
+   * Returns whether a check still needs runs. A check with a stopped run can only fail, which is
+   * irrelevant once another check has failed.
+   */
+  #needsRuns({ name }) {
+    return !this.#results.has(name) && !(this.#cutOffs.has(name) && this.#hasFailed());
+  }
+  #collectResult(plan, checks) {
+    const { guest, hasWorkLeft } = this.#limited;
+    const { seed, moreRuns } = this.#options;
+    const runContext = { ...this.#runContext, guest, isSettled: this.#isSettled(), ...moreRuns };
+    const eventsBefore = runContext.stats.events;
+    const result = runPlan(this.#suite, plan, runContext, {
+      isWanted: ({ name }) => checks.some((check2) => check2.name === name),
+      monitorSeed: runContext.seed === seed ? void 0 : seed,
+      renewGuest: () => limitWork(this.#runContext.guest, this.#workMax).guest
+    });
+    if (plan.kind !== "search") this.#eventsRun += runContext.stats.events - eventsBefore;
+    return hasWorkLeft() || result.limit ? result : { ...result, cutOff: TOO_MUCH_WORK_MESSAGE };
+  }
+  #reportPlanResult(plan, result) {
+    const isComplete = result.exception === void 0 && result.limit === void 0;
+    result.checks.forEach((check2, index) => {
+      this.#coverage.set(check2.name, [...this.#coverageOf(check2), result.coverage]);
+      if (result.judged[index]) this.#judged.add(check2.name);
+      if (result.skipped[index] && !isBackstopOf(check2, plan)) this.#skipped.add(check2.name);
+      const run = result.found[index];
+      const isUndecided = result.cutOff === void 0;
+      const reason = result.cutOff ?? result.undecided[index];
+      if (run !== void 0) this.#recordFailure(plan, check2, run);
+      else if (reason !== void 0) this.#cutOffs.set(check2.name, { reason, plan, isUndecided });
+      else if (isComplete && this.#lastPlans.get(check2.name) === plan) this.#reportHeld(check2);
+      if (this.#lastPlans.get(check2.name) === plan) this.#reportBackstopFailure(check2);
+    });
+    if (result.exception !== void 0) {
+      this.#report(this.#explain(plan, NO_EXCEPTION, result.exception));
+    }
+  }
+  #recordFailure(plan, check2, run) {
+    if (this.#stopsForPoints()) return;
+    const explain = () => this.#explain(plan, check2, run);
+    if (!isBackstopOf(check2, plan)) this.#report(explain());
+    else if (!this.#backstopFailures.has(check2.name)) {
+      this.#backstopFailures.set(check2.name, explain);
+    }
+  }
+  #reportBackstopFailure({ name }) {
+    const explain = this.#backstopFailures.get(name);
+    if (explain === void 0 || this.#results.has(name) || this.#stopsForPoints()) return;
+    this.#report({ ...explain(), ...!this.#cutOffs.has(name) && { isBackstop: true } });
+  }
+  /** Shrinks a failing run and describes it for the learner. */
+  #explain(plan, check2, run) {
+    const runContext = this.#runContext;
+    const { timeShrinking = (work) => work(), keepsScripts } = this.#options;
+    const shorten2 = keepsScripts && "record" in plan ? { all: cutAtFailure, stalls: shrinkUnlessStalled }[keepsScripts] : shrink;
+    return timeShrinking(() => {
+      const shrunk = shorten2({
+        ...run,
+        runContext,
+        scenario: scenarioOfRun(plan, run.seed),
+        keepsSeed: plan.scenarioOf !== void 0,
+        monitor: check2.monitor,
+        backlogMax: this.#suite.world?.commands?.backlogMax,
+        allowedFaults: this.#suite.world?.faults
+      });
+      if (shrunk === void 0) {
+        throw new Error(`Cannot reproduce ${check2.name} in plan ${plan.name}`);
+      }
+      const report = buildFailureReport({
+        runContext,
+        plan,
+        check: check2,
+        seed: shrunk.seed,
+        declaredWorld: this.#suite.world,
+        exports: this.#suite.exports,
+        run: shrunk
+      });
+      return this.#fitIn({ ...report, coverage: describeCoverage(this.#coverageOf(check2)) });
+    });
+  }
+  /** Returns the result of a check with a stopped run, and that run if it is wanted. */
+  #explainCutOff(plan, check2, reason) {
+    const result = createRanOutResult(check2, reason);
+    if (!this.#options.showsEndlessRun || reason === TOO_MUCH_WORK_MESSAGE) return result;
+    const { world: declaredWorld, exports } = this.#suite;
+    const runContext = { ...this.#runContext, stats: { ...this.#runContext.stats } };
+    const options = { suite: this.#suite, runContext, plan, check: check2, declaredWorld, exports, reason };
+    return { ...result, counterexample: reportEndlessRun(options) };
+  }
+  /** Removes the counterexample of a failure if there is no room for it. The check still fails. */
+  #fitIn(failure) {
+    const { culprit, schedule } = failure.counterexample;
+    const bytes = new TextEncoder().encode(JSON.stringify(failure.counterexample)).length;
+    const reservedBytes = bytes > SMALL_COUNTEREXAMPLE_BYTES_MAX ? RESERVED_BYTES : 0;
+    const isTooLong = Math.max(culprit, schedule.length) > EVENTS_MAX || this.#counterexamplesBytes + bytes + reservedBytes > COUNTEREXAMPLES_BYTES_MAX;
+    if (isTooLong) {
+      const { message, promise } = failure;
+      const observation = message.slice(0, message.length - promise.length);
+      return {
+        ...failure,
+        message: `${observation}${TOO_LONG_TO_SHOW} ${promise}`,
+        counterexample: null,
+        isTooLongToShow: true
+      };
+    }
+    this.#counterexamplesBytes += bytes;
+    return failure;
+  }
+  /** Reports a check that has held in its last plan. */
+  #reportHeld(check2) {
+    if (this.#cutOffs.has(check2.name) || this.#backstopFailures.has(check2.name)) return;
+    const result = {
+      ...createEmptyResult(check2),
+      coverage: describeCoverage(this.#coverageOf(check2))
+    };
+    const message = this.#explainUnjudged(check2);
+    if (message === void 0) this.#report({ ...result, verdict: "passed" });
+    else this.#report({ ...result, verdict: "not run", message, isUnreached: true });
+  }
+  #explainUnjudged({ name }) {
+    if (this.#options.sample !== void 0) return void 0;
+    if (this.#skipped.has(name)) return SKIPPED;
+    return this.#judged.has(name) ? void 0 : UNREACHED;
+  }
+  /** Reports the checks that no plan has decided. */
+  #reportUndecided() {
+    this.#checks.forEach((check2) => this.#reportBackstopFailure(check2));
+    const stoppedCheck = this.#checks.find(
+      ({ name }) => this.#cutOffs.has(name) && !this.#results.has(name)
+    );
+    if (stoppedCheck !== void 0) {
+      const { plan, reason: reason2 } = this.#cutOffs.get(stoppedCheck.name);
+      this.#report(this.#explainCutOff(plan, stoppedCheck, reason2));
+    }
+    const stoppingResult = [...this.#results.values()].find(
+      (result) => result.name === NO_EXCEPTION.name || result.verdict === "ran out"
+    );
+    const reason = this.#explainNotRun(stoppingResult);
+    if (!this.#results.has(NO_EXCEPTION.name)) {
+      const verdict = stoppingResult === void 0 && !this.#stopsForPoints() ? "passed" : "not run";
+      this.#report({ ...createEmptyResult(NO_EXCEPTION), verdict });
+    }
+    for (const check2 of this.#checks) {
+      if (this.#results.has(check2.name)) continue;
+      const cutOff = this.#cutOffs.get(check2.name);
+      const message = cutOff?.isUndecided ? `Not judged. ${cutOff.reason}` : `Not judged: ${reason}.`;
+      this.#report({ ...createEmptyResult(check2), verdict: "not run", message });
+    }
+  }
+  #explainNotRun(stopped) {
+    if (stopped?.name === NO_EXCEPTION.name) {
+      return "the program threw an exception before the check was done";
+    }
+    if (stopped !== void 0) return "the program exceeded a limit before the check was done";
+    return this.#stopsForPoints() ? "grading stopped early. Fix the failed checks first" : "another check failed, and the program had already taken many steps";
+  }
+  #coverageOf(check2) {
+    return this.#coverage.get(check2.name) ?? [];
+  }
+  #report(result) {
+    this.#results.set(result.name, result);
+    this.#options.onCheck?.(result);
+  }
+};
+function createEmptyResult(check2) {
+  return {
+    name: check2.name,
+    promise: check2.promise,
+    message: "",
+    counterexample: null,
+    coverage: ""
+  };
+}
+function createRanOutResult(check2, message) {
+  return { ...createEmptyResult(check2), verdict: "ran out", message };
+}
+
+// engine/public_check_seed.ts
+var PUBLIC_CHECK_SEED = 1;
+
+// engine/with_public_plans.ts
+var originals = /* @__PURE__ */ new WeakMap();
+function withPublicPlans(hidden, examples = { checks: [] }, ownMonitors = []) {
+  const hiddenPlans = listPlans(hidden.checks);
+  const hiddenNames = new Set(hiddenPlans.map(({ name }) => name));
+  const copies = new Map(
+    listPlans(examples.checks).map((plan) => [
+      plan,
+      hiddenPlans.find((each) => originals.get(each) === plan) ?? copyPlan(plan, hiddenNames)
+    ])
+  );
+  const listAdded = (example, ownPlans) => listMonitoredPlans(example).filter(({ plan }) => !ownPlans.includes(plan) && !ownPlans.includes(copies.get(plan))).map(({ plan, monitor }) => ({ plan: copies.get(plan), monitor: withPublicSeed(monitor) }));
+  const checks = hidden.checks.map((check2) => {
+    const example = examples.checks.find(({ name }) => name === check2.name);
+    if (example === void 0) return check2;
+    const added = listAdded(example, listPlans([check2])).map((entry) => ownMonitors.includes(check2.name) ? entry.plan : entry);
+    return { ...check2, plans: [...check2.plans, ...added] };
+  });
+  const backstops = examples.checks.filter(({ name }) => !checks.some((check2) => check2.name === name)).map((example) => ({
+    ...example,
+    plans: listAdded(example, []).map((entry) => ({ ...entry, isBackstop: true }))
+  }));
+  return { ...hidden, isHidden: true, checks: [...checks, ...backstops] };
+}
+function copyPlan(plan, hiddenNames) {
+  const copy = {
+    ...plan,
+    // Counterexamples refer to a plan by its name.
+    name: hiddenNames.has(plan.name) ? `${plan.name} (public)` : plan.name,
+    isPublic: true,
+    run(runContext, monitors) {
+      const seed = runContext.effort === void 0 ? PUBLIC_CHECK_SEED : runContext.seed;
+      return plan.run({ ...runContext, seed }, monitors);
+    }
+  };
+  originals.set(copy, plan);
+  return copy;
+}
+function withPublicSeed(monitor) {
+  return (runContext, scenario) => monitor({ ...runContext, seed: PUBLIC_CHECK_SEED }, scenario);
+}
+
+// engine/schedulers/batch_edges.ts
+var EDGE_SHARE_MAX = 0.6;
+var OCCURRENCES_MAX = 3;
+var FIELDS_MAX2 = 8;
+var DEPTH_MAX4 = 3;
+var EdgeFinder = class {
+  /** Index of the command that is running. */
+  command = 0;
+  #steps = [];
+  /** By node and key: the last value on the disk. */
+  #values = /* @__PURE__ */ new Map();
+  #current;
+  #effectCount = 0;
+  /** By node: the exercise's code, whose effects don't count. */
+  provided = /* @__PURE__ */ new Map();
+  observe({ node, step }, observation) {
+    const { kind } = observation;
+    if (kind === "deliver" || kind === "fire" || kind === "command") {
+      this.#current = { node, step, command: this.command, crashPoints: [0], shape: [] };
+      this.#effectCount = 0;
+      return;
+    }
+    this.#effectCount++;
+    const description = this.#describeEffect(node, observation);
+    if (description === void 0 || this.#current?.step !== step) return;
+    const { shape, crashPoints } = this.#current;
+    if (shape.length === 0) this.#steps.push(this.#current);
+    if (shape.at(-1) !== description) shape.push(description);
+    else if (crashPoints.length > shape.length + 1) crashPoints.pop();
+    crashPoints.push(this.#effectCount);
+  }
+  /** Returns the first edge of each shape, then the second of each, and so on. */
+  listEdges() {
+    const laterSteps = this.#steps.filter(({ command }) => command > 0);
+    const groups = /* @__PURE__ */ new Map();
+    for (const step of laterSteps) {
+      const key = `${step.node} ${step.shape.join()}`;
+      if (!groups.has(key)) groups.set(key, []);
+      groups.get(key).push(step);
+    }
+    const rare = [...groups.values()].filter(
+      ({ length }) => length <= EDGE_SHARE_MAX * this.command
+    );
+    return Array.from(
+      { length: OCCURRENCES_MAX },
+      (_, index) => rare.flatMap((steps) => steps[index] ?? [])
+    ).flat();
+  }
+  #describeEffect(node, effect) {
+    const { kind } = effect;
+    const code = this.provided.get(node);
+    if (!runsProgram(code)) return void 0;
+    if (kind === "sync" || kind === "apply" || kind === "reply") return kind;
+    if (kind === "send") {
+      const { to, message } = effect;
+      if (isProvidedMessage(code, to, message)) return void 0;
+      return typeof message === "object" ? `send ${withoutNumbers(findType(message))}` : "send";
+    }
+    if (kind !== "save" && kind !== "write" || isProvidedKey(code, effect.key)) return void 0;
+    const place = `${node} ${effect.key}`;
+    const change = describeChange(this.#values.get(place), effect.value, DEPTH_MAX4);
+    this.#values.set(place, effect.value);
+    return `${kind} ${withoutNumbers(effect.key)} ${change}`;
+  }
+};
+function describeChange(before, after, depth) {
+  if (before === after) return "same";
+  if (before === void 0 || before === null) return "new";
+  if (after === void 0 || after === null) return "gone";
+  if (typeof before !== "object" || typeof after !== "object") return "changed";
+  const size = sizeOf(after);
+  const growth = Math.sign(size - sizeOf(before));
+  const hasFields2 = depth > 0 && size <= FIELDS_MAX2 && (growth === 0 || !Array.isArray(after));
+  const changes = (hasFields2 ? Object.keys(after) : []).filter((field) => Object.hasOwn(before, field)).flatMap((field) => {
+    const change = describeChange(
+      Reflect.get(before, field),
+      Reflect.get(after, field),
+      depth - 1
+    );
+    return change === "same" ? [] : `${withoutNumbers(field)} ${change}`;
+  });
+  if (growth !== 0) changes.push(growth > 0 ? "larger" : "smaller");
+  return changes.length === 0 ? "same" : `{${changes.join()}}`;
+}
+function sizeOf(value) {
+  if (Array.isArray(value)) return value.length;
+  return value instanceof Map || value instanceof Set ? value.size : Object.keys(value).length;
+}
+function withoutNumbers(name) {
+  return name.replace(/\d+/g, "#");
+}
+
+// engine/schedulers/plan_long_history.ts
+var WORK_MAX = 6e4;
+var STEP_MS = 50;
+var SHORTER_LENGTHS = [130, 20];
+var COPIED_MESSAGES_MAX = 12;
+function planLongHistory(name, scenario, history) {
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run(runContext, factories) {
+      const runFirst = (length) => {
+        const commands = history.commands.slice(0, length);
+        return runOnce({ runContext, scenario, factories, history: { ...history, commands } });
+      };
+      const whole = runFirst(Infinity);
+      if (whole.isSkipped) return { ...whole, coverage: SKIPPED_RUN };
+      let { found, exception } = whole;
+      for (const length of SHORTER_LENGTHS) {
+        if (exception === void 0 && !found.some(Boolean)) break;
+        const shorter = runFirst(length);
+        if (shorter.exception === void 0 && !shorter.found.some(Boolean)) break;
+        found = found.map((run, index) => shorter.found[index] ?? run);
+        exception = shorter.exception ?? exception;
+      }
+      const { miss } = whole;
+      const coverage = miss === void 0 ? `the scenario "${name}"` : MISSED_SCENARIO;
+      return { found, exception, miss, coverage };
+    }
+  };
+}
+function runOnce({ runContext, scenario, factories, history }) {
+  const { seed, stats, guest } = runContext;
+  const log = history.createLog?.() ?? new ReplyLog();
+  const observer = { observe: (moment, seen) => void log.observe(moment, seen) };
+  const recorder = runContext.createRecorder?.(seed) ?? new Recorder(guest, { eventsMax: 0 });
+  const monitors = factories.map((factory) => factory(runContext, scenario));
+  const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
+  const skipped = { found: monitors.map(() => void 0), isSkipped: true };
+  try {
+    playAndFinish(world, () => {
+      const [earlyCopies, lateCopies] = runHistory(world, history, log);
+      for (const copy of earlyCopies) world.queue.push(copy);
+      runScript(world, `run ${STEP_MS}ms
+${history.ending}`);
+      for (const copy of lateCopies) world.queue.push(copy);
+      runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
+    });
+  } catch (error) {
+    if (error instanceof LimitExceededError) return skipped;
+    throw error;
+  }
+  const { violations, exception, step, miss } = world;
+  stats.schedules++;
+  stats.events += step;
+  if (world.isTooLarge) return skipped;
+  const run = { seed, schedule: recorder.schedule };
+  const found = violations.map((violation) => violation && run);
+  return { found, exception: exception && run, miss };
+}
+function runHistory(world, history, log) {
+  const copies = [[], []];
+  const originals2 = /* @__PURE__ */ new Set();
+  for (const [index, command] of history.commands.entries()) {
+    if (world.work >= WORK_MAX || log.open.size > 0) break;
+    runScript(world, command);
+    const stepMs = index === 0 ? 1 : STEP_MS;
+    for (let ms = 0; log.open.size > 0 && ms < history.waitMsMax && !world.isOver; ms += stepMs) {
+      for (const message of index === 0 ? listMessages(world) : []) {
+        if (originals2.has(message) || originals2.size === COPIED_MESSAGES_MAX) continue;
+        originals2.add(message);
+        for (const set of copies) {
+          set.push(world.duplicate(message));
+          world.queue.remove(set.at(-1));
+        }
+      }
+      runScript(world, `run ${stepMs}ms`);
+    }
+  }
+  return copies;
+}
+function listMessages({ queue }) {
+  return queue.items.filter(
+    ({ kind, isGone, from, node }) => kind === "message" && !isGone && from !== node
+  );
+}
+var ReplyLog = class {
+  open = /* @__PURE__ */ new Set();
+  observe(_, observation) {
+    if (observation.kind === "command") this.open.add(observation.command.id);
+    else if (observation.kind === "reply") this.open.delete(observation.id);
+  }
+};
+
+// engine/schedulers/plan_batch_edges.ts
+var HISTORY_WORK_MAX = 2e4;
+var CRASH_STEPS_MAX = 12e3;
+var STEP_MS2 = 10;
+var COPIED_MESSAGES_MAX2 = 4;
+function planBatchEdges(name, cluster, history) {
+  const scenario = { ...cluster, faults: { ...cluster.faults, delayMs: [1, 1] } };
+  return {
+    kind: "walks",
+    name,
+    scenario,
+    run: (runContext, factories) => new EdgeSweep({ runContext, scenario, factories, history }).run()
+  };
+}
+var EdgeSweep = class {
+  #options;
+  #found;
+  #exception;
+  #runCount = 0;
+  constructor(options) {
+    this.#options = options;
+    this.#found = options.factories.map(() => void 0);
+  }
+  run() {
+    const { stats, sample } = this.#options.runContext;
+    const crashRuns = this.#runHistory();
+    const eventsMax = stats.events + CRASH_STEPS_MAX;
+    for (const crashRun of crashRuns.slice(0, sample?.runs)) {
+      const isDecided = this.#exception !== void 0 || !this.#found.includes(void 0);
+      if (isDecided || stats.events >= eventsMax) break;
+      this.#watch((world) => this.#runWithCrash(world, crashRun));
+    }
+    const coverage = `${this.#runCount} schedules with crashes`;
+    return { found: this.#found, exception: this.#exception, coverage };
+  }
+  /** Runs the commands without faults, and returns the runs to try. */
+  #runHistory() {
+    const { commands, waitMsMax, createLog } = this.#options.history;
+    const log = createLog?.() ?? new ReplyLog();
+    const finder = new EdgeFinder();
+    const observer = {
+      observe(moment, observation) {
+        log.observe(moment, observation);
+        return finder.observe(moment, observation);
+      }
+    };
+    const crashRuns = [];
+    this.#watch((world, recorder) => {
+      world.nodes.forEach((node, index) => finder.provided.set(node, world.states[index].provided));
+      const commandEnds = [];
+      for (const [index, command] of commands.entries()) {
+        if (world.isOver || world.work >= HISTORY_WORK_MAX || log.open.size > 0) break;
+        finder.command = index;
+        runScript(world, command);
+        for (let ms = 0; log.open.size > 0 && ms < waitMsMax && !world.isOver; ms += STEP_MS2) {
+          runScript(world, `run ${STEP_MS2}ms`);
+        }
+        commandEnds.push(recorder.schedule.length);
+      }
+      for (const edge of finder.listEdges()) {
+        crashRuns.push(...listCrashRuns(edge, recorder, commandEnds));
+      }
+      if (!world.isOver) world.settle(this.#options.scenario.settleMs ?? 0);
+    }, observer);
+    return crashRuns;
+  }
+  #runWithCrash(world, { node, before, crash }) {
+    const { history, scenario } = this.#options;
+    const copies = [];
+    const actions = [...before, crash];
+    const copied = actions.filter((action) => action.kind === "deliver" && action.message.to === node).slice(-COPIED_MESSAGES_MAX2);
+    for (const action of actions) {
+      if (world.isOver) return;
+      const message = "message" in action && copied.includes(action) && findMessage(world, action.message);
+      if (message) {
+        copies.push(world.duplicate(message));
+        world.queue.remove(copies.at(-1));
+      }
+      perform(world, action);
+    }
+    runScript(world, `restart ${node}?
+${history.ending}`);
+    for (const copy of copies) world.queue.push(copy);
+    runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
+  }
+  /** Judges one run. One that exceeds a limit is skipped: a correct program may be that wasteful. */
+  #watch(run, observer) {
+    const { runContext, scenario, factories } = this.#options;
+    const { seed, stats, guest } = runContext;
+    const recorder = new Recorder(guest, { eventsMax: 0 });
+    const monitors = factories.map((factory) => factory(runContext, scenario));
+    const world = createWorld({ runContext, scenario, seed, monitors, recorder, observer });
+    try {
+      playAndFinish(world, () => run(world, recorder));
+    } catch (error) {
+      if (error instanceof LimitExceededError) return;
+      throw error;
+    } finally {
+      stats.schedules++;
+      stats.events += world.step;
+    }
+    if (world.isTooLarge) return;
+    this.#runCount++;
+    const failingRun = { seed, schedule: recorder.schedule };
+    world.violations.forEach((violation, index) => this.#found[index] ??= violation && failingRun);
+    this.#exception ??= world.exception && failingRun;
+  }
+};
+function listCrashRuns({ node, step, command, crashPoints }, { schedule, steps }, commandEnds) {
+  const index = steps.indexOf(step);
+  const inside = index < 0 ? [] : crashPoints.map((torn) => {
+    return { node, before: schedule.slice(0, index), crash: { ...schedule[index], torn } };
+  });
+  const after = commandEnds.slice(command, command + 2).map((end) => {
+    const crash = {
+      kind: "crash",
+      node,
+      losesUnsynced: true,
+      atMs: schedule[end - 1].atMs
+    };
+    return { node, before: schedule.slice(0, end), crash };
+  });
+  return [...inside, ...after];
+}
+
+// engine/schedulers/pct_run.ts
+var DELIVERIES_PER_TIMER = 2;
+function countFaultChoices(nodes, faults) {
+  const { crashes = 0, drops = 0, duplicates = 0 } = faults;
+  return (2 * nodes) ** crashes * (nodes * (nodes - 1)) ** (drops + duplicates);
+}
+var PctRun = class {
+  world;
+  /** Number of steps so far. At the end of the run, it is k in the paper that `planPct` names. */
+  steps = 0;
+  #options;
+  #chains = [];
+  /** By link: the chain of its messages. */
+  #linkChains = [];
+  #commands;
+  /** By step: the new priority of the chain that takes this step. It is below all others. */
+  #changePoints = /* @__PURE__ */ new Map();
+  #deliveryCount = 0;
+  /** Number of undelivered messages. */
+  #undeliveredCount = 0;
+  #commandsDone = 0;
+  constructor(world, options) {
+    this.world = world;
+    this.#options = options;
+    const { random, depth, priorityChangeStepMax: stepMax, commands } = options;
+    for (let point = 1; point < depth; point++) {
+      this.#changePoints.set(random.between(1, Math.max(1, stepMax)), -point);
+    }
+    this.#commands = commands.filter(({ isAfterHealing }) => !isAfterHealing).toSorted((one, other) => one.atMs - other.atMs);
+    world.nodes.forEach((_, node) => this.#addChain("timers", node));
+    if (this.#commands.length > 0) this.#addChain("commands", -1);
+    this.#addFaults();
+  }
+  #addFaults() {
+    const { random, faults: { crashes = 0, drops = 0, duplicates = 0 } } = this.#options;
+    const last = this.world.nodes.length - 1;
+    for (let crash = 0; crash < crashes; crash++) {
+      const node = random.between(0, last);
+      this.#addChain("crash", node, { eventsLeft: 2, losesUnsynced: random.chance(0.5) });
+    }
+    for (let fault = 0; last > 0 && fault < drops + duplicates; fault++) {
+      const from = random.between(0, last);
+      const to = (from + random.between(1, last)) % (last + 1);
+      const kind = fault < drops ? "drop" : "duplicate";
+      this.#addChain(kind, from * (last + 1) + to, { eventsLeft: 1 });
+    }
+  }
+  /** Number of chains with at least one step: n in the paper that `planPct` names. */
+  get chainCount() {
+    return this.#chains.filter((chain) => chain.hasMoved).length;
+  }
+  run() {
+    const { world } = this;
+    const { stepsMax, settleMs } = this.#options;
+    this.#collectMessages();
+    while (!world.isOver && world.step < stepsMax) {
+      const chain = this.#findHighestChain(false) ?? this.#findHighestChain(true);
+      if (chain === void 0) break;
+      this.#performNextEvent(chain);
+      this.steps++;
+      chain.hasMoved = true;
+      chain.priority = this.#changePoints.get(this.steps) ?? chain.priority;
+      this.#collectMessages();
+    }
+    if (settleMs > 0 && !world.isOver) this.#settle(settleMs);
+    world.finish();
+  }
+  /**
+   * Adds the messages that were sent since the last step to the chains of their links. Timers are
+   * read directly from the nodes.
+   */
+  #collectMessages() {
+    const { world } = this;
+    for (let item = world.queue.pop(); item !== void 0; item = world.queue.pop()) {
+      if (item.isGone || item.kind !== "message") continue;
+      const linkIndex = item.from * world.nodes.length + item.node;
+      const chain = this.#linkChains[linkIndex] ??= this.#addChain("link", -1);
+      let index = chain.messages.push(item) - 1;
+      for (; index > chain.next && chain.messages[index - 1].order > item.order; index--) {
+        chain.messages[index] = chain.messages[index - 1];
+      }
+      chain.messages[index] = item;
+      this.#undeliveredCount++;
+    }
+  }
+  #addChain(kind, node, { eventsLeft = 0, losesUnsynced = false } = {}) {
+    const priority = 1 + this.#options.random.unit();
+    const chain = {
+      kind,
+      priority,
+      messages: [],
+      next: 0,
+      node,
+      firesAfterDeliveries: 0,
+      eventsLeft,
+      losesUnsynced,
+      hasMoved: false
+    };
+    this.#chains.push(chain);
+    return chain;
+  }
+  /**
+   * Returns the enabled chain with the highest priority. With `includesWaitingTimers`, timers that
+   * should still wait count as enabled.
+   */
+  #findHighestChain(includesWaitingTimers) {
+    let highest;
+    for (const chain of this.#chains) {
+      if (highest !== void 0 && chain.priority <= highest.priority) continue;
+      if (this.#canMove(chain, includesWaitingTimers)) highest = chain;
+    }
+    return highest;
+  }
+  #canMove(chain, includesWaitingTimers) {
+    if (chain.kind === "link") return chain.next < chain.messages.length;
+    if (chain.kind === "crash") return this.#canCrash(chain);
+    if (chain.kind === "drop" || chain.kind === "duplicate") {
+      const link = this.#linkChains[chain.node];
+      return chain.eventsLeft > 0 && link !== void 0 && link.next < link.messages.length;
+    }
+    if (chain.kind === "commands") {
+      const nextCommand = this.#commands[this.#commandsDone];
+      return nextCommand !== void 0 && (includesWaitingTimers || nextCommand.atMs <= this.world.nowMs);
+    }
+    const isDue = includesWaitingTimers || this.#undeliveredCount === 0 || this.#deliveryCount >= chain.firesAfterDeliveries;
+    return isDue && this.world.states[chain.node].timers.size > 0;
+  }
+  /** Returns whether the next step of a crash chain is possible: first a crash, then a restart. */
+  #canCrash({ node, eventsLeft }) {
+    return eventsLeft > 0 && this.world.isRunning(node) === (eventsLeft === 2);
+  }
+  #performNextEvent(chain) {
+    if (chain.eventsLeft > 0) this.#applyFault(chain);
+    else if (chain.kind === "link") this.#deliver(chain);
+    else if (chain.kind === "timers") this.#fire(chain);
+    else this.#sendCommand();
+  }
+  #applyFault(chain) {
+    const { world } = this;
+    const isFirst = chain.eventsLeft-- === 2;
+    if (chain.kind === "crash") {
+      if (isFirst) world.crash(chain.node, chain.losesUnsynced);
+      else world.restart(chain.node);
+      return;
+    }
+    const link = this.#linkChains[chain.node];
+    if (chain.kind === "duplicate") world.duplicate(link.messages[link.next]);
+    else world.drop(this.#takeOldest(link));
+  }
+  #takeOldest(chain) {
+    const message = chain.messages[chain.next++];
+    if (chain.next > 64 && chain.next * 2 > chain.messages.length) {
+      chain.messages.splice(0, chain.next);
+      chain.next = 0;
+    }
+    this.#undeliveredCount--;
+    return message;
+  }
+  #deliver(chain) {
+    const { world } = this;
+    const message = this.#takeOldest(chain);
+    this.#deliveryCount++;
+    world.advanceTo(message.atMs);
+    if (world.isRunning(message.node)) world.deliver(message);
+    else world.drop(message);
+  }
+  #fire(chain) {
+    const { world } = this;
+    let nextTimer;
+    for (const timer of world.states[chain.node].timers.values()) {
+      const isSooner = nextTimer === void 0 || timer.atMs < nextTimer.atMs || timer.atMs === nextTimer.atMs && timer.order < nextTimer.order;
+      if (isSooner) nextTimer = timer;
+    }
+    chain.firesAfterDeliveries = this.#deliveryCount + DELIVERIES_PER_TIMER * world.nodes.length;
+    world.advanceTo(nextTimer.atMs);
+    world.fire(nextTimer);
+  }
+  #sendCommand() {
+    const { node, command, atMs } = this.#commands[this.#commandsDone++];
+    this.world.advanceTo(atMs);
+    this.world.command(this.#pickNode(node), command);
+  }
+  #pickNode(id) {
+    return id === void 0 ? this.#options.random.between(0, this.world.nodes.length - 1) : this.world.indexOf(id);
+  }
+  /**
+   * Ends all faults. For `settleMs` afterwards, everything that is due happens in order of time.
+   * Commands that are planned for this time arrive in between.
+   */
+  #settle(settleMs) {
+    const { world } = this;
+    const startMs = world.nowMs;
+    const commandsAfterHealing = this.#options.commands.filter(
+      ({ isAfterHealing }) => isAfterHealing
+    ).toSorted((one, other) => one.atMs - other.atMs);
+    for (const { node, command, atMs } of commandsAfterHealing) {
+      if (world.isOver || atMs > settleMs) break;
+      world.settle(Math.max(0, startMs + atMs - world.nowMs));
+      if (!world.isOver) world.command(this.#pickNode(node), command);
+    }
+    if (!world.isOver) world.settle(startMs + settleMs - world.nowMs);
+  }
+};
+
+// engine/schedulers/plan_pct.ts
+function planPct(name, scenario, options) {
+  const { crashes = 0, drops = 0, duplicates = 0 } = options.faults ?? {};
+  if ([crashes, drops, duplicates].some((count) => !Number.isSafeInteger(count) || count < 0)) {
+    throw new RangeError(
+      `Cannot have ${crashes} crashes, ${drops} drops and ${duplicates} duplicates in a run: expected whole numbers from 0`
+    );
+  }
+  if (options.depth < 1) {
+    throw new RangeError(`Cannot look for bugs of depth ${options.depth}: expected 1 or more`);
+  }
+  return {
+    kind: "pct",
+    name,
+    scenario,
+    run: (runContext, monitors) => new PctPlanRuns(name, scenario, options, runContext, monitors).run()
+  };
+}
+var PctPlanRuns = class {
+  #name;
+  #scenario;
+  #options;
+  #runContext;
+  #monitors;
+  constructor(name, scenario, options, runContext, monitors) {
+    this.#name = name;
+    this.#scenario = scenario;
+    this.#options = options;
+    this.#runContext = runContext;
+    this.#monitors = monitors;
+  }
+  run() {
+    const { depth } = this.#options;
+    const runs = this.#runContext.sample === void 0 ? this.#options.runs : 1;
+    const monitors = this.#monitors;
+    const found = monitors.map(() => void 0);
+    let exception;
+    let cutOffReason;
+    let chainCount = 0;
+    let longestRunSteps = 0;
+    let run = 0;
+    for (; run < runs && found.includes(void 0); run++) {
+      if (exception !== void 0 || cutOffReason !== void 0) break;
+      const seed = deriveSeed(this.#runContext.seed, this.#name, run);
+      const expectedSteps = run === 0 ? this.#scenario.stepsMax : longestRunSteps;
+      const passingIndexes = monitors.map((_, index) => index).filter(
+        (index) => found[index] === void 0
+      );
+      const finishedRun = this.#runOnce(
+        seed,
+        expectedSteps,
+        passingIndexes.map((index) => monitors[index])
+      );
+      finishedRun.world.violations.forEach((violation, place) => {
+        if (violation === void 0) return;
+        found[passingIndexes[place]] = this.#record(seed, expectedSteps, [
+          monitors[passingIndexes[place]]
+        ]);
+      });
+      if (finishedRun.world.exception !== void 0) {
+        exception = this.#record(seed, expectedSteps, []);
+      }
+      cutOffReason = finishedRun.world.cutOff;
+      longestRunSteps = Math.max(longestRunSteps, finishedRun.steps);
+      chainCount = Math.max(chainCount, finishedRun.chainCount);
+    }
+    const faultChoices = countFaultChoices(this.#scenario.nodes.length, this.#options.faults ?? {});
+    const inverseProbability = faultChoices * chainCount * longestRunSteps ** (depth - 1);
+    const coverage = `${run} schedules by priority (each finds a bug of depth ${depth} with a probability of 1 in ${inverseProbability} at the least)`;
+    return { found, exception, cutOff: cutOffReason, coverage };
+  }
+  #runOnce(seed, expectedSteps, monitors, recorder) {
+    const runContext = this.#runContext;
+    const scenario = this.#scenario;
+    const createdMonitors = monitors.map((monitor) => monitor(runContext, scenario));
+    const world = createWorld({ runContext, scenario, seed, monitors: createdMonitors, recorder });
+    const run = new PctRun(world, {
+      random: new Random(seed, "pct"),
+      depth: this.#options.depth,
+      faults: this.#options.faults ?? {},
+      priorityChangeStepMax: expectedSteps,
+      stepsMax: scenario.stepsMax,
+      settleMs: scenario.settleMs ?? 0,
+      commands: scenario.commands?.(new Random(seed, "commands")) ?? []
+    });
+    run.run();
+    runContext.stats.schedules++;
+    runContext.stats.events += world.step;
+    return run;
+  }
+  #record(seed, expectedSteps, monitors) {
+    const recorder = new Recorder(this.#runContext.guest, { eventsMax: 0 });
+    this.#runOnce(seed, expectedSteps, monitors, recorder);
+    return { seed, schedule: recorder.schedule };
+  }
+};
+
+// engine/schedulers/search/is_violation_inevitable.ts
+var STATES_MAX = 1e3;
+var DEPTH_MAX5 = 60;
+function isViolationInevitable(options) {
+  try {
+    return exploreInFastestMode(
+      options,
+      (searchStart) => new EscapeSearch(searchStart).alwaysEndsInViolation()
+    );
+  } catch (error) {
+    const isInconclusive = error instanceof LimitExceededError || error instanceof HiddenStateError || error instanceof NotCopyableError || error instanceof NotSearchableError;
+    if (isInconclusive) return false;
+    throw error;
+  }
+}
+var EscapeSearch = class {
+  #searchStart;
+  /**
+   * By state: true while it is on the current path; false once every path from it has ended in a
+   * violation.
+   */
+  #isOnPath = /* @__PURE__ */ new Map();
+  #successorRows = [];
+  #successorCount = 0;
+  #violatingAction = -1;
+  #hasThrown = false;
+  constructor(searchStart) {
+    this.#searchStart = searchStart;
+  }
+  alwaysEndsInViolation() {
+    const { hasThrown, hasFailed, start } = this.#searchStart;
+    if (hasThrown) return false;
+    return hasFailed[0] || this.#alwaysLeadsToViolation(start, 0);
+  }
+  state(action, words, length) {
+    this.#successorCount++;
+    if (action !== this.#violatingAction) this.#successorRows.push(words.slice(0, length));
+  }
+  violation(action) {
+    this.#violatingAction = action;
+  }
+  exception() {
+    this.#hasThrown = true;
+  }
+  /** Returns true if every path from here ends in a violation. */
+  #alwaysLeadsToViolation(row, depth) {
+    const key = row.join();
+    const isOnPath = this.#isOnPath.get(key);
+    if (isOnPath !== void 0) return !isOnPath;
+    if (depth >= DEPTH_MAX5 || this.#isOnPath.size >= STATES_MAX) return false;
+    this.#isOnPath.set(key, true);
+    this.#successorRows = [];
+    this.#successorCount = 0;
+    this.#violatingAction = -1;
+    this.#searchStart.space.expand(row, this);
+    const successorRows = this.#successorRows;
+    if (this.#successorCount === 0 || this.#hasThrown) return false;
+    if (!successorRows.every((next) => this.#alwaysLeadsToViolation(next, depth + 1))) return false;
+    this.#isOnPath.set(key, false);
+    return true;
+  }
+};
+
+// engine/schedulers/search/suspicions.ts
+var REPLAYED_PATHS_MAX = 100;
+var Suspicions = class {
+  /** For each monitor, a run in which it reported a violation. */
+  found;
+  exception;
+  /** The limit that the program exceeded in a replay: see `PlanResult.cutOff`. */
+  cutOff;
+  #options;
+  /** By monitor, or undefined for exceptions: number of paths that did not fail. */
+  #unconfirmedCounts = /* @__PURE__ */ new Map();
+  constructor(options) {
+    this.#options = options;
+    this.found = options.monitors.map(() => void 0);
+    for (const { monitor, violation } of options.searchStart.space.failuresAtStart) {
+      this.confirm({ actions: [], violation }, monitor);
+    }
+  }
+  get unconfirmedCount() {
+    return [...this.#unconfirmedCounts.values()].reduce((sum, count) => sum + count, 0);
+  }
+  /**
+   * Returns whether a path fails in the simulator, and records its run if so.
+   *
+   * @throws NotSearchableError if the monitor is the reason why it does not.
+   */
+  confirm(path, monitor) {
+    const count = this.#unconfirmedCounts.get(monitor) ?? 0;
+    const isReplayed = count < REPLAYED_PATHS_MAX && this.cutOff === void 0;
+    const run = isReplayed ? this.#findRun(path, monitor, count) : void 0;
+    if (run === void 0) this.#unconfirmedCounts.set(monitor, count + 1);
+    else if (monitor === void 0) this.exception = run;
+    else this.found[monitor] = run;
+    return run !== void 0;
+  }
+  #findRun(path, monitor, attempt) {
+    const { runContext, scenario, searchStart: { space, before }, commands } = this.#options;
+    const actions = path.actions.map(
+      (code) => toScheduleAction(space, code, { scenario, commands })
+    );
+    const schedule = [...before, ...actions];
+    const factory = monitor === void 0 ? void 0 : this.#options.monitors[monitor];
+    const create = () => factory?.(runContext, scenario);
+    const { seed } = runContext;
+    try {
+      if (this.#fails({ seed, schedule }, create())) return { seed, schedule };
+      if (factory !== void 0) this.#assertMonitorIsRight(factory, path.violation, schedule);
+      if (before.length > 0) return void 0;
+      const otherRun = { seed: deriveSeed(seed, "suspicion", attempt), schedule };
+      return this.#fails(otherRun, create()) ? otherRun : void 0;
+    } catch (error) {
+      if (!(error instanceof LimitExceededError)) throw error;
+      this.cutOff = error.message;
+    }
+  }
+  #fails(run, monitor) {
+    const { runContext, scenario } = this.#options;
+    const replay2 = replayScenario({ runContext, scenario, ...run, monitor, eventsMax: 0 });
+    return (monitor === void 0 ? replay2.exception : replay2.violation) !== void 0;
+  }
+  #assertMonitorIsRight(factory, violation, schedule) {
+    const { runContext, scenario, searchStart: { before } } = this.#options;
+    const { seed } = runContext;
+    const runWith = (monitor, actions) => {
+      const world = createWorld({ runContext, scenario, seed, monitors: [monitor] });
+      for (const action of actions) if (!world.isOver) perform(world, action);
+      return world.violations[0];
+    };
+    const fresh = factory(runContext, scenario);
+    if (before.length > 0) runWith(fresh, before);
+    if (!listBatchesBefore(violation).some((batch) => observeBatch(fresh, batch) !== void 0)) {
+      throw createHiddenMonitorStateError();
+    }
+    const inner = factory(runContext, scenario);
+    const withoutTime = {
+      observe: ({ node }, observation) => observeBatch(inner, { node, seen: [observation] })
+    };
+    if (runWith(withoutTime, schedule) === void 0) return;
+    throw new NotSearchableError(
+      "Cannot search with a monitor that depends on the time or the step number: both are 0 in a search. Give its check only other plans"
+    );
+  }
+};
+
+// engine/schedulers/search/walk_within_bounds.ts
+var STEPS_MAX_CHOICES = [50, 50, 50, 200, 1e3];
+var DISTURBANCE_RATES = [0.03, 0.1, 0.4];
+function walkWithinBounds(world, random, bounds, commands = []) {
+  const walk3 = new BoundedWalk(world, random, bounds, commands);
+  const lastStep = world.step + random.pick(STEPS_MAX_CHOICES);
+  const disturbanceRate = random.pick(DISTURBANCE_RATES);
+  while (!world.isOver && world.step < lastStep) {
+    if (!walk3.step(disturbanceRate)) return;
+  }
+}
+var BoundedWalk = class {
+  constructor(world, random, bounds, commands) {
+    this.world = world;
+    this.random = random;
+    this.bounds = bounds;
+    this.commands = commands;
+    this.#timeoutsLeft = bounds.timeouts;
+    this.#crashesLeft = bounds.crashes ?? 0;
+    this.#duplicatesLeft = bounds.duplicates ?? 0;
+  }
+  world;
+  random;
+  bounds;
+  commands;
+  #timeoutsLeft;
+  #crashesLeft;
+  #duplicatesLeft;
+  #commandsSent = 0;
+  /** Returns false if no step is possible. */
+  step(disturbanceRate) {
+    const { world, random, bounds: { isWithin } } = this;
+    const messages = world.queue.items.filter(
+      (item) => item.kind === "message" && !item.isGone && canReceive(world, item) && (isWithin?.(item.payload) ?? true)
+    );
+    const isDisturbed = messages.length === 0 || random.chance(disturbanceRate);
+    const others = isDisturbed ? this.#listOtherSteps(messages) : [];
+    if (others.length > 0) random.pick(others)();
+    else if (messages.length > 0) world.deliver(random.pick(messages), this.#tear);
+    return others.length + messages.length > 0;
+  }
+  #listOtherSteps(messages) {
+    const steps = this.world.nodes.flatMap((_, node) => this.#listStepsOf(node));
+    if (this.#duplicatesLeft === 0 || messages.length === 0) return steps;
+    return [...steps, () => {
+      this.#duplicatesLeft--;
+      this.world.duplicate(this.random.pick(messages));
+    }];
+  }
+  #listStepsOf(node) {
+    const { world, random } = this;
+    if (!world.isRunning(node)) return [() => world.restart(node, this.#tear)];
+    const steps = [];
+    const timers = [...world.states[node].timers.values()];
+    if (this.#timeoutsLeft > 0 && timers.length > 0) {
+      steps.push(() => {
+        const timer = timers.reduce((first, other) => other.atMs < first.atMs ? other : first);
+        this.#timeoutsLeft--;
+        world.advanceTo(timer.atMs);
+        world.fire(timer, this.#tear);
+      });
+    }
+    if (this.#crashesLeft > 0) {
+      steps.push(() => {
+        this.#crashesLeft--;
+        world.crash(node, random.chance(0.5));
+      });
+    }
+    const next = this.commands.at(this.#commandsSent);
+    if (next !== void 0 && (next.node ?? world.nodes[node]) === world.nodes[node]) {
+      steps.push(() => {
+        this.#commandsSent++;
+        world.command(node, next.command, this.#tear);
+      });
+    }
+    return steps;
+  }
+  #tear = ({ length }) => {
+    const mayTear = this.bounds.isTorn && this.#crashesLeft > 0 && length > 0;
+    if (!mayTear || !this.random.chance(DISTURBANCE_RATES[1])) return void 0;
+    this.#crashesLeft--;
+    return this.random.between(0, length - 1);
+  };
+};
+
+// engine/schedulers/plan_search.ts
+var WORK_PER_STATE = 0.25;
+var RANDOM_RUNS_MAX = 1e3;
+function planSearch(name, scenario, options) {
+  const plan = { ...options, commands: options.commands?.map(toPlannedCommand) };
+  return {
+    kind: "search",
+    name,
+    scenario,
+    isInevitable: ({ monitor, ...prefix }) => isViolationInevitable(() => ({
+      ...prefix,
+      monitors: [monitor(prefix.runContext, prefix.scenario)],
+      bounds: { timeouts: prefix.scenario.nodes.length }
+    })),
+    run: (runContext, monitors) => runContext.sample === void 0 ? new SearchPlanRun(scenario, plan, runContext, monitors).run(name) : { found: monitors.map(() => void 0), coverage: "no search in a sample" }
+  };
+}
+function toPlannedCommand(given, index) {
+  if ("command" in given) return given;
+  const { node, body, id = `s${index + 1}`, client = "client" } = given;
+  return { atMs: 0, node, command: { id, client, body } };
+}
+var SearchPlanRun = class {
+  #scenario;
+  #plan;
+  #runContext;
+  #monitors;
+  #hasReachedLimit = false;
+  constructor(scenario, plan, runContext, monitors) {
+    this.#scenario = scenario;
+    this.#plan = plan;
+    this.#runContext = runContext;
+    this.#monitors = monitors;
+  }
+  run(name) {
+    const result = this.#searchFrom(this.#runPrelude());
+    return this.#hasReachedLimit && isOpen(result) ? this.#addRandomRuns(name, result) : result;
+  }
+  get #statesMax() {
+    const { statesMax, statesMaxOnceFailed = statesMax } = this.#plan;
+    return this.#runContext.isSettled ? statesMaxOnceFailed : statesMax;
+  }
+  #addRandomRuns(name, searched) {
+    const { from, bounds, commands } = this.#plan;
+    const scenario = {
+      ...this.#scenario,
+      meanWorkMax: this.#statesMax * WORK_PER_STATE / RANDOM_RUNS_MAX,
+      walk(world, random) {
+        if (from !== void 0) playPrelude(world, from);
+        if (!world.isOver) removeCutsAndPauses(world);
+        walkWithinBounds(world, random, bounds, commands);
+      }
+    };
+    const open = this.#monitors.filter((_, index) => searched.found[index] === void 0);
+    const walked = planWalks(name, scenario, RANDOM_RUNS_MAX).run(this.#runContext, open);
+    const found = walked.found.values();
+    return {
+      ...searched,
+      ...walked,
+      found: searched.found.map((run) => run ?? found.next().value),
+      coverage: `${searched.coverage}; ${walked.coverage} ${AFTER_SEARCH}`
+    };
+  }
+  #searchFrom(prelude) {
+    const { result, mode } = this.#exploreFrom(prelude);
+    if (!isOpen(result) || !comparesInputs(mode)) return result;
+    try {
+      const deeper = this.#exploreFrom(prelude, { ...mode, comparison: "visible state" }).result;
+      return {
+        ...deeper,
+        found: result.found.map((run, index) => run ?? deeper.found[index]),
+        unfinished: result.unfinished,
+        coverage: `${result.coverage}; ${deeper.coverage}`
+      };
+    } catch (error) {
+      if (error instanceof LimitExceededError) return result;
+      throw error;
+    }
+  }
+  #exploreFrom(prelude, first) {
+    return exploreInFastestMode(
+      () => this.#createSearchOptions(prelude.schedule),
+      (searchStart, mode) => ({ result: this.#explore(searchStart, mode, prelude), mode }),
+      first
+    );
+  }
+  #explore(searchStart, mode, prelude) {
+    const { words } = prelude;
+    const { hasFailed, hasThrown, before } = searchStart;
+    const failingRun = { seed: this.#runContext.seed, schedule: before };
+    const found = hasFailed.map((failed) => failed ? failingRun : void 0);
+    if (hasThrown) {
+      return {
+        found,
+        exception: failingRun,
+        coverage: `no search${words}: the program threw before`
+      };
+    }
+    const passingIndexes = hasFailed.flatMap((failed, index) => failed ? [] : [index]);
+    const haveAllFailed = passingIndexes.length === 0 && this.#monitors.length > 0;
+    if (haveAllFailed) return { found, coverage: `no search${words}: it had failed before` };
+    const { result, suspicions } = this.#search(
+      searchStart,
+      passingIndexes.map((index) => this.#monitors[index]),
+      { ...this.#plan, statesMax: this.#statesMax }
+    );
+    this.#hasReachedLimit ||= !result.isFinished;
+    passingIndexes.forEach((monitor, place) => found[monitor] = suspicions.found[place]);
+    const judged = searchStart.space.listJudged();
+    const { exception, cutOff, unconfirmedCount } = suspicions;
+    const isFinished = result.isFinished && unconfirmedCount === 0 && mode.comparison !== "visible state";
+    return {
+      found,
+      judged: hasFailed.map((failed, index) => failed || judged[passingIndexes.indexOf(index)]),
+      exception,
+      cutOff,
+      unfinished: prelude.unfinished ?? explainUnfinished(result, unconfirmedCount),
+      coverage: this.#describe({ ...result, isFinished }, mode, words) + describeUnconfirmed(unconfirmedCount)
+    };
+  }
+  /** Searches for failures that also happen in the simulator. */
+  #search(searchStart, monitors, limits) {
+    const runContext = this.#runContext;
+    const suspicions = new Suspicions({
+      runContext,
+      scenario: this.#scenario,
+      searchStart,
+      monitors,
+      commands: limits.commands
+    });
+    const result = search(searchStart.space, searchStart.start, {
+      ...limits,
+      monitors: monitors.length,
+      confirm: (path, monitor) => suspicions.confirm(path, monitor)
+    });
+    runContext.stats.states += result.distinctStates;
+    runContext.stats.events += result.states;
+    return { result, suspicions };
+  }
+  #createSearchOptions(schedule) {
+    const runContext = this.#runContext;
+    const scenario = this.#scenario;
+    const createdMonitors = this.#monitors.map((monitor) => monitor(runContext, scenario));
+    const { dice, symmetricNodes, symmetry, bounds, commands } = this.#plan;
+    return {
+      runContext,
+      scenario,
+      schedule,
+      monitors: createdMonitors,
+      bounds,
+      commands,
+      dice,
+      symmetricNodes,
+      symmetry
+    };
+  }
+  /** Runs as much of the script as the program allows. The search starts from there. */
+  #runPrelude() {
+    const { from } = this.#plan;
+    if (from === void 0) return { schedule: [], words: "" };
+    const runContext = this.#runContext;
+    const recorder = new Recorder(runContext.guest, { eventsMax: 0 });
+    const { seed } = runContext;
+    const world = createWorld({
+      runContext,
+      scenario: this.#scenario,
+      seed,
+      monitors: [],
+      recorder
+    });
+    const stop = playPrelude(world, from);
+    const { schedule } = recorder;
+    if (stop === void 0) return { schedule, words: ", from where the script ends" };
+    return {
+      schedule,
+      words: `, from where the script stopped (${stop})`,
+      unfinished: `its script stopped (${stop}): fix the line, or end it with ?`
+    };
+  }
+  #describe(result, mode, words) {
+    const { distinctStates: distinct, isFinished, depth } = result;
+    const count = distinct.toLocaleString("en-US");
+    const { boundsInWords } = this.#plan;
+    const { length } = this.#scenario.nodes;
+    const boundsText = `${length} nodes, ${boundsInWords}${words}`;
+    const extentText = isFinished ? `all ${count} states of ${boundsText}` : `${count} states of ${boundsText}, to a depth of ${depth} steps; not all`;
+    if (mode.comparison === "visible state") {
+      return `${extentText}, told apart by their visible parts`;
+    }
+    if (!comparesInputs(mode)) return extentText;
+    return `${extentText}, by replaying, since the program hides some of its state`;
+  }
+};
+function playPrelude(world, script) {
+  try {
+    runScript(world, script);
+  } catch (error) {
+    if (!(error instanceof ScriptError)) throw error;
+  }
+  return world.miss;
+}
+function isOpen({ unfinished, exception, cutOff, found }) {
+  return unfinished !== void 0 && exception === void 0 && cutOff === void 0 && found.includes(void 0);
+}
+function explainUnfinished(result, unconfirmedCount) {
+  if (unconfirmedCount > 0) {
+    return "it found failures that do not happen in the simulator, where random() varies and all clocks advance: set `dice`, or check this property without a search";
+  }
+  if (result.isFinished) return void 0;
+  return `it stopped after ${result.distinctStates} states: lower its bounds, or raise \`statesMax\` or \`depthMax\``;
+}
+function describeUnconfirmed(count) {
+  return count === 0 ? "" : `; ${count} suspicions did not hold`;
+}
+
+// engine/world/adversarial_node_ids.ts
+var ADVERSARIAL_NODE_IDS = [
+  ["n1", "n11", "n17", "n33", "n65", "n101", "n129", "n201", "n257"],
+  ["n1", "n9", "n13", "n21", "n25", "n51", "n513", "n1001", "n1025"]
+];
+
+// engine/monitors/format_ms.ts
+function formatMs(ms) {
+  if (ms < 1e3 || ms % 1e3 !== 0) return `${ms} ms`;
+  return ms === 1e3 ? "1 second" : `${ms / 1e3} seconds`;
+}
+
 // engine/monitors/apply_in_order.ts
 function applyInOrder(options = {}) {
   return new ApplyInOrder(options.isDurable ?? false);
@@ -14367,15 +15818,6 @@ var ReceiptLog = class {
     return firstStep;
   }
 };
-
-// engine/monitors/report_unreadable.ts
-function reportUnreadable({ node, step }, { callback, value, expected }) {
-  return {
-    message: `The check cannot read what happened at ${node} at step ${step}: its ${callback} returned ${formatValue(canonicalText(value))}, but must return ${expected}.`,
-    steps: [step],
-    nodes: [node]
-  };
-}
 
 // engine/monitors/causal_delivery.ts
 function causalDelivery(options) {
@@ -14642,176 +16084,6 @@ var ExactlyOnce = class {
   }
 };
 
-// engine/monitors/linearizable.ts
-function linearizable(options) {
-  assertCallbacks("linearizable", options, ["readCommand", "readAnswer"]);
-  const { model } = options;
-  if (typeof model?.apply !== "function" || typeof model.allows !== "function") {
-    throw new TypeError(
-      "The suite cannot use linearizable: model is not a model, such as registerModel() returns"
-    );
-  }
-  return new Linearizable(options);
-}
-var CONTEXT_SHOWN_MAX = 3;
-var OPERATIONS_SHOWN_MAX = 20;
-var Linearizable = class {
-  constructor(options) {
-    this.options = options;
-  }
-  options;
-  observedKinds = selectKinds("command", "reply");
-  calls = /* @__PURE__ */ new Map();
-  /** Logical time: the number of events so far. Only their order matters. */
-  logicalTime = 0;
-  observe({ node, step }, observation) {
-    if (observation.kind === "command") this.recordCall(observation.command, node, step);
-    if (observation.kind !== "reply") return;
-    const unreadable = this.recordAnswer(observation.id, observation.result, { node, step });
-    return unreadable ?? (step === 0 ? this.finish() : void 0);
-  }
-  finish() {
-    const operations = [...this.calls].map(([id, call]) => ({
-      id,
-      client: call.client,
-      input: call.input,
-      output: call.output,
-      calledAt: call.calledAt,
-      returnedAt: call.returnedAt
-    }));
-    const result = checkLinearizability(this.options.model, operations);
-    if (result.verdict === "unknown") {
-      throw new UndecidedError(
-        `The checker gave up on a run with ${operations.length} operations: too many of them were open at once, and it found no order that explains their answers.`
-      );
-    }
-    return result.verdict === "illegal" ? this.explain(result.operations, result.context, operations) : void 0;
-  }
-  hasJudged() {
-    return this.calls.values().some(
-      ({ input, returnedAt }) => returnedAt !== Infinity && this.hasWrongAnswers(input)
-    );
-  }
-  /** Returns false for an operation whose answer the model ignores, such as a write. */
-  hasWrongAnswers(input) {
-    const { model } = this.options;
-    try {
-      return !model.allows(model.initial, input, /* @__PURE__ */ Symbol("no answer"));
-    } catch {
-      return true;
-    }
-  }
-  explain(conflicting, context, history) {
-    const hasOnlyReads = context.length === 0 && conflicting.every(({ input }) => this.options.model.isRead(input));
-    const writes = new Set(this.findWritesOfReads(conflicting, hasOnlyReads ? history : context));
-    for (const write of context.toReversed()) {
-      if (writes.size < CONTEXT_SHOWN_MAX) writes.add(write);
-    }
-    const shown = [...conflicting, ...writes].sort((one, other) => one.calledAt - other.calledAt);
-    const skipped = shown.splice(
-      OPERATIONS_SHOWN_MAX / 2,
-      Math.max(0, shown.length - OPERATIONS_SHOWN_MAX)
-    );
-    const texts = shown.map((each) => this.describe(each));
-    if (skipped.length > 0) texts.splice(OPERATIONS_SHOWN_MAX / 2, 0, `${skipped.length} more`);
-    const culpritAt = Math.max(...conflicting.map(({ returnedAt }) => returnedAt).filter(isFinite));
-    const operations = shown.map((each) => ({
-      ...this.toClientOperation(each),
-      ...each.returnedAt === culpritAt && { isCulprit: true }
-    }));
-    const hiddenCount = context.length - writes.size;
-    return {
-      message: `No order of the operations explains these answers: ${texts.join("; ")}.` + (hiddenCount > 0 ? ` Other writes that are not listed: ${hiddenCount}.` : ""),
-      steps: listOperationSteps(operations),
-      nodes: operations.map(({ node }) => node),
-      operations
-    };
-  }
-  /** Returns for each read the last of the candidates that writes the value that it returned. */
-  findWritesOfReads(conflicting, candidates) {
-    const { model } = this.options;
-    return conflicting.flatMap((read) => {
-      const isReadFrom = (state) => model.allows(state, read.input, read.output);
-      if (!model.isRead(read.input) || isReadFrom(model.initial)) return [];
-      return candidates.findLast(
-        ({ input, calledAt }) => calledAt < read.returnedAt && isReadFrom(model.apply(model.initial, input))
-      ) ?? [];
-    });
-  }
-  recordCall(command, node, step) {
-    const known = this.calls.get(command.id);
-    if (known !== void 0) {
-      known.retryStep = step;
-      return;
-    }
-    const input = this.options.readCommand(command);
-    if (input === void 0) return;
-    this.calls.set(command.id, {
-      node,
-      client: command.client,
-      input,
-      calledAt: this.logicalTime++,
-      calledStep: step,
-      retryStep: -1,
-      returnedAt: Infinity,
-      returnedStep: -1
-    });
-  }
-  /** Returns a violation if `readAnswer` returns something that is not an answer. */
-  recordAnswer(id, result, { node, step }) {
-    const call = this.calls.get(id);
-    if (call === void 0) return;
-    const answer = this.options.readAnswer(result, call.input);
-    if (answer === void 0 || answer === null) return;
-    if (answer.kind !== "done" && answer.kind !== "refused") {
-      const expected = '{kind: "done", output}, {kind: "refused"} or undefined';
-      return reportUnreadable({ node, step }, { callback: "readAnswer", value: answer, expected });
-    }
-    if (call.returnedAt !== Infinity) {
-      if (answer.kind === "done") this.recordFurtherAnswer(id, answer.output, { node, step });
-    } else if (answer.kind === "done") {
-      call.node = node;
-      call.output = answer.output;
-      call.returnedAt = this.logicalTime++;
-      call.returnedStep = step;
-    } else if (call.retryStep < 0) {
-      this.calls.delete(id);
-    }
-  }
-  /** Records another value that a read has returned, as a read of its own. */
-  recordFurtherAnswer(id, output, { node, step }) {
-    const call = this.calls.get(id);
-    if (!this.options.model.isRead(call.input)) return;
-    const text = canonicalText(output);
-    const furtherId = `${id}
-${text}`;
-    if (text === canonicalText(call.output) || this.calls.has(furtherId)) return;
-    const returnedAt = this.logicalTime++;
-    this.calls.set(furtherId, { ...call, node, output, returnedAt, returnedStep: step });
-  }
-  toClientOperation({ id, input, output }) {
-    const { node, calledStep, retryStep, returnedStep } = this.calls.get(id);
-    const answerText = returnedStep < 0 ? "" : `: ${formatData2(output)}`;
-    return {
-      node,
-      label: this.options.describe?.(input, output) ?? formatData2(input) + answerText,
-      calledStep,
-      ...returnedStep >= 0 && { answeredStep: returnedStep },
-      ...retryStep >= 0 && { retryStep }
-    };
-  }
-  describe(operation) {
-    const shown = this.toClientOperation(operation);
-    if (this.options.describe !== void 0) return describeOperation(shown);
-    const { client, input, output } = operation;
-    const asked = `${client} asked ${formatData2(input)} at step ${shown.calledStep}`;
-    return shown.answeredStep === void 0 ? `${asked} and got no answer from ${shown.node}` : `${asked} and got ${formatData2(output)} from ${shown.node} at step ${shown.answeredStep}`;
-  }
-};
-function formatData2(data) {
-  return formatValue(canonicalText(data));
-}
-
 // engine/monitors/mention_retry.ts
 var RETRY_LABEL = "old value after a retry";
 function mentionRetry(missed, retried) {
@@ -14875,10 +16147,12 @@ export {
   MISSPELLED_TIMER,
   NO_FAULTS,
   OUTAGE_MS_MAX,
+  OpenCommands,
   PROFILES,
   Process,
   Random,
   ReceiptLog,
+  SERVICE_HINTS,
   SHORT_OUTAGE_MS_MAX,
   ScriptedPeer,
   SteeredNetwork,
@@ -14887,6 +16161,7 @@ export {
   ValueDraws,
   World,
   allDoneWithin,
+  answeredOnce,
   applyInOrder,
   assertMethods,
   awaitReaction,
@@ -14910,6 +16185,7 @@ export {
   formatData,
   formatMs,
   formatValue,
+  hiddenServiceSuite,
   instantiateAgain,
   keyValueModel,
   linearizable,
@@ -14936,7 +16212,9 @@ export {
   scriptedPlan,
   selectKinds,
   sendLast,
+  serviceSuite,
   trustedGuest,
+  withLostNodes,
   withPublicPlans,
   withStandIns
 };

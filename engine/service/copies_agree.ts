@@ -3,7 +3,7 @@ import { Agreement, type RecentUpdate } from "./agreement.ts";
 import { formatBody, type ServiceDescription } from "./description.ts";
 import { exploreOrders } from "./explore_orders.ts";
 import { type AnsweredCall, type Call, describeAnswer, listAnswers } from "./report_answers.ts";
-import { reportAnswers, SHOWN_MAX } from "./report_answers.ts";
+import { listUpdates, reportAnswers } from "./report_answers.ts";
 import { encodeAnswer, SingleCopy, type State } from "./single_copy.ts";
 
 /**
@@ -76,14 +76,12 @@ export class CopiesAgree implements Monitor {
     const other = this.#answeredReads.find(({ body }) => formatBody(body) === asked);
     if (other !== undefined) {
       const message = `${describeAnswer(other)}, but ${describeAnswer(read)}, ${time}.`;
-      return reportAnswers(message, this.#updates, [other, read]);
+      return reportAnswers(message, [], [other, read]);
     }
-    const shown = this.#updates.slice(-SHOWN_MAX)
-      .map(({ body, node }) => `${formatBody(body)} at ${node}`);
-    if (this.#updates.length > SHOWN_MAX) shown.unshift("earlier updates");
-    const cause = shown.length === 0 ? "Without updates" : `After ${shown.join(", then ")}`;
+    const updates = this.#updates;
+    const cause = updates.length === 0 ? "Without updates" : `After ${listUpdates(updates)}`;
     const message = `${describeAnswer(read)}, ${time}. ${cause}, the answer is ` +
       `${listAnswers(this.#copy, this.#states, read.body)}.`;
-    return reportAnswers(message, this.#updates, [read]);
+    return reportAnswers(message, updates, [read]);
   }
 }

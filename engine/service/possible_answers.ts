@@ -33,7 +33,6 @@ export class PossibleAnswers implements Monitor {
     }
     const call = observation.kind === "reply" ? this.#calls.get(observation.id) : undefined;
     if (observation.kind !== "reply" || call === undefined) return;
-    call.answeredStep = step;
     const { body, bit } = call;
     const text = encodeAnswer(observation.result);
     const states = this.#explore().filter(({ applied }) => (applied & bit) === 0n)
@@ -43,7 +42,7 @@ export class PossibleAnswers implements Monitor {
     const answered = { ...call, node, answeredStep: step, text };
     const message = `${describeAnswer(answered)}. Even a copy that has missed updates would ` +
       `answer ${listAnswers(this.#copy, states, body)}.`;
-    return reportAnswers(message, this.#updates.filter((each) => each !== call), [answered]);
+    return reportAnswers(message, [], [answered]);
   }
 
   hasJudged(): boolean {

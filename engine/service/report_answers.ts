@@ -1,12 +1,12 @@
-/** The words and operations with which the monitors of "copies agree" report wrong answers. */
-import { listOperationSteps } from "../linearizability/client_operations.ts";
+/** The words with which the monitors of "copies agree" report wrong answers. */
+import { joinNames } from "../counterexamples/name_node.ts";
 import { formatValue } from "../monitors/canonical_text.ts";
-import type { ClientOperation, NodeId, Violation } from "../types.ts";
+import type { NodeId, Violation } from "../types.ts";
 import { type Body, formatBody } from "./description.ts";
 import type { SingleCopy, State } from "./single_copy.ts";
 
 /** Maximum number of updates, and of right answers, in a message. */
-export const SHOWN_MAX = 4;
+const SHOWN_MAX = 4;
 
 export interface Call {
   readonly body: Body;
@@ -32,25 +32,25 @@ export function listAnswers(copy: SingleCopy, states: readonly State[], body: Bo
   return texts.length > SHOWN_MAX ? `${shown} or the like` : shown;
 }
 
-/** The last of the calls is the culprit. */
+/** Names the last few updates: `add(5) at step 1 and add(3) at step 4`. */
+export function listUpdates(updates: readonly Call[]): string {
+  const names = updates.slice(-SHOWN_MAX).map(({ body, step }) =>
+    `${formatBody(body)} at step ${step}`
+  );
+  return joinNames(updates.length > SHOWN_MAX ? ["earlier updates", ...names] : names);
+}
+
+/** Reports the answers that a message names. The last one is wrong. */
 export function reportAnswers(
   message: string,
   updates: readonly Call[],
   calls: readonly AnsweredCall[],
 ): Violation {
-  const toOperation = ({ node, step, answeredStep }: Call, label: string): ClientOperation => ({
-    node,
-    label,
-    calledStep: step,
-    answeredStep,
-  });
-  const operations = [
-    ...updates.slice(-SHOWN_MAX).map((each) => toOperation(each, `got ${formatBody(each.body)}`)),
-    ...calls.map((call): ClientOperation => ({
-      ...toOperation(call, `answered ${formatBody(call.body)} with ${formatValue(call.text)}`),
-      isCulprit: call === calls.at(-1) ? true : undefined,
-    })),
-  ].sort((one, other) => one.calledStep - other.calledStep);
-  const nodes = [...new Set(operations.map(({ node }) => node))];
-  return { message, steps: listOperationSteps(operations), nodes, operations };
+  const shown = updates.slice(-SHOWN_MAX);
+  const steps = [
+    ...shown.map(({ step }) => step),
+    ...calls.map(({ answeredStep }) => answeredStep),
+  ];
+  const nodes = [...shown, ...calls].map(({ node }) => node);
+  return { message, steps: [...new Set(steps)], nodes: [...new Set(nodes)] };
 }

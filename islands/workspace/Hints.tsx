@@ -11,6 +11,7 @@ const LOADING_FAILED_TEXT = "The hint could not be loaded. Check your connection
 /** An exercise's hints. As in the task, the stylesheet shows only those of the chosen stage. */
 export function Hints({ workspace }: { workspace: Workspace }) {
   const { groups } = workspace.exercise.hints;
+  if (groups.length === 0) return <p>This exercise has no general hints.</p>;
   if (groups.length === 1) return <HintGroup workspace={workspace} stage={1} title="Hints" />;
   return (
     <div class="grid grid-cols-1 gap-8">

@@ -7,11 +7,13 @@ import { collectOutput } from "@/tests/server/start_site.ts";
 import { SITE_ROUTES } from "@/tests/server/visitors.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
+import { scaffoldExercise } from "@/tools/new/scaffold_exercise.ts";
 
 const SECRET = "secret-lab";
 /** The chapter embeds this exercise, and "Find it" uses its solution. */
 const REPLACED = "gcounter";
 const PUBLISHED = "open-lab";
+const SERVICE = "visitors";
 /** A search for the first word finds the second, which no response may contain. */
 const [QUERY, MARKER] = ["zebrafish", "quokka"];
 const SOLUTION = `${Deno.cwd()}/solutions/judge-payments/solution.ts`;
@@ -218,13 +220,13 @@ async function checkPostponement(staff: string): Promise<void> {
   assert.equal((await send(request, student)).status, 404);
 }
 
-async function checkLearnCommand(member: string): Promise<void> {
-  const { text } = await post("/account/tokens", { name: "laptop" }, member);
+async function checkLearnCommand(member: string, slug: string, solution: string): Promise<void> {
+  const { text } = await post("/account/tokens", { name: slug }, member);
   const env = { TRUTHLAB_SITE: url, TRUTHLAB_TOKEN: text.match(/truthlab_[\w-]{43}/)![0] };
   const program = `${locateBuild()}/learn/program.mjs`;
-  await using watcher = startNode([program, SECRET], env);
+  await using watcher = startNode([program, slug], env);
   await watcher.find(/failed/);
-  await using submission = startNode([program, "submit", SECRET, SOLUTION], env);
+  await using submission = startNode([program, "submit", slug, solution], env);
   await submission.find(/100 of 100 points/);
 }
 
@@ -236,6 +238,10 @@ Deno.test("own exercises are private until they open, and a backup has them", as
     PUBLISHED,
     (text) => text.replace("needs:", "isPublic: true, $&"),
   );
+  for (const [path, text] of Object.entries(await scaffoldExercise(SERVICE))) {
+    await Deno.mkdir(dirname(`${home}/own/${path}`), { recursive: true });
+    await Deno.writeTextFile(`${home}/own/${path}`, text.replace("needs:", "isPublic: true, $&"));
+  }
   {
     await using site = truthlab("start", { EXERCISES_DIR: `${home}/own` });
     [, url] = await site.find(/Truthlab is ready: (\S+)\//);
@@ -246,7 +252,14 @@ Deno.test("own exercises are private until they open, and a backup has them", as
 
     await t.step("on every route and in every file", () => checkRoutes(staff, member));
     await t.step("a later opening time also hides submissions", () => checkPostponement(staff));
-    await t.step("the learner's command works with a token", () => checkLearnCommand(member));
+    await t.step(
+      "the learner's command works with a token",
+      () => checkLearnCommand(member, SECRET, SOLUTION),
+    );
+    await t.step("a service runs and is graded without examples.ts or a grader", async () => {
+      assert.equal((await send(`GET /run/${SERVICE}.js`, "")).status, 200);
+      await checkLearnCommand(member, SERVICE, `${home}/own/solutions/${SERVICE}/solution.ts`);
+    });
     await t.step("a published exercise is for everybody, in its own languages", async () => {
       for (const path of [`/exercises/${PUBLISHED}`, `/run/${PUBLISHED}.js`]) {
         assert.equal((await send(`GET ${path}`, "")).status, 200, path);
