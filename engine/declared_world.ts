@@ -14,6 +14,8 @@ export interface DeclaredWorld {
   readonly faults: readonly Fault[];
   /** Maximum duration of one crash, pause or partition. Default: `OUTAGE_MS_MAX`. */
   readonly outageMsMax?: number;
+  /** The nodes that may stop for good: "fewer than half". Default: none. */
+  readonly lostNodes?: string;
   /** Absent if there are no clients. */
   readonly commands?: CommandLimits;
   /** The values in commands, by name. */
@@ -92,7 +94,7 @@ export interface TextValues {
 export interface ChoiceValues {
   /** Name of the values in the README: "keys". */
   readonly what: string;
-  readonly choices: readonly (string | number | boolean)[];
+  readonly choices: readonly (string | number | boolean | null)[];
 }
 
 export interface Deadline {

@@ -1,7 +1,8 @@
 /** Backs up the data folder while the site runs. See `deno task backup --help`. */
+import { existsSync } from "node:fs";
 import { BackupError } from "./backup/backup_error.ts";
 import { makeBackup } from "./backup/make_backup.ts";
-import { DATA_FOLDER_FILES } from "./backup/manifest.ts";
+import { DATA_FOLDER_FILES, OWN_EXERCISES_FOLDER } from "./backup/manifest.ts";
 import { locateOwnExercises } from "./backup/own_exercises.ts";
 import { readSettingsForBackup } from "./backup/read_settings_for_backup.ts";
 import { runCommand } from "./terminal/run_command.ts";
@@ -29,6 +30,11 @@ await runCommand({
     const names = files.map(({ name }) => name).filter((name) => DATA_FOLDER_FILES.includes(name));
     console.log(`${file}: ${names.join(", ")}, ${totalBytes} bytes`);
     if (files.length > names.length) console.log(`It includes your own exercises in ${ownFolder}`);
+    else if (!existsSync(ownFolder) && !ownFolder.endsWith(OWN_EXERCISES_FOLDER)) {
+      console.error(
+        `Warning: it has none of your exercises, since ${ownFolder} is gone. Set EXERCISES_DIR.`,
+      );
+    }
   },
   exitCodeOf: (error) => error instanceof BackupError ? 1 : undefined,
 });

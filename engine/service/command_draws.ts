@@ -37,6 +37,15 @@ export class CommandDraws {
     return body;
   }
 
+  /** Draws a command about the same things as the first ones, such as the same key. */
+  drawAlike(op: string): Body {
+    const fields = Object.entries(this.#description.commands[op]).flatMap(([name, field]) => {
+      const { used } = this.#findSource(field);
+      return used.length === 0 || ("isUnique" in field && field.isUnique) ? [] : [[name, used[0]]];
+    });
+    return { ...this.draw(op), ...Object.fromEntries(fields) };
+  }
+
   /** Counts the values of a command as used. */
   remember(body: Body): void {
     if (isRead(this.#description, body.op)) return;
@@ -73,6 +82,7 @@ export class CommandDraws {
 }
 
 const SAMPLE_LENGTH = 12;
+const LONG_SAMPLE_LENGTH = 400;
 
 /** Runs the model on some random series of commands. Returns the outcomes of each command. */
 export function sampleOutcomes(
@@ -86,8 +96,11 @@ export function sampleOutcomes(
     const draws = new CommandDraws(description, random);
     const copy = new SingleCopy(description);
     let state = copy.initial;
-    for (let count = 0; count < SAMPLE_LENGTH; count++) {
-      const op = random.pick(ops);
+    // Some answers need a large state, such as that of a full buffer.
+    const isLong = seed % 20 === 19;
+    const favorite = random.pick(ops);
+    for (let count = isLong ? LONG_SAMPLE_LENGTH : SAMPLE_LENGTH; count > 0; count--) {
+      const op = isLong && random.chance(0.8) ? favorite : random.pick(ops);
       const outcome = copy.run(state, draws.draw(op));
       outcomes.get(op)!.push(outcome);
       state = outcome.next;

@@ -1,14 +1,13 @@
 import { listPlans } from "../check_plans.ts";
-import { OUTAGE_MS_MAX } from "../declared_world.ts";
 import { planCrashPoints } from "../schedulers/plan_crash_points.ts";
 import { SPARSE_NODE_IDS } from "../schedulers/plan_swarm.ts";
 import { planWalks } from "../schedulers/plan_walks.ts";
-import { scriptedPlan } from "../schedulers/scripted_plan.ts";
 import type { Plan } from "../suite.ts";
 import { withLostNodes } from "../with_stand_ins.ts";
 import { Random } from "../world/random.ts";
 import { CommandDraws } from "./command_draws.ts";
 import type { ServiceDescription } from "./description.ts";
+import { planLongOutages } from "./plan_long_outages.ts";
 import { HOP_MS } from "./quorum_network.ts";
 import type { Service } from "./service.ts";
 import { createChecks, listSafetyChecks } from "./service_checks.ts";
@@ -69,19 +68,6 @@ function planCrashes(service: Service): Plan[] {
     const scenario = { ...cluster, forMs, commands: () => commands };
     return planCrashPoints(`a crash during an update at ${node}`, scenario);
   });
-}
-
-/** A node hears nothing for as long as an outage can last, while its peers hear its retries. */
-function planLongOutages(service: Service): Plan[] {
-  const cluster = service.createCluster();
-  const { nodes } = cluster;
-  if (!service.world.faults.includes("partition") || nodes.length === 1) return [];
-  const draws = new CommandDraws(service.description, new Random(1, "long outage"));
-  const deaf = nodes.at(-1);
-  const script = `cut ${nodes.slice(0, -1).join(" ")} > ${deaf}
-    command ${deaf} ${JSON.stringify(draws.draw(draws.updates[0]))}
-    linger ${OUTAGE_MS_MAX}ms`;
-  return [scriptedPlan("a node hears nothing for minutes", cluster, script)];
 }
 
 /** Quorums differ between odd and even clusters. */

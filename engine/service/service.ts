@@ -9,6 +9,8 @@ import { isRead } from "./single_copy.ts";
 
 export const COMMAND_COUNT_MAX = 400;
 export const BACKLOG_MAX = 12;
+/** The longest delay that a swarm draws for a message without faults. */
+const DELAY_MS_MAX = 30;
 
 /** A cluster in which some nodes may have stopped for good. */
 export interface Cluster extends Scenario {
@@ -63,14 +65,19 @@ function deriveWorld(description: ServiceDescription): DeclaredWorld {
     const what = isAmbiguous ? `\`${name}\` of \`${op}\`` : `\`${name}\``;
     return [what, declareField(what, field)];
   });
-  const condition = worksWith === undefined ? "" : `, even if only ${worksWith} is left,`;
-  const answered = { what: `after the faults${condition || ","} a command is answered within`, ms };
+  const delivered = {
+    what: "without faults, messages arrive in any order, within",
+    ms: DELAY_MS_MAX,
+  };
+  const answered = { what: "after the faults, a command is answered within", ms };
   const agreed = { what: "after the faults and the last update, all nodes agree within", ms };
   return {
     nodes: { ...nodes, usual: Math.max(nodes.min, Math.min(3, nodes.max)) },
     faults: [...faults],
+    lostNodes: worksWith &&
+      { "a majority": "fewer than half", "one node": "all but one" }[worksWith],
     commands: { what: "commands", countMax: COMMAND_COUNT_MAX, backlogMax: BACKLOG_MAX },
     values: Object.fromEntries(values),
-    deadlines: promise === "one copy" ? { answered } : { answered, agreed },
+    deadlines: promise === "one copy" ? { delivered, answered } : { delivered, answered, agreed },
   };
 }

@@ -23,7 +23,7 @@ export function listRuleDetails({ description: { worksWith } }: Service, name: s
     ]],
     ["agree", [
       "They must do so whenever there has been no fault and no update for the time in the limits.",
-      "Later updates must take effect after the ones from before that time.",
+      "Later updates must take effect after the ones from before that time, unless their node has crashed since.",
       "Otherwise, you choose the order, unless all new updates came one by one from the same node.",
       unanswered,
     ]],
@@ -38,14 +38,14 @@ export function listRuleDetails({ description: { worksWith } }: Service, name: s
 /** Hints for the derived checks. They fit any design. */
 export const SERVICE_HINTS: CheckHints = {
   "one-copy": [
-    { when: ["crash"], text: "What did the node know before its crash, and what had it saved?" },
+    { when: ["crash"], text: "A node crashed. What did it know before, and what had it saved?" },
     { when: ["duplicate"], text: "A message arrived twice. Did it take effect twice?" },
-    "Which nodes knew of the earlier command when it was answered, and did the later one ask them?",
+    "Compare the wrong answer with the task. Did its node miss an update, or apply one wrongly or twice?",
   ],
   "agree": [
     { when: ["crash"], text: "What had the node saved, and does it pass that on after a restart?" },
     { when: ["loss"], text: "A message was lost. How does its receiver ever learn of the update?" },
-    "Does every update reach every node, with the same result in whatever order they arrive?",
+    "Compare the answers exactly. Does every update reach every node, with the same result in any order?",
   ],
   "possible-answers": [
     { when: ["duplicate"], text: "A message arrived twice. Did it take effect twice?" },

@@ -7,7 +7,7 @@ import { trustedGuest } from "../world/trusted_guest.ts";
 import type { Body } from "./description.ts";
 import { hiddenServiceSuite } from "./hidden_service_suite.ts";
 import { serviceSuite } from "./service_suite.ts";
-import { SingleCopy } from "./single_copy.ts";
+import { encodeAnswer, SingleCopy } from "./single_copy.ts";
 
 function createStore(changes: object = {}) {
   return serviceSuite({
@@ -47,6 +47,10 @@ function translate(example: string, changes: object = {}): string[] {
 Deno.test("an update without an answer accepts any, but a missing value must be null", () => {
   assert.deepEqual(judge(createStore()), []);
   assert.deepEqual(judge(createStore(), ""), ["one-copy"]);
+  assert.equal(
+    encodeAnswer({ a: undefined, b: [undefined] }),
+    encodeAnswer(new Map([["a", null], ["b", [null]]])),
+  );
 });
 
 Deno.test("a description's mistakes are all named in one error", () => {
@@ -67,6 +71,8 @@ Deno.test("a description's mistakes are all named in one error", () => {
   ];
 
   for (const pattern of expected) assert.throws(() => createStore(mistakes), pattern);
+  const numbered = { put: { key: { min: 1, max: 9, isUnique: true } }, get: {} };
+  assert.throws(() => createStore({ commands: numbered }), /only texts can be unique/);
   assert.throws(() => createStore({ worksWith: "one node" }), /no program acts like one copy/);
 });
 
@@ -90,6 +96,8 @@ Deno.test("an example can't leave the limits that learners are told", () => {
   ] as const;
 
   for (const [example, pattern] of cases) assert.throws(() => translate(example), pattern);
+  const commands = { put: { key: { stem: "k", isUnique: true } }, get: {} };
+  assert.throws(() => translate("n1 put a; n1 put a", { commands }), /repeats a unique key/);
 });
 
 Deno.test("own checks watch the derived runs, and hidden ones stay out of the public suite", () => {

@@ -21,7 +21,20 @@ export interface Outcome {
 
 /** Returns equal texts for equal answers. A missing value is null, as in JSON and in Python. */
 export function encodeAnswer(answer: Data): string {
-  return canonicalText(answer ?? null);
+  return canonicalText(unify(answer));
+}
+
+/**
+ * Makes a Python dict equal to an object with the same fields. A field that is null becomes undefined,
+ * which `canonicalText` leaves out.
+ */
+function unify(value: Data): Data {
+  if (typeof value !== "object" || value === null) return value ?? null;
+  if (Array.isArray(value)) return value.map(unify);
+  if (value instanceof Set) return value;
+  const entries = value instanceof Map ? [...value] : Object.entries(value);
+  if (entries.some(([key]) => typeof key !== "string")) return value;
+  return Object.fromEntries(entries.map(([key, part]) => [key, unify(part) ?? undefined]));
 }
 
 /**

@@ -127,6 +127,7 @@ class SteeredRun {
       const sent = this.#send(this.clients.nextUpdate());
       if (sent !== undefined) this.#stall(sent, this.#updateHopCount - 2);
     }
+    if (this.#rates.crash > 0) this.#network.restart(this.random.pick(this.#network.nodes));
     for (let count = 0; count < 2 && this.#stalled.length > 0; count++) this.#resume();
     this.#read();
   }

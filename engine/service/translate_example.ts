@@ -5,6 +5,7 @@ import type { ScriptedPlan } from "../suite.ts";
 import type { Data } from "../types.ts";
 import type { Body, Field } from "./description.ts";
 import type { Service } from "./service.ts";
+import { isRead } from "./single_copy.ts";
 
 const NODE = /\bn(\d+)\b/g;
 /** A text in quotes counts as one piece, whatever it contains. */
@@ -36,9 +37,10 @@ const FAULTS_OF_VERBS: Readonly<Record<string, Fault>> = {
  */
 export function translateExample(service: Service, name: string, example: string): ScriptedPlan {
   const steps = (example.match(STEP) ?? []).map((step) => splitStep(step));
+  const uniqueTexts = new Set<Data>();
   const script = steps.flatMap((parts) => {
     const lines = parts.map((part) =>
-      isCommand(part) ? translateCommand(service, part) : checkLine(service, part)
+      isCommand(part) ? translateCommand(service, part, uniqueTexts) : checkLine(service, part)
     );
     return parts.some(isCommand) ? [...lines, formatPause(service)] : lines;
   });
@@ -63,7 +65,8 @@ function isCommand(part: string): boolean {
   return /^n\d+\b/.test(part);
 }
 
-function translateCommand({ description: { commands } }: Service, part: string): string {
+function translateCommand({ description }: Service, part: string, uniqueTexts: Set<Data>): string {
+  const { commands } = description;
   const [node, op = "", ...words] = part.match(WORD)!;
   if (!Object.hasOwn(commands, op)) {
     throw new SyntaxError(
@@ -77,6 +80,10 @@ function translateCommand({ description: { commands } }: Service, part: string):
   }
   const values = fields.map(([name, field], index) => {
     const value = readValue(field, words[index]);
+    if ("isUnique" in field && field.isUnique && !isRead(description, op)) {
+      if (uniqueTexts.has(value)) throw new SyntaxError(`"${part}" repeats a unique ${name}`);
+      uniqueTexts.add(value);
+    }
     if (value !== undefined) return [name, value];
     throw new SyntaxError(`in "${part}", ${words[index]} is not among the values of ${name}`);
   });

@@ -21,12 +21,29 @@ const set = serviceSuite({
   examples: {
     "no single order explains an add-wins set":
       "partition n1 | n2 n3; n1 add milk; n1 remove eggs; n2 add eggs; n2 remove milk",
+    "a node has forgotten what its peers know":
+      "n1 add milk; n1 add milk; settle 1000ms; crash n2; restart n2; n2 remove milk",
   },
 });
 
 Deno.test("sets pass whichever update wins, and without saving what their peers know", () => {
   assertPasses(set, readProgram("add_wins_set"));
   assertPasses(set, readProgram("last_writer_set"));
+});
+
+Deno.test("the first update after an agreement must answer like one copy", () => {
+  const counted = serviceSuite({
+    ...set.service.description,
+    commands: { add: { item }, list: {} },
+    initial: new Set<string>(),
+    updates: { add: (items, { item }) => [items.add(item), items.size] },
+    reads: { list: (items) => [...items].sort() },
+    examples: {},
+  });
+  const answering = (answer: string) => readProgram("last_writer_set", [['"ok"', answer]]);
+
+  assertPasses(counted, answering("Object.keys(this.entries).length"));
+  assertFails(counted, answering("1"), "agree");
 });
 
 const GOSSIP = 'this.context.setTimer("gossip", 300);';
@@ -56,6 +73,15 @@ const WRONG: Record<string, [check: string, program: string, edits: readonly Edi
     "state.removed[tag] = true;",
     "{ state.removed[tag] = true; break; }",
   ]]],
+  "forgets a removal after a minute": ["agree", "last_writer_set", [
+    ['isIn: op === "add" };', 'isIn: op === "add", atMs: this.context.now() };'],
+    [
+      "onTimer() {",
+      `onTimer() { for (const [item, { isIn, atMs }] of Object.entries(this.entries)) {
+        if (!isIn && this.context.now() > atMs + 60_000) delete this.entries[item];
+      }`,
+    ],
+  ]],
   "breaks no ties": ["agree", "last_writer_set", [["entry.node > own.node", "false"]]],
   "compares timestamps as text": ["agree", "last_writer_set", [[
     "entry.time > own.time",

@@ -83,7 +83,8 @@ export function formatLimits(world: DeclaredWorld): string {
   return `## Limits\n\n${lines.join("\n")}`;
 }
 
-function describeFaults({ faults, outageMsMax = OUTAGE_MS_MAX }: DeclaredWorld): string[][] {
+function describeFaults(world: DeclaredWorld): string[][] {
+  const { faults, outageMsMax = OUTAGE_MS_MAX, lostNodes } = world;
   const describe = (words: Partial<Record<Fault, string>>): string[] =>
     Object.entries(words).flatMap(([fault, text]) => faults.includes(fault as Fault) ? [text] : []);
   const messages = describe({ loss: "lost", duplication: "duplicated", delay: "delayed" });
@@ -100,7 +101,9 @@ function describeFaults({ faults, outageMsMax = OUTAGE_MS_MAX }: DeclaredWorld):
   const outageText = `${nameAnyOf(outages)}, for up to ${formatDuration(outageMsMax)}`;
   return [
     ["messages", messages.length > 0 ? `may be ${nameAnyOf(messages)}` : "arrive in time"],
-    ["a node", outages.length > 0 ? outageText : "never stops"],
+    ...outages.length > 0 ? [["a node", outageText]] : [],
+    ...lostNodes === undefined ? [] : [["nodes that stop for good", lostNodes]],
+    ...outages.length === 0 && lostNodes === undefined ? [["a node", "never stops"]] : [],
     ...clocks.length > 0 ? [["clocks", joinNames(clocks)]] : [],
   ];
 }

@@ -49,7 +49,9 @@ export function checkLimits(suite: Suite, runContext: RunContext): string[] {
 export function listExcesses(world: DeclaredWorld, run: MeasuredRun): string[] {
   return [
     ...listLimits(world).flatMap(({ findExcess }) => findExcess?.(run) || []),
-    ...[...run.meter.faults].filter((fault) => !world.faults.includes(fault)),
+    ...[...run.meter.faults].filter((fault) =>
+      !world.faults.includes(fault) && !(fault === "crash" && world.lostNodes !== undefined)
+    ),
   ];
 }
 

@@ -10,7 +10,9 @@ import { formatPythonApi } from "./format_python_api.ts";
 import { formatTypeScriptApi } from "./format_typescript_api.ts";
 
 const WRITTEN_MARK = "<!-- The command `check` writes everything below this line. -->";
-const LIMITS = /^## Limits\r?\n(?:\r?\n(?:\|.*(?:\r?\n|$))*)?/m;
+/** The heading and its table, with the blank lines around that. */
+const LIMITS = /^## Limits(?:\s+|$(?![^]))(?:\|.*\s*)*/m;
+const WRITTEN_SECTION = /^## (?:Limits|Done means)\s/;
 const DONE_MEANS = /^## Done means/m;
 
 const API_FORMATS: Readonly<Record<LanguageName, (api: Api) => string>> = {
@@ -45,17 +47,23 @@ export function deriveFiles(root: string, slug: string, suite: Suite): Map<strin
 export function updateReadme(readme: string, suite: Suite): string {
   const { world } = suite;
   if (world === undefined) return readme;
-  const limits = `${formatLimits(world)}\n`;
+  const limits = formatLimits(world);
+  // A blank line ends the table, also if text follows the heading directly.
+  const replaceTable = (text: string): string => text.replace(LIMITS, () => `${limits}\n\n`);
   if (isService(suite) && (readme.includes(WRITTEN_MARK) || !DONE_MEANS.test(readme))) {
-    const task = readme.split(WRITTEN_MARK)[0].trimEnd();
-    const sections = LIMITS.test(task) ? [task.replace(LIMITS, () => limits).trimEnd()] : [task];
-    sections.push(WRITTEN_MARK, ...LIMITS.test(task) ? [] : [limits.trimEnd()]);
-    return `${sections.join("\n\n")}\n\n## Done means\n\n${formatRules(suite)}`;
+    const [above, below = ""] = readme.split(WRITTEN_MARK);
+    // A section that the author has added at the end moves up.
+    const added = below.split(/^(?=## )/m).filter((section) => !WRITTEN_SECTION.test(section));
+    const task = [above, ...added].map((text) => text.trimEnd()).filter(Boolean).join("\n\n");
+    const sections = LIMITS.test(task)
+      ? [replaceTable(task).trimEnd(), WRITTEN_MARK]
+      : [task, WRITTEN_MARK, limits];
+    return [...sections, "## Done means", formatRules(suite)].join("\n\n");
   }
   if (hasLimits(readme, world)) return readme;
   return LIMITS.test(readme)
-    ? readme.replace(LIMITS, () => limits)
-    : readme.replace(DONE_MEANS, (heading) => `${limits}\n${heading}`);
+    ? replaceTable(readme)
+    : readme.replace(DONE_MEANS, (heading) => `${limits}\n\n${heading}`);
 }
 
 function formatRules({ checks, service }: ServiceSuite): string {

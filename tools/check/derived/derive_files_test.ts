@@ -40,6 +40,34 @@ Deno.test("in an author's own sections, only the table of limits changes", () =>
   assert.equal(added, before + after.replace("## Done", `${expected}## Done`));
 });
 
+Deno.test("a section below the written ones is kept, and text never touches a table", () => {
+  const readme = `${updateReadme("Task.", createQueue())}\n## Reading\n\nA paper.\n`;
+
+  assert.match(updateReadme(readme, createQueue()), /^Task\.\n\n## Reading\n\nA paper\.\n\n<!--/);
+  assert.match(updateReadme("## Limits\n\nText.\n", createQueue()), /\|\n\nText\.\n/);
+});
+
+Deno.test("an API allows rare answers, stored choices and names that Python reserves", async () => {
+  const root = await Deno.makeTempDir();
+  await Deno.mkdir(`${root}/exercises/jobs/python`, { recursive: true });
+  const suite = serviceSuite({
+    ...createQueue().service.description,
+    commands: { put: { from: ["red", "green", null] }, last: {} },
+    initial: [],
+    updates: {
+      put: (all: unknown[], { from }) => [[...all, from], all.length < 50 ? "ok" : "full"],
+    },
+    reads: { last: (all) => all.at(-1) },
+  });
+
+  const python = deriveFiles(root, "jobs", suite).get("exercises/jobs/python/api.py")!;
+
+  assert.match(
+    python,
+    /Answer: "full" \| "ok"\n.*\n {4}from_: str \| None\n[^]*Answer: str \| None/,
+  );
+});
+
 Deno.test("each language's API has the types of the commands and answers", async () => {
   const root = await Deno.makeTempDir();
   await Deno.mkdir(`${root}/exercises/jobs/python`, { recursive: true });

@@ -12,6 +12,11 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
 /** The names of the module itself, which no command's class can have. */
 const TAKEN_NAMES = ["Answer", "Any", "Command", "Context", "None", "Protocol", "Request"];
 
+const KEYWORDS =
+  ("and as assert async await break class continue def del elif else except finally for " +
+    "from global if import in is lambda nonlocal not or pass raise return try while with yield")
+    .split(" ");
+
 /** Returns the text of a service's `api.py`. */
 export function formatPythonApi({ className, commands, answer, methods }: Api): string {
   const classes = commands.map(({ op, fields, answer }) =>
@@ -104,5 +109,6 @@ function nameClass(op: string): string {
 }
 
 function toSnakeCase(name: string): string {
+  if (KEYWORDS.includes(name)) return `${name}_`;
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }

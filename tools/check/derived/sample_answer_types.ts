@@ -1,5 +1,6 @@
 import { sampleOutcomes } from "@/engine/service/command_draws.ts";
 import type { ServiceDescription } from "@/engine/service/description.ts";
+import type { Outcome } from "@/engine/service/single_copy.ts";
 import type { Data } from "@/engine/types.ts";
 
 /** The type of a value, as far as all languages can say it. */
@@ -18,12 +19,17 @@ const LITERALS_MAX = 2;
 
 /** Returns the types of each command's answers, by running the model on random commands. */
 export function sampleAnswerTypes(description: ServiceDescription): Map<string, DataType[]> {
+  // A program answers with a field's text, which is any string to it.
+  const choices = Object.values(description.commands).flatMap(Object.values).flat();
+  const hasChoice = ({ answer }: Outcome): boolean =>
+    typeof answer === "string" && choices.includes(answer);
   return new Map(
     [...sampleOutcomes(description, SERIES_COUNT)].map(([op, outcomes]) => [
       op,
-      outcomes.some(({ answerText }) => answerText === undefined)
-        ? ["unknown"]
-        : listTypes(outcomes.map(({ answer }) => answer), LITERALS_MAX),
+      outcomes.some(({ answerText }) => answerText === undefined) ? ["unknown"] : listTypes(
+        outcomes.map(({ answer }) => answer),
+        outcomes.some(hasChoice) ? 0 : LITERALS_MAX,
+      ),
     ]),
   );
 }
