@@ -158,13 +158,16 @@ const STEPS = {
       Deno.writeTextFile(`${own}/${path}`, (await read(path)).replace(from, to));
     await edit("exercises/hello/exercise.ts", "2000", "3000");
     await edit("exercises/hello/exercise.ts", '"crash"]', '"crash", "power failure"]');
-    await edit("exercises/hello/starter.ts", "TODO", "Later");
+    await edit("exercises/hello/starter.ts", "DO:", "morrow:");
     await edit("exercises/hello/starter.ts", "count = 0", "count: string = 0");
     await edit("solutions/hello/solution.ts", "RETRY_MS = 100", "RETRY_MS = 5000");
 
     const { errors } = await truthlab("check hello", 1);
 
-    assert.match(errors, /mark with TODO[^]*TS2322[^]*solution\.ts must pass, but failed answered/);
+    assert.match(
+      errors,
+      /what the learner must write[^]*TS2322[^]*solution\.ts must pass, but failed answered/,
+    );
     assert.match(await read("exercises/hello/README.md"), /answered within \| 3 seconds/);
     assert.match(await read("exercises/hello/api.ts"), /sync\(\): void/);
   },
