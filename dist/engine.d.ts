@@ -963,6 +963,8 @@ export interface DeclaredWorld {
 	readonly faults: readonly Fault[];
 	/** Maximum duration of one crash, pause or partition. Default: `OUTAGE_MS_MAX`. */
 	readonly outageMsMax?: number;
+	/** The nodes that may stop for good: "fewer than half". Default: none. */
+	readonly lostNodes?: string;
 	/** Absent if there are no clients. */
 	readonly commands?: CommandLimits;
 	/** The values in commands, by name. */
@@ -1021,7 +1023,7 @@ interface TextValues {
 interface ChoiceValues {
 	/** Name of the values in the README: "keys". */
 	readonly what: string;
-	readonly choices: readonly (string | number | boolean)[];
+	readonly choices: readonly (string | number | boolean | null)[];
 }
 interface Deadline {
 	/** The row of the README, which the time completes: "a node answers a message within". */

@@ -8923,30 +8923,6 @@ function isPlan(entry) {
   return "scenario" in entry;
 }
 
-// engine/declared_world.ts
-var FAULTS_EXCEPT_CLOCKS = [
-  "loss",
-  "duplication",
-  "delay",
-  "partition",
-  "pause",
-  "crash",
-  "torn crash",
-  "power failure"
-];
-var OUTAGE_MS_MAX = 3e5;
-var CLOCK_DRIFT_MAX = 0.05;
-function selectTraceFields(world) {
-  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
-}
-function findLongestDeadlineMs(world) {
-  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
-  return times.length === 0 ? void 0 : Math.max(...times);
-}
-function hasUniqueValues(world) {
-  return Object.values(world?.values ?? {}).some((each) => "isUnique" in each && each.isUnique);
-}
-
 // engine/schedulers/plan_crash_points.ts
 var CRASH_POINTS_MAX = 60;
 var SCHEDULES_MAX = 4 * CRASH_POINTS_MAX;
@@ -9047,6 +9023,30 @@ var CrashPointCounter = class {
     }
   }
 };
+
+// engine/declared_world.ts
+var FAULTS_EXCEPT_CLOCKS = [
+  "loss",
+  "duplication",
+  "delay",
+  "partition",
+  "pause",
+  "crash",
+  "torn crash",
+  "power failure"
+];
+var OUTAGE_MS_MAX = 3e5;
+var CLOCK_DRIFT_MAX = 0.05;
+function selectTraceFields(world) {
+  return { ...world?.roles && { roles: world.roles }, ...world?.hasLog && { hasLog: true } };
+}
+function findLongestDeadlineMs(world) {
+  const times = Object.values(world?.deadlines ?? {}).map(({ ms }) => ms);
+  return times.length === 0 ? void 0 : Math.max(...times);
+}
+function hasUniqueValues(world) {
+  return Object.values(world?.values ?? {}).some((each) => "isUnique" in each && each.isUnique);
+}
 
 // engine/schedulers/swarm/message_faults.ts
 var FATES = { loss: "lost", delay: "held", duplication: "repeated" };
@@ -10609,37 +10609,178 @@ function createFailingRun(options, seed, monitor) {
   };
 }
 
-// engine/counterexamples/describe_coverage.ts
-var SCENARIOS_NAMED_MAX = 3;
-var MISSED_SCENARIO = "1 scenario that went differently";
-var SKIPPED_RUN = "without a run that was too large for this program";
-var AFTER_SEARCH = "after the search's limit";
-var SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
-var RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
-function describeCoverage(lines) {
-  const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
-  const randomRunCounts = lines.flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? []).map(Number);
-  const otherLines = lines.filter(
-    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) && line !== MISSED_SCENARIO && line !== SKIPPED_RUN
-  );
-  const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
-  const parts = scenarios.length > SCENARIOS_NAMED_MAX ? [`${scenarios.length} scenarios`] : scenarios;
-  return [
-    ...parts,
-    ...formatMissed(missedCount),
-    ...formatRandomRuns(randomRunCounts),
-    ...otherLines,
-    ...lines.includes(SKIPPED_RUN) ? [SKIPPED_RUN] : []
-  ].join("; ");
+// engine/service/description.ts
+function formatBody({ op, ...fields }) {
+  return `${op}(${Object.values(fields).map((value) => JSON.stringify(value)).join(", ")})`;
 }
-function formatMissed(count) {
-  if (count === 0) return [];
-  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that went differently`];
+function declareField(what, field) {
+  return "length" in field ? { what, choices: field } : { what, ...field };
 }
-function formatRandomRuns(counts) {
-  if (counts.length === 0) return [];
-  const formatTotal = (parity) => counts.filter((_, index) => index % 2 === parity).reduce((all, count) => all + count, 0).toLocaleString("en-US");
-  return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
+
+// engine/service/single_copy.ts
+function encodeAnswer(answer) {
+  return canonicalText(unify(answer));
+}
+function unify(value) {
+  if (typeof value !== "object" || value === null) return value ?? null;
+  if (Array.isArray(value)) return value.map(unify);
+  if (value instanceof Set) return value;
+  const entries = value instanceof Map ? [...value] : Object.entries(value);
+  if (entries.some(([key]) => typeof key !== "string")) return value;
+  return Object.fromEntries(entries.map(([key, part]) => [key, unify(part) ?? void 0]));
+}
+var SingleCopy = class {
+  initial;
+  #description;
+  #states = /* @__PURE__ */ new Map();
+  constructor(description) {
+    this.#description = description;
+    this.initial = this.#findState(description.initial);
+  }
+  run(state, body) {
+    let outcome = state.outcomes.get(body);
+    if (outcome === void 0) state.outcomes.set(body, outcome = this.#compute(state, body));
+    return outcome;
+  }
+  apply(state, body) {
+    return this.run(state, body).next;
+  }
+  allows(state, body, answerText) {
+    return (this.run(state, body).answerText ?? answerText) === answerText;
+  }
+  keyOf({ key }) {
+    return key;
+  }
+  isRead({ op }) {
+    return isRead(this.#description, op);
+  }
+  isOverwrite() {
+    return false;
+  }
+  matters() {
+    return true;
+  }
+  #compute(state, body) {
+    const { reads, updates } = this.#description;
+    const value = copyData(state.value, "the model's state");
+    const fields = body;
+    if (this.isRead(body)) {
+      const answer = reads[body.op](value, fields) ?? null;
+      return { next: state, answer, answerText: encodeAnswer(answer) };
+    }
+    const result = updates[body.op](value, fields);
+    if (!Array.isArray(result) || result[0] === void 0 || result.length > 2) {
+      throw new TypeError(`The update ${body.op} must return [next state, answer]`);
+    }
+    const next = this.#findState(result[0]);
+    if (result.length === 1) return { next, answer: void 0, answerText: void 0 };
+    return { next, answer: result[1] ?? null, answerText: encodeAnswer(result[1]) };
+  }
+  #findState(value) {
+    const text = encodeState(value);
+    let state = this.#states.get(text);
+    if (state === void 0) {
+      state = { key: String(this.#states.size), value, outcomes: /* @__PURE__ */ new Map() };
+      this.#states.set(text, state);
+    }
+    return state;
+  }
+};
+function isRead({ reads = {} }, op) {
+  return Object.hasOwn(reads, op);
+}
+function encodeState(value) {
+  if (typeof value !== "object" || value === null) return canonicalText(value);
+  const isList = Array.isArray(value) || value instanceof Map || value instanceof Set;
+  const parts = isList ? [...value] : Object.entries(value);
+  return `${Array.isArray(value) ? "" : value.constructor?.name}[${parts.map(encodeState)}]`;
+}
+
+// engine/service/command_draws.ts
+var READ_REPEATED_SHARE = 0.9;
+var UPDATE_REPEATED_SHARES = [0, 0.4, 0.9];
+var CommandDraws = class {
+  reads;
+  updates;
+  #description;
+  #random;
+  #values;
+  #repeatedShare;
+  #sources = /* @__PURE__ */ new Map();
+  constructor(description, random, values) {
+    this.#description = description;
+    this.#random = random;
+    this.#values = values ?? new ValueDraws(random, { literals: [], timerDelaysMs: [] });
+    this.#repeatedShare = random.pick(UPDATE_REPEATED_SHARES);
+    this.reads = Object.keys(description.reads ?? {});
+    this.updates = Object.keys(description.updates);
+  }
+  draw(op) {
+    const fields = Object.entries(this.#description.commands[op]).map(([name, field]) => [name, this.#drawValue(field, isRead(this.#description, op))]);
+    const body = { op, ...Object.fromEntries(fields) };
+    this.remember(body);
+    return body;
+  }
+  /** Draws a command about the same things as the first ones, such as the same key. */
+  drawAlike(op) {
+    const fields = Object.entries(this.#description.commands[op]).flatMap(([name, field]) => {
+      const { used } = this.#findSource(field);
+      return used.length === 0 || "isUnique" in field && field.isUnique ? [] : [[name, used[0]]];
+    });
+    return { ...this.draw(op), ...Object.fromEntries(fields) };
+  }
+  /** Counts the values of a command as used. */
+  remember(body) {
+    if (isRead(this.#description, body.op)) return;
+    for (const [name, field] of Object.entries(this.#description.commands[body.op])) {
+      this.#findSource(field).used.push(body[name]);
+    }
+  }
+  #drawValue(field, isForRead) {
+    const { draw, used } = this.#findSource(field);
+    const isUnique = "isUnique" in field && field.isUnique && !isForRead;
+    const repeatedShare = isForRead ? READ_REPEATED_SHARE : this.#repeatedShare;
+    const others = isForRead ? used : used.filter((value2) => value2 !== used.at(-1));
+    if (!isUnique && others.length > 0 && this.#random.chance(repeatedShare)) {
+      return this.#random.pick(others);
+    }
+    let value = draw();
+    while (isUnique && used.includes(value)) value = draw();
+    return value;
+  }
+  #findSource(field) {
+    const key = canonicalText(field);
+    if (!this.#sources.has(key)) {
+      const declared = declareField("", field);
+      const draw = () => {
+        if ("choices" in declared) return this.#random.pick(declared.choices);
+        return "min" in declared ? this.#values.number(declared) : this.#values.text(declared);
+      };
+      this.#sources.set(key, { draw, used: [] });
+    }
+    return this.#sources.get(key);
+  }
+};
+var SAMPLE_LENGTH = 12;
+var LONG_SAMPLE_LENGTH = 400;
+function sampleOutcomes(description, seriesCount) {
+  const ops = Object.keys(description.commands);
+  const outcomes = new Map(ops.map((op) => [op, []]));
+  for (let seed = 0; seed < seriesCount; seed++) {
+    const random = new Random(seed, "sample");
+    const draws = new CommandDraws(description, random);
+    const copy = new SingleCopy(description);
+    let state = copy.initial;
+    const isLong = seed % 20 === 19;
+    const favorite = random.pick(ops);
+    for (let count = isLong ? LONG_SAMPLE_LENGTH : SAMPLE_LENGTH; count > 0; count--) {
+      const op = isLong && random.chance(0.8) ? favorite : random.pick(ops);
+      const outcome = copy.run(state, draws.draw(op));
+      outcomes.get(op).push(outcome);
+      state = outcome.next;
+    }
+  }
+  return outcomes;
 }
 
 // engine/script_client.ts
@@ -11140,6 +11281,39 @@ function readJson(text) {
   }
 }
 
+// engine/counterexamples/describe_coverage.ts
+var SCENARIOS_NAMED_MAX = 3;
+var MISSED_SCENARIO = "1 scenario that went differently";
+var SKIPPED_RUN = "without a run that was too large for this program";
+var AFTER_SEARCH = "after the search's limit";
+var SCENARIO_LINE_PATTERN = /^the scenario "[^"]*"$/;
+var RANDOM_RUNS_LINE_PATTERN = /^(\d+) random schedules \((\d+) events\)$/;
+function describeCoverage(lines) {
+  const scenarios = lines.filter((line) => SCENARIO_LINE_PATTERN.test(line));
+  const randomRunCounts = lines.flatMap((line) => RANDOM_RUNS_LINE_PATTERN.exec(line)?.slice(1) ?? []).map(Number);
+  const otherLines = lines.filter(
+    (line) => !SCENARIO_LINE_PATTERN.test(line) && !RANDOM_RUNS_LINE_PATTERN.test(line) && line !== MISSED_SCENARIO && line !== SKIPPED_RUN
+  );
+  const missedCount = lines.filter((line) => line === MISSED_SCENARIO).length;
+  const parts = scenarios.length > SCENARIOS_NAMED_MAX ? [`${scenarios.length} scenarios`] : scenarios;
+  return [
+    ...parts,
+    ...formatMissed(missedCount),
+    ...formatRandomRuns(randomRunCounts),
+    ...otherLines,
+    ...lines.includes(SKIPPED_RUN) ? [SKIPPED_RUN] : []
+  ].join("; ");
+}
+function formatMissed(count) {
+  if (count === 0) return [];
+  return [count === 1 ? MISSED_SCENARIO : `${count} scenarios that went differently`];
+}
+function formatRandomRuns(counts) {
+  if (counts.length === 0) return [];
+  const formatTotal = (parity) => counts.filter((_, index) => index % 2 === parity).reduce((all, count) => all + count, 0).toLocaleString("en-US");
+  return [`${formatTotal(0)} random schedules (${formatTotal(1)} events)`];
+}
+
 // engine/schedulers/play_and_finish.ts
 function playAndFinish(world, play) {
   try {
@@ -11194,159 +11368,121 @@ function runScriptOnce(options, recorder) {
   return world;
 }
 
-// engine/service/description.ts
-function formatBody({ op, ...fields }) {
-  return `${op}(${Object.values(fields).map((value) => JSON.stringify(value)).join(", ")})`;
+// engine/service/translate_example.ts
+var NODE = /\bn(\d+)\b/g;
+var STEP2 = /(?:"(?:[^"\\]|\\.)*"|[^;\n])+/g;
+var PART = /(?:"(?:[^"\\]|\\.)*"|[^&])+/g;
+var WORD2 = /"(?:[^"\\]|\\.)*"|\S+/g;
+var FAULTS_OF_VERBS = {
+  drop: "loss",
+  duplicate: "duplication",
+  hold: "delay",
+  partition: "partition",
+  cut: "partition",
+  crash: "crash",
+  power: "power failure",
+  pause: "pause",
+  skew: "clock jump"
+};
+function translateExample(service, name, example) {
+  const steps = (example.match(STEP2) ?? []).map((step) => splitStep(step));
+  const uniqueTexts = /* @__PURE__ */ new Set();
+  const script = steps.flatMap((parts) => {
+    const lines = parts.map(
+      (part) => isCommand(part) ? translateCommand(service, part, uniqueTexts) : checkLine(service, part)
+    );
+    return parts.some(isCommand) ? [...lines, formatPause(service)] : lines;
+  });
+  const addresses = steps.flat().map((part) => isCommand(part) ? part.split(" ")[0] : part);
+  const numbers = [...addresses.join(" ").matchAll(NODE)].map(([, number]) => Number(number));
+  const { usual, max } = service.world.nodes;
+  const count = Math.max(usual, ...numbers);
+  if (count > max) throw new SyntaxError(`there is no n${count}, since nodes.max is ${max}`);
+  return scriptedPlan(name, service.createCluster(count), script.join("\n"));
 }
-function declareField(what, field) {
-  return "length" in field ? { what, choices: field } : { what, ...field };
+function formatPause({ description }) {
+  return `run ${Math.ceil(description.answersWithinMs / 4)}ms`;
+}
+function splitStep(step) {
+  return (step.match(PART) ?? []).map((part) => part.trim()).filter((part) => part !== "");
+}
+function isCommand(part) {
+  return /^n\d+\b/.test(part);
+}
+function translateCommand({ description }, part, uniqueTexts) {
+  const { commands } = description;
+  const [node, op = "", ...words] = part.match(WORD2);
+  if (!Object.hasOwn(commands, op)) {
+    throw new SyntaxError(
+      `"${part}" has no known command: use ${Object.keys(commands).join(", ")}`
+    );
+  }
+  const fields = Object.entries(commands[op]);
+  if (words.length !== fields.length) {
+    const names = fields.map(([name]) => name.toUpperCase());
+    throw new SyntaxError(`write "${part}" as "${[node, op, ...names].join(" ")}"`);
+  }
+  const values = fields.map(([name, field], index) => {
+    const value = readValue(field, words[index]);
+    if ("isUnique" in field && field.isUnique && !isRead(description, op)) {
+      if (uniqueTexts.has(value)) throw new SyntaxError(`"${part}" repeats a unique ${name}`);
+      uniqueTexts.add(value);
+    }
+    if (value !== void 0) return [name, value];
+    throw new SyntaxError(`in "${part}", ${words[index]} is not among the values of ${name}`);
+  });
+  const body = { op, ...Object.fromEntries(values) };
+  return `command ${node} ${JSON.stringify(body).replaceAll("#", "\\u0023")}`;
+}
+function readValue(field, word) {
+  const text = word.startsWith('"') ? JSON.parse(word) : word;
+  if ("length" in field) return field.find((choice) => String(choice) === text);
+  if ("stem" in field) return text;
+  const number = Number(word);
+  return Number.isInteger(number) && number >= field.min && number <= field.max ? number : void 0;
+}
+function checkLine({ world }, line) {
+  const [{ verb, torn } = { verb: "", torn: void 0 }] = parseScript(line);
+  if (verb === "command") throw new SyntaxError(`write "${line}" like "n1 add 5"`);
+  const fault = torn === void 0 ? FAULTS_OF_VERBS[verb] : "crash";
+  if (fault === void 0 || world.faults.includes(fault)) return line;
+  throw new SyntaxError(`"${line}" needs "${fault}" in faults`);
 }
 
-// engine/service/single_copy.ts
-function encodeAnswer(answer) {
-  return canonicalText(answer ?? null);
+// engine/service/plan_long_outages.ts
+var OUTAGE_WORK_MAX = 2e4;
+var STEP_MS = 1e3;
+var UPDATES_MAX = 4;
+function planLongOutages(service) {
+  const { description, world } = service;
+  const { nodes } = service.createCluster();
+  if (!world.faults.includes("partition") || nodes.length === 1) return [];
+  const [last, others] = [nodes.at(-1), nodes.slice(0, -1).join(" ")];
+  const draws = new CommandDraws(description, new Random(1, "long outages"));
+  const updates = draws.updates.slice(0, UPDATES_MAX);
+  const send = (node, op) => `command ${node} ${JSON.stringify(draws.drawAlike(op))}`;
+  const missed = updates.map(
+    (op) => planOutage(service, `a node misses ${op} for minutes`, [
+      ...updates.filter((other) => other !== op).flatMap((other) => [send("n1", other), formatPause(service)]),
+      `settle ${description.answersWithinMs}ms`,
+      `partition ${others} | ${last}`,
+      send("n1", op)
+    ])
+  );
+  const deaf = [`cut ${others} > ${last}`, send(last, updates[0])];
+  return [...missed, planOutage(service, "a node hears nothing for minutes", deaf)];
 }
-var SingleCopy = class {
-  initial;
-  #description;
-  #states = /* @__PURE__ */ new Map();
-  constructor(description) {
-    this.#description = description;
-    this.initial = this.#findState(description.initial);
-  }
-  run(state, body) {
-    let outcome = state.outcomes.get(body);
-    if (outcome === void 0) state.outcomes.set(body, outcome = this.#compute(state, body));
-    return outcome;
-  }
-  apply(state, body) {
-    return this.run(state, body).next;
-  }
-  allows(state, body, answerText) {
-    return (this.run(state, body).answerText ?? answerText) === answerText;
-  }
-  keyOf({ key }) {
-    return key;
-  }
-  isRead({ op }) {
-    return isRead(this.#description, op);
-  }
-  isOverwrite() {
-    return false;
-  }
-  matters() {
-    return true;
-  }
-  #compute(state, body) {
-    const { reads, updates } = this.#description;
-    const value = copyData(state.value, "the model's state");
-    const fields = body;
-    if (this.isRead(body)) {
-      const answer = reads[body.op](value, fields) ?? null;
-      return { next: state, answer, answerText: encodeAnswer(answer) };
+function planOutage(service, name, lines) {
+  return planWalks(name, {
+    ...service.createCluster(),
+    walk(world) {
+      runScript(world, lines.join("\n"));
+      for (let ms = 0; ms < OUTAGE_MS_MAX && world.work < OUTAGE_WORK_MAX; ms += STEP_MS) {
+        runScript(world, `run ${STEP_MS}ms`);
+      }
+      runScript(world, "settle");
     }
-    const result = updates[body.op](value, fields);
-    if (!Array.isArray(result) || result[0] === void 0 || result.length > 2) {
-      throw new TypeError(`The update ${body.op} must return [next state, answer]`);
-    }
-    const next = this.#findState(result[0]);
-    if (result.length === 1) return { next, answer: void 0, answerText: void 0 };
-    return { next, answer: result[1] ?? null, answerText: encodeAnswer(result[1]) };
-  }
-  #findState(value) {
-    const text = encodeState(value);
-    let state = this.#states.get(text);
-    if (state === void 0) {
-      state = { key: String(this.#states.size), value, outcomes: /* @__PURE__ */ new Map() };
-      this.#states.set(text, state);
-    }
-    return state;
-  }
-};
-function isRead({ reads = {} }, op) {
-  return Object.hasOwn(reads, op);
-}
-function encodeState(value) {
-  if (typeof value !== "object" || value === null) return canonicalText(value);
-  const isList = Array.isArray(value) || value instanceof Map || value instanceof Set;
-  const parts = isList ? [...value] : Object.entries(value);
-  return `${Array.isArray(value) ? "" : value.constructor?.name}[${parts.map(encodeState)}]`;
-}
-
-// engine/service/command_draws.ts
-var READ_REPEATED_SHARE = 0.9;
-var UPDATE_REPEATED_SHARES = [0, 0.4, 0.9];
-var CommandDraws = class {
-  reads;
-  updates;
-  #description;
-  #random;
-  #values;
-  #repeatedShare;
-  #sources = /* @__PURE__ */ new Map();
-  constructor(description, random, values) {
-    this.#description = description;
-    this.#random = random;
-    this.#values = values ?? new ValueDraws(random, { literals: [], timerDelaysMs: [] });
-    this.#repeatedShare = random.pick(UPDATE_REPEATED_SHARES);
-    this.reads = Object.keys(description.reads ?? {});
-    this.updates = Object.keys(description.updates);
-  }
-  draw(op) {
-    const fields = Object.entries(this.#description.commands[op]).map(([name, field]) => [name, this.#drawValue(field, isRead(this.#description, op))]);
-    const body = { op, ...Object.fromEntries(fields) };
-    this.remember(body);
-    return body;
-  }
-  /** Counts the values of a command as used. */
-  remember(body) {
-    if (isRead(this.#description, body.op)) return;
-    for (const [name, field] of Object.entries(this.#description.commands[body.op])) {
-      this.#findSource(field).used.push(body[name]);
-    }
-  }
-  #drawValue(field, isForRead) {
-    const { draw, used } = this.#findSource(field);
-    const isUnique = "isUnique" in field && field.isUnique && !isForRead;
-    const repeatedShare = isForRead ? READ_REPEATED_SHARE : this.#repeatedShare;
-    const others = isForRead ? used : used.filter((value2) => value2 !== used.at(-1));
-    if (!isUnique && others.length > 0 && this.#random.chance(repeatedShare)) {
-      return this.#random.pick(others);
-    }
-    let value = draw();
-    while (isUnique && used.includes(value)) value = draw();
-    return value;
-  }
-  #findSource(field) {
-    const key = canonicalText(field);
-    if (!this.#sources.has(key)) {
-      const declared = declareField("", field);
-      const draw = () => {
-        if ("choices" in declared) return this.#random.pick(declared.choices);
-        return "min" in declared ? this.#values.number(declared) : this.#values.text(declared);
-      };
-      this.#sources.set(key, { draw, used: [] });
-    }
-    return this.#sources.get(key);
-  }
-};
-var SAMPLE_LENGTH = 12;
-function sampleOutcomes(description, seriesCount) {
-  const ops = Object.keys(description.commands);
-  const outcomes = new Map(ops.map((op) => [op, []]));
-  for (let seed = 0; seed < seriesCount; seed++) {
-    const random = new Random(seed, "sample");
-    const draws = new CommandDraws(description, random);
-    const copy = new SingleCopy(description);
-    let state = copy.initial;
-    for (let count = 0; count < SAMPLE_LENGTH; count++) {
-      const op = random.pick(ops);
-      const outcome = copy.run(state, draws.draw(op));
-      outcomes.get(op).push(outcome);
-      state = outcome.next;
-    }
-  }
-  return outcomes;
+  }, 1);
 }
 
 // engine/schedulers/deliver_chosen.ts
@@ -12048,7 +12184,9 @@ function exploreOrders(copy, starts, updates) {
       found.set(keyOf(next), next);
     }
     if (found.size > POSSIBILITIES_MAX) {
-      throw new UndecidedError("The checker gave up: too many updates could come in any order.");
+      throw new UndecidedError(
+        "The checker gave up, since too many updates could come in any order. An example needs a `settle` after every few updates at different nodes."
+      );
     }
   }
   return [...found.values()];
@@ -12084,12 +12222,14 @@ function reportAnswers(message, updates, calls) {
 var CopiesAgree = class {
   #copy;
   #agreement;
-  /** The reads since the copies have had to agree. Another update or a crash excuses them. */
-  #openReads = /* @__PURE__ */ new Map();
-  #answeredReads = [];
+  /** The commands since the copies have had to agree. A later update or a crash excuses them. */
+  #openCalls = /* @__PURE__ */ new Map();
+  #answeredCalls = [];
   /** The states that the copies may have agreed on. */
   #states;
   #updates = [];
+  /** True after an update that may have missed the agreed ones. Only an author's script has one. */
+  #isStateUnknown = false;
   #hasJudged = false;
   constructor(description) {
     this.#copy = new SingleCopy(description);
@@ -12098,16 +12238,22 @@ var CopiesAgree = class {
   }
   observe(moment, observation) {
     const { node, step } = moment;
-    this.#agreement.observe(moment, observation);
-    if (!this.#agreement.isDue) return void this.#openReads.clear();
+    const agreement = this.#agreement;
+    if (observation.kind === "command") agreement.catchUp();
+    const wasDue = agreement.isDue;
+    agreement.observe(moment, observation);
+    if (observation.kind === "crash") this.#openCalls.clear();
     if (observation.kind === "command") {
       const { id, body } = observation.command;
-      this.#openReads.set(id, { body, node, step });
+      const isUpdate = !this.#copy.isRead(body);
+      if (isUpdate) this.#openCalls.clear();
+      if (wasDue) this.#openCalls.set(id, { body, node, step });
+      this.#isStateUnknown ||= isUpdate && agreement.forgetfulNodes.has(node);
     }
-    if (observation.kind !== "reply") return;
-    const read = this.#openReads.get(observation.id);
+    if (observation.kind !== "reply" || this.#isStateUnknown) return;
+    const call = this.#openCalls.get(observation.id);
     const text = encodeAnswer(observation.result);
-    return read && this.#judge({ ...read, node, answeredStep: step, text });
+    return call && this.#judge({ ...call, node, answeredStep: step, text });
   }
   hasJudged() {
     return this.#hasJudged;
@@ -12116,39 +12262,40 @@ var CopiesAgree = class {
     return { recoveryMs: this.#agreement.description.answersWithinMs };
   }
   #agreeOn(updates) {
+    this.#openCalls.clear();
     if (updates.length === 0) return;
     const confirmed = updates.filter(({ answeredStep }) => answeredStep !== void 0).reduce((sum, { bit }) => sum | bit, 0n);
     const starts = this.#states.map((state) => ({ state, applied: 0n }));
     const possibilities = exploreOrders(this.#copy, starts, updates).filter(({ applied }) => (applied & confirmed) === confirmed);
     this.#states = [...new Set(possibilities.map(({ state }) => state))];
     this.#updates = [...this.#updates, ...updates];
-    this.#answeredReads = [];
+    this.#answeredCalls = [];
   }
-  #judge(read) {
-    const fitting = this.#states.filter((state) => this.#copy.allows(state, read.body, read.text));
+  #judge(call) {
+    const fitting = this.#states.filter((state) => this.#copy.allows(state, call.body, call.text));
     this.#hasJudged ||= this.#updates.length > 0;
-    if (fitting.length === 0) return this.#explain(read);
+    if (fitting.length === 0) return this.#explain(call);
     this.#states = fitting;
-    this.#answeredReads.push(read);
+    this.#answeredCalls.push(call);
   }
-  #explain(read) {
+  #explain(call) {
     const { answersWithinMs } = this.#agreement.description;
     const time = `although there had been no fault and no update for ${answersWithinMs} ms`;
-    const asked = formatBody(read.body);
-    const other = this.#answeredReads.find(({ body }) => formatBody(body) === asked);
+    const asked = formatBody(call.body);
+    const other = this.#answeredCalls.find(({ body }) => formatBody(body) === asked);
     if (other !== void 0) {
-      const message2 = `${describeAnswer(other)}, but ${describeAnswer(read)}, ${time}.`;
-      return reportAnswers(message2, [], [other, read]);
+      const message2 = `${describeAnswer(other)}, but ${describeAnswer(call)}, ${time}.`;
+      return reportAnswers(message2, [], [other, call]);
     }
     const updates = this.#updates;
     const cause = updates.length === 0 ? "Without updates" : `After ${listUpdates(updates)}`;
-    const message = `${describeAnswer(read)}, ${time}. ${cause}, the answer is ${listAnswers(this.#copy, this.#states, read.body)}.`;
-    return reportAnswers(message, updates, [read]);
+    const message = `${describeAnswer(call)}, ${time}. ${cause}, the answer is ${listAnswers(this.#copy, this.#states, call.body)}.`;
+    return reportAnswers(message, updates, [call]);
   }
 };
 
 // engine/service/possible_answers.ts
-var UPDATES_MAX = 6;
+var UPDATES_MAX2 = 6;
 var PossibleAnswers = class {
   #copy;
   #calls = /* @__PURE__ */ new Map();
@@ -12162,7 +12309,7 @@ var PossibleAnswers = class {
     this.#possibilities = [{ state: this.#copy.initial, applied: 0n }];
   }
   observe({ node, step }, observation) {
-    if (this.#updates.length > UPDATES_MAX) return;
+    if (this.#updates.length > UPDATES_MAX2) return;
     if (observation.kind === "command") {
       const body2 = observation.command.body;
       const bit2 = this.#copy.isRead(body2) ? 0n : 1n << BigInt(this.#updates.length);
@@ -12203,6 +12350,7 @@ function assertMethods(object, className, names) {
 // engine/service/service.ts
 var COMMAND_COUNT_MAX = 400;
 var BACKLOG_MAX = 12;
+var DELAY_MS_MAX = 30;
 var Service = class {
   constructor(description) {
     this.description = description;
@@ -12243,15 +12391,19 @@ function deriveWorld(description) {
     const what = isAmbiguous ? `\`${name}\` of \`${op}\`` : `\`${name}\``;
     return [what, declareField(what, field)];
   });
-  const condition = worksWith === void 0 ? "" : `, even if only ${worksWith} is left,`;
-  const answered = { what: `after the faults${condition || ","} a command is answered within`, ms };
+  const delivered = {
+    what: "without faults, messages arrive in any order, within",
+    ms: DELAY_MS_MAX
+  };
+  const answered = { what: "after the faults, a command is answered within", ms };
   const agreed = { what: "after the faults and the last update, all nodes agree within", ms };
   return {
     nodes: { ...nodes, usual: Math.max(nodes.min, Math.min(3, nodes.max)) },
     faults: [...faults],
+    lostNodes: worksWith && { "a majority": "fewer than half", "one node": "all but one" }[worksWith],
     commands: { what: "commands", countMax: COMMAND_COUNT_MAX, backlogMax: BACKLOG_MAX },
     values: Object.fromEntries(values),
-    deadlines: promise === "one copy" ? { answered } : { answered, agreed }
+    deadlines: promise === "one copy" ? { delivered, answered } : { delivered, answered, agreed }
   };
 }
 
@@ -12414,14 +12566,14 @@ var ServiceClients = class {
 // engine/service/service_checks.ts
 var SERVICE_HINTS = {
   "one-copy": [
-    { when: ["crash"], text: "What did the node know before its crash, and what had it saved?" },
+    { when: ["crash"], text: "A node crashed. What did it know before, and what had it saved?" },
     { when: ["duplicate"], text: "A message arrived twice. Did it take effect twice?" },
-    "Which nodes knew of the earlier command when it was answered, and did the later one ask them?"
+    "Compare the wrong answer with the task. Did its node miss an update, or apply one wrongly or twice?"
   ],
   "agree": [
     { when: ["crash"], text: "What had the node saved, and does it pass that on after a restart?" },
     { when: ["loss"], text: "A message was lost. How does its receiver ever learn of the update?" },
-    "Does every update reach every node, with the same result in whatever order they arrive?"
+    "Compare the answers exactly. Does every update reach every node, with the same result in any order?"
   ],
   "possible-answers": [
     { when: ["duplicate"], text: "A message arrived twice. Did it take effect twice?" },
@@ -12544,94 +12696,24 @@ function* checkModel(description) {
     }
     for (const [name, field] of Object.entries(fields)) {
       if (!NAME2.test(name) || name === "op") yield `${op} can't have a field "${name}": rename it`;
-      if (isField(field)) continue;
+      if (isField(field)) {
+        if ("isUnique" in field && !("stem" in field)) {
+          yield `${name} of ${op}: only texts can be unique`;
+        }
+        continue;
+      }
       yield `${name} of ${op} needs values: { min: 1, max: 9 }, { stem: "job" } or ["x", "y"]`;
     }
   }
 }
 function isField(field) {
   if (typeof field !== "object" || field === null) return false;
-  if ("length" in field) return field.length > 0 && field.every((each) => typeof each !== "object");
+  if ("length" in field) return field.length > 0 && field.every((each) => each !== Object(each));
   if ("stem" in field) return typeof field.stem === "string";
   return Number.isSafeInteger(field.min) && isInRange(field.max, field.min, Infinity);
 }
 function isInRange(number, min, max) {
   return Number.isSafeInteger(number) && number >= min && number <= max;
-}
-
-// engine/service/translate_example.ts
-var NODE = /\bn(\d+)\b/g;
-var STEP2 = /(?:"(?:[^"\\]|\\.)*"|[^;\n])+/g;
-var PART = /(?:"(?:[^"\\]|\\.)*"|[^&])+/g;
-var WORD2 = /"(?:[^"\\]|\\.)*"|\S+/g;
-var FAULTS_OF_VERBS = {
-  drop: "loss",
-  duplicate: "duplication",
-  hold: "delay",
-  partition: "partition",
-  cut: "partition",
-  crash: "crash",
-  power: "power failure",
-  pause: "pause",
-  skew: "clock jump"
-};
-function translateExample(service, name, example) {
-  const steps = (example.match(STEP2) ?? []).map((step) => splitStep(step));
-  const script = steps.flatMap((parts) => {
-    const lines = parts.map(
-      (part) => isCommand(part) ? translateCommand(service, part) : checkLine(service, part)
-    );
-    return parts.some(isCommand) ? [...lines, formatPause(service)] : lines;
-  });
-  const addresses = steps.flat().map((part) => isCommand(part) ? part.split(" ")[0] : part);
-  const numbers = [...addresses.join(" ").matchAll(NODE)].map(([, number]) => Number(number));
-  const { usual, max } = service.world.nodes;
-  const count = Math.max(usual, ...numbers);
-  if (count > max) throw new SyntaxError(`there is no n${count}, since nodes.max is ${max}`);
-  return scriptedPlan(name, service.createCluster(count), script.join("\n"));
-}
-function formatPause({ description }) {
-  return `run ${Math.ceil(description.answersWithinMs / 4)}ms`;
-}
-function splitStep(step) {
-  return (step.match(PART) ?? []).map((part) => part.trim()).filter((part) => part !== "");
-}
-function isCommand(part) {
-  return /^n\d+\b/.test(part);
-}
-function translateCommand({ description: { commands } }, part) {
-  const [node, op = "", ...words] = part.match(WORD2);
-  if (!Object.hasOwn(commands, op)) {
-    throw new SyntaxError(
-      `"${part}" has no known command: use ${Object.keys(commands).join(", ")}`
-    );
-  }
-  const fields = Object.entries(commands[op]);
-  if (words.length !== fields.length) {
-    const names = fields.map(([name]) => name.toUpperCase());
-    throw new SyntaxError(`write "${part}" as "${[node, op, ...names].join(" ")}"`);
-  }
-  const values = fields.map(([name, field], index) => {
-    const value = readValue(field, words[index]);
-    if (value !== void 0) return [name, value];
-    throw new SyntaxError(`in "${part}", ${words[index]} is not among the values of ${name}`);
-  });
-  const body = { op, ...Object.fromEntries(values) };
-  return `command ${node} ${JSON.stringify(body).replaceAll("#", "\\u0023")}`;
-}
-function readValue(field, word) {
-  const text = word.startsWith('"') ? JSON.parse(word) : word;
-  if ("length" in field) return field.find((choice) => String(choice) === text);
-  if ("stem" in field) return text;
-  const number = Number(word);
-  return Number.isInteger(number) && number >= field.min && number <= field.max ? number : void 0;
-}
-function checkLine({ world }, line) {
-  const [{ verb, torn } = { verb: "", torn: void 0 }] = parseScript(line);
-  if (verb === "command") throw new SyntaxError(`write "${line}" like "n1 add 5"`);
-  const fault = torn === void 0 ? FAULTS_OF_VERBS[verb] : "crash";
-  if (fault === void 0 || world.faults.includes(fault)) return line;
-  throw new SyntaxError(`"${line}" needs "${fault}" in faults`);
 }
 
 // engine/service/service_suite.ts
@@ -12780,6 +12862,7 @@ var SteeredRun = class {
       const sent = this.#send(this.clients.nextUpdate());
       if (sent !== void 0) this.#stall(sent, this.#updateHopCount - 2);
     }
+    if (this.#rates.crash > 0) this.#network.restart(this.random.pick(this.#network.nodes));
     for (let count = 0; count < 2 && this.#stalled.length > 0; count++) this.#resume();
     this.#read();
   }
@@ -12906,17 +12989,6 @@ function planCrashes(service) {
     const scenario = { ...cluster, forMs, commands: () => commands };
     return planCrashPoints(`a crash during an update at ${node}`, scenario);
   });
-}
-function planLongOutages(service) {
-  const cluster = service.createCluster();
-  const { nodes } = cluster;
-  if (!service.world.faults.includes("partition") || nodes.length === 1) return [];
-  const draws = new CommandDraws(service.description, new Random(1, "long outage"));
-  const deaf = nodes.at(-1);
-  const script = `cut ${nodes.slice(0, -1).join(" ")} > ${deaf}
-    command ${deaf} ${JSON.stringify(draws.draw(draws.updates[0]))}
-    linger ${OUTAGE_MS_MAX}ms`;
-  return [scriptedPlan("a node hears nothing for minutes", cluster, script)];
 }
 function planSteeredRuns(service) {
   const { world: { nodes: { usual, max, hasSparseIds } }, description } = service;
@@ -14764,7 +14836,7 @@ function withoutNumbers(name) {
 
 // engine/schedulers/plan_long_history.ts
 var WORK_MAX = 6e4;
-var STEP_MS = 50;
+var STEP_MS2 = 50;
 var SHORTER_LENGTHS = [130, 20];
 var COPIED_MESSAGES_MAX = 12;
 function planLongHistory(name, scenario, history) {
@@ -14805,7 +14877,7 @@ function runOnce({ runContext, scenario, factories, history }) {
     playAndFinish(world, () => {
       const [earlyCopies, lateCopies] = runHistory(world, history, log);
       for (const copy of earlyCopies) world.queue.push(copy);
-      runScript(world, `run ${STEP_MS}ms
+      runScript(world, `run ${STEP_MS2}ms
 ${history.ending}`);
       for (const copy of lateCopies) world.queue.push(copy);
       runScript(world, `settle ${scenario.settleMs ?? 0}ms`);
@@ -14828,7 +14900,7 @@ function runHistory(world, history, log) {
   for (const [index, command] of history.commands.entries()) {
     if (world.work >= WORK_MAX || log.open.size > 0) break;
     runScript(world, command);
-    const stepMs = index === 0 ? 1 : STEP_MS;
+    const stepMs = index === 0 ? 1 : STEP_MS2;
     for (let ms = 0; log.open.size > 0 && ms < history.waitMsMax && !world.isOver; ms += stepMs) {
       for (const message of index === 0 ? listMessages(world) : []) {
         if (originals2.has(message) || originals2.size === COPIED_MESSAGES_MAX) continue;
@@ -14859,7 +14931,7 @@ var ReplyLog = class {
 // engine/schedulers/plan_batch_edges.ts
 var HISTORY_WORK_MAX = 2e4;
 var CRASH_STEPS_MAX = 12e3;
-var STEP_MS2 = 10;
+var STEP_MS3 = 10;
 var COPIED_MESSAGES_MAX2 = 4;
 function planBatchEdges(name, cluster, history) {
   const scenario = { ...cluster, faults: { ...cluster.faults, delayMs: [1, 1] } };
@@ -14910,8 +14982,8 @@ var EdgeSweep = class {
         if (world.isOver || world.work >= HISTORY_WORK_MAX || log.open.size > 0) break;
         finder.command = index;
         runScript(world, command);
-        for (let ms = 0; log.open.size > 0 && ms < waitMsMax && !world.isOver; ms += STEP_MS2) {
-          runScript(world, `run ${STEP_MS2}ms`);
+        for (let ms = 0; log.open.size > 0 && ms < waitMsMax && !world.isOver; ms += STEP_MS3) {
+          runScript(world, `run ${STEP_MS3}ms`);
         }
         commandEnds.push(recorder.schedule.length);
       }

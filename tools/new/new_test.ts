@@ -62,6 +62,14 @@ Deno.test("Deno and TypeScript know the engine's types in a folder that has move
     import type { Fault } from "@/engine/mod.ts";
     export const fault: Fault = "flood";`,
   );
+  // The tutorial's description needs no cast, and its fields have types.
+  const [, description] = (await Deno.readTextFile("docs/writing.md")).match(/```ts\n([^]*?)```/)!;
+  await Deno.writeTextFile(
+    `${folder}/exercises/id-blocks/queue.ts`,
+    `import { serviceSuite } from "@/engine/mod.ts";
+    ${description}
+    ${description.replace("suite =", "wrong =").replace('"ok"]', "job.toFixed()]")}`,
+  );
   const { imports } = JSON.parse(await Deno.readTextFile("deno.json"));
   const tsc = [
     "run",
@@ -74,7 +82,7 @@ Deno.test("Deno and TypeScript know the engine's types in a folder that has move
   for (const command of [["check", "--quiet"], tsc]) {
     const { text } = await runDeno(folder, command);
 
-    assert.deepEqual(text.match(/TS\d+/g), ["TS2322"], text);
+    assert.deepEqual(text.match(/TS\d+/g)?.sort(), ["TS2322", "TS2551"], text);
     assert.match(text, /"flood"/);
   }
 });
