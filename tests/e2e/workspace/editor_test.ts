@@ -288,6 +288,8 @@ Deno.test("an exercise's page loads little script before its editor, and no form
     ]);
     const before = total((await scriptsOf(page, requested)).values());
     await page.unroute(/code_editor/);
+    // These parts begin to load as soon as the editor is there, and would count in some runs.
+    await page.route(/after_editor/, (route) => route.abort());
     await page.goto(`${site.url}/exercises/${SLUG}`);
     await editor(page).waitFor();
     const scripts = await scriptsOf(page, requested);
