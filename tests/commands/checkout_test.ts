@@ -94,6 +94,9 @@ const STEPS = {
 
   async "new, mutant and gate work on a new exercise"() {
     await task("new exercise hello");
+    await task("mutant hello forgetful");
+    await edit("solutions/hello/wrong/forgetful.ts", /FAILS: .*/, "FAILS: one-copy");
+    await edit("solutions/hello/wrong/forgetful.ts", /this\.context\.save\(.*/, "");
     assert.match(await task("gate hello"), /^Updated .*plans\.json[^]*The gate passed/m);
     await task("mutant hello unchanged");
     await edit("solutions/hello/wrong/unchanged.ts", /FAILS: .*/, "FAILS: no-exception");

@@ -118,7 +118,7 @@ const STEPS = {
     copyFiles([examples], own);
   },
 
-  async "a syntax error takes one line, and a new workspace removes only unused ones"() {
+  async "each syntax error takes one line, and a new workspace removes only unused ones"() {
     const unused = `${home}/truthlab/workspaces/earlier-version`;
     await Deno.mkdir(unused);
     await Deno.utime(unused, 0, 0);
@@ -127,7 +127,7 @@ const STEPS = {
     const { errors } = await truthlab("check", 1);
 
     assert.deepEqual([existsSync(unused), await listBundles()], [false, bundles]);
-    assert.match(errors, /^Cannot build the grader:\ngraders\/draft\/grader\.ts:1:\d+: .*\n$/);
+    assert.match(errors, /^Cannot build the grader:\n(?:\w+\/draft\/\w+\.ts:1:\d+: .*\n){2}$/);
   },
 
   async "mutant writes to the author's folder, where gate finds the program"() {
@@ -168,7 +168,7 @@ const STEPS = {
       errors,
       /what the learner must write[^]*TS2322[^]*solution\.ts must pass, but failed answered/,
     );
-    assert.match(await read("exercises/hello/README.md"), /answered within \| 3 seconds/);
+    assert.match(await read("exercises/hello/README.md"), /answered within +\| 3 seconds/);
     assert.match(await read("exercises/hello/api.ts"), /sync\(\): void/);
   },
 

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import type { Mutant, Mutants, Variant, Variants } from "@/engine/exercise_files.ts";
 import {
   DEFAULT_LANGUAGE,
@@ -42,13 +43,11 @@ export async function readExerciseFolders(
     locateFiles(slug, language).solutions + name;
   const slugs = new Set<string>();
   const files = new Map<string, string>();
-  for (const folder of EXERCISE_FOLDERS) {
-    for (const path of await listProject(folder)) {
-      const slug = path.split("/")[1];
-      if (only?.includes(slug) === false || findLanguageOfFolder(path) !== language) continue;
-      slugs.add(slug);
-      files.set(path, await Deno.readTextFile(path));
-    }
+  for (const path of await listPaths()) {
+    const slug = path.split("/")[1];
+    if (only?.includes(slug) === false || findLanguageOfFolder(path) !== language) continue;
+    slugs.add(slug);
+    files.set(path, await Deno.readTextFile(path));
   }
   return await Promise.all(
     [...slugs].sort().map(async (slug) => ({
@@ -63,8 +62,13 @@ export async function readExerciseFolders(
 
 /** Lists the exercises that have a folder in `exercises/`, `graders/` or `solutions/`. */
 export async function listSlugs(): Promise<string[]> {
-  const paths = (await Promise.all(EXERCISE_FOLDERS.map((folder) => listProject(folder)))).flat();
-  return [...new Set(paths.map((path) => path.split("/")[1]))].sort();
+  return [...new Set((await listPaths()).map((path) => path.split("/")[1]))].sort();
+}
+
+/** An author who has only services needs no `graders/`. */
+async function listPaths(): Promise<string[]> {
+  const folders = EXERCISE_FOLDERS.filter((folder) => existsSync(folder));
+  return (await Promise.all(folders.map((folder) => listProject(folder)))).flat();
 }
 
 /** Throws a UsageError if a command's arguments name an exercise that does not exist. */

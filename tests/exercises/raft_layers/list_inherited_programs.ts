@@ -22,7 +22,7 @@ interface Inheritance {
 const FROM_ELECTION = {
   earlier: "raft-election",
   layer: "log_layer.ts",
-  otherChecks: { leader_without_timer: "stands-in-silence" },
+  otherChecks: { adopts_the_next_term: "progress", leader_without_timer: "stands-in-silence" },
   harmless: {
     "Clocks do not jump.": [
       "leader_contact_by_wall_clock",
@@ -75,6 +75,7 @@ export const INHERITANCES: readonly Inheritance[] = [
     later: "raft-persistence",
     layer: "disk_layer.ts",
     checkNames: { "catches-up": "goes-on" },
+    otherChecks: { new_entry_has_next_term: "commit-by-majority" },
   },
 ];
 
