@@ -11456,7 +11456,8 @@ var UPDATES_MAX = 4;
 function planLongOutages(service) {
   const { description, world } = service;
   const { nodes } = service.createCluster();
-  if (!world.faults.includes("partition") || nodes.length === 1) return [];
+  const mayCut = world.faults.includes("partition");
+  if (nodes.length === 1 || !(mayCut || world.faults.includes("crash"))) return [];
   const [last, others] = [nodes.at(-1), nodes.slice(0, -1).join(" ")];
   const draws = new CommandDraws(description, new Random(1, "long outages"));
   const updates = draws.updates.slice(0, UPDATES_MAX);
@@ -11465,10 +11466,11 @@ function planLongOutages(service) {
     (op) => planOutage(service, `a node misses ${op} for minutes`, [
       ...updates.filter((other) => other !== op).flatMap((other) => [send("n1", other), formatPause(service)]),
       `settle ${description.answersWithinMs}ms`,
-      `partition ${others} | ${last}`,
+      mayCut ? `partition ${others} | ${last}` : `crash ${last}`,
       send("n1", op)
     ])
   );
+  if (!mayCut) return missed;
   const deaf = [`cut ${others} > ${last}`, send(last, updates[0])];
   return [...missed, planOutage(service, "a node hears nothing for minutes", deaf)];
 }
@@ -12184,9 +12186,7 @@ function exploreOrders(copy, starts, updates) {
       found.set(keyOf(next), next);
     }
     if (found.size > POSSIBILITIES_MAX) {
-      throw new UndecidedError(
-        "The checker gave up, since too many updates could come in any order. An example needs a `settle` after every few updates at different nodes."
-      );
+      throw new UndecidedError("The checker gave up: too many updates could come in any order.");
     }
   }
   return [...found.values()];
@@ -12696,19 +12696,19 @@ function* checkModel(description) {
     }
     for (const [name, field] of Object.entries(fields)) {
       if (!NAME2.test(name) || name === "op") yield `${op} can't have a field "${name}": rename it`;
-      if (isField(field)) {
-        if ("isUnique" in field && !("stem" in field)) {
-          yield `${name} of ${op}: only texts can be unique`;
-        }
-        continue;
+      if (!isField(field)) {
+        yield `${name} of ${op} needs values: { min: 1, max: 9 }, { stem: "job" } or ["x", "y"]`;
+      } else if ("isUnique" in field && !("stem" in field)) {
+        yield `${name} of ${op}: only texts can be unique`;
       }
-      yield `${name} of ${op} needs values: { min: 1, max: 9 }, { stem: "job" } or ["x", "y"]`;
     }
   }
 }
 function isField(field) {
   if (typeof field !== "object" || field === null) return false;
-  if ("length" in field) return field.length > 0 && field.every((each) => each !== Object(each));
+  if ("length" in field) {
+    return field.length > 0 && field.every((each) => each === null || typeof each !== "object");
+  }
   if ("stem" in field) return typeof field.stem === "string";
   return Number.isSafeInteger(field.min) && isInRange(field.max, field.min, Infinity);
 }

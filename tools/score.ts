@@ -218,7 +218,7 @@ function printTables(results: readonly LanguageScores[], { isSample }: ScoreOpti
 function printUntestedChecks(graded: readonly GradedProgram[]): void {
   for (const [slug, programs] of Map.groupBy(graded, ({ program }) => program.slug)) {
     for (const name of listUntestedChecks(programs)) {
-      console.log(`No wrong program of ${slug} fails ${name}: add a mutant that does`);
+      console.log(`No mutant of ${slug} fails ${name}`);
     }
   }
 }

@@ -39,10 +39,7 @@ export function exploreOrders(
       found.set(keyOf(next), next);
     }
     if (found.size > POSSIBILITIES_MAX) {
-      throw new UndecidedError(
-        "The checker gave up, since too many updates could come in any order. An example needs " +
-          "a `settle` after every few updates at different nodes.",
-      );
+      throw new UndecidedError("The checker gave up: too many updates could come in any order.");
     }
   }
   return [...found.values()];

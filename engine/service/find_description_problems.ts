@@ -62,20 +62,20 @@ function* checkModel(description: ServiceDescription): Generator<string> {
     }
     for (const [name, field] of Object.entries(fields)) {
       if (!NAME.test(name) || name === "op") yield `${op} can't have a field "${name}": rename it`;
-      if (isField(field)) {
-        if ("isUnique" in field && !("stem" in field)) {
-          yield `${name} of ${op}: only texts can be unique`;
-        }
-        continue;
+      if (!isField(field)) {
+        yield `${name} of ${op} needs values: { min: 1, max: 9 }, { stem: "job" } or ["x", "y"]`;
+      } else if ("isUnique" in field && !("stem" in field)) {
+        yield `${name} of ${op}: only texts can be unique`;
       }
-      yield `${name} of ${op} needs values: { min: 1, max: 9 }, { stem: "job" } or ["x", "y"]`;
     }
   }
 }
 
 function isField(field: Field): boolean {
   if (typeof field !== "object" || field === null) return false;
-  if ("length" in field) return field.length > 0 && field.every((each) => each !== Object(each));
+  if ("length" in field) {
+    return field.length > 0 && field.every((each) => each === null || typeof each !== "object");
+  }
   if ("stem" in field) return typeof field.stem === "string";
   return Number.isSafeInteger(field.min) && isInRange(field.max, field.min, Infinity);
 }

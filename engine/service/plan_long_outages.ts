@@ -14,13 +14,14 @@ const STEP_MS = 1_000;
 const UPDATES_MAX = 4;
 
 /**
- * Plans runs in which one node is cut off for as long as the limits allow. They catch what a program
+ * Plans runs in which one node is cut off or down for as long as the limits allow. They catch what a program
  * forgets after a while, such as a removal, an answer or a peer.
  */
 export function planLongOutages(service: Service): Plan[] {
   const { description, world } = service;
   const { nodes } = service.createCluster();
-  if (!world.faults.includes("partition") || nodes.length === 1) return [];
+  const mayCut = world.faults.includes("partition");
+  if (nodes.length === 1 || !(mayCut || world.faults.includes("crash"))) return [];
   const [last, others] = [nodes.at(-1), nodes.slice(0, -1).join(" ")];
   const draws = new CommandDraws(description, new Random(1, "long outages"));
   const updates = draws.updates.slice(0, UPDATES_MAX);
@@ -31,10 +32,11 @@ export function planLongOutages(service: Service): Plan[] {
       ...updates.filter((other) => other !== op)
         .flatMap((other) => [send("n1", other), formatPause(service)]),
       `settle ${description.answersWithinMs}ms`,
-      `partition ${others} | ${last}`,
+      mayCut ? `partition ${others} | ${last}` : `crash ${last}`,
       send("n1", op),
     ])
   );
+  if (!mayCut) return missed;
   const deaf = [`cut ${others} > ${last}`, send(last, updates[0])];
   return [...missed, planOutage(service, "a node hears nothing for minutes", deaf)];
 }

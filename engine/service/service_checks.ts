@@ -24,7 +24,8 @@ export function listRuleDetails({ description: { worksWith } }: Service, name: s
     ["agree", [
       "They must do so whenever there has been no fault and no update for the time in the limits.",
       "Later updates must take effect after the ones from before that time, unless their node has crashed since.",
-      "Otherwise, you choose the order, unless all new updates came one by one from the same node.",
+      "As long as only one node has had new updates, one at a time, they must keep their order.",
+      "You choose the order of all others.",
       unanswered,
     ]],
     ["answered", [

@@ -44,7 +44,7 @@ function translate(example: string, changes: object = {}): string[] {
   return (plans.find(({ name }) => name === "example") as ScriptedPlan).script!.split("\n");
 }
 
-Deno.test("an update without an answer accepts any, but a missing value must be null", () => {
+Deno.test("any answer is right if the model gives none, but a missing value must be null", () => {
   assert.deepEqual(judge(createStore()), []);
   assert.deepEqual(judge(createStore(), ""), ["one-copy"]);
   assert.equal(
@@ -85,7 +85,7 @@ Deno.test("an example's commands get their fields in order, and texts stay as th
   ]);
 });
 
-Deno.test("an example can't leave the limits that learners are told", () => {
+Deno.test("an example that breaks the task's limits is refused", () => {
   const cases = [
     ["n1 post x", /no known command: use put, get/],
     ["n1 put x", /as "n1 put KEY VALUE"/],
@@ -121,7 +121,7 @@ Deno.test("own checks watch the derived runs, and hidden ones stay out of the pu
   assert.deepEqual(judge(hidden), ["no-values", "no-secret"]);
 });
 
-Deno.test("the model's states stay apart if they differ only in their order", () => {
+Deno.test("states that differ only in the order of their entries count as different", () => {
   const copy = new SingleCopy(createStore().service.description);
   const [x, y] = ["x", "y"].map((key) => ({ op: "put", key, value: "v" }));
   const run = (...bodies: Body[]) =>

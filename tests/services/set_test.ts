@@ -50,6 +50,16 @@ const GOSSIP = 'this.context.setTimer("gossip", 300);';
 const SAVE = 'this.context.save("state", state);';
 const REPLY = 'this.context.reply(id, "ok");';
 
+const FORGETS_REMOVALS: readonly Edit[] = [
+  ['isIn: op === "add" };', 'isIn: op === "add", atMs: this.context.now() };'],
+  [
+    "onTimer() {",
+    `onTimer() { for (const [item, { isIn, atMs }] of Object.entries(this.entries)) {
+        if (!isIn && this.context.now() > atMs + 60_000) delete this.entries[item];
+      }`,
+  ],
+];
+
 const WRONG: Record<string, [check: string, program: string, edits: readonly Edit[]]> = {
   "sends each update only once": ["agree", "add_wins_set", [[GOSSIP, ""], [
     SAVE,
@@ -73,15 +83,7 @@ const WRONG: Record<string, [check: string, program: string, edits: readonly Edi
     "state.removed[tag] = true;",
     "{ state.removed[tag] = true; break; }",
   ]]],
-  "forgets a removal after a minute": ["agree", "last_writer_set", [
-    ['isIn: op === "add" };', 'isIn: op === "add", atMs: this.context.now() };'],
-    [
-      "onTimer() {",
-      `onTimer() { for (const [item, { isIn, atMs }] of Object.entries(this.entries)) {
-        if (!isIn && this.context.now() > atMs + 60_000) delete this.entries[item];
-      }`,
-    ],
-  ]],
+  "forgets a removal after a minute": ["agree", "last_writer_set", FORGETS_REMOVALS],
   "breaks no ties": ["agree", "last_writer_set", [["entry.node > own.node", "false"]]],
   "compares timestamps as text": ["agree", "last_writer_set", [[
     "entry.time > own.time",
@@ -105,3 +107,18 @@ for (const [does, [check, program, edits]] of Object.entries(WRONG)) {
     assertFails(set, readProgram(program, edits), check);
   });
 }
+
+Deno.test("a set that forgets a removal also fails if nodes only crash", () => {
+  const crashing = serviceSuite({ ...set.service.description, faults: ["crash"], examples: {} });
+  const savesMerges: Edit = [
+    "this.entries[item] = entry;",
+    '{ this.entries[item] = entry; this.context.save("entries", this.entries); }',
+  ];
+
+  assertPasses(crashing, readProgram("last_writer_set", [savesMerges]));
+  assertFails(
+    crashing,
+    readProgram("last_writer_set", [savesMerges, ...FORGETS_REMOVALS]),
+    "agree",
+  );
+});

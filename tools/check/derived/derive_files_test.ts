@@ -40,7 +40,7 @@ Deno.test("in an author's own sections, only the table of limits changes", () =>
   assert.equal(added, before + after.replace("## Done", `${expected}## Done`));
 });
 
-Deno.test("a section below the written ones is kept, and text never touches a table", () => {
+Deno.test("a section below the written ones is kept, and a blank line follows the table", () => {
   const readme = `${updateReadme("Task.", createQueue())}\n## Reading\n\nA paper.\n`;
 
   assert.match(updateReadme(readme, createQueue()), /^Task\.\n\n## Reading\n\nA paper\.\n\n<!--/);
