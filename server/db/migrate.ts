@@ -54,6 +54,7 @@ import * as sampleClasses from "./migrations/0051_sample_classes.ts";
 import * as waitingScores from "./migrations/0052_waiting_scores.ts";
 import * as archivedStudents from "./migrations/0053_archived_students.ts";
 import * as progress from "./migrations/0054_progress.ts";
+import * as requestKeys from "./migrations/0055_request_keys.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -116,6 +117,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0052_waiting_scores": waitingScores,
   "0053_archived_students": archivedStudents,
   "0054_progress": progress,
+  "0055_request_keys": requestKeys,
 };
 
 /**

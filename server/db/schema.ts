@@ -53,6 +53,7 @@ export interface Schema extends PlatformTables {
   remarks: CommentTable;
   limits: RateLimitTable;
   used_tickets: UsedTicketTable;
+  request_keys: RequestKeyTable;
   heartbeats: HeartbeatTable;
 }
 
@@ -757,6 +758,28 @@ export interface UsedTicketTable {
   id: string;
   /** Expiry time of the ticket, in milliseconds since 1970. After that, the row is deleted. */
   until_ms: number;
+}
+
+/** A recent request that had a key: see `server/site/repeats/`. The key itself is not stored. */
+export interface RequestKeyTable {
+  key_hash: string;
+  /** Hash of the sender's token or cookies. The key is the secret of this hash and the next two. */
+  credential_hash: string;
+  /** Hash of the sender's id, which recognizes them in another session until there is an answer. */
+  sender_hash: string;
+  /** Hash of the method, the URL and the body. */
+  content_hash: string;
+  /** The learner who is signed in after the answer. Null until there is an answer. */
+  learner_id: string | null;
+  /** 1 if the request came from an account, or signed in to one. */
+  has_account: number;
+  /** Approximate size of the row. */
+  bytes: number;
+  /** Renewed while the request runs. If it passes without an answer, the outcome is unknown. */
+  running_until_ms: number;
+  expires_ms: number;
+  /** The encrypted answer. */
+  answer: string | null;
 }
 
 /** The last write of a health check, and the last sign of life of any process that grades. */

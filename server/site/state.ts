@@ -40,6 +40,8 @@ export interface State extends RequestState<Services> {
   otherInstructorNames?: readonly string[];
   /** The cohort of a page whose path does not name it: see `enterCohort`. */
   enteredCohortId?: string;
+  /** Nonce of the scripts in a stored page that a repeated request gets again. */
+  replayedNonce?: string;
   /** Color scheme that the reader has chosen. Undefined: follow the system. */
   theme: ColorTheme | undefined;
 }
