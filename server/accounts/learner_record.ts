@@ -139,6 +139,8 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   },
   task_runs: { ...ROWS_OF_LEARNER, exportedColumns: ["task", "steps", "actions", "created_at"] },
   progress: { ...ROWS_OF_LEARNER, exportedColumns: ["entries"] },
+  // The site cannot read these answers: only a repeat of the request can decrypt one.
+  request_keys: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   tokens: { ...ROWS_OF_LEARNER, exportedColumns: ["name", "created_at", "used_at"] },
   passwords: { ...ROWS_OF_LEARNER, exportedColumns: ["email", "changed_at"] },
   passkeys: { ...ROWS_OF_LEARNER, exportedColumns: ["name", "created_at", "used_at"] },

@@ -30,6 +30,7 @@ const MOVED_TABLES = [
   "hints",
   "solution_openings",
   "shares",
+  "request_keys",
 ] as const satisfies readonly (keyof Schema)[];
 
 /**

@@ -74,8 +74,8 @@ interface SessionDependencies {
   readonly now: () => number;
 }
 
-const LEARNER_COOKIE = "learner";
-const SESSION_COOKIE = "session";
+export const LEARNER_COOKIE = "learner";
+export const SESSION_COOKIE = "session";
 /**
  * Lifetime of the learner cookie, and of the session of a learner with an account: the maximum that
  * browsers allow. Anonymous learners are deleted after the same time.
