@@ -1,6 +1,6 @@
 import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
-import { isPostgres } from "@/server/db/in_transaction.ts";
+import { commitWithoutSync } from "@/server/db/commit_without_sync.ts";
 import { openSigner, type Signer } from "./signer.ts";
 
 /** A rate limit: `burst` attempts at once, then `perMinute` attempts per minute. */
@@ -219,27 +219,6 @@ class RefusedKeys {
     if (waitUs <= 0) this.#refusedUntilUs.delete(key);
     return waitUs;
   }
-}
-
-/**
- * Commits without waiting for the disk. A power failure may lose a few attempts, but no other data.
- * The next regular commit also writes these (https://sqlite.org/pragma.html#pragma_synchronous). In
- * PostgreSQL, the table is unlogged, which has the same effect.
- */
-async function commitWithoutSync<Result>(
-  db: Database,
-  body: (connection: Database) => Promise<Result>,
-): Promise<Result> {
-  if (isPostgres(db)) return await body(db);
-  // Keep the connection, so that no other statement runs with the changed setting.
-  return await db.connection().execute(async (connection) => {
-    await sql`pragma synchronous = normal`.execute(connection);
-    try {
-      return await body(connection);
-    } finally {
-      await sql`pragma synchronous = full`.execute(connection);
-    }
-  });
 }
 
 /** Returns the IPv4 address in an IPv4-mapped IPv6 address such as `::ffff:192.0.2.1`. */
