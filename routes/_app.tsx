@@ -9,6 +9,7 @@ import { define } from "@/server/site/define.ts";
 import { isPlatformPage } from "@/server/site/platform_pages.ts";
 import { listPreloadedFontUrls } from "@/server/chapter/fonts.ts";
 import { VERSION } from "@/server/site/version.ts";
+import FormKeys from "@/islands/FormKeys.tsx";
 import LocalTimes from "@/islands/LocalTimes.tsx";
 import Notices from "@/islands/Notices.tsx";
 import { DETECT_PROGRESS_SCRIPT } from "@/islands/path/browser_marks.ts";
@@ -96,6 +97,7 @@ function SiteBody({ Component, state, path, unreadCount }: {
         <Notices account={accountName} />
       </div>
       <LocalTimes />
+      <FormKeys />
     </body>
   );
 }

@@ -139,15 +139,25 @@ const TOKEN_PATHS_PATTERN = /^\/api\/(?:exercises|submissions|token)(?:\/|$)/;
  * Returns the learner whose token the request carries, if any. Cookies of such a request are
  * ignored.
  *
- * @throws HttpError 401 for an unknown token, 403 if the route does not accept tokens.
+ * @throws HttpError 403 if the route does not accept tokens.
  */
 export async function authenticateToken(ctx: AccountContext): Promise<Learner | undefined> {
   const learner = await ctx.state.services.tokens.learner(ctx.req);
-  if (learner === "unknown") throw new HttpError(401, INVALID_TOKEN_MESSAGE);
+  if (learner === "unknown") return undefined;
   if (learner !== undefined && !TOKEN_PATHS_PATTERN.test(ctx.url.pathname)) {
     throw new HttpError(403, WRONG_PATH_MESSAGE);
   }
   return learner;
+}
+
+/**
+ * Rejects a request whose token belongs to nobody. This is a step of its own, since the repeat of
+ * a request that revoked its token must get the first answer.
+ */
+export async function rejectUnknownToken(ctx: AccountContext): Promise<Response> {
+  const isUnknown = hasAccessToken(ctx.req) && ctx.state.learner === undefined;
+  if (isUnknown) throw new HttpError(401, INVALID_TOKEN_MESSAGE);
+  return await ctx.next();
 }
 
 export function hasAccessToken(request: Request): boolean {
@@ -211,7 +221,7 @@ function describeRateLimit(waitSeconds: number): string {
 /**
  * Returns the access token of a request. Ignores other bearer tokens, such as the one for /metrics.
  */
-function readAccessToken(request: Request): string | undefined {
+export function readAccessToken(request: Request): string | undefined {
   const [, token] = request.headers.get("authorization")?.match(/^bearer +(\S+)$/i) ?? [];
   return token?.startsWith(TOKEN_PREFIX) ? token : undefined;
 }

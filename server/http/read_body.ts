@@ -1,4 +1,6 @@
+import { Buffer } from "node:buffer";
 import { HttpError } from "fresh";
+import { FORM_KEY_FIELD } from "@/lib/form_key.ts";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
 import { createMultipartParser, keepBoundariesWhole } from "./multipart.ts";
 
@@ -28,6 +30,21 @@ export async function readBody(
   timeoutMs = bytesMax === BODY_BYTES_MAX ? BODY_TIMEOUT_MS : LARGE_BODY_TIMEOUT_MS,
 ): Promise<Uint8Array<ArrayBuffer>> {
   return await new Blob(await Array.fromAsync(streamBody(request, bytesMax, timeoutMs))).bytes();
+}
+
+/** Reads a body until it ends or exceeds `bytesMax`, and leaves all of it for the next reader. */
+export async function peekAtBody(request: Request, bytesMax: number): Promise<Buffer> {
+  const { body } = request.clone();
+  if (body === null) return Buffer.alloc(0);
+  const timeoutMs = bytesMax === BODY_BYTES_MAX ? BODY_TIMEOUT_MS : LARGE_BODY_TIMEOUT_MS;
+  const chunks: Uint8Array[] = [];
+  let length = 0;
+  for await (const chunk of withTimeout(body, timeoutMs)) {
+    chunks.push(chunk);
+    length += chunk.length;
+    if (length > bytesMax) break;
+  }
+  return Buffer.concat(chunks);
 }
 
 /** Yields the chunks of a request's body. Fails if it is too long, or arrives too slowly. */
@@ -109,10 +126,22 @@ export async function readJsonBody(
   }
 }
 
-/** Returns the fields of a posted form as bytes, so that callers can reject invalid UTF-8. */
+/**
+ * Returns the fields of a posted form as bytes, so that callers can reject invalid UTF-8. Leaves out
+ * the form's key, so that no page sends it again.
+ */
 export async function readForm(
   request: Request,
   bytesMax = BODY_BYTES_MAX,
+): Promise<Map<string, Uint8Array<ArrayBuffer>>> {
+  const fields = await readAllFields(request, bytesMax);
+  fields.delete(FORM_KEY_FIELD);
+  return fields;
+}
+
+async function readAllFields(
+  request: Request,
+  bytesMax: number,
 ): Promise<Map<string, Uint8Array<ArrayBuffer>>> {
   const type = readMediaType(request);
   // Forms in this encoding are slow to decode, so they always have the usual size limit. Large

@@ -1,7 +1,11 @@
 import { type App, csp, csrf, type Middleware, trailingSlashes } from "fresh";
 import { parse } from "hono/utils/cookie";
 import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
-import { authenticateToken } from "@/server/accounts/access_tokens.ts";
+import {
+  authenticateToken,
+  hasAccessToken,
+  rejectUnknownToken,
+} from "@/server/accounts/access_tokens.ts";
 import { serveBuiltFiles, servePrivateFiles } from "@/server/assets/serve_built_files.ts";
 import { readStudentView } from "@/server/classes/student_view.ts";
 import { receiveSubmissionsFirst } from "@/server/submissions/receive_submission.ts";
@@ -15,6 +19,7 @@ import { hidePrivateExercises } from "./hide_private_exercises.ts";
 import { isPlatformPage } from "./platform_pages.ts";
 import { logRequests } from "./log_requests.ts";
 import { enforceMembersOnly } from "./members_only.ts";
+import { answerRepeats } from "./repeats/answer_repeats.ts";
 import { enforceMethods } from "./route_methods.ts";
 import { securityHeaders } from "./security_headers.ts";
 import { limitStudyingStaff } from "@/server/classes/studying_staff.ts";
@@ -25,7 +30,8 @@ export function createApp(services: Services): App<State> {
     .use(logRequests(services), securityHeaders, csp({ useNonce: true }))
     .use(reportPageOwner, errorPages, serveBuiltFiles(), csrf({ origin: isAllowedOrigin }))
     .use(trailingSlashes("never"), receiveSubmissionsFirst())
-    .use(identifyLearner, rejectPagesOfOtherAccounts, hidePrivateExercises, servePrivateFiles())
+    .use(identifyLearner, answerRepeats(services), rejectUnknownToken)
+    .use(rejectPagesOfOtherAccounts, hidePrivateExercises, servePrivateFiles())
     .use(enforceAccess, enforceMethods(), enforceMembersOnly)
     .fsRoutes();
 }
@@ -49,7 +55,9 @@ function isOwnHost(origin: string, ctx: { readonly url: URL }): boolean {
 /** Identifies the learner behind a request, by a token or cookies, and reads the color scheme. */
 const identifyLearner: Middleware<State> = async (ctx) => {
   const { db, sessions } = ctx.state.services;
-  const account = await authenticateToken(ctx) ?? await sessions.learner(ctx.req);
+  const account = hasAccessToken(ctx.req)
+    ? await authenticateToken(ctx)
+    : await sessions.learner(ctx.req);
   const user = account && await limitStudyingStaff(db, account);
   const studentView = await readStudentView(ctx, user);
   const learner = studentView?.student ?? user;

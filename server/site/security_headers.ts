@@ -33,7 +33,8 @@ export const securityHeaders: Middleware<State> = async (ctx) => {
     headers.delete("X-Frame-Options");
     headers.set(POLICY_HEADER, PROGRAM_FRAME_SECURITY_POLICY);
   } else if (type.startsWith("text/html")) {
-    const nonce = /'nonce-([^']+)'/.exec(headers.get(POLICY_HEADER) ?? "")?.[1] ?? "";
+    const [, renderedNonce = ""] = /'nonce-([^']+)'/.exec(headers.get(POLICY_HEADER) ?? "") ?? [];
+    const nonce = ctx.state.replayedNonce ?? renderedNonce;
     headers.set(POLICY_HEADER, createPagePolicy(nonce, isSecure));
     if (!headers.has("Cache-Control")) {
       // After signing out, the Back button must not show a learner's program: do not cache their

@@ -24,7 +24,8 @@ const submissionsByRequest = new WeakMap<Request, Promise<ReceivedSubmission>>()
  * no time by sending its headers early. Further calls return the same result.
  */
 export function receiveSubmission(request: Request): Promise<ReceivedSubmission> {
-  const submission = submissionsByRequest.get(request) ?? readSubmission(request);
+  // Read a copy: the body is also needed to recognize a repeat.
+  const submission = submissionsByRequest.get(request) ?? readSubmission(request.clone());
   submissionsByRequest.set(request, submission);
   return submission;
 }
