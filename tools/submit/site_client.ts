@@ -10,6 +10,7 @@ import type { LanguageName } from "@/languages/languages.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
 import { EXIT_USAGE } from "../terminal/usage_error.ts";
 import { describeNetworkError } from "./describe_network_error.ts";
+import { type Answer, repeatUntilAnswered } from "./repeat_until_answered.ts";
 import { InvalidTokenError, SUBMIT_EXIT_CODES, SubmitError } from "./submit_error.ts";
 
 /** A site, and the token of a learner there. */
@@ -66,11 +67,11 @@ export async function revokeToken(site: SiteLogin): Promise<void> {
       SUBMIT_EXIT_CODES.unavailable,
       `Cannot revoke the token (${reason}): revoke it at ${site.server}/account/tokens`,
     );
-  const init = { method: "DELETE", signal: AbortSignal.timeout(TOKEN_REQUEST_MS_MAX) };
-  const response = await sendRequest(site, TOKEN_PATH, init).catch((error) => {
-    throw createNotRevokedError(describeNetworkError(error));
-  });
-  const isFromSite = readErrorMessage(await readJson(response)) !== undefined;
+  const answer = await sendChange(site, TOKEN_PATH, { method: "DELETE", key: crypto.randomUUID() })
+    .catch((error: SubmitError) => error);
+  if (answer instanceof Error) throw createNotRevokedError(describeNetworkError(answer));
+  const { response, body } = answer;
+  const isFromSite = readErrorMessage(body) !== undefined;
   if (response.status === 204 || (response.status === 401 && isFromSite)) return;
   throw createNotRevokedError(`status ${response.status}`);
 }
@@ -83,7 +84,8 @@ const WAIT_SECONDS_MAX = 120;
 const SUBMIT_ATTEMPTS_MAX = 5;
 
 /**
- * Submits a program for grading. If the site is busy, retries after the time that it asks for.
+ * Submits a program for grading. If the site is busy, retries after the time that it asks for. If
+ * the answer is lost, asks again without submitting twice.
  *
  * @throws SubmitError
  */
@@ -93,20 +95,12 @@ export async function sendProgram(
   onWait: (seconds: number) => void = () => {},
 ): Promise<{ id: string; url: string }> {
   const sleep = site.sleep ?? pause;
+  const change = { method: "POST", key: crypto.randomUUID(), json: JSON.stringify(program) };
   for (let attempt = 1;; attempt++) {
-    const response = await sendRequest(site, "/api/submissions", {
-      method: "POST",
-      body: JSON.stringify(program),
-      headers: { "Content-Type": "application/json" },
-    }).catch((error) => {
-      throw error instanceof SubmitError ? error : createLostAnswerError(site, program.slug);
-    });
-    const body = await readJson(response);
+    const answer = await sendChange(site, "/api/submissions", change);
+    if (answer instanceof Error) throw createUnknownOutcomeError(site, program.slug, answer);
+    const { response, body } = answer;
     if (response.status === 201) return readStoredSubmission(site, body);
-    // A proxy in front of the site may give up after the site has stored the program.
-    if (response.status >= 500 && readErrorMessage(body) === undefined) {
-      throw createLostAnswerError(site, program.slug);
-    }
     const retryAfterSeconds = Number(response.headers.get("retry-after"));
     const canRetry = response.status === 429 && retryAfterSeconds > 0 &&
       retryAfterSeconds <= WAIT_SECONDS_MAX;
@@ -227,6 +221,19 @@ async function listenForVerdict(
   }
 }
 
+/** Sends a request that changes something, and repeats it if its answer is lost. */
+function sendChange(
+  site: SiteLogin,
+  path: string,
+  { method, key, json }: { readonly method: string; readonly key: string; readonly json?: string },
+): Promise<Answer | Error> {
+  const headers = { "Content-Type": "application/json", "Idempotency-Key": key };
+  return repeatUntilAnswered(
+    (signal) => sendRequest(site, path, { method, headers, body: json, signal }),
+    site.sleep ?? pause,
+  );
+}
+
 async function sendRequest(site: SiteLogin, path: string, init: RequestInit): Promise<Response> {
   const { server, token, fetch: send = fetch } = site;
   const headers = new Headers(init.headers);
@@ -308,11 +315,11 @@ function createWrongSiteError({ server }: SiteLogin, status?: number): SubmitErr
   );
 }
 
-function createLostAnswerError({ server }: SiteLogin, slug: string): SubmitError {
+function createUnknownOutcomeError({ server }: SiteLogin, slug: string, cause: Error): SubmitError {
   return new SubmitError(
     SUBMIT_EXIT_CODES.unavailable,
-    `The connection to ${server} was lost before it answered: check at ` +
-      `${server}/exercises/${slug} whether your program was submitted`,
+    `Your program may or may not have been submitted (${describeNetworkError(cause)}): check at ` +
+      `${server}/exercises/${slug} before you submit it again`,
   );
 }
 

@@ -70,8 +70,6 @@ Deno.test("sendProgram() prints long waiting times, and gives up after several a
 });
 
 Deno.test("sendProgram() returns an exit code for each kind of error", async () => {
-  const loseConnection = () =>
-    Promise.reject(new TypeError("connection closed before message completed"));
   const cases: [Answer, number, RegExp][] = [
     [error(401, "This token is unknown here."), 77, /unknown here.*\/account\/tokens/],
     [error(403, "Not with a token."), 77, /Not with a token/],
@@ -79,16 +77,56 @@ Deno.test("sendProgram() returns an exit code for each kind of error", async () 
     [error(413, "The file has 70 KiB."), 3, /70 KiB/],
     [error(503, "The disk is full."), 75, /The disk is full/],
     [() => new Response("<html>", { status: 200 }), 69, /does not seem to be a Truthlab site/],
-    [errorPage(504), 69, /check at .*whether your program was submitted/],
     [json(201, { ok: true }), 69, /does not seem to be a Truthlab site/],
     [() => Response.redirect("https://evil.example/", 307), 69, /redirects to https:\/\/evil/],
-    [loseConnection, 69, /lost before it answered: check at .*\/exercises\/vector-clock/],
   ];
   for (const [answer, exitCode, message] of cases) {
     const { site, requests } = createSite(answer);
     await assert.rejects(sendProgram(site, PROGRAM), { exitCode, message });
     assert.equal(requests.length, 1);
   }
+});
+
+const loseAnswer = () => Promise.reject(new TypeError("connection closed"));
+const conflict = (code: string) => json(409, { error: { code, message: "Sent before." } });
+const readKeys = (requests: Request[]) =>
+  new Set(requests.map(({ headers }) => headers.get("idempotency-key")));
+
+Deno.test("sendProgram() repeats with the same key until it has an answer", async () => {
+  const cutBody = () =>
+    new Response(new ReadableStream({ pull: (body) => body.error(new Error()) }), { status: 201 });
+  const failures = [loseAnswer, errorPage(504), cutBody, conflict("still-running")];
+  const { site, requests } = createSite(...failures, json(201, STORED));
+
+  assert.deepEqual(await sendProgram(site, PROGRAM), STORED);
+  assert.deepEqual([requests.length, readKeys(requests).size], [5, 1]);
+  await sendProgram(site, PROGRAM);
+  assert.equal(readKeys(requests).size, 2);
+});
+
+Deno.test("sendProgram() says so if the outcome stays unknown", async () => {
+  const message = /may or may not have been submitted \(.+\): check at .*\/exercises\/vector-clock/;
+  const laterAnswers = [
+    loseAnswer,
+    conflict("outcome-unknown"),
+    error(503, "The database is down."),
+    error(401, "This token is unknown here."),
+    () => Response.redirect("https://wifi.example/", 302),
+  ];
+  for (const answer of laterAnswers) {
+    const { site } = createSite(loseAnswer, answer);
+    await assert.rejects(sendProgram(site, PROGRAM), { exitCode: 69, message });
+  }
+  const { site } = createSite(loseAnswer, error(403, "This exercise was due."));
+  await assert.rejects(sendProgram(site, PROGRAM), { message: "This exercise was due." });
+});
+
+Deno.test("revokeToken() repeats with the same key", async () => {
+  const { site, requests } = createSite(loseAnswer, () => new Response(null, { status: 204 }));
+
+  await revokeToken(site);
+
+  assert.deepEqual([requests.length, readKeys(requests).size], [2, 1]);
 });
 
 Deno.test("awaitVerdict() survives lost connections, and reports the progress", async () => {
