@@ -8,8 +8,8 @@ import { CLAIM_MS, deleteKey, ROW_BYTES, updateKey } from "./request_keys.ts";
 import { sealAnswer } from "./sealed_answer.ts";
 import { findLearnerAfter } from "./sender.ts";
 
-/** Refusals that changed nothing, and may not happen again. A cut upload gets 400. */
-const PASSING_STATUSES = [400, 408, 429, 503];
+/** Refusals that changed nothing, and that the same request may not get again. */
+const PASSING_STATUSES = [408, 429, 503];
 /** Maximum size of a stored answer. Only previews and replays, which change nothing, are larger. */
 const ANSWER_BYTES_MAX = 256 * 1024;
 const RENEWAL_INTERVAL_MS = CLAIM_MS / 6;
@@ -55,7 +55,11 @@ async function storeAnswer(ctx: Context<State>, { request, answer, cleaner }: {
   readonly cleaner: KeyCleaner;
 }): Promise<void> {
   const { db } = ctx.state.services;
-  if (PASSING_STATUSES.includes(answer.status)) return await deleteKey(db, request);
+  // A program sends a new key once it has removed the cause of a refusal, but a form cannot.
+  const mayPassLater = request.isForm
+    ? answer.status >= 400
+    : PASSING_STATUSES.includes(answer.status);
+  if (mayPassLater) return await deleteKey(db, request);
   if (request.isForm) answer.headers.append("Set-Cookie", createReceipt(ctx, request));
   const sealed = await sealAnswer(answer, request.secret);
   if (sealed.length > ANSWER_BYTES_MAX) return await deleteKey(db, request);
