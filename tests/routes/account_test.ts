@@ -288,7 +288,7 @@ Deno.test("a wrong password and an unknown address get the same response", () =>
           email,
           password: "wrong wrong",
         });
-        const html = (await response.text()).replaceAll(email, "").replaceAll(/nonce="\w+"/g, "");
+        const html = (await response.text()).replaceAll(email, "").replaceAll(/"[\da-f]{32}"/g, "");
         return [response.status, html.slice(html.indexOf("<main"), html.indexOf("</main"))];
       }),
     );

@@ -1,7 +1,12 @@
+import { FORM_KEY_FIELD } from "@/lib/form_key.ts";
+
 /** A form of a page that is sent by POST. */
 export interface PageForm {
   readonly html: string;
-  /** The fields that a browser would send if nobody edited them, without those of buttons. */
+  /**
+   * The fields that a browser would send if nobody edited them, without those of buttons. The key is
+   * left out too, so that a form that is sent twice reaches its route twice.
+   */
   readonly fields: Readonly<Record<string, string>>;
 }
 
@@ -18,7 +23,8 @@ export function readForms(page: string): PageForm[] {
       const chosen = options.find((option) => "selected" in option) ?? options[0];
       return [readAttributes(tag).name, chosen.value];
     });
-    return { html, fields: Object.fromEntries([...inputs, ...selects].filter(([name]) => name)) };
+    const fields = [...inputs, ...selects].filter(([name]) => name && name !== FORM_KEY_FIELD);
+    return { html, fields: Object.fromEntries(fields) };
   });
 }
 
