@@ -8,6 +8,8 @@ export type ProxyMode =
   | "refuse"
   /** Keeps the connection open and silent. The site never sees the request. */
   | "hang"
+  /** Delivers the request after three seconds. */
+  | "delay"
   /** Delivers the request, and closes the connection when the site begins to answer. */
   | "cut answer";
 
@@ -28,6 +30,7 @@ export interface TestProxy extends Disposable {
   cut(): void;
 }
 
+const DELAY_MS = 3_000;
 /** A client sends a request only after the previous answer, so this is at the start of a packet. */
 const REQUEST_LINE_PATTERN = /^([A-Z]+ \S+) HTTP\/1\.1\r\n/;
 
@@ -65,6 +68,7 @@ function forward(client: Socket, port: number, chooseMode: (request: string) => 
     const request = bytes.toString("latin1").match(REQUEST_LINE_PATTERN)?.[1];
     if (request !== undefined) mode = chooseMode(request);
     if (mode === "refuse") client.destroy();
+    else if (mode === "delay") setTimeout(() => site.write(bytes), DELAY_MS);
     else if (mode !== "hang") site.write(bytes);
   });
   site.on("data", (bytes: Buffer) => {
