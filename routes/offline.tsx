@@ -7,19 +7,18 @@ export default define.page(() => (
   <div class="mx-auto grid max-w-3xl gap-8 px-4 py-20 sm:px-8 sm:py-28">
     <PageHead title="Not available offline" isUnlisted />
     <div>
-      <p translate class="font-mono text-sm text-accent">No network</p>
+      <p translate class="font-mono text-sm text-accent">Offline</p>
       <h1 class="mt-2 text-4xl font-semibold tracking-tight">This page is not available offline</h1>
       <p class="mt-4 max-w-[55ch] font-serif text-xl leading-relaxed">
-        The server cannot be reached. Submissions, progress, accounts and the instructors' pages
-        need a network connection.
+        The server cannot be reached, and this browser has no copy of the page.
       </p>
       <p class="mt-4 max-w-[55ch] font-serif text-xl leading-relaxed">
-        The sections, their figures, the exercises and Run work offline. Your programs stay in this
-        browser, and are sent when you are online again.
+        Submissions, progress, accounts, private exercises and the instructors' pages always need
+        the server.
       </p>
     </div>
     <div class="flex flex-wrap gap-3">
-      <ButtonLink href="/chapter">Course</ButtonLink>
+      <ButtonLink href="">Try again</ButtonLink>
     </div>
   </div>
 ));

@@ -1,34 +1,34 @@
+import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { BottomNotice } from "@/components/BottomNotice.tsx";
 import { cacheCourse } from "./cache_course.ts";
-import { type Connectivity, watchConnectivity } from "./watch_connectivity.ts";
 
-/**
- * Caches the course for offline use. Without a network, shows which features work and which have to
- * wait.
- */
+/** Keeps the course for offline use. Shows a banner without a network, and on an offline copy. */
 export function OfflineNotice() {
-  const [connectivity, setConnectivity] = useState<Connectivity>("online");
+  const [banner, setBanner] = useState<VNode>();
   useEffect(() => {
     cacheCourse();
-    return watchConnectivity(setConnectivity);
+    const needsBanner = () => !navigator.onLine || "kept" in document.documentElement.dataset;
+    const update = async () => {
+      const loaded = needsBanner() ? await loadBanner() : undefined;
+      setBanner(needsBanner() ? loaded : undefined);
+    };
+    update();
+    addEventListener("online", update);
+    addEventListener("offline", update);
   }, []);
+  return <div role="status">{banner}</div>;
+}
+
+/** The banner's script is kept with every page, so a browser that lacks it has no copy at all. */
+async function loadBanner(): Promise<VNode> {
+  const module = navigator.serviceWorker?.controller &&
+    await import("./OfflineBanner.tsx").catch(() => {});
+  if (module) return <module.OfflineBanner />;
   return (
-    <div role="status">
-      {connectivity === "offline" && (
-        <BottomNotice>
-          <strong class="font-semibold">No network.</strong>{" "}
-          The sections, their figures and Run still work. Your programs are saved here and sent
-          later. You can submit when you are online again.
-        </BottomNotice>
-      )}
-      {connectivity === "online again" && (
-        <BottomNotice>
-          <strong class="font-semibold">You are online again.</strong> This page is an offline copy.
-          {" "}
-          <a href="" class="font-medium text-accent underline underline-offset-4">Reload</a>
-        </BottomNotice>
-      )}
-    </div>
+    <BottomNotice>
+      <strong class="font-semibold">No network.</strong>{" "}
+      This browser has no offline copy, so keep this page open.
+    </BottomNotice>
   );
 }

@@ -1,29 +1,45 @@
 /**
- * Starts the offline copy of the course. It takes hundreds of requests, and a lecture hall arrives
- * together. So each browser picks a random time, well after its first visit.
+ * Starts the offline copy. A visited page is kept at once. The whole course takes hundreds of
+ * requests, and a lecture hall arrives together. So each browser picks a random time for that, well
+ * after its first visit.
  */
+import type { KeepRequest } from "./protocol.ts";
 
 /** Key of that time, in ms since 1970. It belongs to the browser, so it lacks the learners' prefix. */
 export const COPY_TIME_KEY = "truthlab-offline-copy-at";
 const DELAY_MS_MIN = 5 * 60_000;
 const DELAY_MS_MAX = 30 * 60_000;
 
+let registration: ServiceWorkerRegistration | undefined;
+let isCourseDue = false;
+
 /**
- * Installs the service worker, which caches the course, once its time has come and the page has
- * loaded. Does nothing if the reader has asked the browser to save data.
+ * Installs the service worker once the page has loaded, and tells it what to keep. Does nothing if
+ * the reader has asked the browser to save data.
  */
 export function cacheCourse(): void {
-  const { serviceWorker, connection } = navigator as Partial<Navigator> & {
-    readonly connection?: { readonly saveData?: boolean };
-  };
-  if (serviceWorker === undefined || connection?.saveData === true) return;
-  const register = (): void => {
-    // The browser refuses, for example in a private window. The course then needs the network.
-    serviceWorker.register("/service-worker.js").catch(() => {});
-  };
-  const schedule = (): void => void setTimeout(register, chooseDelayMs());
-  if (document.readyState === "complete") schedule();
-  else addEventListener("load", schedule, { once: true });
+  const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } };
+  if (connection?.saveData) return;
+  if (document.readyState !== "complete") return addEventListener("load", cacheCourse);
+  // Browsers offer service workers only over HTTPS and on localhost, and some refuse them in a
+  // private window. The course then needs the network.
+  navigator.serviceWorker?.register("/service-worker.js").then((registered) => {
+    registration = registered;
+    registered.onupdatefound = keepPage;
+    addEventListener("online", keepPage);
+    keepPage();
+    setTimeout(() => {
+      isCourseDue = true;
+      keepPage();
+    }, chooseDelayMs());
+  }).catch(() => {});
+}
+
+/** Asks for whatever is still missing. Only the newest worker can keep a page of a new build. */
+export function keepPage(): void {
+  const worker = registration?.installing ?? registration?.waiting ?? registration?.active;
+  const loadedUrls = performance.getEntriesByType("resource").map(({ name }) => name);
+  worker?.postMessage({ path: location.pathname, loadedUrls, isCourseDue } satisfies KeepRequest);
 }
 
 function chooseDelayMs(): number {

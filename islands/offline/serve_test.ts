@@ -1,14 +1,46 @@
 import assert from "node:assert/strict";
+import { mock } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { nameImageCache } from "./image_cache.ts";
+import { COURSE_MARKER, type KeepRequest, WAIT_FOR_SERVER } from "./protocol.ts";
 import { type OfflineScope, serveOffline } from "./serve.ts";
 
 const ORIGIN = "https://truthlab.test";
-const OFFLINE_FILES = {
-  build: "b1d",
-  files: ["/_fresh/a-1.js", "/styles.css?__frsh_c=b1d"],
-  pages: ["/", "/offline"],
-  languageFiles: { python: ["/run/python/a.js?__frsh_c=b1d", "/api/a/files?language=python"] },
-};
+const PYTHON_FILES = "/api/exercises/a/files?language=python";
+
+function listOfflineFiles(build: string) {
+  return {
+    build,
+    files: [
+      "/_fresh/island-AAAAAAAA.js",
+      "/_fresh/editor-AAAAAAAA.js",
+      "/_fresh/other-AAAAAAAA.js",
+      "/fonts/a.woff2",
+      `/styles.css?__frsh_c=${build}`,
+      `/run/a.js?__frsh_c=${build}`,
+    ],
+    pages: ["/", "/exercises/a", "/offline"],
+    languageFiles: { python: [`/run/python/a.js?__frsh_c=${build}`, PYTHON_FILES] },
+  };
+}
+
+/** Returns the site's answer. Every page has the styles and one island, which loads an editor. */
+function answerAsSite(url: string, { build, status }: { build: string; status: number }): Response {
+  const { pathname } = new URL(url, ORIGIN);
+  if (!/\.\w+$/.test(pathname)) {
+    const files = `<link href="/styles.css"><!--lazy:/_fresh/island-AAAAAAAA.js-->`;
+    return new Response(`<html lang="en">${pathname} of ${build}${files}</html>`, { status });
+  }
+  const bodies: Record<string, string> = {
+    "/styles.css": "url(/fonts/a.woff2)",
+    "/_fresh/island-AAAAAAAA.js": 'import("./editor-AAAAAAAA.js")',
+  };
+  const control = pathname.includes("private") ? "private, no-cache" : "public, immutable";
+  return new Response(bodies[pathname] ?? "file", {
+    headers: { "Cache-Control": control },
+    status,
+  });
+}
 
 /** A cache with full URLs as keys. */
 class FakeCache {
@@ -24,9 +56,11 @@ class FakeCache {
     return Promise.resolve(entry?.[1].clone());
   }
 
+  keys = () => Promise.resolve([...this.entries.keys()].map((url) => ({ url })));
+
   put(url: string, response: Response): Promise<void> {
     if (this.isFull) return Promise.reject(new DOMException("Full", "QuotaExceededError"));
-    this.entries.set(url, response);
+    this.entries.set(new URL(url, ORIGIN).href, response);
     return Promise.resolve();
   }
 }
@@ -41,8 +75,9 @@ class FakeCaches {
     this.all.set(name, cache);
     return Promise.resolve(cache);
   }
-  async match(url: string, options?: { ignoreSearch: boolean }): Promise<Response | undefined> {
-    for (const cache of this.all.values()) {
+  async match(url: string, options: { ignoreSearch?: boolean; cacheName?: string } = {}) {
+    for (const [name, cache] of this.all) {
+      if (name !== (options.cacheName ?? name)) continue;
       const entry = await cache.match(url, options);
       if (entry !== undefined) return entry;
     }
@@ -50,75 +85,110 @@ class FakeCaches {
 }
 
 /** Starts a service worker in a fake browser, whose network the test can disconnect. */
-function startServiceWorker(offlineFiles = OFFLINE_FILES) {
-  const caches = new FakeCaches();
+function startServiceWorker(build = "b1d", caches = new FakeCaches()) {
   const network = {
-    isThere: true,
+    /** Number of requests that still get an answer. */
+    answersLeft: Infinity,
+    /** Answers wait for this. */
+    delay: Promise.resolve(),
     status: 200,
-    build: offlineFiles.build,
+    build,
     asked: [] as [string, RequestInit?][],
   };
-  const fetch = (input: string | Request, init?: RequestInit) => {
+  const fetch = async (input: string | Request, init?: RequestInit) => {
     const url = typeof input === "string" ? input : input.url;
-    if (!network.isThere) return Promise.reject(new TypeError("Failed to fetch"));
+    if (network.answersLeft-- <= 0) throw new TypeError("Failed to fetch");
     network.asked.push([url, init]);
-    const { pathname, search } = new URL(url, ORIGIN);
-    const isFile = /\.\w+$/.test(pathname) || search !== "";
-    const headers = isFile ? { "Cache-Control": "public, immutable" } : undefined;
-    const body = isFile ? "file" : `<html lang="en">${pathname} of ${network.build}</html>`;
-    return Promise.resolve(new Response(body, { headers, status: network.status }));
+    await network.delay;
+    return answerAsSite(url, network);
   };
+  const registration = { installing: null, waiting: null as unknown };
   const scope = {
-    oninstall: null,
-    onactivate: null,
-    onfetch: null,
-    onmessage: null,
     location: { origin: ORIGIN },
     caches,
     fetch,
-    registration: {},
-    clients: { claim: () => Promise.resolve() },
+    registration,
   } as unknown as OfflineScope;
-  serveOffline(offlineFiles, scope);
-  const last = async (handler: OfflineScope["oninstall"]) => {
+  serveOffline(listOfflineFiles(build), scope);
+  const send = async (data: KeepRequest | string) => {
     const ends: Promise<unknown>[] = [];
-    handler!({ waitUntil: (end) => ends.push(end) });
+    scope.onmessage!({ data, waitUntil: (end) => ends.push(end) });
     await Promise.all(ends);
   };
   /** Returns the worker's response, or undefined if it leaves the request to the browser. */
-  const ask = async (path: string, { mode = "navigate", method = "GET" } = {}) => {
+  const ask = async (path: string, { mode = "navigate", method = "GET", pageId = "" } = {}) => {
     let answer: Promise<Response> | undefined;
     const request = { url: new URL(path, ORIGIN).href, mode, method } as Request;
-    scope.onfetch!({ request, respondWith: (given) => void (answer = given) });
+    const respondWith = (given: Promise<Response>) => void (answer = given);
+    scope.onfetch!({ request, resultingClientId: pageId, respondWith });
     return await (await answer)?.text();
   };
   return {
     caches,
     network,
+    registration,
     ask,
-    install: () => last(scope.oninstall),
-    use: (data: string) => last((event) => scope.onmessage!({ ...event, data })),
-    activate: () => last(scope.onactivate),
+    send,
+    visit: (path: string, loadedUrls: string[] = []) =>
+      send({ path, loadedUrls, isCourseDue: false }),
+    copyCourse: () => send({ path: "/", loadedUrls: [], isCourseDue: true }),
+    listKept: () =>
+      [...caches.all.get(`truthlab-${build}`)?.entries.keys() ?? []]
+        .map((url) => new URL(url).pathname).sort(),
   };
 }
 
-Deno.test("the service worker caches pages as anonymous visitors see them, and marks cached pages", async () => {
-  const { network, ask, install } = startServiceWorker();
+Deno.test("a visited page is kept with all that it loads later, and nothing else", async () => {
+  const { network, visit, listKept } = startServiceWorker();
 
-  await install();
-  const online = await ask("/");
-  network.isThere = false;
+  await visit("/exercises/a", [`${ORIGIN}/language/checker.js`]);
+  network.asked.length = 0;
+  await visit("/exercises/a", [`${ORIGIN}/language/checker.js`]);
 
-  for (const [url, init] of network.asked.filter(([url]) => url.startsWith("/"))) {
-    assert.equal(init?.credentials, "omit", url);
-  }
-  assert.equal(online, '<html lang="en">/ of b1d</html>');
-  assert.equal(await ask("/?from=somewhere"), '<html data-kept lang="en">/ of b1d</html>');
+  assert.deepEqual(listKept(), [
+    "/_fresh/editor-AAAAAAAA.js",
+    "/_fresh/island-AAAAAAAA.js",
+    "/exercises/a",
+    "/fonts/a.woff2",
+    "/language/checker.js",
+    "/offline",
+    "/run/a.js",
+    "/styles.css",
+  ]);
+  assert.deepEqual(network.asked, [], "a second visit costs nothing");
 });
 
-Deno.test("the service worker shows its copy while a proxy reports that the site is down", async () => {
-  const { network, ask, install } = startServiceWorker();
-  await install();
+Deno.test("pages are kept as anonymous visitors see them, and marked as copies", async () => {
+  const { network, ask, visit } = startServiceWorker();
+
+  await visit("/");
+  const [, init] = network.asked.find(([url]) => url === "/")!;
+  const online = await ask("/");
+  network.answersLeft = 0;
+
+  assert.deepEqual([init?.credentials, init?.cache], ["omit", "no-store"]);
+  assert.doesNotMatch(online!, /data-kept/);
+  assert.match((await ask("/?from=somewhere"))!, /^<html data-kept lang="en">\/ of b1d/);
+});
+
+Deno.test("private pages, private files and data are never kept", async () => {
+  const { ask, visit, listKept } = startServiceWorker();
+  await visit("/");
+  const before = listKept();
+
+  await ask("/submissions/mine");
+  await ask("/run/private.js", { mode: "cors" });
+  await visit("/exercises/private", [`${ORIGIN}/run/private.js`, `${ORIGIN}/api/export.json`]);
+  assert.equal(await ask("/api/submissions/mine", { mode: "cors" }), undefined);
+  assert.equal(await ask("/api/export.json", { mode: "cors" }), undefined);
+  assert.equal(await ask("/theme", { method: "POST" }), undefined);
+
+  assert.deepEqual(listKept(), before);
+});
+
+Deno.test("a copy is shown while a proxy reports that the site is down", async () => {
+  const { network, ask, visit } = startServiceWorker();
+  await visit("/");
 
   const statusesWithCopy = [];
   for (network.status of [404, 500, 502, 503, 504]) {
@@ -128,92 +198,124 @@ Deno.test("the service worker shows its copy while a proxy reports that the site
   assert.deepEqual(statusesWithCopy, [502, 504]);
 });
 
-Deno.test("the service worker shows the offline page instead of pages that are not cached", async () => {
-  const { network, ask, install } = startServiceWorker();
-  await install();
-  network.isThere = false;
+Deno.test("the offline page replaces pages without a copy", async () => {
+  const { network, ask, visit } = startServiceWorker();
+  await visit("/");
+  network.answersLeft = 0;
 
   assert.match((await ask("/submissions/mine"))!, /\/offline of b1d/);
-  assert.equal(await ask("/_fresh/a-1.js", { mode: "cors" }), "file");
-  assert.equal(await ask("/styles.css?__frsh_c=other", { mode: "no-cors" }), "file");
+  assert.match((await ask("/styles.css?__frsh_c=other", { mode: "no-cors" }))!, /fonts/);
   await assert.rejects(ask("/_fresh/unknown.js", { mode: "cors" }), TypeError);
 });
 
-Deno.test("the service worker never caches pages that a reader opens, nor data", async () => {
-  const { caches, ask, install } = startServiceWorker();
-  await install();
-  const before = [...caches.all.get("truthlab-b1d")!.entries.keys()];
+Deno.test("a slow server gets two seconds, unless there is no copy or a reason to wait", async () => {
+  const { caches, network, ask, send, copyCourse } = startServiceWorker();
+  await caches.open(nameImageCache("python"));
+  await copyCourse();
+  /** Lets the server answer just after two seconds, and returns whether the worker has waited. */
+  const waits = async (request: () => Promise<string | undefined>) => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    Object.assign(network, { delay: promise, build: "late" });
+    mock.timers.enable({ apis: ["setTimeout"] });
+    const answer = request();
+    await setImmediate();
+    mock.timers.tick(2_000);
+    mock.timers.reset();
+    setTimeout(resolve);
+    const [text] = await Promise.all([answer, promise]);
+    return text!.includes("of late");
+  };
 
-  await ask("/submissions/mine");
-  await ask("/progress");
-  assert.equal(await ask("/api/submissions/mine", { mode: "cors" }), undefined);
-  assert.equal(await ask("/api/export.json", { mode: "cors" }), undefined);
-  assert.equal(await ask("/theme", { method: "POST" }), undefined);
-
-  assert.deepEqual([...caches.all.get("truthlab-b1d")!.entries.keys()], before);
+  assert.equal(await waits(() => ask(PYTHON_FILES, { mode: "cors" })), false);
+  assert.equal(await waits(() => ask("/")), false);
+  network.asked.length = 0;
+  await ask(PYTHON_FILES, { mode: "cors" });
+  assert.deepEqual(network.asked, [], "the data of a copy do not wait again");
+  assert.equal(await waits(() => ask("/teach/export")), true);
+  await ask("/account/sign-out", { method: "POST", pageId: "redirected" });
+  assert.equal(await waits(() => ask("/", { pageId: "redirected" })), true);
+  await send(WAIT_FOR_SERVER);
+  assert.equal(await waits(() => ask("/")), true);
+  assert.equal(await waits(() => ask("/")), false);
 });
 
-Deno.test("the service worker caches a large immutable file after its first use", async () => {
-  const { network, ask, install } = startServiceWorker();
-  await install();
+Deno.test("a large immutable file is kept after its first use", async () => {
+  const { network, ask } = startServiceWorker();
   await ask("/language/chunk-1.js", { mode: "cors" });
 
-  network.isThere = false;
+  network.answersLeft = 0;
 
   assert.equal(await ask("/language/chunk-1.js", { mode: "cors" }), "file");
 });
 
-Deno.test("the service worker returns files even if the browser has no space to store them", async () => {
-  const { caches, ask, install } = startServiceWorker();
-  await install();
-  caches.all.get("truthlab-b1d")!.isFull = true;
+Deno.test("with full storage, files still arrive, and nothing counts as kept", async () => {
+  const { caches, ask, copyCourse, listKept } = startServiceWorker();
+  (await caches.open("truthlab-b1d")).isFull = true;
+
+  await copyCourse();
 
   assert.equal(await ask("/language/chunk-1.js", { mode: "cors" }), "file");
+  assert.deepEqual(listKept(), []);
 });
 
-Deno.test("the service worker caches a language's files only for a reader who uses it", async () => {
-  const { network, ask, install, use } = startServiceWorker();
-  const askOffline = async () => {
-    network.isThere = false;
-    const answers = OFFLINE_FILES.languageFiles.python.map((url) => ask(url, { mode: "cors" }));
-    const texts = await Promise.all(answers.map((answer) => answer.catch(() => "")));
-    network.isThere = true;
-    return texts;
-  };
-  await install();
-  assert.deepEqual(await askOffline(), ["", ""]);
+Deno.test("a language's files are kept only for a reader who has its image", async () => {
+  const { caches, visit, copyCourse, listKept } = startServiceWorker();
+  const listPython = () => listKept().filter((path) => /python|api/.test(path));
+  await copyCourse();
+  assert.deepEqual(listPython(), []);
 
-  await use("python");
-
-  assert.deepEqual(await askOffline(), ["file", "file"]);
-});
-
-Deno.test("the new service worker keeps an image, and caches the files of its language", async () => {
-  const { caches, network, ask, install, activate } = startServiceWorker();
   await caches.open(nameImageCache("python"));
+  await visit("/exercises/a");
 
-  await install();
-  await activate();
-
-  network.isThere = false;
-  assert.equal(await ask("/api/a/files?language=python", { mode: "cors" }), "file");
-  assert.ok(caches.all.has(nameImageCache("python")));
+  assert.deepEqual(listPython(), ["/api/exercises/a/files", "/run/python/a.js"]);
 });
 
-Deno.test("the service worker does not cache pages of another build", async () => {
-  const { network, install } = startServiceWorker();
+Deno.test("wherever the copy is interrupted, no page lacks a file, and the copy goes on later", async () => {
+  const whole = startServiceWorker();
+  await whole.copyCourse();
+  for (let answerCount = 0; answerCount < whole.network.asked.length; answerCount++) {
+    const { network, copyCourse, listKept } = startServiceWorker();
+    network.answersLeft = answerCount;
+    await copyCourse();
+    const kept = listKept();
+    assert.ok(!kept.includes(COURSE_MARKER));
+    if (kept.includes("/")) assert.ok(kept.includes("/_fresh/editor-AAAAAAAA.js"));
+
+    network.answersLeft = Infinity;
+    await copyCourse();
+
+    assert.deepEqual(listKept(), whole.listKept());
+    const files = network.asked.map(([url]) => url).filter((url) => url.includes("."));
+    assert.equal(new Set(files).size, files.length, "no file is downloaded twice");
+  }
+});
+
+Deno.test("pages of another build are not kept", async () => {
+  const { network, visit, listKept } = startServiceWorker();
   network.build = "another";
 
-  await assert.rejects(install, /\/ answered 200, or is of another build than b1d/);
+  await visit("/");
+
+  assert.deepEqual(listKept(), []);
 });
 
-Deno.test("the new service worker deletes only the files of older builds", async () => {
-  const { caches, install, activate } = startServiceWorker();
-  await caches.open("truthlab-0ld");
-  await caches.open("somebody-elses");
-  await install();
+Deno.test("an old build's copies stay until the new build has them all, and has taken over", async () => {
+  const old = startServiceWorker("0ld");
+  await old.caches.open("somebody-elses");
+  await old.visit("/exercises/a");
+  const { caches, network, registration, ask, visit } = startServiceWorker("b1d", old.caches);
 
-  await activate();
+  await visit("/");
+  network.answersLeft = 0;
+  assert.match((await ask("/exercises/a"))!, /\/exercises\/a of 0ld/);
+  assert.match((await ask("/offline"))!, /of b1d/);
+  assert.equal(await ask("/run/a.js?__frsh_c=0ld", { mode: "cors" }), "file");
 
+  network.answersLeft = Infinity;
+  registration.waiting = {};
+  await visit("/exercises/a");
+  assert.ok(caches.all.has("truthlab-0ld"));
+  registration.waiting = null;
+  await visit("/");
   assert.deepEqual([...caches.all.keys()], ["somebody-elses", "truthlab-b1d"]);
 });

@@ -1,8 +1,8 @@
 import { asset } from "fresh/runtime";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { downloadOnce, keepTrying } from "../lazy/download.ts";
+import { keepPage } from "../offline/cache_course.ts";
 import { cacheImage, readCachedImage } from "../offline/image_cache.ts";
-import { keepLanguageOffline } from "../offline/keep_language_offline.ts";
 
 /** Content of `/images/<language>.json`: where the compressed image is, and its size. */
 export interface ImageListing {
@@ -44,7 +44,6 @@ export async function loadImage(
 }
 
 async function readImage(language: LanguageName, report: ProgressListener): Promise<Uint8Array> {
-  keepLanguageOffline(language);
   const listingFile = await downloadOnce(asset(`/images/${language}.json`));
   const { url, byteCount: totalBytes }: ImageListing = JSON.parse(await listingFile.text());
   const cached = await readCachedImage(language, url);
@@ -55,6 +54,10 @@ async function readImage(language: LanguageName, report: ProgressListener): Prom
   // This also verifies the checksum, so a damaged download is never stored.
   const stream = compressed.stream().pipeThrough(new DecompressionStream("gzip"));
   const image = new Uint8Array(await new Response(stream).arrayBuffer());
-  if (cached === undefined) await cacheImage(language, url, compressed);
+  if (cached === undefined) {
+    await cacheImage(language, url, compressed);
+    // The service worker keeps a language's other files once its image is there.
+    keepPage();
+  }
   return image;
 }

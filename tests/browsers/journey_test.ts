@@ -1,6 +1,7 @@
 /** One learner's way through the site, in the engines of Firefox and Safari. */
 import assert from "node:assert/strict";
 import { COPY_TIME_KEY } from "@/islands/offline/cache_course.ts";
+import { COURSE_MARKER } from "@/islands/offline/protocol.ts";
 import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
@@ -230,12 +231,12 @@ async function solveStages(tab: Tab, { url }: TestSite): Promise<void> {
 async function readOffline(tab: Tab, site: TestSite): Promise<void> {
   await tab.browser.goto(site.url + SECTION);
   await poll(
-    () => tab.call(() => navigator.serviceWorker.controller?.state === "activated"),
+    () => tab.call(async (url: string) => await caches.match(url) !== undefined, COURSE_MARKER),
     "the browser to cache the course",
   );
   await site.kill();
 
   await tab.browser.goto(`${site.url}/chapter/truetime`);
   await tab.read("h1", /TrueTime/);
-  await tab.read("body", /No network\./);
+  await tab.read("body", /The server is not answering\./);
 }

@@ -1,6 +1,7 @@
 /** A browser that has cached one build of the site, and then gets another. */
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { COURSE_MARKER, type KeepRequest } from "@/islands/offline/protocol.ts";
 import { completeServiceWorker } from "@/server/assets/service_worker.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { openSharedBrowser } from "./shared_site.ts";
@@ -34,6 +35,21 @@ function answer(build: string, worker: string, pathname: string): Response {
   return new Response(body, { headers: { "Content-Type": "text/html" } });
 }
 
+/** Asks the newest worker for the whole course, as the site's pages do, and waits for it. */
+async function copyCourse(page: Page, build: string): Promise<void> {
+  const request: KeepRequest = { path: "/", loadedUrls: [], isCourseDue: true };
+  await page.evaluate(async (request) => {
+    const { waiting, active } = await navigator.serviceWorker.ready;
+    (waiting ?? active)!.postMessage(request);
+  }, request);
+  const isKept = async ([marker, cacheName]: string[]) =>
+    await caches.match(marker, { cacheName }) !== undefined;
+  await waitUntil(
+    "the course is kept",
+    () => page.evaluate(isKept, [COURSE_MARKER, `truthlab-${build}`]),
+  );
+}
+
 function listCachedBuilds(page: Page): Promise<string[]> {
   return page.evaluate(() => caches.keys());
 }
@@ -53,6 +69,7 @@ Deno.test("a new build is used at the next load, and does not break open pages",
       await navigator.serviceWorker.register("/service-worker.js");
       await navigator.serviceWorker.ready;
     });
+    await copyCourse(openPage, "one");
     assert.deepEqual(await listCachedBuilds(openPage), ["truthlab-one"]);
 
     build = "two";
@@ -61,11 +78,12 @@ Deno.test("a new build is used at the next load, and does not break open pages",
     await page.goto(url);
     assert.equal(await page.locator("p").innerText(), "two");
     await page.evaluate(async () => void await (await navigator.serviceWorker.ready).update());
-    // The new service worker fills its cache while the old one is still active.
     await waitUntil(
       "the new service worker is installed",
       () => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null),
     );
+    // The new service worker fills its cache while the old one is still active.
+    await copyCourse(page, "two");
     assert.deepEqual(await listCachedBuilds(page), ["truthlab-one", "truthlab-two"]);
     // The server no longer has this file, and the page has not loaded it before.
     const part = await openPage.evaluate(async () => (await import(`/part-${"one"}.js`)).part);
@@ -75,6 +93,11 @@ Deno.test("a new build is used at the next load, and does not break open pages",
     await page.goto("about:blank");
     const replaced = await page.context().newPage();
     await replaced.goto(url);
+    await waitUntil(
+      "the new service worker has taken over",
+      () => replaced.evaluate(async () => (await navigator.serviceWorker.ready).waiting === null),
+    );
+    await copyCourse(replaced, "two");
     await waitUntil(
       "the old build is deleted",
       async () => (await listCachedBuilds(replaced)).join() === "truthlab-two",

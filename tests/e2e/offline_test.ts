@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { listSections } from "@/server/chapter/sections.ts";
-import { COPY_TIME_KEY } from "@/islands/offline/cache_course.ts";
+import { COURSE_MARKER } from "@/islands/offline/protocol.ts";
 import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { startSite } from "@/tests/server/start_site.ts";
@@ -26,8 +26,13 @@ async function visitOnce() {
     reducedMotion: "reduce",
   });
   await visited.page.goto(`${url}/chapter/truth-is-negotiated`);
-  await visited.page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
+  await waitForCourse(visited.page);
   return visited;
+}
+
+async function waitForCourse(page: Page): Promise<void> {
+  const isKept = async (marker: string) => await caches.match(marker) !== undefined;
+  await waitUntil("the course is kept", () => page.evaluate(isKept, COURSE_MARKER));
 }
 
 /** Disconnects the browser, so that only its cache can respond. */
@@ -49,29 +54,6 @@ function editor(page: Page) {
 function isExpected(error: string): boolean {
   return /ERR_INTERNET_DISCONNECTED|ERR_CONNECTION_REFUSED|ERR_FAILED/.test(error);
 }
-
-Deno.test("the offline copy leaves a first visit alone, and starts within half an hour", async () => {
-  const context = await browser.newContext();
-  try {
-    const page = await context.newPage();
-    await page.clock.install();
-    await page.addInitScript(() => {
-      navigator.serviceWorker.register = () => Promise.reject(document.title = "registered");
-    });
-    await page.goto(`${url}/glossary`);
-    await waitUntil(
-      "a time is chosen",
-      () => page.evaluate((key) => localStorage.getItem(key), COPY_TIME_KEY),
-    );
-    assert.notEqual(await page.title(), "registered");
-
-    await page.clock.fastForward("30:01");
-
-    assert.equal(await page.title(), "registered");
-  } finally {
-    await context.close();
-  }
-});
 
 Deno.test("after one visit, the course and Run work offline, and a draft is sent later", async () => {
   const { page, errors, close } = await visitOnce();
@@ -115,7 +97,7 @@ Deno.test("after one visit, the course and Run work offline, and a draft is sent
       `/api/exercises/${SLUG}/draft`,
     );
     assert.equal(draft.source, SOLUTION);
-    await page.getByText("You are online again.").waitFor();
+    await page.getByText("The server is answering again.").waitFor();
     assert.deepEqual(errors.filter((error) => !isExpected(error)), []);
   } finally {
     await close();
@@ -131,7 +113,7 @@ Deno.test("cached pages are those that an anonymous visitor sees", async () => {
     assert.equal(submission.status(), 201);
     await page.goto(`${url}/exercises/${SLUG}`);
     assert.match(await page.content(), /secretOfMine[^]*saved as <bdi[^>]*>/);
-    await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
+    await waitForCourse(page);
     await page.goto(`${url}${(await submission.json()).url}`);
 
     const cachedPages = await page.evaluate(async () => {

@@ -34,7 +34,7 @@ export function bundleServiceWorker(
 ): BuildStep {
   return {
     name: "offline",
-    sources: ["islands/offline"],
+    sources: ["islands/offline", "islands/run", "languages"],
     salt: () => Promise.resolve(buildId),
 
     async run(root) {
