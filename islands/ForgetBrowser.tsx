@@ -1,15 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
-import { forgetLearner } from "./owner/prepare_storage.ts";
+import { getPageOwner } from "./owner/page_owner.ts";
 
-/** Deletes everything that this browser stores about a learner who has deleted their data. */
-export default function ForgetBrowser({ learnerId: ownerId }: { learnerId: string }) {
+/** Confirms that this browser has deleted what it stored about a learner who deleted their data. */
+export default function ForgetBrowser() {
   const [hasForgotten, setForgotten] = useState(false);
   useEffect(() => {
-    try {
-      forgetLearner(localStorage, ownerId);
-    } catch {
-      // A browser that denies access to its storage has stored nothing.
-    }
+    // This follows the server's note.
+    getPageOwner();
     setForgotten(true);
   }, []);
   return (

@@ -1,6 +1,7 @@
 import { DownloadNotice } from "./lazy/DownloadNotice.tsx";
 import { OfflineNotice } from "./offline/OfflineNotice.tsx";
 import { OwnerNotice } from "./owner/OwnerNotice.tsx";
+import { UnansweredNotice } from "./request/UnansweredNotice.tsx";
 import { SyncNotice } from "./sync/SyncNotice.tsx";
 import { supportTranslation } from "./translation/support_translation.ts";
 
@@ -16,6 +17,7 @@ export default function Notices({ account }: {
     <>
       <SyncNotice />
       <OwnerNotice account={account} />
+      <UnansweredNotice />
       <OfflineNotice />
       <DownloadNotice />
     </>

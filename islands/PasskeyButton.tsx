@@ -1,7 +1,9 @@
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "@/components/Button.tsx";
+import { toGuestWorkPath } from "@/lib/page_owner.ts";
 import { loadModule } from "./lazy/load_module.ts";
-import { getPageOwner } from "./owner/page_owner.ts";
+import { ApiError } from "./request/api_error.ts";
+import { sendRequest } from "./request/send_request.ts";
 
 /**
  * Signs in with a passkey, or adds one to the account. Without an account, it creates one with the
@@ -24,7 +26,8 @@ export default function PasskeyButton({ purpose, label, nextUrl: returnPath }: {
     setIsBusy(true);
     setError(undefined);
     try {
-      location.assign(await runPasskeyCeremony(purpose, fields) ?? returnPath);
+      const { next = returnPath, asksAboutGuest } = await runPasskeyCeremony(purpose, fields);
+      location.assign(asksAboutGuest ? toGuestWorkPath(next) : next);
     } catch (failure) {
       setError(describePasskeyFailure(failure));
       setIsBusy(false);
@@ -67,13 +70,11 @@ function isIpAddress(hostname: string): boolean {
   return /^[\d.]+$/.test(hostname) || hostname.startsWith("[");
 }
 
-/**
- * Creates a passkey or signs in with one. Returns the URL to open next, if the server names one.
- */
+/** Creates a passkey or signs in with one. Returns what the server says about the next page. */
 async function runPasskeyCeremony(
   purpose: "enter" | "add",
   fields: Record<string, unknown>,
-): Promise<string | undefined> {
+): Promise<{ readonly next?: string; readonly asksAboutGuest?: boolean }> {
   const { name, code, email } = fields;
   // Loaded on click: most visits do not need it.
   const { startAuthentication, startRegistration } = await loadModule(() =>
@@ -83,25 +84,15 @@ async function runPasskeyCeremony(
   const [url, answer] = purpose === "enter"
     ? ["/api/passkeys/enter", await startAuthentication({ optionsJSON: optionsJSON as never })]
     : ["/api/passkeys", await startRegistration({ optionsJSON: optionsJSON as never })];
-  return (await postJson(url, answer) as { readonly next?: string }).next;
+  return await postJson(url, answer);
 }
 
-/** An error whose message comes from the server and is shown to the user. */
-class ServerRefusal extends Error {}
-
-async function postJson(url: string, body: unknown): Promise<unknown> {
-  const response = await getPageOwner().fetch(url, {
-    method: "POST",
-    headers: { "Content-Type": "application/json", Accept: "application/json" },
-    body: JSON.stringify(body),
-  });
-  const answer = await response.json();
-  if (!response.ok) throw new ServerRefusal(answer.error.message);
-  return answer;
+function postJson<Answer>(url: string, body: unknown): Promise<Answer> {
+  return sendRequest(url, { method: "POST", body });
 }
 
 function describePasskeyFailure(failure: unknown): string {
-  if (failure instanceof ServerRefusal) return failure.message;
+  if (failure instanceof ApiError) return failure.message;
   const { name } = failure as Error;
   if (name === "NotAllowedError" || name === "AbortError") {
     return "No passkey was chosen, or it took too long.";

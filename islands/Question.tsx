@@ -7,6 +7,8 @@ import { loadProgress, saveAnswer, type StoredAnswer } from "./chapter/progress.
 import { getQuestionElementId, type QuestionProps } from "./chapter/QuestionParts.tsx";
 import { ChoiceQuestion } from "./chapter/ChoiceQuestion.tsx";
 import { OrderingQuestion } from "./chapter/OrderingQuestion.tsx";
+import { LessonDraftNotes } from "./drafts/DraftNotes.tsx";
+import { useDraft } from "./drafts/use_draft.ts";
 import { type FollowedValue, followValue } from "./owner/watch_storage.ts";
 
 /** A question of the chapter, with feedback after the answer. The answer is stored. */
@@ -120,13 +122,15 @@ function AnswerWithoutScript({ question }: { question: Question }) {
  */
 function OpenQuestion({ question, answer, onAnswer }: QuestionProps) {
   const id = `${getQuestionElementId(question)}-text`;
-  /** Spaces and line breaks are no answer yet, but they stay in the box. */
-  const [blankText, setBlankText] = useState("");
+  const [text, setText] = useState("");
+  const draft = useDraft(`answer/${question.key}`, (text) => setText(text ?? ""));
   if (onAnswer === undefined) return null;
   const saveText = (text: string) => {
-    const isBlank = text.trim() === "";
-    setBlankText(isBlank ? text : "");
-    onAnswer(isBlank ? undefined : { given: [], isRight: true, text });
+    setText(text);
+    draft.edit(text);
+    // Spaces and line breaks are no answer yet.
+    if (text.trim() === "") onAnswer(undefined);
+    else if (answer === undefined) onAnswer({ given: [], isRight: true });
   };
   return (
     <>
@@ -137,10 +141,11 @@ function OpenQuestion({ question, answer, onAnswer }: QuestionProps) {
         id={id}
         rows={4}
         autocomplete="off"
-        value={answer?.text ?? blankText}
+        value={text}
         onInput={(event) => saveText(event.currentTarget.value)}
         class="mt-1.5 block w-full rounded-lg border border-line bg-sunken px-3.5 py-2.5 leading-relaxed"
       />
+      <LessonDraftNotes draft={draft} />
       <details class="mt-4">
         <summary class="inline-flex min-h-[2.5rem] items-center rounded-md border border-line px-4 text-[0.9375rem] font-semibold hover:border-muted">
           Show a model answer

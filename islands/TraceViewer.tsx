@@ -12,14 +12,14 @@ import { AnswerPanel } from "./debugger/AnswerPanel.tsx";
 import type { CodeDisplay } from "./debugger/shown_step.ts";
 import { useDebugger } from "./debugger/use_debugger.ts";
 import { WithProgram } from "./debugger/WithProgram.tsx";
-import { getLearnerStorage } from "./owner/get_learner_storage.ts";
+import { nameDraft } from "@/lib/draft_name.ts";
+import { readDraftText } from "./drafts/page_draft.ts";
 import { Branch } from "./trace_viewer/Branch.tsx";
 import { BranchBar } from "./trace_viewer/BranchBar.tsx";
 import { usePanels } from "./trace_viewer/use_panels.ts";
 import { useReplayer } from "./trace_viewer/use_replayer.ts";
 import { useRunBranches } from "./trace_viewer/use_run_branches.ts";
 import type { ReplayProgram } from "./trace_viewer/WhatIf.tsx";
-import { createDrafts } from "./workspace/drafts.ts";
 
 export interface TraceViewerProps extends SharedRun {
   /** The submission whose hidden check found the run; undefined for a run in the browser. */
@@ -122,7 +122,7 @@ function listReplayPrograms(
   const submittedPrograms = submission === undefined && program === ""
     ? []
     : [{ label: isExample ? "this program" : "the program that was submitted", source: program }];
-  const draft = createDrafts(trace.slug, getLearnerStorage, language).read() ?? "";
+  const draft = readDraftText(nameDraft(trace.slug, language)) ?? "";
   const hasOtherDraft = draft.trim() !== "" && draft !== program;
   return [
     ...submittedPrograms,

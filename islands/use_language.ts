@@ -3,6 +3,8 @@ import { DEFAULT_LANGUAGE, isLanguageName, type LanguageName } from "@/languages
 
 /** The choice belongs to the browser, like the theme. So its key lacks the prefix of learners' data. */
 const STORAGE_KEY = "truthlab-language";
+/** Exists while the stored language is only the site's guess. */
+const GUESS_KEY = "truthlab-language-guess";
 const CHANGE_EVENT = "truthlab-language";
 
 /**
@@ -34,7 +36,7 @@ export function useLanguage(): [LanguageName, (name: LanguageName) => void] {
     addEventListener(CHANGE_EVENT, update);
     return () => removeEventListener(CHANGE_EVENT, update);
   }, []);
-  return [language, chooseLanguage];
+  return [language, (name) => switchLanguage(name, false)];
 }
 
 /** Returns the learner's choice. Works only in a browser. */
@@ -43,14 +45,26 @@ export function readLanguage(): LanguageName {
   return isLanguageName(language) ? language : DEFAULT_LANGUAGE.name;
 }
 
-export function hasChosenLanguage(): boolean {
-  return "language" in document.documentElement.dataset;
+/** Switches to the language of the learner's work, unless they have chosen one in this browser. */
+export function guessLanguage(name: LanguageName): void {
+  if (name === readLanguage() || hasChosenLanguage()) return;
+  switchLanguage(name, true);
 }
 
-function chooseLanguage(name: LanguageName): void {
+function hasChosenLanguage(): boolean {
+  try {
+    return localStorage.getItem(STORAGE_KEY) !== null && !localStorage.getItem(GUESS_KEY);
+  } catch {
+    return false;
+  }
+}
+
+function switchLanguage(name: LanguageName, isGuess: boolean): void {
   document.documentElement.dataset.language = name;
   try {
     localStorage.setItem(STORAGE_KEY, name);
+    if (isGuess) localStorage.setItem(GUESS_KEY, "true");
+    else localStorage.removeItem(GUESS_KEY);
   } catch {
     // Without storage, the choice holds for this page.
   }

@@ -30,17 +30,22 @@ export const OPEN_TO_ANY_PAGE: readonly string[] = [
 ];
 
 /**
- * Compares a page's owner with the current learner. An anonymous learner's page may act for the
- * account that they create or sign in to, since it gets their work.
+ * Compares a page's owner with the current learner. All guests of a browser count as one. A guest's
+ * page may act for the account that they have created, but not for one that has signed in.
  */
 export function compareOwners(page: string, current: string): Ownership {
-  if (readOwnerId(page) === readOwnerId(current) || page === NOBODY) return "own";
-  if (isAccount(page)) return isAccount(current) ? "other-account" : "signed-out";
-  return isAccount(current) || current === NOBODY ? "own" : "other-account";
+  if (readOwnerId(page) === readOwnerId(current)) return "own";
+  if (isAccount(current)) return "other-account";
+  return isAccount(page) ? "signed-out" : "own";
 }
 
 export function isAccount(owner: string): boolean {
   return owner.startsWith("account-");
+}
+
+/** Returns the page that asks whether a guest's work belongs to the account, and then opens `from`. */
+export function toGuestWorkPath(from: string): string {
+  return `/account/guest-work?from=${encodeURIComponent(from)}`;
 }
 
 /** Removes the prefix: a learner who creates an account keeps their id. */

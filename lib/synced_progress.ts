@@ -1,10 +1,11 @@
 /**
- * An account's progress, as a CRDT: browsers and the server can merge their copies in any order.
+ * An account's marks and numbers, as a CRDT: browsers and the server can merge them in any order.
  * Of two values for one key, the greater one wins, such as the later stage or the later answer. To
  * lower or delete a value, a browser starts a new epoch for its key, and the later epoch wins.
  *
  * That order only decides between browsers that could not reach the account. All others ask it
- * first, and `reconcile()` keeps them from replacing a value that they have not seen.
+ * first, and `reconcile()` keeps them from replacing a value that they have not seen. Typed
+ * text has no such order: see `draft.ts`, and `progress_texts.ts` for its entries in the API.
  */
 
 /** Entries are compared part by part. `json` is the value, or "" if it has been deleted. */
@@ -20,11 +21,6 @@ export const KEY_SEPARATOR = "|";
 /** Maximum size of an account's progress, as JSON. */
 export const PROGRESS_BYTES_MAX = 256 * 1024;
 
-const NO_ENTRY: ProgressEntry = [0, -1, ""];
-/** Rank of a value from before the sign-in: above a deletion, and below anything else. */
-const SIGNED_OUT_RANK = -0.5;
-/** Solving a warm-up moves its code to the next multiple of this epoch, which edits never reach. */
-const SOLVED_EPOCH_STEP = 1_000_000;
 /** Matches the keys of counts. A bet is a number too, but a higher one is no better. */
 const COUNT_KEY_PATTERN = /^(?:stages\||recall\|asked$)/;
 
@@ -59,23 +55,9 @@ export function reconcile(
   return { ...merged, ...Object.fromEntries(changes) };
 }
 
-/**
- * Returns the entries that add values from outside an account to it. Except for a higher count, they
- * lose to anything that the account's own browsers write, in whatever order the requests arrive.
- */
-export function findAdditions(account: SyncedProgress, values: ProgressValues): SyncedProgress {
-  const additions = Object.entries(findNews(reconcile({}, values, account), account));
-  return Object.fromEntries(additions.map(([key, [epoch, rank, json]]) => [
-    key,
-    [epoch, COUNT_KEY_PATTERN.test(key) ? rank : SIGNED_OUT_RANK, json],
-  ]));
-}
-
-/** Returns the entry for code that solves a warm-up. It beats all edits that did not build on it. */
-export function createSolvedEntry(old: ProgressEntry | undefined, json: string): ProgressEntry {
-  if (old !== undefined && old[2] === json && isSolved(old)) return old;
-  const solvedCount = Math.floor((old ?? NO_ENTRY)[0] / SOLVED_EPOCH_STEP);
-  return createEntry((solvedCount + 1) * SOLVED_EPOCH_STEP, json);
+/** Adds values from outside an account. They only fill gaps, or raise a count. */
+export function addValues(own: ProgressValues, added: ProgressValues): ProgressValues {
+  return { ...added, ...selectKeys(own, (key) => !isHigherCount(key, added[key], own[key])) };
 }
 
 export function listValues(progress: SyncedProgress): ProgressValues {
@@ -109,7 +91,7 @@ function changeEntry(old: ProgressEntry | undefined, json: string | undefined): 
   if (old === undefined) return createEntry(0, json);
   if (old[2] === (json ?? "")) return old;
   const entry = createEntry(old[0], json);
-  return isAfter(entry, old) && !isSolved(old) ? entry : createEntry(old[0] + 1, json);
+  return isAfter(entry, old) ? entry : createEntry(old[0] + 1, json);
 }
 
 function createEntry(epoch: number, json: string | undefined): ProgressEntry {
@@ -126,13 +108,7 @@ function isHigherCount(key: string, json: string | undefined, other: string | un
   return COUNT_KEY_PATTERN.test(key) && Number(json) > Number(other);
 }
 
-function isSolved([epoch]: ProgressEntry): boolean {
-  return epoch > 0 && epoch % SOLVED_EPOCH_STEP === 0;
-}
-
 function isAfter(one: ProgressEntry, other: ProgressEntry): boolean {
-  // The server keeps the first of two such values. Browsers only get them from the server.
-  if (one[0] === other[0] && one[1] === SIGNED_OUT_RANK && other[1] === one[1]) return false;
   const index = one.findIndex((part, index) => part !== other[index]);
   return index !== -1 && one[index] > other[index];
 }

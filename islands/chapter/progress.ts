@@ -23,12 +23,10 @@ export interface ChapterReadingProgress {
 export interface StoredAnswer {
   /**
    * Index of the chosen option, or the indexes of all items in the reader's order. Empty for an
-   * open question.
+   * open question, whose text is a draft.
    */
   readonly given: readonly number[];
   readonly isRight: boolean;
-  /** The text written for an open question. */
-  readonly text?: string;
   /**
    * Time of the answer, in milliseconds since 1970. Missing in answers that an older version of the
    * site stored.
@@ -117,11 +115,11 @@ function readProgress(value: unknown): ChapterReadingProgress {
   const isTime = (entry: [string, unknown]): entry is [string, string] =>
     typeof entry[1] === "string";
   const isAnswer = (entry: [string, unknown]): entry is [string, StoredAnswer] => {
-    const { given, isRight, text, at } = (entry[1] ?? {}) as Partial<
+    const { given, isRight, at } = (entry[1] ?? {}) as Partial<
       Record<keyof StoredAnswer, unknown>
     >;
     return Array.isArray(given) && given.every(Number.isInteger) && typeof isRight === "boolean" &&
-      ["undefined", "string"].includes(typeof text) && ["undefined", "number"].includes(typeof at);
+      ["undefined", "number"].includes(typeof at);
   };
   return {
     read: moveFormerMarks(Object.entries(read ?? {}).filter(isFlag)),

@@ -22,7 +22,8 @@ export function DeleteProgress() {
     <p class="mt-6 text-sm text-muted">
       <span role="status">
         {deleted === undefined
-          ? `Your reading progress is stored ${place}.`
+          ? `Your reading progress is stored ${place}. Deleting it removes the ticks on lessons ` +
+            "and your choices in questions. Your written answers and your code stay."
           : "Your progress was deleted."}
       </span>{" "}
       <button type="button" onClick={deleteOrRestore} class="underline underline-offset-4">

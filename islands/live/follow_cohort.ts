@@ -1,4 +1,5 @@
 import { type MatrixView, toFilterParams } from "@/lib/matrix_view.ts";
+import { sendRequest } from "../request/send_request.ts";
 import { listenToEvents } from "./listen_to_events.ts";
 
 export interface CohortListener {
@@ -29,8 +30,7 @@ export function followCohort(
     isFetching = true;
     try {
       shownRevision = latestRevision;
-      const response = await fetch(url, { signal: closed.signal });
-      if (response.ok) onView(await response.json());
+      onView(await sendRequest<MatrixView>(url, { signal: closed.signal }));
     } catch {
       // An unknown revision makes the next event fetch the view again. The server sends an event as
       // soon as the connection is back.

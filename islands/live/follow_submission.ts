@@ -1,7 +1,7 @@
 import type { CheckResult } from "@/engine/types.ts";
 import type { SubmissionProgress } from "@/lib/submission_progress.ts";
 import { listenToEvents } from "./listen_to_events.ts";
-import { type ApiOptions, type Submission, waitForVerdict } from "../workspace/api_client.ts";
+import { type PollOptions, type Submission, waitForVerdict } from "../workspace/api_client.ts";
 
 /** State of a submission that is waiting or being graded, and of the connection to the server. */
 export interface GradingStatus {
@@ -12,12 +12,11 @@ export interface GradingStatus {
   readonly firstFailure?: CheckResult;
 }
 
-export interface FollowOptions extends ApiOptions {
+export interface FollowOptions extends PollOptions {
   /**
    * Constructor for event sources, replaceable in tests. If undefined, the client polls the server.
    */
   readonly Source?: typeof EventSource;
-  readonly signal?: AbortSignal;
 }
 
 /**

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ApiError } from "../workspace/api_client.ts";
+import { ApiError } from "../request/api_error.ts";
 import { followSubmission, type GradingStatus } from "./follow_submission.ts";
 
 /** An event source that the test controls. */

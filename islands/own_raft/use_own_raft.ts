@@ -1,12 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
 import type { LanguageName } from "@/languages/languages.ts";
-import { getLearnerStorage } from "../owner/get_learner_storage.ts";
+import { nameDraft } from "@/lib/draft_name.ts";
+import { readDraftText } from "../drafts/page_draft.ts";
 import { Recording } from "../raft_lab/recording.ts";
 import { RunClient } from "../run/run_client.ts";
 import { startWorker } from "../run/start_worker.ts";
 import { readLanguage } from "../use_language.ts";
 import { findPassedAttempt, readAttempt } from "../workspace/api_client.ts";
-import { createDrafts } from "../workspace/drafts.ts";
 import { IDLE_SETUP } from "./own_raft_setup.ts";
 
 /** A submission that has passed. */
@@ -58,6 +58,6 @@ async function fetchPassedProgram(slug: string): Promise<PassedProgram | null> {
   if (attempt === undefined) return null;
   const { id, language } = attempt;
   const source = await readAttempt(id);
-  const draft = createDrafts(slug, getLearnerStorage, language).read() ?? source;
+  const draft = readDraftText(nameDraft(slug, language)) ?? source;
   return { id, language, source, hasOtherDraft: draft !== source };
 }

@@ -1,12 +1,19 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { BottomNotice } from "@/components/BottomNotice.tsx";
-import { OPEN_TO_ANY_PAGE, OWNER_PARAMETER, type Ownership } from "@/lib/page_owner.ts";
+import {
+  OPEN_TO_ANY_PAGE,
+  OWNER_PARAMETER,
+  type Ownership,
+  toGuestWorkPath,
+} from "@/lib/page_owner.ts";
+import { sendRequest } from "../request/send_request.ts";
+import { hasUnclaimedDrafts } from "./guest_work.ts";
 import { getPageOwner, type PageOwner } from "./page_owner.ts";
 
 /**
- * Warns that the browser is no longer signed in as the page's learner, and explains how to
- * continue. Disappears when that learner signs in again.
+ * Hides the page while the browser is not signed in as its learner, and explains how to continue.
+ * Reminds an account of a guest's drafts that nobody has claimed.
  */
 export function OwnerNotice({ account }: {
   /** Name on the account that the page belongs to. */
@@ -14,17 +21,22 @@ export function OwnerNotice({ account }: {
 }) {
   const [ownership, setOwnership] = useState<Ownership>("own");
   const [isFormRefused, setFormRefused] = useState(false);
+  const [guestWorkPath, setGuestWorkPath] = useState<string>();
+  useLayoutEffect(() => ownership === "own" ? undefined : hideContent(), [ownership]);
   useEffect(() => {
     const owner = getPageOwner();
     const unmounted = new AbortController();
     setOwnership(owner.ownership);
+    const path = toGuestWorkPath(location.pathname + location.search);
+    const isBeingAsked = path.startsWith(`${location.pathname}?`);
+    if (!isBeingAsked && hasUnclaimedDrafts(owner.learnerId)) setGuestWorkPath(path);
     const unsubscribe = owner.watch((newOwnership) => {
       setOwnership(newOwnership);
       setFormRefused(false);
     });
     guardForms(owner, { onRefused: () => setFormRefused(true), signal: unmounted.signal });
     // This tab may have missed a sign-in in another tab.
-    const refresh = () => !document.hidden && owner.ownership !== "own" && owner.refresh();
+    const refresh = () => !document.hidden && owner.ownership !== "own" && askWhoIsSignedIn();
     document.addEventListener("visibilitychange", refresh, { signal: unmounted.signal });
     return () => {
       unsubscribe();
@@ -43,15 +55,37 @@ export function OwnerNotice({ account }: {
             : <OtherAccount account={account} />}
         </BottomNotice>
       )}
+      {ownership === "own" && guestWorkPath !== undefined && (
+        <BottomNotice>
+          Somebody has written in this browser while signed out.{" "}
+          <a href={guestWorkPath} class={LINK_CLASS}>Was that you?</a>
+        </BottomNotice>
+      )}
     </div>
   );
+}
+
+/** Takes the page's content out of the document. Returns a function that puts it back as it was. */
+function hideContent(): () => void {
+  const [main, { scrollY }] = [document.querySelector("main")!, globalThis];
+  const emptyMain = main.cloneNode() as HTMLElement;
+  main.replaceWith(emptyMain);
+  return () => {
+    emptyMain.replaceWith(main);
+    scrollTo(0, scrollY);
+  };
+}
+
+/** The answer updates the page's owner. Without one, nothing changes. */
+async function askWhoIsSignedIn(): Promise<void> {
+  await sendRequest("/api/owner").catch(() => {});
 }
 
 function SignedOut({ account }: { account: string | undefined }) {
   return (
     <>
       <strong class="font-semibold">You are signed out.</strong>{" "}
-      What you typed stays on this page. To save or submit it,{" "}
+      This page is hidden, and what you typed is kept. To go on,{" "}
       <NewTab href="/account/sign-in">sign in{account && ` as ${account}`}</NewTab>.
     </>
   );
@@ -61,7 +95,7 @@ function OtherAccount({ account }: { account: string }) {
   return (
     <>
       <strong class="font-semibold">Another account is signed in.</strong> This page belongs to{" "}
-      {account}. What you typed stays here, but nothing is sent or submitted. To continue,{" "}
+      {account}, so it is hidden. What you typed is kept. To go on,{" "}
       <NewTab href="/account">sign out there</NewTab> and sign in as {account}.
     </>
   );
@@ -70,9 +104,9 @@ function OtherAccount({ account }: { account: string }) {
 function OtherVisitor() {
   return (
     <>
-      <strong class="font-semibold">Another learner uses this browser now.</strong>{" "}
-      This page no longer saves or submits anything. Copy the text that you need, then{" "}
-      <a href="" class={LINK_CLASS}>reload the page</a>.
+      <strong class="font-semibold">Somebody has signed in.</strong>{" "}
+      This page has a guest's work, so it is hidden until they sign out or add it to their account.
+      To use the account, <a href="" class={LINK_CLASS}>reload the page</a>.
     </>
   );
 }
@@ -111,7 +145,8 @@ function guardForms(owner: PageOwner, options: {
     form.setAttribute("action", action.href);
     if (confirmedForms.delete(form) || !hasTypedText(form)) return;
     event.preventDefault();
-    if (await owner.refresh() !== "own") return options.onRefused();
+    await askWhoIsSignedIn();
+    if (owner.ownership !== "own") return options.onRefused();
     confirmedForms.add(form);
     form.requestSubmit(event.submitter);
   }, { signal: options.signal });

@@ -1,11 +1,7 @@
-import {
-  compareOwners,
-  isAccount,
-  NOBODY,
-  OWNER_HEADER,
-  type Ownership,
-} from "@/lib/page_owner.ts";
-import { announceOwner, LAST_OWNER_KEY, prepareStorage, readLastOwner } from "./prepare_storage.ts";
+import { compareOwners, isAccount, OWNER_HEADER, type Ownership } from "@/lib/page_owner.ts";
+import { countGuestDrafts } from "./guest_work.ts";
+import { migrateStorage, prepareStorage } from "./prepare_storage.ts";
+import { LAST_OWNER_KEY, readLastOwner } from "./storage_keys.ts";
 
 /**
  * The learner that a page belongs to. Tracks whether the browser is still signed in as that
@@ -13,18 +9,13 @@ import { announceOwner, LAST_OWNER_KEY, prepareStorage, readLastOwner } from "./
  */
 export class PageOwner {
   readonly #watchers = new Set<(ownership: Ownership) => void>();
-  readonly #storage: () => Storage;
-  /** Responses to requests from before a sign-in or sign-out. */
-  readonly #outdatedResponses = new WeakSet<Response>();
   #learnerId: string;
   #ownership: Ownership = "own";
   /** Number of times that the page's learner or its ownership has changed. */
   #updateCount = 0;
-  #firstWrite: Promise<unknown> | undefined;
 
-  constructor(ownerId: string, storage: () => Storage) {
+  constructor(ownerId: string) {
     this.#learnerId = ownerId;
-    this.#storage = storage;
   }
 
   get learnerId(): string {
@@ -41,51 +32,28 @@ export class PageOwner {
    */
   get isCurrent(): boolean {
     if (this.#ownership !== "own") return false;
-    return !isAccount(this.#learnerId) || this.#learnerId === readLastStoredOwner(this.#storage);
+    const lastOwner = readLastOwner();
+    // A browser without storage knows no last owner, and has nothing to keep apart.
+    return compareOwners(this.#learnerId, lastOwner) === "own" || !canReadStorage();
   }
 
   /**
-   * Sends a request that names the page's learner. The server rejects it if another learner is
-   * signed in.
+   * Sends one request that names the page's learner. The server rejects it if another learner is
+   * signed in. Only `sendRequest` calls this.
    */
-  readonly fetch = async (input: RequestInfo | URL, init: RequestInit = {}): Promise<Response> => {
-    if ((init.method ?? "GET") === "GET") return await this.#send(input, init);
-    // The first request that stores something creates an anonymous learner. Send no other one
-    // before its response, since that would create a second learner, who could not see the work of
-    // the first.
-    while (this.#learnerId === NOBODY && this.#firstWrite !== undefined) await this.#firstWrite;
-    const response = this.#send(input, init);
-    if (this.#learnerId === NOBODY) {
-      this.#firstWrite = response.catch(() => {}).then(() => this.#firstWrite = undefined);
-    }
-    return await response;
-  };
-
-  /**
-   * Like `fetch`, but rejects if somebody has signed in or out before the response arrives. Use it if
-   * the response goes into the browser's storage.
-   */
-  readonly fetchUnlessOutdated: typeof fetch = async (input, init) => {
-    const response = await this.fetch(input, init);
-    if (this.#outdatedResponses.has(response)) throw new Error("The learner has changed");
-    return response;
-  };
-
-  async #send(input: RequestInfo | URL, init: RequestInit): Promise<Response> {
-    const updateCount = this.#updateCount;
+  async fetch(path: string, init: RequestInit): Promise<Response> {
+    const [updateCount, lastOwner] = [this.#updateCount, readLastOwner()];
     const headers = new Headers(init.headers);
     headers.set(OWNER_HEADER, this.#learnerId);
-    const response = await fetch(input, { ...init, headers });
+    const response = await fetch(path, { ...init, headers });
     const signedInLearner = response.headers.get(OWNER_HEADER);
-    if (updateCount !== this.#updateCount) this.#outdatedResponses.add(response);
-    else if (signedInLearner !== null) this.#handleSignedInLearner(signedInLearner);
+    // A response from before a sign-in or sign-out is out of date.
+    const isOutdated = updateCount !== this.#updateCount || lastOwner !== readLastOwner();
+    if (signedInLearner === null || isOutdated) return response;
+    // This page may be the first to learn of a sign-in, or of a session that has ended.
+    if (signedInLearner !== lastOwner) prepareStorage(signedInLearner);
+    this.updateOwnership(signedInLearner);
     return response;
-  }
-
-  /** Asks the server who is signed in. Without a response, nothing changes. */
-  async refresh(): Promise<Ownership> {
-    await this.fetch("/api/owner").catch(() => {});
-    return this.#ownership;
   }
 
   /**
@@ -94,10 +62,10 @@ export class PageOwner {
    * @param signedInLearner Id of the learner who is signed in to the browser now, or `NOBODY`.
    */
   updateOwnership(signedInLearner: string): void {
-    const ownership = compareOwners(this.#learnerId, signedInLearner);
-    // A page opened by an anonymous visitor belongs to the first account that signs in.
-    const isTakenOver = ownership === "own" && signedInLearner !== NOBODY;
-    const learnerId = isTakenOver ? signedInLearner : this.#learnerId;
+    // A guest's page goes where the guest's drafts have gone.
+    const isTakenOver = !isAccount(this.#learnerId) && countGuestDrafts() === 0;
+    const ownership = isTakenOver ? "own" : compareOwners(this.#learnerId, signedInLearner);
+    const learnerId = ownership === "own" ? signedInLearner : this.#learnerId;
     if (ownership === this.#ownership && learnerId === this.#learnerId) return;
     this.#updateCount++;
     this.#learnerId = learnerId;
@@ -127,15 +95,6 @@ export class PageOwner {
     });
     return promise;
   }
-
-  #handleSignedInLearner(signedInLearner: string): void {
-    const lastOwner = readLastStoredOwner(this.#storage);
-    // This page may be the first to learn of a sign-in, or of a session that has ended.
-    const isNews = signedInLearner !== lastOwner &&
-      (signedInLearner !== NOBODY || isAccount(lastOwner));
-    if (isNews) prepareStorageIfChanged(this.#storage, signedInLearner);
-    this.updateOwnership(signedInLearner);
-  }
 }
 
 let currentPageOwner: PageOwner | undefined;
@@ -151,11 +110,12 @@ export function getPageOwner(): PageOwner {
  */
 function createPageOwner(): PageOwner {
   const { owner: renderedOwner, kept } = document.documentElement.dataset;
-  const lastStoredOwner = readLastStoredOwner();
+  const lastStoredOwner = readLastOwner();
+  migrateStorage();
   // Pages that were cached for offline use do not name a learner: they are the same for everybody.
   const isOwnerKnown = renderedOwner !== undefined && kept === undefined;
-  const owner = new PageOwner(isOwnerKnown ? renderedOwner : lastStoredOwner, () => localStorage);
-  if (isOwnerKnown && !isFromHistory()) prepareStorageIfChanged(() => localStorage, renderedOwner);
+  const owner = new PageOwner(isOwnerKnown ? renderedOwner : lastStoredOwner);
+  if (isOwnerKnown && !isFromHistory()) prepareStorage(renderedOwner);
   else owner.updateOwnership(lastStoredOwner);
   addEventListener("storage", ({ key, newValue }) => {
     if (key === LAST_OWNER_KEY && newValue !== null) owner.updateOwnership(newValue);
@@ -180,23 +140,14 @@ function isFromHistory(): boolean {
 function reloadPagesOfOthers(owner: PageOwner): void {
   if (isFromHistory() && owner.ownership !== "own") location.reload();
   addEventListener("pageshow", ({ persisted }) => {
-    if (persisted && owner.learnerId !== readLastStoredOwner()) location.reload();
+    if (persisted && owner.learnerId !== readLastOwner()) location.reload();
   });
 }
 
-function prepareStorageIfChanged(storage: () => Storage, signedInLearner: string): void {
+function canReadStorage(): boolean {
   try {
-    prepareStorage(storage(), signedInLearner);
-    announceOwner(storage(), signedInLearner);
+    return localStorage.length >= 0;
   } catch {
-    // A browser that denies access to its storage has stored nothing.
-  }
-}
-
-function readLastStoredOwner(storage: () => Storage = () => localStorage): string {
-  try {
-    return readLastOwner(storage());
-  } catch {
-    return NOBODY;
+    return false;
   }
 }

@@ -20,7 +20,7 @@ export function watchStorage(listener: () => void, signal?: AbortSignal): void {
   signal?.addEventListener("abort", unsubscribe);
 }
 
-/** A stored value that the learner edits on this page. */
+/** A stored mark that the learner changes on this page. Typed text is a draft instead. */
 export interface FollowedValue<Value> {
   /** Shows the stored value if something else has changed it, and returns whether it has. */
   update(): boolean;

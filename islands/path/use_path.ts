@@ -1,11 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import type { LearnerStop } from "@/lib/path.ts";
 import { PROGRESS_EVENT } from "../chapter/progress.ts";
+import { sendRequest } from "../request/send_request.ts";
 import { addBrowserMarks, recallServerMarks, saveServerMarks } from "./browser_marks.ts";
 
 const PATH_EVENT = "truthlab:path";
-/** Time after which a silent server counts as unreachable. */
-const ANSWER_MS_MAX = 10_000;
 
 /** One request serves all islands of a page. */
 let serverStops: Promise<readonly LearnerStop[] | undefined> | undefined;
@@ -54,9 +53,7 @@ function refreshIfRestored({ persisted }: PageTransitionEvent): void {
 
 async function fetchStops(): Promise<readonly LearnerStop[] | undefined> {
   try {
-    const response = await fetch("/api/path", { signal: AbortSignal.timeout(ANSWER_MS_MAX) });
-    if (!response.ok) return undefined;
-    const { stops } = await response.json();
+    const { stops } = await sendRequest<{ stops: readonly LearnerStop[] }>("/api/path");
     saveServerMarks(stops);
     return stops;
   } catch {

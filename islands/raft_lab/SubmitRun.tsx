@@ -6,12 +6,8 @@ import type { Simulation, TimedAction } from "@/lib/scene/simulation.ts";
 import { fitsTaskRunLimits, TASK_RUN_TOO_LONG_MESSAGE } from "@/lib/task_run_limits.ts";
 import { saveStopDone } from "../chapter/progress.ts";
 import { refreshPath } from "../path/use_path.ts";
-import {
-  ApiError,
-  readTaskSolution,
-  submitTaskRun,
-  type TaskStanding,
-} from "../workspace/api_client.ts";
+import { ApiError } from "../request/api_error.ts";
+import { readTaskSolution, submitTaskRun, type TaskStanding } from "../workspace/api_client.ts";
 import { LabResult } from "./LabResult.tsx";
 
 /**

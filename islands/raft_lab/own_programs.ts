@@ -6,7 +6,7 @@ import {
   LANGUAGES,
 } from "@/languages/languages.ts";
 import { describeMoment } from "@/lib/describe_moment.ts";
-import { type BrowserStorage, createDrafts, nameStoredProgram } from "../workspace/drafts.ts";
+import { nameDraft } from "@/lib/draft_name.ts";
 import type { RunWorker } from "../run/run_client.ts";
 import { startWorker } from "../run/start_worker.ts";
 import { readAttempt } from "../workspace/api_client.ts";
@@ -38,7 +38,7 @@ export interface OwnProgram {
 /** Lists the learner's programs: each exercise's draft in each language, and the attempts. */
 export function listOwnPrograms(
   exercises: readonly RaftExercise[],
-  storage: () => BrowserStorage,
+  readDraft: (name: string) => string | undefined,
 ): OwnProgram[] {
   return exercises.flatMap(({ slug, title, ignoresWrites, attempts }) => {
     const describeIn = (language: LanguageName, detail: string) => ({
@@ -51,9 +51,9 @@ export function listOwnPrograms(
       startWorker: () => startWorker(slug, language),
     });
     const drafts = LANGUAGES.flatMap(({ name }) => {
-      const draft = createDrafts(slug, storage, name).read();
+      const draft = readDraft(nameDraft(slug, name));
       if (draft === undefined) return [];
-      const key = `draft of ${nameStoredProgram(slug, name)}`;
+      const key = `draft of ${nameDraft(slug, name)}`;
       return [{ ...describeIn(name, "draft"), key, loadSource: () => Promise.resolve(draft) }];
     });
     const submitted = attempts.map(({ id, language, createdAt, standing }) => ({

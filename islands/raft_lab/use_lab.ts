@@ -8,7 +8,7 @@ import {
   type LabState,
   OWN_PROGRAM_QUERY_VALUE,
 } from "@/lib/raft_lab/lab.ts";
-import { getLearnerStorage } from "../owner/get_learner_storage.ts";
+import { readDraftText } from "../drafts/page_draft.ts";
 import { RunClient } from "../run/run_client.ts";
 import { startWithRuntime } from "../run/start_worker.ts";
 import { readLanguage } from "../use_language.ts";
@@ -88,7 +88,7 @@ export function useLab(
 
   useEffect(() => {
     const programs = shared === undefined
-      ? listOwnPrograms(exercises, getLearnerStorage)
+      ? listOwnPrograms(exercises, readDraftText)
       : [createOwnProgram(shared)];
     setOwn(programs);
     const query = new URLSearchParams(location.search);

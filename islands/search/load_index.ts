@@ -2,6 +2,7 @@ import MiniSearch from "minisearch";
 import { asset } from "fresh/runtime";
 import { INDEX_OPTIONS, type Passage, type SearchIndex } from "@/lib/search.ts";
 import { download } from "../lazy/download.ts";
+import { sendRequest } from "../request/send_request.ts";
 
 /** Time after which the search begins without the private exercises. */
 const PRIVATE_WAIT_MS_MAX = 3_000;
@@ -28,8 +29,7 @@ async function readIndex(): Promise<SearchIndex> {
 async function fetchPrivatePassages(): Promise<Passage[]> {
   try {
     const signal = AbortSignal.timeout(PRIVATE_WAIT_MS_MAX);
-    const response = await fetch("/api/search", { signal });
-    return response.ok ? await response.json() : [];
+    return await sendRequest<Passage[]>("/api/search", { signal });
   } catch {
     return [];
   }

@@ -1,44 +1,43 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { BottomNotice } from "@/components/BottomNotice.tsx";
-import { isAccount } from "@/lib/page_owner.ts";
+import { isAccount, NOBODY } from "@/lib/page_owner.ts";
+import { DRAFT_EDITED_EVENT, DRAFT_OPENED_EVENT, listPageDrafts } from "../drafts/page_draft.ts";
+import { listStoredDrafts } from "../drafts/stored_drafts.ts";
 import { useModule } from "../lazy/use_module.ts";
+import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
-import { listAccountsToClear } from "../owner/prepare_storage.ts";
+import { listSignedOutAccounts } from "../owner/storage_keys.ts";
 
 /**
- * Synchronizes the progress of the page's account, and warns if the account has no room for it. Any
- * page can get an account: an offline copy, or one that was open during a sign-in.
+ * Synchronizes the drafts and the progress of the page's learner, and warns if their account refuses
+ * the progress. Any page can get an account: an offline copy, or one that was open during a sign-in.
  */
 export function SyncNotice(): VNode {
   const [isNeeded, setNeeded] = useState(false);
-  const [isTooLarge, setTooLarge] = useState(false);
+  const [refusal, setRefusal] = useState<string>();
   useEffect(() => {
-    const loadIfNeeded = () => hasAccountWork() && setNeeded(true);
+    const loadIfNeeded = () => hasWork() && setNeeded(true);
     loadIfNeeded();
+    addEventListener(DRAFT_OPENED_EVENT, loadIfNeeded);
+    addEventListener(DRAFT_EDITED_EVENT, () => setNeeded(true));
     return getPageOwner().watch(loadIfNeeded);
   }, []);
-  const sync = useModule(isNeeded, () => import("./sync_progress.ts"));
-  useEffect(() => sync?.syncProgress(setTooLarge), [sync]);
+  const sync = useModule(isNeeded, () => import("./sync_work.ts"));
+  useEffect(() => sync?.syncWork(setRefusal), [sync]);
   return (
     <div role="status">
-      {isTooLarge && (
+      {refusal !== undefined && (
         <BottomNotice isWarning>
-          Your progress is too large for your account, so the latest is only in this browser.
-          Shorten your longest written answer or warm-up.
+          Your latest progress is only in this browser. {refusal}
         </BottomNotice>
       )}
     </div>
   );
 }
 
-function hasAccountWork(): boolean {
+function hasWork(): boolean {
   const { learnerId } = getPageOwner();
-  try {
-    const accountsToClear = listAccountsToClear(localStorage);
-    return isAccount(learnerId) || accountsToClear.length > 0;
-  } catch {
-    // A browser that denies access to its storage has nothing to synchronize.
-    return false;
-  }
+  return isAccount(learnerId) || (learnerId !== NOBODY && listPageDrafts().length > 0) ||
+    listStoredDrafts(getLearnerStorage()).length > 0 || listSignedOutAccounts().length > 0;
 }

@@ -1,19 +1,26 @@
 /** What happens to an account's progress in one browser: online, offline, and at the sign-out. */
+import { NOBODY } from "@/lib/page_owner.ts";
 import {
+  addValues,
   findNews,
   listValues,
   reconcile,
   selectKeys,
   type SyncedProgress,
 } from "@/lib/synced_progress.ts";
-import type { LearnerStorage } from "../owner/get_learner_storage.ts";
-import { CONFIRMED_KEY } from "../owner/prepare_storage.ts";
-import { readText, readValues, writeValues } from "./progress_values.ts";
+import { countGuestDrafts } from "../owner/guest_work.ts";
+import {
+  CONFIRMED_KEY,
+  getStorageOf,
+  type LearnerStorage,
+  SIGNED_OUT_KEY,
+} from "../owner/storage_keys.ts";
+import { readValues, writeValues } from "./progress_values.ts";
 import { readConfirmed, readCopy, writeConfirmed, writeCopy } from "./stored_copies.ts";
 
 /** Merges the account's answer into the browser, and returns the result. */
 export function mergeIntoBrowser(storage: LearnerStorage, account: SyncedProgress): SyncedProgress {
-  const copy = selectKeys(readCopy(storage), (key) => !isSolvedElsewhere(key, storage, account));
+  const copy = readCopy(storage);
   const merged = reconcile(copy, readValues(storage), account);
   const wanted = listValues(merged);
   writeValues(storage, wanted);
@@ -32,11 +39,13 @@ export function findUnsent(storage: LearnerStorage): SyncedProgress {
 
 /**
  * Records the changes of a browser that cannot reach the account, so that they compete with those of
- * other devices. A browser that has not seen the account since the sign-in can only add to it.
+ * other devices. A browser that has not seen the account since the sign-in can only add to it,
+ * so it records nothing, and returns false.
  */
-export function recordOfflineChanges(storage: LearnerStorage): void {
-  if (readConfirmed(storage) === undefined) return;
+export function recordOfflineChanges(storage: LearnerStorage): boolean {
+  if (readConfirmed(storage) === undefined) return false;
   writeCopy(storage, { ...readCopy(storage), ...findUnsent(storage) });
+  return true;
 }
 
 /** Deletes all progress that the account has confirmed. */
@@ -46,30 +55,16 @@ export function removeConfirmed(storage: LearnerStorage): void {
   writeCopy(storage, unsent);
   storage.removeItem(CONFIRMED_KEY);
   writeValues(storage, listValues(unsent));
+  storage.removeItem(SIGNED_OUT_KEY);
 }
 
-/**
- * Records edits on a page that has stayed open after the sign-out.
- *
- * @param shown the copy from before the sign-out, whose texts that page still shows.
- */
-export function recordLateEdits(storage: LearnerStorage, shown: SyncedProgress): void {
-  const copy = readCopy(storage);
-  const values = readValues(storage);
-  const isEdited = (key: string) => !(key in copy) && readText(key, values[key]) !== undefined;
-  const edits = reconcile(selectKeys(shown, isEdited), selectKeys(values, isEdited), {});
-  writeCopy(storage, { ...copy, ...edits });
-}
-
-/**
- * Returns whether another device has changed and solved a warm-up that is unsolved here. This covers
- * code without the epoch of a solution: from version 1.6, or from before a sign-in.
- */
-function isSolvedElsewhere(key: string, storage: LearnerStorage, account: SyncedProgress): boolean {
-  const warmUp = key.match(/^warm-ups\|([^.]+)/)?.[1];
-  const doneKey = `reading|doneStops|warm-up/${warmUp}`;
-  if (warmUp === undefined || account[doneKey]?.[2] !== "true") return false;
-  const confirmed = readConfirmed(storage);
-  if (confirmed === undefined || doneKey in confirmed) return false;
-  return account[key]?.[2] !== confirmed[key]?.[2] && !(doneKey in readValues(storage));
+/** Moves the guest's marks to an account, unless drafts may show that the guest is somebody else. */
+export function adoptGuestProgress(storage: LearnerStorage): void {
+  if (countGuestDrafts() > 0) return;
+  const guest = getStorageOf(NOBODY);
+  const guestValues = readValues(guest);
+  writeValues(storage, addValues(readValues(storage), guestValues));
+  // What a full storage has refused stays with the guest.
+  const adopted = readValues(storage);
+  writeValues(guest, selectKeys(guestValues, (key) => !(key in adopted)));
 }

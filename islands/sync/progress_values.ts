@@ -1,7 +1,5 @@
-/** Reads and writes all that an account keeps of the browser's storage, as one flat list of values. */
-import { LANGUAGES } from "@/languages/languages.ts";
+/** Reads and writes the marks and numbers that an account keeps of the browser's storage, as one flat list of values. */
 import { KEY_SEPARATOR, type ProgressValues } from "@/lib/synced_progress.ts";
-import { WARM_UP_TITLES } from "@/lib/warm_ups.ts";
 import { type Bets, loadBets, saveBets } from "../bets/bets.ts";
 import { changeProgress, loadProgress, NO_PROGRESS } from "../chapter/progress.ts";
 import {
@@ -9,8 +7,7 @@ import {
   NO_RECALL_PROGRESS,
   saveRecallProgress,
 } from "../figures/recall_cards/schedule.ts";
-import type { LearnerStorage } from "../owner/get_learner_storage.ts";
-import { getDraftKey, nameStoredProgram } from "../workspace/drafts.ts";
+import type { LearnerStorage } from "../owner/storage_keys.ts";
 import {
   type AllStageProgress,
   readAllStages,
@@ -52,18 +49,6 @@ const RECORDS: Readonly<Record<string, StoredRecord>> = {
     read: loadRecallProgress,
     write: (tree, storage) => saveRecallProgress({ ...NO_RECALL_PROGRESS, ...tree }, storage),
   },
-  "warm-ups": {
-    depth: 1,
-    read: (storage) =>
-      Object.fromEntries(listWarmUpKeys().map(([name, key]) => [name, storage.getItem(key)])),
-    write(tree, storage) {
-      for (const [name, key] of listWarmUpKeys()) {
-        const source = tree[name];
-        if (typeof source === "string") storage.setItem(key, source);
-        else storage.removeItem(key);
-      }
-    },
-  },
 };
 
 /** The values of an empty storage. */
@@ -89,23 +74,6 @@ export function writeValues(storage: LearnerStorage, values: ProgressValues): vo
       // The storage is full. Callers read back what it has taken.
     }
   }
-}
-
-/** Returns the text in a written answer or a warm-up's code, and undefined for any other value. */
-export function readText(key: string, json: string | undefined): string | undefined {
-  if (json === undefined) return undefined;
-  if (key.startsWith("warm-ups|")) return JSON.parse(json);
-  return key.startsWith("reading|answers|") ? JSON.parse(json)?.text : undefined;
-}
-
-/** Lists the name of each warm-up's code in each language, with its key in the storage. */
-function listWarmUpKeys(): [name: string, key: string][] {
-  return Object.keys(WARM_UP_TITLES).flatMap((warmUp) =>
-    LANGUAGES.map(({ name }): [string, string] => [
-      nameStoredProgram(warmUp, name),
-      getDraftKey(`warm-up/${warmUp}`, name),
-    ])
-  );
 }
 
 function flatten(key: string, value: unknown, depth: number): [key: string, json: string][] {

@@ -1,11 +1,6 @@
 /** The two copies of an account's progress that a browser stores beside the pages' values. */
-import type { LanguageName } from "@/languages/languages.ts";
-import { isAccount } from "@/lib/page_owner.ts";
-import { createSolvedEntry, isSyncedProgress, type SyncedProgress } from "@/lib/synced_progress.ts";
-import { getStorageOf, type LearnerStorage } from "../owner/get_learner_storage.ts";
-import { getPageOwner } from "../owner/page_owner.ts";
-import { CONFIRMED_KEY } from "../owner/prepare_storage.ts";
-import { createDrafts, nameStoredProgram } from "../workspace/drafts.ts";
+import { isSyncedProgress, type SyncedProgress } from "@/lib/synced_progress.ts";
+import { CONFIRMED_KEY, type LearnerStorage, readJson } from "../owner/storage_keys.ts";
 
 const COPY_KEY = "truthlab:synced";
 
@@ -31,23 +26,9 @@ export function writeConfirmed(storage: LearnerStorage, account: SyncedProgress)
   write(storage, CONFIRMED_KEY, account);
 }
 
-/** Records that a warm-up's stored code is right, so that it beats another device's attempt. */
-export function recordSolvedCode(warmUp: string, language: LanguageName, source: string): void {
-  const { learnerId } = getPageOwner();
-  const storage = getStorageOf(learnerId);
-  const stored = createDrafts(`warm-up/${warmUp}`, () => storage, language).read();
-  if (!isAccount(learnerId) || stored !== source) return;
-  const [key, copy] = [`warm-ups|${nameStoredProgram(warmUp, language)}`, readCopy(storage)];
-  writeCopy(storage, { ...copy, [key]: createSolvedEntry(copy[key], JSON.stringify(source)) });
-}
-
 function read(storage: LearnerStorage, key: string): SyncedProgress | undefined {
-  try {
-    const progress: unknown = JSON.parse(storage.getItem(key) ?? "null");
-    return isSyncedProgress(progress) ? progress : undefined;
-  } catch {
-    return undefined;
-  }
+  const progress = readJson(storage, key);
+  return isSyncedProgress(progress) ? progress : undefined;
 }
 
 function write(storage: LearnerStorage, key: string, progress: SyncedProgress): void {

@@ -7,7 +7,8 @@ import { redactPrivateState } from "@/engine/counterexamples/redact_private_stat
 import type { Counterexample, TraceEvent } from "@/engine/types.ts";
 import type { Story } from "@/explanations/story/story.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
-import { ApiError, readReferenceRun } from "../workspace/api_client.ts";
+import { ApiError } from "../request/api_error.ts";
+import { readReferenceRun } from "../workspace/api_client.ts";
 import { alignRuns } from "./align_runs.ts";
 import {
   describeSameRuns,

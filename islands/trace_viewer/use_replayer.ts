@@ -5,7 +5,8 @@ import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { getReplayQueue } from "../run/replay_queue.ts";
 import type { ClientDebugOutcome, ClientReplayOutcome } from "../run/run_client.ts";
-import { ApiError, replayOnServer } from "../workspace/api_client.ts";
+import { ApiError } from "../request/api_error.ts";
+import { replayOnServer } from "../workspace/api_client.ts";
 
 /** Replays runs of a program, in a worker or on the server. */
 export interface Replayer {

@@ -4,6 +4,7 @@ import { Button } from "@/components/Button.tsx";
 import { ProgramOutput } from "@/components/ProgramOutput.tsx";
 import { WARM_UP_MINUTES, WARM_UP_TITLES } from "@/lib/warm_ups.ts";
 import Continue from "../Continue.tsx";
+import { LessonDraftNotes } from "../drafts/DraftNotes.tsx";
 import { HasWrongCode } from "../figures/kit/TaskLine.tsx";
 import { useHydration } from "../figures/kit/use_is_hydrated.ts";
 import { usePath } from "../path/use_path.ts";
@@ -69,6 +70,7 @@ function CodePanel({ state }: { state: WarmUpState }) {
         <TextWithCode text={translateText(task, notation)} />
       </p>
       <Editor editor={editor} isHydrated={isHydrated} />
+      <LessonDraftNotes draft={editor.draft} />
       <div class="warm-up-actions not-printed">
         <Button type="button" disabled={!isHydrated} onClick={editor.run}>Run</Button>
         {exercise !== undefined && isDone(`exercise/${exercise.slug}`) && (
@@ -125,7 +127,6 @@ function Editor({ editor, isHydrated }: { editor: FunctionEditorState; isHydrate
           onInput={({ currentTarget }) => editor.replace(currentTarget.value)}
         />
       )}
-      {!editor.isSaved && <p>This browser cannot save your code. Copy it before you leave.</p>}
     </div>
   );
 }

@@ -1,8 +1,8 @@
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
 import { loadModule } from "../lazy/load_module.ts";
-import { getLearnerStorage } from "../owner/get_learner_storage.ts";
+import { nameDraft } from "@/lib/draft_name.ts";
+import { readDraftText } from "../drafts/page_draft.ts";
 import { loadExerciseFiles } from "../run/load_exercise_files.ts";
-import { createDrafts } from "../workspace/drafts.ts";
 import type { LearnerCode, WarmUpExercise } from "./warm_up.ts";
 
 /**
@@ -25,7 +25,7 @@ async function findProgram(
   slug: string,
   chosenLanguage: LanguageName,
 ): Promise<Pick<LearnerCode, "source" | "language">> {
-  const draft = createDrafts(slug, getLearnerStorage, chosenLanguage).read();
+  const draft = readDraftText(nameDraft(slug, chosenLanguage));
   if (draft !== undefined) return { source: draft, language: getLanguage(chosenLanguage) };
   const { findPassedAttempt, readAttempt } = await loadModule(() =>
     import("../workspace/api_client.ts")

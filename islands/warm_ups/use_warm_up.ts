@@ -8,7 +8,6 @@ import { CallClient } from "../run/call_client.ts";
 import { loadImage } from "../run/load_image.ts";
 import { locateWorker } from "../run/locate_worker.ts";
 import type { RuntimeFiles } from "../run/runtime.ts";
-import { recordSolvedCode } from "../sync/stored_copies.ts";
 import { readLanguage, useLanguage } from "../use_language.ts";
 import { findMistake } from "./find_mistake.ts";
 import { loadExerciseCode } from "./load_exercise_code.ts";
@@ -82,11 +81,7 @@ export function useWarmUp(warmUp: WarmUp): WarmUpState {
     language,
     ...running,
     report,
-    runFunction: (source) =>
-      run(() => start(source), () => {
-        recordSolvedCode(warmUp.name, language, source);
-        saveStopDone(`warm-up/${warmUp.name}`);
-      }),
+    runFunction: (source) => run(() => start(source), () => saveStopDone(`warm-up/${warmUp.name}`)),
     restoreFunction: (source) => run(() => start(source)),
     runExercise,
   };

@@ -2,7 +2,8 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { Button } from "@/components/Button.tsx";
 import { Html } from "@/components/Html.tsx";
 import type { ShownHints } from "@/lib/workspace/exercise_work.ts";
-import { ApiError, requestHint } from "./api_client.ts";
+import { ApiError } from "../request/api_error.ts";
+import { requestHint } from "./api_client.ts";
 import { useElementId } from "./id_prefix.ts";
 import type { Workspace } from "./use_workspace.ts";
 

@@ -126,7 +126,7 @@ const BEGINNING_LABELS = {
 
 /** Lists the programs that the learner's program can be compared with. */
 export function listComparablePrograms(
-  { language, attempts, draftSync: { theirs } }: Workspace,
+  { language, attempts, program: { draft: { other } } }: Workspace,
   { beginning }: ProgramFiles,
 ): readonly ComparableProgram[] {
   const others: ComparableProgram[] = attempts.map(({ id, createdAt, standing }, index) => ({
@@ -136,8 +136,8 @@ export function listComparablePrograms(
   })).filter((_, index) => getLanguage(attempts[index].language).name === language);
   const label = BEGINNING_LABELS[beginning.kind];
   others.unshift({ key: "starter", label, load: () => Promise.resolve(beginning.source) });
-  if (theirs !== undefined) {
-    const load = () => Promise.resolve(theirs.source);
+  if (other !== undefined) {
+    const load = () => Promise.resolve(other.text);
     others.unshift({ key: "theirs", label: "the other draft", load });
   }
   return others;

@@ -1,6 +1,6 @@
+import { DraftConflict } from "../drafts/DraftNotes.tsx";
 import { useModule } from "../lazy/use_module.ts";
 import { BeginningChoice } from "./BeginningChoice.tsx";
-import { DraftConflict } from "./DraftConflict.tsx";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -20,21 +20,19 @@ export interface ProgramFileProps {
 /** The program in the editor (a text area until that has loaded), or compared with another one. */
 export function ProgramFile(props: ProgramFileProps) {
   const { workspace, files, reset, comparedKey, setComparedKey, isHidden } = props;
-  const { program, draftSync, language, exercise } = workspace;
+  const { program, language, exercise } = workspace;
   const diff = useModule(comparedKey !== undefined, () => import("./ProgramDiff.tsx"));
   const isComparing = comparedKey !== undefined && diff !== undefined;
   // The server does not know the learner's language. Until the script runs, the style sheet decides.
   const isGuess = !program.hasScript && exercise.languages.length > 1;
   return (
     <div class={`min-h-0 flex-1 flex-col ${isHidden ? "hidden" : "flex"}`}>
-      {draftSync.theirs !== undefined && (
-        <DraftConflict
-          theirs={draftSync.theirs}
-          resolveConflict={draftSync.resolveConflict}
-          compare={() => setComparedKey("theirs")}
-        />
-      )}
-      {exercise.earlierPart !== undefined && draftSync.theirs === undefined && (
+      <DraftConflict
+        draft={program.draft}
+        compare={() => setComparedKey("theirs")}
+        class="border-b border-line"
+      />
+      {exercise.earlierPart !== undefined && program.draft.other === undefined && (
         <BeginningChoice
           workspace={workspace}
           files={files}

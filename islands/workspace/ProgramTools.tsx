@@ -11,16 +11,20 @@ interface Resetting {
 /** Resets the program to its beginning, and keeps the one that it replaces. */
 export function useResetting(program: ProgramEditor, files: ProgramFiles | undefined): Resetting {
   const [replacedSource, setReplacedSource] = useState("");
-  useEffect(() => setReplacedSource(""), [files]);
-  const undo = () => {
-    program.replace(replacedSource);
-    setReplacedSource("");
-  };
+  useEffect(() => {
+    // Undo would replace whatever is written after the reset, here or on another page.
+    const forget = () => setReplacedSource("");
+    forget();
+    program.changes.addEventListener("change", forget);
+    return () => program.changes.removeEventListener("change", forget);
+  }, [files]);
+  const undo = () => program.replace(replacedSource);
   return {
     reset() {
       if (files === undefined || program.read() === files.beginning.source) return;
-      setReplacedSource(program.read());
+      const source = program.read();
       program.replace(files.beginning.source);
+      setReplacedSource(source);
     },
     undo: replacedSource.trim() === "" ? undefined : undo,
   };
@@ -38,6 +42,7 @@ export function ProgramTools({ program, resetting, compare }: {
       {program.hasScript && (
         <button
           type="button"
+          title={resetting.undo ? undefined : "Erase your program, and begin again"}
           onClick={resetting.undo ?? resetting.reset}
           class={QUIET_BUTTON_CLASS}
         >

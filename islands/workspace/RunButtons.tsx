@@ -40,7 +40,7 @@ export function RunButtons({ workspace }: { workspace: Workspace }) {
 /** Returns the button that leads on: Run until it has nothing left to find, and then Submit. */
 export function chooseMainButton(workspace: Workspace): "run" | "submit" | undefined {
   const { status, exercise: { stages }, staging, hasPassed, failedSubmission } = workspace;
-  if (status.kind === "sending" || status.kind === "grading") return undefined;
+  if (["sending", "unanswered", "grading"].includes(status.kind)) return undefined;
   if (status.kind === "ran") {
     const { outcome } = status;
     const isReady = outcome.kind === "done" && outcome.verdict === "passed" &&

@@ -4,8 +4,8 @@ import type { Workspace } from "./use_workspace.ts";
 
 /** Tells a learner in a class that Run does not count, from their first draft until they submit. */
 export function SubmitReminder({ workspace }: { workspace: Workspace }) {
-  const { exercise, attempts, draftSync } = workspace;
-  const hasDraft = exercise.workedIn !== undefined || draftSync.place !== "not stored";
+  const { exercise, attempts, program } = workspace;
+  const hasDraft = exercise.workedIn !== undefined || program.draft.place !== "no draft";
   if (!exercise.needsSubmission || !hasDraft || attempts.length > 0) return null;
   const hasPassedRun = chooseMainButton(workspace) === "submit";
   return (

@@ -3,11 +3,11 @@ import type { ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { DeepCheckState } from "@/lib/deep_check_state.ts";
 import type { MistakeHintState } from "@/lib/mistake_hint.ts";
-import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
 import type { HandlerCall } from "@/lib/raft_lab/record_cluster.ts";
 import type { ShownHints } from "@/lib/workspace/exercise_work.ts";
-import { getPageOwner } from "../owner/page_owner.ts";
+import { ApiError } from "../request/api_error.ts";
+import { type RequestOptions, sendRequest } from "../request/send_request.ts";
 import type { ReplayOutcome } from "../run/protocol.ts";
 
 /** The fields of a verdict that the page uses. */
@@ -48,22 +48,14 @@ export interface SentProgram {
   readonly language?: LanguageName;
 }
 
-/** A failed request to the server, with a message for the learner. */
-export class ApiError extends Error {
-  override name = "ApiError";
-  constructor(message: string, readonly status = 0, readonly code?: string) {
-    super(message);
-  }
-}
-
-export interface ApiOptions {
-  readonly fetch?: typeof fetch;
-  readonly sleep?: (ms: number) => Promise<void>;
-}
-
 /** Returns why the server would reject a program, or undefined if it can be sent. */
 export function findSourceError(source: string): string | undefined {
   if (source.trim() === "") return "The file is empty. Write a program first.";
+  return findSizeError(source);
+}
+
+/** Returns why a program is too large to submit or to save, if it is. */
+export function findSizeError(source: string): string | undefined {
   const bytes = new TextEncoder().encode(source).length;
   if (bytes <= SOURCE_BYTES_MAX) return undefined;
   const sizeKib = (bytes / 1024).toFixed(1);
@@ -73,17 +65,13 @@ export function findSourceError(source: string): string | undefined {
 /**
  * Submits a program for grading.
  *
- * @throws ApiError if it was not stored.
+ * @throws ApiError
  */
 export async function submitProgram(
   program: SentProgram,
-  options: ApiOptions = {},
+  options: Pick<RequestOptions, "signal" | "onRetry">,
 ): Promise<{ id: string; url: string }> {
-  return await request("/api/submissions", {
-    ...options,
-    method: "POST",
-    body: JSON.stringify(program),
-  }) as { id: string; url: string };
+  return await sendRequest("/api/submissions", { ...options, method: "POST", body: program });
 }
 
 /**
@@ -92,8 +80,7 @@ export async function submitProgram(
  * @throws ApiError if it may not be shared.
  */
 export async function shareProgram(program: SentProgram): Promise<{ url: string }> {
-  const body = JSON.stringify(program);
-  return await request("/api/shares", { method: "POST", body }) as { url: string };
+  return await sendRequest("/api/shares", { method: "POST", body: program });
 }
 
 /** Length of a learner's run that breaks a task's program, compared with other solutions. */
@@ -115,8 +102,7 @@ export interface TaskStanding {
  * @throws ApiError if no property breaks in it.
  */
 export async function submitTaskRun(task: string, actions: string): Promise<TaskStanding> {
-  const body = JSON.stringify({ actions });
-  return await request(`/api/break/${task}`, { method: "POST", body }) as TaskStanding;
+  return await sendRequest(`/api/break/${task}`, { method: "POST", body: { actions } });
 }
 
 /**
@@ -134,7 +120,7 @@ export interface TaskSolution {
  * @throws ApiError
  */
 export async function readTaskSolution(task: string): Promise<TaskSolution> {
-  return await request(`/api/break/${task}/solution`, {}) as TaskSolution;
+  return await sendRequest(`/api/break/${task}/solution`);
 }
 
 /**
@@ -147,10 +133,10 @@ export async function recordTaskRun(
   date: string,
   run: { readonly actions: string; readonly untilMs: number },
 ): Promise<readonly HandlerCall[]> {
-  const body = JSON.stringify(run);
-  const { calls } = await request(`/api/break/day/${date}/calls`, { method: "POST", body }) as {
-    calls: readonly HandlerCall[];
-  };
+  const { calls } = await sendRequest<{ calls: readonly HandlerCall[] }>(
+    `/api/break/day/${date}/calls`,
+    { method: "POST", body: run, isReplay: true },
+  );
   return calls;
 }
 
@@ -161,10 +147,7 @@ export async function recordTaskRun(
  * @throws ApiError
  */
 export async function requestHint(slug: string, number: number): Promise<ShownHints> {
-  return await request(`/api/exercises/${slug}/hints`, {
-    method: "POST",
-    body: JSON.stringify({ number }),
-  }) as ShownHints;
+  return await sendRequest(`/api/exercises/${slug}/hints`, { method: "POST", body: { number } });
 }
 
 /**
@@ -172,11 +155,8 @@ export async function requestHint(slug: string, number: number): Promise<ShownHi
  *
  * @throws ApiError
  */
-export async function listAttempts(
-  slug: string,
-  options: ApiOptions = {},
-): Promise<readonly ListedAttempt[]> {
-  return await request(`/api/exercises/${slug}/attempts`, options) as readonly ListedAttempt[];
+export async function listAttempts(slug: string): Promise<readonly ListedAttempt[]> {
+  return await sendRequest(`/api/exercises/${slug}/attempts`);
 }
 
 /**
@@ -197,8 +177,8 @@ export async function findPassedAttempt(
  *
  * @throws ApiError
  */
-export async function readAttempt(id: string, options: ApiOptions = {}): Promise<string> {
-  const { source } = await request(`/api/submissions/${id}`, options) as { source: string };
+export async function readAttempt(id: string): Promise<string> {
+  const { source } = await sendRequest<{ source: string }>(`/api/submissions/${id}`);
   return source;
 }
 
@@ -208,7 +188,7 @@ export async function readAttempt(id: string, options: ApiOptions = {}): Promise
  * @throws ApiError
  */
 export async function readSubmission(id: string): Promise<Submission> {
-  return await request(`/api/submissions/${id}`, {}) as Submission;
+  return await sendRequest(`/api/submissions/${id}`);
 }
 
 /**
@@ -230,8 +210,8 @@ export async function replayOnServer<Outcome = ReplayOutcome>(
   replayRequest: Readonly<Record<string, unknown>>,
   of: "submissions" | "shares" = "submissions",
 ): Promise<Outcome> {
-  const body = JSON.stringify(replayRequest);
-  return await request(`/api/${of}/${id}/plays`, { method: "POST", body }) as Outcome;
+  const options = { method: "POST", body: replayRequest, isReplay: true } as const;
+  return await sendRequest(`/api/${of}/${id}/plays`, options);
 }
 
 /**
@@ -242,8 +222,7 @@ export async function replayOnServer<Outcome = ReplayOutcome>(
 export async function storeSharedRun(
   run: { shared: string; program?: string; submission?: string },
 ): Promise<string> {
-  const body = JSON.stringify(run);
-  return (await request("/api/shares", { method: "POST", body }) as { url: string }).url;
+  return (await sendRequest<{ url: string }>("/api/shares", { method: "POST", body: run })).url;
 }
 
 /**
@@ -253,9 +232,10 @@ export async function storeSharedRun(
  */
 export async function readReferenceRun(id: string, check: string): Promise<readonly TraceEvent[]> {
   const query = new URLSearchParams({ check });
-  const { events } = await request(`/api/submissions/${id}/reference?${query}`, {}) as {
-    events: readonly TraceEvent[];
-  };
+  const { events } = await sendRequest<{ events: readonly TraceEvent[] }>(
+    `/api/submissions/${id}/reference?${query}`,
+    { isReplay: true },
+  );
   return events;
 }
 
@@ -268,14 +248,17 @@ export async function requestMistakeHint(
   id: string,
   method: "GET" | "POST",
 ): Promise<MistakeHintState> {
-  return await request(`/api/submissions/${id}/hint`, { method }) as MistakeHintState;
+  return await sendRequest(`/api/submissions/${id}/hint`, { method });
 }
 
 const POLL_DELAY_MS_MIN = 150;
 const POLL_DELAY_MS_MAX = 3_000;
 
 /** Options for polling a submission. */
-export interface PollOptions extends ApiOptions {
+export interface PollOptions {
+  /** Replaceable in tests. */
+  readonly read?: typeof readSubmission;
+  readonly sleep?: (ms: number) => Promise<void>;
   readonly signal?: AbortSignal;
   /** Called after each failed request that will be repeated. */
   readonly onFailure?: () => void;
@@ -292,12 +275,12 @@ export async function waitForVerdict(
   onState: (submission: Submission) => void,
   options: PollOptions = {},
 ): Promise<Submission> {
-  const sleep = options.sleep ?? pause;
+  const { read = readSubmission, sleep = pause } = options;
   for (let delayMs = POLL_DELAY_MS_MIN;; delayMs = Math.min(delayMs * 1.4, POLL_DELAY_MS_MAX)) {
     await sleep(delayMs);
     options.signal?.throwIfAborted();
     try {
-      const submission = await request(`/api/submissions/${id}`, options) as Submission;
+      const submission = await read(id);
       onState(submission);
       if (submission.state === "done") return submission;
     } catch (error) {
@@ -312,59 +295,4 @@ export async function waitForVerdict(
 
 function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
-async function request(
-  path: string,
-  options: ApiOptions & { method?: string; body?: string; signal?: AbortSignal },
-): Promise<unknown> {
-  const { fetch: send = getPageOwner().fetch, method = "GET", body, signal } = options;
-  const headers: Record<string, string> = { Accept: "application/json" };
-  if (body !== undefined) headers["Content-Type"] = "application/json";
-  let response: Response;
-  try {
-    response = await send(path, { method, headers, body, signal });
-  } catch (error) {
-    if (signal?.aborted) throw error;
-    throw new ApiError("The server cannot be reached. Your program is safe. Try again.");
-  }
-  const text = await response.text().catch(() => "");
-  if (response.ok) {
-    try {
-      return JSON.parse(text);
-    } catch {
-      throw new ApiError("The server sent an invalid response. Try again.", response.status);
-    }
-  }
-  throw new ApiError(describeRefusal(response, text), response.status, readError(text, "code"));
-}
-
-function describeRefusal(response: Response, body: string): string {
-  const { status } = response;
-  const message = readError(body, "message");
-  if (status === 401 || status === 403) {
-    return message ??
-      "The server refuses requests from this page. Reload the page: your draft is kept.";
-  }
-  if (status === 429) {
-    const seconds = Number(response.headers.get("retry-after"));
-    return seconds > 0
-      ? `Too many requests. Try again ${formatRetryDelay(seconds)}.`
-      : "Too many requests. Wait a moment and try again.";
-  }
-  // Responses with this header also contain a message for the learner.
-  const hasMessage = response.headers.has("retry-after");
-  if (status >= 500 && !(hasMessage && message !== undefined)) {
-    return "The server has a problem. Your program is safe. Try again in a minute.";
-  }
-  return message ?? `The server rejected the request (${status}).`;
-}
-
-function readError(body: string, field: "code" | "message"): string | undefined {
-  try {
-    const text: unknown = JSON.parse(body).error[field];
-    return typeof text === "string" && text !== "" ? text : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -41,6 +41,16 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
       return { title: status.title, detail: "" };
     case "sending":
       return { title: "Sending", detail: "", verdict: "queued" };
+    case "too large":
+      return { title: "Too large", detail: status.reason, verdict: "not gradable" };
+    case "unanswered":
+      return {
+        title: "No answer from the server",
+        detail: status.isFinal
+          ? "Your program may or may not have been submitted. Look under Attempts."
+          : "Your program may or may not have arrived. This page keeps asking, and submits it only once.",
+        verdict: "queued",
+      };
     case "grading":
       return createGradingHeadline(status.gradingStatus);
     case "waiting for sign-in":

@@ -1,7 +1,8 @@
 import type { Counterexample } from "@/engine/types.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { SavedCounterexample } from "../run/protocol.ts";
-import { type BrowserStorage, nameStoredProgram } from "./drafts.ts";
+import { nameDraft } from "@/lib/draft_name.ts";
+import type { BrowserStorage } from "../owner/storage_keys.ts";
 
 /** Maximum number of saved tests, since each one slows down Run. The oldest are removed first. */
 export const SAVED_TESTS_MAX = 20;
@@ -32,8 +33,8 @@ export function createSavedTests(
   storage: () => BrowserStorage,
   language?: LanguageName,
 ): SavedTests {
-  const key = `truthlab:kept:${nameStoredProgram(slug, language)}`;
-  const seedKey = `truthlab:seed:${nameStoredProgram(slug, language)}`;
+  const key = `truthlab:kept:${nameDraft(slug, language)}`;
+  const seedKey = `truthlab:seed:${nameDraft(slug, language)}`;
   const readJson = (key: string): unknown => {
     try {
       return JSON.parse(storage().getItem(key) ?? "null");

@@ -1,7 +1,7 @@
 import { NO_PROGRESS, type StageProgress } from "@/explanations/stages/stage_progress.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
-import type { BrowserStorage } from "./drafts.ts";
+import type { BrowserStorage } from "../owner/storage_keys.ts";
 
 const STORAGE_KEY = "truthlab:stages";
 

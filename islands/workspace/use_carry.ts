@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { LanguageName } from "@/languages/languages.ts";
+import { nameDraft } from "@/lib/draft_name.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
-import { nameStoredProgram } from "./drafts.ts";
 import type { ProgramEditor } from "./use_program.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 
@@ -25,7 +25,7 @@ export function useCarry({ slug, language, files, program }: {
   readonly program: Pick<ProgramEditor, "read">;
 }): Carry {
   const [states, setStates] = useState<Partial<Record<LanguageName, CarryState>>>({});
-  const key = `truthlab:kept-draft:${nameStoredProgram(slug, language)}`;
+  const key = `truthlab:kept-draft:${nameDraft(slug, language)}`;
   const handleChange = () => {
     if (files === undefined) return;
     const found = findCarryState(program.read(), files);

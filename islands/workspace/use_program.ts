@@ -2,31 +2,33 @@ import { createRef, type RefObject } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { SourcePosition } from "@/engine/types.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { nameDraft } from "@/lib/draft_name.ts";
+import { getPageDraft } from "../drafts/page_draft.ts";
+import { type LearnerDraft, useDraft } from "../drafts/use_draft.ts";
 import type { TypeCheckState } from "../language/attach_language.ts";
 import type { Definition } from "../language/protocol.ts";
 import { loadModule } from "../lazy/load_module.ts";
 import type { CodeEditor, EditorOptions } from "./code_editor.ts";
-import { getLearnerStorage } from "../owner/get_learner_storage.ts";
-import { createDrafts, type Drafts } from "./drafts.ts";
 import { useElementId } from "./id_prefix.ts";
 import { readNonce } from "@/components/read_nonce.ts";
-import { type BrowserDraft, type DraftListeners, useDraft } from "./use_draft.ts";
+import { useStoredHistory } from "./use_stored_history.ts";
 import type { ProgramFiles } from "./use_work_in_language.ts";
 
-export interface ProgramOptions extends DraftListeners {
+export interface ProgramOptions {
   readonly slug: string;
   readonly language: LanguageName;
   /** Undefined while they load. Until then, there is no program. */
   readonly files: ProgramFiles | undefined;
   /** False until the type checker should load. */
   readonly checksTypes: boolean;
+  readonly onChange: () => void;
   readonly onRun: () => void;
   /** Shows a definition in the API file. */
   readonly showApi: (definition: Definition) => void;
 }
 
 /** The learner's program: in a text area, and in the editor once that has loaded. */
-export interface ProgramEditor extends BrowserDraft {
+export interface ProgramEditor {
   readonly textarea: RefObject<HTMLTextAreaElement | null>;
   readonly host: RefObject<HTMLDivElement | null>;
   /** Id of the form that submits the program. */
@@ -45,7 +47,11 @@ export interface ProgramEditor extends BrowserDraft {
   readonly formatError: string;
   /** Fires "change" after each edit. A state would render the whole workspace for each key. */
   readonly changes: EventTarget;
+  readonly draft: LearnerDraft;
   read(): string;
+  /** Must be called when the text area's text has changed. */
+  handleChange(): void;
+  replace(source: string): void;
   format(): void;
   jump(place: SourcePosition): void;
 }
@@ -55,8 +61,8 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const formId = useElementId("program");
   const notesId = useElementId("editor-notes");
   const label = `Your program, in ${getLanguage(language).title}`;
-  const program = useOpenProgram(slug, language);
-  const { textarea, host, editor, drafts } = program;
+  const program = useOpenProgram(language);
+  const { textarea, host, editor } = program;
   const latestOptions = useRef(options);
   latestOptions.current = options;
   const [hasScript, setHasScript] = useState(false);
@@ -65,19 +71,35 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const [typeCheck, setTypeCheck] = useState<TypeCheckState>({ kind: "waiting" });
   const { formatError, format } = useFormat(editor);
   const changes = useMemo(() => new EventTarget(), []);
-  const draft = useDraft(program, {
-    onChange() {
-      latestOptions.current.onChange();
-      changes.dispatchEvent(new Event("change"));
-    },
-    onOtherTab: () => latestOptions.current.onOtherTab(),
+  const name = nameDraft(slug, language);
+  const history = useStoredHistory(name, editor);
+  const announceChange = (): void => {
+    latestOptions.current.onChange();
+    changes.dispatchEvent(new Event("change"));
+  };
+  useEffect(() => {
+    // Text that was typed before the script ran replaces nothing. HTML drops a leading line break.
+    const isTyped = files !== undefined && program.read().trim() !== files.source.trim();
+    if (isTyped) getPageDraft(name).edit(program.read(), []);
+  }, [files]);
+  const draft = useDraft(files && name, (source) => {
+    program.write(source ?? files!.source);
+    announceChange();
   });
+  const handleChange = (): void => {
+    draft.edit(program.read());
+    history.saveSoon();
+    announceChange();
+  };
+  const replace = (source: string): void => {
+    program.write(source);
+    handleChange();
+  };
   useEffect(() => {
     setHasScript(true);
     setTypeCheck({ kind: "waiting" });
     if (files === undefined) return;
     const area = textarea.current!;
-    area.value = chooseFirstText(area.value, drafts.read(), files);
     let isCancelled = false;
     loadEditor({
       slug,
@@ -86,8 +108,8 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
       area,
       page: { label, notesId, nonce: readNonce() },
       parent: host.current!,
-      history: drafts.readHistory(),
-      onChange: draft.handleChange,
+      history: history.read(),
+      onChange: handleChange,
       onFormat: format,
       onTypeCheck: (state) => isCancelled || setTypeCheck(state),
       onRun: () => latestOptions.current.onRun(),
@@ -105,55 +127,31 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
 
   const elements = { textarea, host, editor, formId, notesId, label };
   const state = { hasScript, hasEditor, typeCheck, formatError, changes };
-  return { ...elements, ...state, ...draft, format, read: program.read, jump: program.jump };
+  const actions = { handleChange, replace, format, read: program.read, jump: program.jump };
+  return { ...elements, ...state, ...actions, draft };
 }
 
 /**
- * Returns the elements and the storage of the program in one language. Each change of the language
- * brings new ones, so that a request that is still under way never reads another language's program.
+ * Returns the elements of the program in one language. Each change of the language brings new ones, so
+ * that a request that is still under way never reads another language's program.
  */
-function useOpenProgram(slug: string, language: LanguageName) {
-  /** Programs that the browser has refused to store. They last until the page is closed. */
-  const unsavedSources = useRef(new Map<LanguageName, string>()).current;
+function useOpenProgram(language: LanguageName) {
   return useMemo(() => {
     const textarea = createRef<HTMLTextAreaElement>();
     const editor: { current: CodeEditor | undefined } = { current: undefined };
-    const stored = createDrafts(slug, getLearnerStorage, language);
-    const drafts: Drafts = {
-      ...stored,
-      read: () => unsavedSources.get(language) ?? stored.read(),
-      write(source, history) {
-        unsavedSources.set(language, source);
-        return stored.write(source, history) && unsavedSources.delete(language);
-      },
-    };
     return {
       textarea,
       host: createRef<HTMLDivElement>(),
       editor,
-      drafts,
       read: () => textarea.current!.value,
-      write(source: string): boolean {
-        if (textarea.current === null) return false;
+      write(source: string): void {
         editor.current?.replace(source);
-        textarea.current.value = source;
-        return true;
+        textarea.current!.value = source;
       },
-      history: () => editor.current?.history(),
       jump: (place: SourcePosition) =>
         editor.current ? editor.current.jump(place) : jumpInTextArea(textarea.current!, place),
     };
   }, [language]);
-}
-
-/** Text that was typed before the script ran stays, unless it would replace a draft not yet shown. */
-function chooseFirstText(
-  typed: string,
-  draft: string | undefined,
-  { source }: ProgramFiles,
-): string {
-  // HTML drops a leading line break.
-  return draft ?? (typed.trim() === source.trim() ? source : typed);
 }
 
 /** Formats the program on request, and reports an error if that fails. */

@@ -6,7 +6,7 @@ import type { Ownership } from "@/lib/page_owner.ts";
 import { loadModule } from "../lazy/load_module.ts";
 import type { RunCheckResult, RunOutcome } from "../run/protocol.ts";
 import type { GradingStatus } from "../live/follow_submission.ts";
-import type { Submission } from "./api_client.ts";
+import { findSizeError, type Submission } from "./api_client.ts";
 import type { ProgramRunner } from "./program_runner.ts";
 import type { LearnerStages } from "./use_stages.ts";
 import { useSubmission } from "./use_submission.ts";
@@ -17,6 +17,7 @@ export type RunStatus =
   /** `triesMore` is set once the public checks have passed and further schedules are being tried. */
   | { readonly kind: "running"; readonly triesMore?: true }
   | { readonly kind: "stopped" }
+  | { readonly kind: "too large"; readonly reason: string }
   /** `stageHeadline` is set if the checks ran stage by stage. */
   | {
     readonly kind: "ran";
@@ -30,6 +31,8 @@ export type RunStatus =
   /** The run that opens a stage. It is no try of the learner's. */
   | { readonly kind: "opening"; readonly title: string; readonly check: RunCheckResult }
   | { readonly kind: "sending" }
+  /** The submission may or may not have arrived. Unless `isFinal` is set, the page keeps asking. */
+  | { readonly kind: "unanswered"; readonly isFinal?: boolean }
   | {
     readonly kind: "grading";
     readonly id: string;
@@ -110,6 +113,8 @@ export function useRunResult(options: RunResultOptions) {
 
   const run = async () => {
     const { show, isLatest } = startOperation();
+    const reason = findSizeError(read());
+    if (reason !== undefined) return show({ kind: "too large", reason });
     show({ kind: "running" });
     const loaded = await runner.load();
     if (loaded === undefined || !isLatest()) return show({ kind: "stopped" });

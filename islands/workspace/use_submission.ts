@@ -5,13 +5,9 @@ import { loadModule } from "../lazy/load_module.ts";
 import type { GradingStatus } from "../live/follow_submission.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { refreshPath } from "../path/use_path.ts";
-import {
-  ApiError,
-  findSourceError,
-  listAttempts,
-  readSubmission,
-  submitProgram,
-} from "./api_client.ts";
+import { ApiError, OUTCOME_UNKNOWN } from "../request/api_error.ts";
+import { findSourceError, listAttempts, readSubmission } from "./api_client.ts";
+import { createSubmitter, type Submit } from "./create_submitter.ts";
 import { type Attempt, isWaiting, toAttempt, useAttempts } from "./use_attempts.ts";
 import type { RunOrSubmit, RunResultOptions } from "./use_run_result.ts";
 
@@ -24,12 +20,13 @@ interface StoredSubmission {
 /** Submits programs, and lists the learner's attempts. */
 export function useSubmission(options: RunResultOptions, startOperation: () => RunOrSubmit) {
   const { slug, language, showsPoints, read } = options;
-  const { attempts, follow } = useFollowedAttempts(options);
+  const { attempts, follow, refresh } = useFollowedAttempts(options);
   const [isSubmitting, setSubmitting] = useState(false);
   const ownAttempts = selectAttempts(attempts, language);
   const sourcesById = useRef(new Map<string, string | undefined>()).current;
   const [loaded] = selectAttempts(options.attempts, language);
   if (loaded) sourcesById.set(loaded.id, options.sourceByLanguage[language]);
+  const submit = useSubmitter(language);
   usePassEffects(attempts, options);
 
   const send = async () => {
@@ -45,11 +42,17 @@ export function useSubmission(options: RunResultOptions, startOperation: () => R
       if (last && sourcesById.get(last.id) === source && await isNewestAndWaiting(slug, last)) {
         return void follow(operation, last);
       }
-      const { id } = await submitProgram({ slug, source, language });
+      const { id } = await submit({ slug, source, language }, () => {
+        operation.show({ kind: "unanswered" });
+        setSubmitting(false);
+      });
       sourcesById.set(id, source);
       follow(operation, { id, createdAt: new Date().toISOString() });
     } catch (error) {
-      showFailure(operation, error, { retry: send });
+      const isUnknown = error instanceof ApiError && error.code === OUTCOME_UNKNOWN;
+      if (!isUnknown) return showFailure(operation, error, { retry: send });
+      operation.show({ kind: "unanswered", isFinal: true });
+      refresh();
     } finally {
       setSubmitting(false);
     }
@@ -68,6 +71,12 @@ export function useSubmission(options: RunResultOptions, startOperation: () => R
     /** For a learner who returns to the page. Undefined without an attempt in this language. */
     showNewestAttempt: ownAttempts.at(0) && (() => showAttempt(ownAttempts[0].id, true)),
   };
+}
+
+function useSubmitter(language: LanguageName): Submit {
+  const submitters = useRef(new Map<LanguageName, Submit>()).current;
+  if (!submitters.has(language)) submitters.set(language, createSubmitter());
+  return submitters.get(language)!;
 }
 
 /** Streams the progress of one attempt per language: a browser has only six connections to a site. */
@@ -104,7 +113,7 @@ function useFollowedAttempts({ slug, language, attempts: initial, showsPoints }:
       showFailure(operation, error, { url, retry: () => follow(operation, stored) });
     }
   };
-  return { attempts, follow };
+  return { attempts, follow, refresh };
 }
 
 /** Updates the learner's path after each new pass, and the stages once its language is shown. */

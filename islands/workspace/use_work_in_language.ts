@@ -11,7 +11,7 @@ import { type Beginning, chooseBeginning } from "@/lib/workspace/earlier_part.ts
 import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import { useModule } from "../lazy/use_module.ts";
 import { type ExerciseFiles, loadExerciseFiles } from "../run/load_exercise_files.ts";
-import { hasChosenLanguage, useLanguage } from "../use_language.ts";
+import { guessLanguage, useLanguage } from "../use_language.ts";
 import type { OpenFolds } from "./recipe_folds.ts";
 
 /** The exercise's files in one language, and the program with which the learner starts. */
@@ -38,14 +38,11 @@ export interface WorkInLanguage {
 /** Follows the learner's choice of a language. The page brings only the default language's files. */
 export function useWorkInLanguage(exercise: ExerciseWork): WorkInLanguage {
   const { slug, starter, apiSource } = exercise;
-  const [choice, chooseLanguage] = useLanguage();
+  const [choice] = useLanguage();
   const language = findUsedLanguage(choice, exercise.languages);
   useEffect(() => {
     // On a new device, default to the language that the learner last used for this exercise.
-    const { workedIn } = exercise;
-    if (!hasChosenLanguage() && isLanguageName(workedIn) && workedIn !== DEFAULT_LANGUAGE.name) {
-      chooseLanguage(workedIn);
-    }
+    if (isLanguageName(exercise.workedIn)) guessLanguage(exercise.workedIn);
   }, []);
   const [filesByLanguage, setFiles] = useState<Partial<Record<LanguageName, ProgramFiles>>>(() => ({
     [DEFAULT_LANGUAGE.name]: addPrograms(

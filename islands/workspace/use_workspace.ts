@@ -3,10 +3,9 @@ import { useEffect, useState } from "preact/hooks";
 import type { SourcePosition } from "@/engine/types.ts";
 import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import type { Definition } from "../language/protocol.ts";
-import { type Carry, useCarry } from "./use_carry.ts";
+import { useCarry } from "./use_carry.ts";
 import { useCodeDisplay } from "./use_code_display.ts";
-import { type SyncedDraft, useDraftSync } from "./use_draft_sync.ts";
-import { type ProgramEditor, type ProgramOptions, useProgram } from "./use_program.ts";
+import { type ProgramEditor, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
 import { useShortcuts } from "./use_shortcuts.ts";
 import { type LearnerStages, useStages } from "./use_stages.ts";
@@ -41,12 +40,14 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
   const edition = { slug: exercise.slug, language, files };
   const [file, openFile] = useState<OpenFile>({ name: "program" });
   useEffect(() => openFile(({ name }) => ({ name })), [language]);
-  const { program, carry, draftSync } = useSyncedProgram({
+  const program: ProgramEditor = useProgram({
     ...edition,
     checksTypes: layout.isInUse,
+    onChange: () => carry.handleChange(),
     onRun: () => run(),
     showApi: (definition) => openFile({ name: "api", definition }),
   });
+  const carry = useCarry({ ...edition, program });
   const staging = useStages(exercise, language);
   const result = useRunResult({
     ...exercise,
@@ -86,7 +87,6 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     file,
     openFile,
     program,
-    draftSync,
     carry,
     staging,
     run,
@@ -111,23 +111,4 @@ function createWaysToHelp(work: WorkInLanguage, staging: LearnerStages, layout: 
       requestAnimationFrame(() => work.revealRecipe(number));
     },
   };
-}
-
-/** The program, and the two parts that follow its changes. */
-function useSyncedProgram(options: Omit<ProgramOptions, "onChange" | "onOtherTab">): {
-  readonly program: ProgramEditor;
-  readonly carry: Carry;
-  readonly draftSync: SyncedDraft;
-} {
-  const program: ProgramEditor = useProgram({
-    ...options,
-    onChange() {
-      draftSync.handleChange();
-      carry.handleChange();
-    },
-    onOtherTab: () => draftSync.handleOtherTab(),
-  });
-  const carry = useCarry({ ...options, program });
-  const draftSync = useDraftSync({ ...options, program });
-  return { program, carry, draftSync };
 }

@@ -1,6 +1,5 @@
 import { Fragment } from "preact";
 import { type Context, page } from "fresh";
-import { getLanguage } from "@/languages/languages.ts";
 import { type AuthError, INVALID_JOIN_CODE_ERROR } from "@/server/accounts/accounts.ts";
 import {
   checkLearnerName,
@@ -20,13 +19,13 @@ import { Button, ButtonLink } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
+import { countIdentities, findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import {
-  countIdentities,
-  deleteReplacedDraft,
-  findPasswordOfLearner,
-  listReplacedDrafts,
-  type ReplacedDraft,
-} from "@/server/accounts/credentials.ts";
+  deleteOtherDraft,
+  listOtherDrafts,
+  type OtherDraft,
+  OtherDraftList,
+} from "@/server/accounts/OtherDraftList.tsx";
 import { renameLearner } from "@/server/learners/learners.ts";
 import {
   claimRosterEntriesByEmail,
@@ -65,7 +64,7 @@ interface PageData {
   readonly hasIdentity: boolean;
   readonly connection: PlatformConnection;
   readonly sessions: readonly Session[];
-  readonly replacedDrafts: readonly ReplacedDraft[];
+  readonly otherDrafts: readonly OtherDraft[];
   /** An unused reset link that a staff member created for this account. */
   readonly resetLink?: UnusedResetLink;
   readonly authError?: AuthError;
@@ -114,13 +113,13 @@ export const handler = define.handlers({
 
   /**
    * Changes the name, joins a cohort, links the learner to their roster entry, revokes a reset
-   * link, or deletes a replaced draft.
+   * link, or deletes a draft's other version.
    */
   async POST(ctx) {
     const form = await readForm(ctx.req);
     const { learner, services: { db } } = ctx.state;
     if (form.has("discard")) {
-      await deleteReplacedDraft(db, learner!.id, decodeUtf8(form.get("discard")));
+      await deleteOtherDraft(db, learner!.id, decodeUtf8(form.get("discard")));
       return ctx.redirect("/account", 303);
     }
     if (form.has("roster")) {
@@ -201,17 +200,16 @@ async function loadAccountPage({ state, url }: Context<State>): Promise<PageData
   const { db } = state.services;
   const learner = state.learner!;
   const { provider, resetLinks } = state.services;
-  const [password, passkeys, identities, sessions, replacedDrafts, resetLink, cohorts] =
-    await Promise
-      .all([
-        findPasswordOfLearner(db, learner.id),
-        listPasskeys(db, learner.id),
-        countIdentities(db, learner.id),
-        listSessions(db, learner.id),
-        listReplacedDrafts(db, learner.id),
-        resetLinks.find(learner.id),
-        listCohortsOfLearner(db, learner.id),
-      ]);
+  const [password, passkeys, identities, sessions, otherDrafts, resetLink, cohorts] = await Promise
+    .all([
+      findPasswordOfLearner(db, learner.id),
+      listPasskeys(db, learner.id),
+      countIdentities(db, learner.id),
+      listSessions(db, learner.id),
+      listOtherDrafts(db, learner.id),
+      resetLinks.find(learner.id),
+      listCohortsOfLearner(db, learner.id),
+    ]);
   return {
     learner,
     cohorts,
@@ -224,7 +222,7 @@ async function loadAccountPage({ state, url }: Context<State>): Promise<PageData
     provider: provider && { name: provider.name, isLinked: identities > 0 && !state.isStranger },
     hasIdentity: identities > 0,
     connection: await readPlatformConnection(db, learner),
-    replacedDrafts,
+    otherDrafts,
     resetLink,
     sessions: sessions.map((session) => ({
       id: session.id_hash,
@@ -241,7 +239,7 @@ const SECTION_CLASS = "mt-12 border-t border-line pt-8";
 const TITLE_CLASS = "text-2xl font-semibold tracking-tight";
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { learner, email, passkeys, hasIdentity, sessions, replacedDrafts, resetLink } = data;
+  const { learner, email, passkeys, hasIdentity, sessions, otherDrafts, resetLink } = data;
   const canSignInAgain = email !== undefined || passkeys.length > 0 || hasIdentity;
   return (
     <Page title="Your account" width="max-w-3xl" padding="medium">
@@ -275,7 +273,12 @@ export default define.page<typeof handler>(({ data, state }) => {
       <SignInMethods {...data} />
       <SessionList sessions={sessions} />
       {learner.role === "owner" && <AccountsLink />}
-      {replacedDrafts.length > 0 && <ReplacedDrafts drafts={replacedDrafts} />}
+      {otherDrafts.length > 0 && (
+        <section class={SECTION_CLASS}>
+          <h2 class={TITLE_CLASS}>Other drafts</h2>
+          <OtherDraftList drafts={otherDrafts} />
+        </section>
+      )}
     </Page>
   );
 });
@@ -574,36 +577,6 @@ function SessionList({ sessions }: { sessions: readonly Session[] }) {
       <form method="post" action="/account/sessions" class="mt-5">
         <Button kind="secondary" name="end" value="all">Sign out everywhere</Button>
       </form>
-    </section>
-  );
-}
-
-/** Lists the drafts that were set aside at a sign-in, or when two accounts became one. */
-function ReplacedDrafts({ drafts }: { drafts: readonly ReplacedDraft[] }) {
-  return (
-    <section class={SECTION_CLASS}>
-      <h2 class={TITLE_CLASS}>Other drafts</h2>
-      <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
-        These exercises had two drafts, for example because one was written before you signed in.
-        The editor opens one of them, and the other is kept here.
-      </p>
-      <ul class="mt-4 space-y-3">
-        {drafts.map(({ id, slug, language, source, updated_at }) => (
-          <li key={id} class="rounded-lg border border-line bg-panel px-4 py-3">
-            <details>
-              <summary class="cursor-pointer font-medium">
-                {slug} in {getLanguage(language).title}, <Timestamp iso={updated_at} />
-              </summary>
-              <pre class="code mt-3" tabindex={0} aria-label={`Draft of ${slug}`}>
-                <code>{source}</code>
-              </pre>
-              <form method="post" class="mt-3">
-                <Button kind="secondary" name="discard" value={id}>Delete draft</Button>
-              </form>
-            </details>
-          </li>
-        ))}
-      </ul>
     </section>
   );
 }

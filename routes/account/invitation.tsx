@@ -51,6 +51,7 @@ export const handler = define.handlers({
     const role = await acceptInvitation(db, data.code, learner.id);
     if (role === learner.role) return ctx.redirect(data.cohortUrl, 303);
     const session = { means: learner.means ?? "password", redirectPath: data.cohortUrl };
+    ctx.state.learner = learner;
     return await signInAndRedirect(ctx, { id: learner.id, role }, session);
   },
 });

@@ -1,3 +1,4 @@
+import { signOutAndRedirect } from "@/server/accounts/sign_out.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
@@ -11,8 +12,6 @@ export const handler = define.handlers({
       return ctx.redirect("/account", 303);
     }
     await sessions.end(learner!.id, { exceptSession: undefined });
-    const response = ctx.redirect("/account/sign-in", 303);
-    response.headers.append("Set-Cookie", await sessions.signOut(ctx.req));
-    return response;
+    return await signOutAndRedirect(ctx, "/account/sign-in");
   },
 });

@@ -64,6 +64,7 @@ export const handler = define.handlers({
     const redirectPath = form.code === ""
       ? readReturnPath(ctx)
       : await findPathAfterJoining(db, result.id, returnPath);
+    ctx.state.learner = learner;
     return await signInAndRedirect(ctx, result, { means, redirectPath });
   },
 });

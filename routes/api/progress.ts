@@ -1,16 +1,12 @@
-import { HttpError } from "fresh";
+import { type Context, HttpError } from "fresh";
 import { isSyncedProgress, PROGRESS_BYTES_MAX } from "@/lib/synced_progress.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
 import { define } from "@/server/site/define.ts";
-
-const HEADERS = { "Cache-Control": "no-store" };
+import type { State } from "@/server/site/state.ts";
 
 export const handler = define.handlers({
   /** Returns the account's progress, in the format of `lib/synced_progress.ts`. */
-  async GET(ctx) {
-    const { learner, services } = ctx.state;
-    return ctx.json(await services.progress.read(learner!.id), { headers: HEADERS });
-  },
+  GET: (ctx) => respondWithProgress(ctx),
 
   /** Merges some entries into the account's progress, and returns all of it. */
   async POST(ctx) {
@@ -19,6 +15,14 @@ export const handler = define.handlers({
     if (!isSyncedProgress(changes)) {
       throw new HttpError(400, "Send an object with an [epoch, rank, json] for each key.");
     }
-    return ctx.json(await services.progress.merge(learner!.id, changes), { headers: HEADERS });
+    await services.progress.merge(learner!.id, changes);
+    return await respondWithProgress(ctx);
   },
 });
+
+/** Pages ask for `?marks`, since they get the texts as drafts. */
+async function respondWithProgress(ctx: Context<State>): Promise<Response> {
+  const { learner, services: { progress } } = ctx.state;
+  const read = ctx.url.searchParams.has("marks") ? progress.read : progress.readWithTexts;
+  return ctx.json(await read(learner!.id), { headers: { "Cache-Control": "no-store" } });
+}

@@ -10,6 +10,7 @@ import { listPlatformsOfLearner } from "@/server/accounts/list_platforms_of_lear
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import { hasStoredNames } from "@/server/audit/stored_names.ts";
 import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
+import { formatBrowserNote } from "@/lib/browser_note.ts";
 import { NOBODY } from "@/lib/page_owner.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
@@ -21,11 +22,6 @@ const CONFIRMATION_WORDS = "delete everything";
 interface PageData {
   readonly step: "asked" | "mistyped" | "done";
   readonly remains: DeletionRemainsProps;
-  /**
-   * Page owner id of the deleted learner: see `lib/page_owner.ts`. The browser deletes what it has
-   * stored under this id.
-   */
-  readonly pageOwnerId?: string;
 }
 
 export const handler = define.handlers({
@@ -52,8 +48,11 @@ export const handler = define.handlers({
     ctx.state.learner = undefined;
     ctx.state.pageOwnerId = NOBODY;
     const headers = new Headers({ "Cache-Control": "no-store" });
-    for (const cookie of sessions.clearAllCookies(ctx.req)) headers.append("Set-Cookie", cookie);
-    const done = <DeletePage step="done" remains={remains} pageOwnerId={pageOwnerId} />;
+    headers.append("Set-Cookie", await sessions.signOut(ctx.req));
+    // Beside an account, the browser's guest is somebody else.
+    if (!learner.hasAccount) headers.append("Set-Cookie", sessions.clearLearnerCookie(ctx.req));
+    headers.append("Set-Cookie", formatBrowserNote({ event: "deleted", owner: pageOwnerId! }));
+    const done = <DeletePage step="done" remains={remains} />;
     return await ctx.render(done, { headers });
   },
 });
@@ -91,11 +90,11 @@ async function readRemains(
 
 export default define.page<typeof handler>(({ data }) => <DeletePage {...data} />);
 
-function DeletePage({ step, remains, pageOwnerId = NOBODY }: PageData) {
+function DeletePage({ step, remains }: PageData) {
   return (
     <Page title={step === "done" ? "Deleted" : "Delete your data"} width="max-w-3xl">
       {step === "done"
-        ? <DataDeleted remains={remains} pageOwnerId={pageOwnerId} />
+        ? <DataDeleted remains={remains} />
         : <ConfirmationForm remains={remains} isMistyped={step === "mistyped"} />}
     </Page>
   );
@@ -152,16 +151,14 @@ function ConfirmationForm(
   );
 }
 
-function DataDeleted(
-  { remains, pageOwnerId }: Pick<PageData, "remains"> & { pageOwnerId: string },
-) {
+function DataDeleted({ remains }: Pick<PageData, "remains">) {
   return (
     <>
       <h1 class="text-4xl font-semibold tracking-[-0.03em]">Deleted</h1>
       <p class="mt-4 max-w-[55ch] font-serif text-xl leading-relaxed">
         Your data has been deleted from this server.
       </p>
-      <ForgetBrowser learnerId={pageOwnerId} />
+      <ForgetBrowser />
       <div class="prose mt-10">
         <h2>What stays</h2>
         <DeletionRemains {...remains} />

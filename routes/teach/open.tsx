@@ -3,6 +3,8 @@ import { FormError } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import InstructorToken from "@/islands/InstructorToken.tsx";
+import { toGuestWorkPath } from "@/lib/page_owner.ts";
+import { findGuestWork } from "@/server/accounts/guest_work.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
@@ -15,7 +17,8 @@ export const handler = define.handlers({
     const token = decodeUtf8((await readForm(ctx.req)).get("token"));
     const cookies = await ctx.state.services.sessions.signInAsOwner(ctx.req, token);
     if (cookies === undefined) return page({ isWrong: true }, { status: 403 });
-    const response = ctx.redirect("/teach", 303);
+    const asksAboutGuest = await findGuestWork(ctx) !== undefined;
+    const response = ctx.redirect(asksAboutGuest ? toGuestWorkPath("/teach") : "/teach", 303);
     for (const cookie of cookies) response.headers.append("Set-Cookie", cookie);
     return response;
   },

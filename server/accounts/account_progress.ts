@@ -1,5 +1,9 @@
 /** The progress that an account keeps for its browsers. Only the learner ever sees it. */
+import { createDraft, mergeDrafts } from "@/lib/draft.ts";
+import { isLessonDraft, nameDraft, parseDraftName } from "@/lib/draft_name.ts";
+import { addTexts, isWarmUpKey, readTexts, removeTexts } from "@/lib/progress_texts.ts";
 import {
+  findNews,
   listValues,
   measureProgress,
   mergeProgress,
@@ -13,31 +17,40 @@ import type { Database } from "@/server/db/schema.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import { formatSizeLimit } from "@/server/http/read_body.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { changeDraft, listDrafts } from "@/server/submissions/drafts.ts";
+import { assertRoomForLessonDraft, assertValidChange } from "@/server/submissions/save_draft.ts";
 
 /** A page saves at most once a second. */
 const SAVE_RATE = { name: "progress", burst: 120, perMinute: 60 };
 
 export interface ProgressService {
+  /** Returns the marks and numbers. */
   read(learnerId: string): Promise<SyncedProgress>;
+  /** Also returns the written answers and warm-ups, as entries. */
+  readWithTexts(learnerId: string): Promise<SyncedProgress>;
   /**
-   * Merges a browser's changes into the account's progress, and returns the result.
+   * Merges changes into the account's progress. Texts among them go into the learner's drafts.
    *
    * @throws RequestError if that would be too large, or the learner saves too often.
    */
-  merge(learnerId: string, changes: SyncedProgress): Promise<SyncedProgress>;
+  merge(learnerId: string, changes: SyncedProgress): Promise<void>;
 }
 
 export function createProgressService(db: Database, limits: RateLimiter): ProgressService {
   return {
-    read: (learnerId) => readProgress(db, learnerId),
+    read: async (learnerId) =>
+      selectKeys(await readProgress(db, learnerId), (key) => !isWarmUpKey(key)),
+    readWithTexts: (learnerId) => readWithTexts(db, learnerId),
     async merge(learnerId, changes) {
       const retryAfterSeconds = await limits.take(SAVE_RATE, learnerId);
       if (retryAfterSeconds > 0) {
         const message = "Your progress was saved too often. Send it again later.";
         throw new RequestError(429, "too-many", message, retryAfterSeconds);
       }
-      return await inTransaction(db, async (transaction) => {
-        const merged = mergeProgress(await readProgress(transaction, learnerId), changes);
+      await inTransaction(db, async (transaction) => {
+        const marks = await readProgress(transaction, learnerId);
+        await saveTexts(transaction, learnerId, changes);
+        const merged = mergeProgress(marks, removeTexts(changes));
         if (measureProgress(merged) > PROGRESS_BYTES_MAX) {
           const limit = formatSizeLimit(PROGRESS_BYTES_MAX);
           throw new RequestError(
@@ -47,7 +60,6 @@ export function createProgressService(db: Database, limits: RateLimiter): Progre
           );
         }
         await writeProgress(transaction, learnerId, merged);
-        return merged;
       });
     },
   };
@@ -57,10 +69,29 @@ export function createProgressService(db: Database, limits: RateLimiter): Progre
 export async function copyProgress(db: Database, fromId: string, intoId: string): Promise<void> {
   const from = await readProgress(db, fromId);
   if (Object.keys(from).length === 0) return;
-  const added = reconcile({}, listValues(from), await readProgress(db, intoId));
-  // Both accounts are one person's, so a solved warm-up wins here too.
-  const warmUps = selectKeys(from, (key) => key.startsWith("warm-ups|"));
-  await writeProgress(db, intoId, mergeProgress(added, warmUps));
+  await writeProgress(db, intoId, reconcile({}, listValues(from), await readProgress(db, intoId)));
+}
+
+async function readWithTexts(db: Database, learnerId: string): Promise<SyncedProgress> {
+  const texts = (await listDrafts(db, learnerId)).filter(({ slug }) => isLessonDraft(slug))
+    .map(({ slug, language, summary }) => [nameDraft(slug, language), summary.source] as const);
+  return addTexts(await readProgress(db, learnerId), new Map(texts));
+}
+
+/** An entry replaces the text of an earlier entry. A version that a page has saved stays beside it. */
+async function saveTexts(db: Database, learnerId: string, changes: SyncedProgress): Promise<void> {
+  if (readTexts(changes).size === 0) return;
+  for (const [name, sent] of readTexts(findNews(changes, await readWithTexts(db, learnerId)))) {
+    const key = { learnerId, ...parseDraftName(name) };
+    await assertRoomForLessonDraft(db, key);
+    await changeDraft(db, key, ({ draft }) => {
+      const [version] = sent.versions;
+      const counter = Math.max(version.counter, (draft.seen[version.writer] ?? 0) + 1);
+      const merged = mergeDrafts(createDraft({ ...version, counter }), draft);
+      assertValidChange(draft, merged);
+      return merged;
+    });
+  }
 }
 
 async function readProgress(db: Database, learnerId: string): Promise<SyncedProgress> {

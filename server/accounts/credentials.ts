@@ -1,11 +1,5 @@
-import type { Selectable } from "kysely";
 import { claimRosterEntriesByEmail } from "@/server/classes/roster/members.ts";
-import type {
-  Database,
-  IdentityTable,
-  PasswordTable,
-  ReplacedDraftTable,
-} from "@/server/db/schema.ts";
+import type { Database, IdentityTable, PasswordTable } from "@/server/db/schema.ts";
 import type { StoredLearner } from "@/server/learners/learners.ts";
 
 const ACCOUNT_COLUMNS = [
@@ -88,31 +82,4 @@ export async function countIdentities(db: Database, learnerId: string): Promise<
   const { count } = await db.selectFrom("identities").where("learner_id", "=", learnerId)
     .select((each) => each.fn.countAll().as("count")).executeTakeFirstOrThrow();
   return Number(count);
-}
-
-/**
- * Lists a learner's drafts that were replaced when anonymous work was merged into the account,
- * newest first.
- */
-export type ReplacedDraft = Selectable<ReplacedDraftTable>;
-
-export async function listReplacedDrafts(
-  db: Database,
-  learnerId: string,
-): Promise<readonly ReplacedDraft[]> {
-  return await db.selectFrom("set_aside")
-    .where("learner_id", "=", learnerId)
-    .orderBy("updated_at", "desc")
-    .orderBy("id")
-    .selectAll()
-    .execute();
-}
-
-export async function deleteReplacedDraft(
-  db: Database,
-  learnerId: string,
-  id: string,
-): Promise<void> {
-  await db.deleteFrom("set_aside").where("learner_id", "=", learnerId).where("id", "=", id)
-    .execute();
 }

@@ -1,4 +1,5 @@
-import { readLearnerRecord } from "./learner_record.ts";
+import { isLessonDraft } from "@/lib/draft_name.ts";
+import { type LearnerRows, readLearnerRecord } from "./learner_record.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findHiddenNamesRule } from "@/server/classes/cohort_rules.ts";
 import { hidePrivateDetails } from "@/server/classes/roster/private_details.ts";
@@ -35,9 +36,7 @@ export async function writeLearnerExport(
   reader: "learner" | "staff" = "learner",
 ): Promise<AsyncIterable<string>> {
   const record = await readLearnerRecord(sources.db, learnerId);
-  const tables = reader === "learner" ? hidePrivateDetails(record) : Object.fromEntries(
-    Object.entries(record).filter(([name]) => !TABLES_NOT_FOR_STAFF.includes(name)),
-  );
+  const tables = reader === "learner" ? hidePrivateDetails(record) : selectForStaff(record);
   const exportedAt = new Date().toISOString();
   const head = JSON.stringify({ version: 1, exportedAt, tables }, null, 2);
   return (async function* () {
@@ -49,6 +48,12 @@ export async function writeLearnerExport(
     }
     yield "\n  ]\n}\n";
   })();
+}
+
+function selectForStaff(record: LearnerRows): LearnerRows {
+  const tables = Object.entries(record).filter(([name]) => !TABLES_NOT_FOR_STAFF.includes(name));
+  const drafts = record.drafts.filter(({ slug }) => !isLessonDraft(slug as string));
+  return { ...Object.fromEntries(tables), drafts };
 }
 
 async function* listPublicSubmissions(

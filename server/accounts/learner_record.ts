@@ -128,9 +128,16 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   },
   drafts: {
     ...ROWS_OF_LEARNER,
-    exportedColumns: ["slug", "language", "source", "version", "begun_at", "updated_at"],
+    exportedColumns: [
+      "slug",
+      "language",
+      "source",
+      "version",
+      "versions",
+      "begun_at",
+      "updated_at",
+    ],
   },
-  set_aside: { ...ROWS_OF_LEARNER, exportedColumns: ["slug", "language", "source", "updated_at"] },
   hints: { ...ROWS_OF_LEARNER, exportedColumns: ["slug", "number", "shown_at"] },
   solution_openings: { ...ROWS_OF_LEARNER, exportedColumns: ["slug", "opened_at"] },
   shares: {

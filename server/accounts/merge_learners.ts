@@ -1,15 +1,15 @@
-import type { Selectable } from "kysely";
+import { type DraftVersion, joinDrafts } from "@/lib/draft.ts";
 import { withdrawReplacedManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
 import { syncSections } from "@/server/classes/sections/store_sections.ts";
-import type { Database, DraftTable, Schema } from "@/server/db/schema.ts";
+import type { Database, Schema } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { refreshMistakes } from "@/server/classes/mistakes/refresh_mistakes.ts";
 import { refreshVerdictCounts } from "@/server/submissions/regrades/verdict_counts.ts";
 import { listTaskRuns, storeTaskRun } from "@/server/practice/task_runs.ts";
 import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
-import { newId } from "../new_id.ts";
+import { listDrafts, readDraft, writeDraft } from "@/server/submissions/drafts.ts";
 import { copyProgress } from "./account_progress.ts";
 
 /**
@@ -26,7 +26,6 @@ const MOVED_TABLES = [
   "extensions",
   "notifications",
   "roster",
-  "set_aside",
   "hints",
   "solution_openings",
   "shares",
@@ -79,8 +78,8 @@ export const MERGED_TABLES: readonly string[] = [
 
 /**
  * Moves everything from an anonymous learner to an account: submissions with verdicts, drafts,
- * memberships. If both have a draft of an exercise in one language, the account's stays the draft,
- * and the other is set aside. Deletes the anonymous learner.
+ * memberships. If both have the same draft, it keeps both versions, with the account's first.
+ * Deletes the anonymous learner.
  */
 export async function mergeLearners(db: Database, fromId: string, intoId: string): Promise<void> {
   if (fromId === intoId) return;
@@ -92,8 +91,7 @@ export async function mergeLearners(db: Database, fromId: string, intoId: string
     // The learner stored nothing, or has an account.
     if (anonymousLearner === undefined || anonymousLearner.account_since !== null) return;
     const cohorts = await listCohortsOfLearner(transaction, fromId);
-    // Anybody may have used the browser before the sign-in.
-    await mergeDrafts(transaction, { fromId, intoId, kept: "the account's" });
+    await moveDrafts(transaction, { fromId, intoId, first: "the account's" });
     await dissolveLearner(transaction, fromId, intoId);
     for (const { id } of cohorts) await syncSections(transaction, id);
   });
@@ -108,7 +106,7 @@ export async function dissolveLearner(
   fromId: string,
   intoId: string,
 ): Promise<void> {
-  await mergeDrafts(transaction, { fromId, intoId, kept: "the newer" });
+  await moveDrafts(transaction, { fromId, intoId, first: "the newer" });
   await copyProgress(transaction, fromId, intoId);
   for (const run of await listTaskRuns(transaction, fromId)) {
     await storeTaskRun(transaction, { ...run, learner_id: intoId });
@@ -159,50 +157,26 @@ async function moveUnlessDuplicate(db: Database, fromId: string, intoId: string)
     .execute();
 }
 
-async function mergeDrafts(db: Database, { fromId, intoId, kept }: {
+async function moveDrafts(db: Database, { fromId, intoId, first }: {
   readonly fromId: string;
   readonly intoId: string;
-  /** The draft that stays if both have one. The other is set aside. */
-  readonly kept: "the account's" | "the newer";
+  /** The version that pages open if both learners have one. */
+  readonly first: "the account's" | "the newer";
 }): Promise<void> {
-  const movedDrafts = await listDrafts(db, fromId);
-  const accountDrafts = await listDrafts(db, intoId);
-  for (const draft of movedDrafts) {
-    const { slug, language } = draft;
-    const accountDraft = accountDrafts.find((each) =>
-      each.slug === slug && each.language === language
-    );
-    const isReplaced = accountDraft === undefined ||
-      (kept === "the newer" && draft.updated_at > accountDraft.updated_at);
-    const [keptDraft, otherDraft] = isReplaced ? [draft, accountDraft] : [accountDraft, draft];
-    // Use a higher version than any that a page has loaded, so that pages notice the change.
-    const version = Math.max(draft.version, accountDraft?.version ?? 0) + 1;
-    const { source, updated_at } = keptDraft;
-    const mergedDraft = { source, updated_at, version };
-    await db.insertInto("drafts")
-      .values({ learner_id: intoId, slug, language, ...mergedDraft })
-      .onConflict((conflict) =>
-        conflict.columns(["learner_id", "slug", "language"]).doUpdateSet(mergedDraft)
-      )
-      .execute();
-    if (otherDraft !== undefined && otherDraft.source !== source) {
-      await storeReplacedDraft(db, intoId, otherDraft);
-    }
+  for (const moved of await listDrafts(db, fromId)) {
+    const key = { learnerId: intoId, slug: moved.slug, language: moved.language };
+    const own = await readDraft(db, key);
+    const isMovedFirst = own.summary.updatedAt === null ||
+      (first === "the newer" && moved.summary.updatedAt! > own.summary.updatedAt);
+    const opened = isMovedFirst ? moved : own;
+    const { versions, seen } = joinDrafts(own.draft, moved.draft);
+    const isOpened = ({ text }: DraftVersion) => Number(text === opened.summary.source);
+    await writeDraft(db, key, {
+      draft: { versions: versions.toSorted((a, b) => isOpened(b) - isOpened(a)), seen },
+      // API clients notice the change by a number that none of them has seen.
+      version: Math.max(moved.summary.version, own.summary.version) + 1,
+      updatedAt: opened.summary.updatedAt!,
+    });
   }
   await db.deleteFrom("drafts").where("learner_id", "=", fromId).execute();
-}
-
-async function listDrafts(db: Database, learnerId: string): Promise<Selectable<DraftTable>[]> {
-  return await db.selectFrom("drafts").where("learner_id", "=", learnerId).selectAll().execute();
-}
-
-async function storeReplacedDraft(
-  db: Database,
-  learnerId: string,
-  draft: Selectable<DraftTable>,
-): Promise<void> {
-  const { slug, language, source, updated_at } = draft;
-  await db.insertInto("set_aside")
-    .values({ id: newId(), learner_id: learnerId, slug, language, source, updated_at })
-    .execute();
 }

@@ -8,7 +8,6 @@ import {
   renameLearner,
   type StoredLearner,
 } from "@/server/learners/learners.ts";
-import { mergeLearners } from "./merge_learners.ts";
 import {
   deleteSession,
   deleteSessionsOfLearner,
@@ -31,22 +30,17 @@ import type { Learner } from "@/server/learners/request_context.ts";
 /** Identifies the learner behind a request, and issues and clears session cookies. */
 export interface SessionService {
   learner(request: Request): Promise<Learner | undefined>;
+  /** Returns the browser's anonymous learner, even while an account is signed in. */
+  guest(request: Request): Promise<Learner | undefined>;
   /** Creates an anonymous learner, with a Set-Cookie header that identifies them. */
   newLearner(request: Request): Promise<{ learner: Learner; cookie: string }>;
   /** Signs a learner in, and ends the browser's previous session. Returns the Set-Cookie header. */
   signIn(request: Request, newSession: NewSession): Promise<string>;
   /** Ends the browser's session. Returns the Set-Cookie header. */
   signOut(request: Request): Promise<string>;
-  /**
-   * Returns Set-Cookie headers that delete the session cookie and the anonymous learner's cookie.
-   */
-  clearAllCookies(request: Request): string[];
   /** Ends one session of a learner, all of them, or all except one. */
   end(learnerId: string, selector: SessionSelector): Promise<void>;
-  /**
-   * Deletes the anonymous learner's cookie after a merge into an account. Returns the Set-Cookie
-   * header.
-   */
+  /** Returns the Set-Cookie header that deletes the anonymous learner's cookie. */
   clearLearnerCookie(request: Request): string;
   /**
    * Signs in as owner with the instructor token. Returns the Set-Cookie headers, or undefined if
@@ -109,6 +103,7 @@ export async function createSessionService(options: {
   return {
     learner: async (request) =>
       await findSignedInLearner(services, request) ?? await findAnonymousLearner(services, request),
+    guest: (request) => findAnonymousLearner(services, request),
     newLearner: (request) => createAnonymousLearner(services, request),
     signIn: (request, newSession) => signIn(services, request, newSession),
     async signOut(request) {
@@ -116,8 +111,6 @@ export async function createSessionService(options: {
       if (sessionSecret !== undefined) await deleteSession(db, await sha256(sessionSecret));
       return cookies.createDeletionHeader(request, SESSION_COOKIE);
     },
-    clearAllCookies: (request) =>
-      [SESSION_COOKIE, LEARNER_COOKIE].map((name) => cookies.createDeletionHeader(request, name)),
     end: (learnerId, selector) =>
       "session" in selector
         ? deleteSession(db, selector.session, learnerId)
@@ -246,36 +239,29 @@ async function signIn(
 
 /**
  * Signs in with the instructor's token. A learner who is already signed in becomes an owner.
- * Otherwise, the token signs in the owner who has no other sign-in method, and moves the browser's
- * anonymous work to that account. If there is no such owner, the anonymous learner becomes one.
+ * Otherwise, the token signs in the owner who has no other sign-in method. If there is no such
+ * owner, the anonymous learner becomes one.
  */
 async function signInAsOwner(
   services: SessionDependencies,
   request: Request,
   token: string,
 ): Promise<string[] | undefined> {
-  const { db, dataDir, cookies } = services;
+  const { db, dataDir } = services;
   if (!await isInstructorToken(dataDir, token)) return undefined;
   const currentLearner = await findSignedInLearner(services, request) ??
     await findAnonymousLearner(services, request);
   const owner = currentLearner?.hasAccount
     ? undefined
     : await findSiteOwnerFromCookie(services, request) ?? await findOwnerWithoutCredentials(db);
-  const { learner, cookie } = owner !== undefined
-    ? {
-      learner: owner,
-      cookie: currentLearner && cookies.createDeletionHeader(request, LEARNER_COOKIE),
-    }
-    : currentLearner !== undefined
-    ? { learner: currentLearner, cookie: undefined }
+  const knownLearner = owner ?? currentLearner;
+  const { learner, cookie } = knownLearner !== undefined
+    ? { learner: knownLearner, cookie: undefined }
     : await createAnonymousLearner(services, request);
   await makeOwner(services, learner);
   const tokenHash = await readInstructorTokenHash(dataDir);
   const newSession = { learnerId: learner.id, role: "owner", means: "token", tokenHash } as const;
   const sessionCookie = await signIn(services, request, newSession);
-  if (owner !== undefined && currentLearner !== undefined) {
-    await mergeLearners(db, currentLearner.id, owner.id);
-  }
   return cookie === undefined ? [sessionCookie] : [sessionCookie, cookie];
 }
 

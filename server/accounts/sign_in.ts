@@ -1,45 +1,52 @@
-import type { SignedInLearner } from "./accounts.ts";
-import { mergeLearners } from "./merge_learners.ts";
+import { formatBrowserNote } from "@/lib/browser_note.ts";
+import { toGuestWorkPath } from "@/lib/page_owner.ts";
 import type { SignInMethod } from "@/server/db/schema.ts";
 import { parseLocalPath } from "@/server/http/parse_local_path.ts";
+import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import type { AccountContext } from "./account_context.ts";
+import type { SignedInLearner } from "./accounts.ts";
+import { findGuestWork } from "./guest_work.ts";
+import { createSignOutNote } from "./sign_out.ts";
 
-/**
- * Signs a learner in, and merges the browser's anonymous work into the account. Returns headers
- * with the cookies.
- */
+export interface SignIn {
+  /** With the cookies. */
+  readonly headers: Headers;
+  /** True if the learner must now say whether the work of the browser's guest is theirs. */
+  readonly asksAboutGuest: boolean;
+}
+
+/** Signs a learner in. If the account was `ctx.state.learner` until now, it is a guest's new one. */
 export async function signInLearner(
   ctx: AccountContext,
   account: SignedInLearner,
   means: SignInMethod,
-): Promise<Headers> {
-  const { learner, services: { db, sessions } } = ctx.state;
-  const headers = new Headers();
-  const sessionCookie = await sessions.signIn(ctx.req, {
-    learnerId: account.id,
-    role: account.role,
-    means,
-  });
-  headers.append("Set-Cookie", sessionCookie);
-  if (learner !== undefined && !learner.hasAccount) {
-    await mergeLearners(db, learner.id, account.id);
-    headers.append("Set-Cookie", sessions.clearLearnerCookie(ctx.req));
+): Promise<SignIn> {
+  const { learner: previous, services: { db, sessions } } = ctx.state;
+  const { id, role } = account;
+  const cookies = [await sessions.signIn(ctx.req, { learnerId: id, role, means })];
+  const isSameLearner = previous?.id === id;
+  if (isSameLearner && !previous.hasAccount) {
+    const owner = await createPageOwnerId({ id, hasAccount: true });
+    cookies.push(sessions.clearLearnerCookie(ctx.req));
+    cookies.push(formatBrowserNote({ event: "claimed", owner }));
+  } else if (!isSameLearner && previous?.hasAccount) {
+    cookies.push(await createSignOutNote(db, previous));
   }
-  return headers;
+  return {
+    headers: new Headers(cookies.map((cookie) => ["Set-Cookie", cookie])),
+    asksAboutGuest: !isSameLearner && await findGuestWork(ctx) !== undefined,
+  };
 }
 
 /** Signs a learner in, and redirects them to the page that they wanted to see. */
 export async function signInAndRedirect(
   ctx: AccountContext,
   account: SignedInLearner,
-  { means, redirectPath: returnPath }: {
-    readonly means: SignInMethod;
-    readonly redirectPath: string;
-  },
+  { means, redirectPath }: { readonly means: SignInMethod; readonly redirectPath: string },
 ): Promise<Response> {
-  const response = ctx.redirect(returnPath, 303);
-  const cookies = (await signInLearner(ctx, account, means)).getSetCookie();
-  for (const cookie of cookies) response.headers.append("Set-Cookie", cookie);
+  const { headers, asksAboutGuest } = await signInLearner(ctx, account, means);
+  const response = ctx.redirect(asksAboutGuest ? toGuestWorkPath(redirectPath) : redirectPath, 303);
+  for (const cookie of headers.getSetCookie()) response.headers.append("Set-Cookie", cookie);
   return response;
 }
 

@@ -55,6 +55,7 @@ import * as waitingScores from "./migrations/0052_waiting_scores.ts";
 import * as archivedStudents from "./migrations/0053_archived_students.ts";
 import * as progress from "./migrations/0054_progress.ts";
 import * as requestKeys from "./migrations/0055_request_keys.ts";
+import * as draftVersions from "./migrations/0056_draft_versions.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -118,6 +119,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0053_archived_students": archivedStudents,
   "0054_progress": progress,
   "0055_request_keys": requestKeys,
+  "0056_draft_versions": draftVersions,
 };
 
 /**

@@ -12,8 +12,6 @@ export interface Schema extends PlatformTables {
   passkeys: PasskeyTable;
   identities: IdentityTable;
   reset_links: ResetLinkTable;
-  /** Drafts that were replaced by newer ones. */
-  set_aside: ReplacedDraftTable;
   submissions: SubmissionTable;
   verdicts: VerdictTable;
   drafts: DraftTable;
@@ -141,17 +139,6 @@ export interface ResetLinkTable {
   expires_at: string;
 }
 
-/** A draft that was replaced by a newer one when two learners were merged. */
-export interface ReplacedDraftTable {
-  id: string;
-  learner_id: string;
-  slug: string;
-  language: Generated<LanguageName>;
-  source: string;
-  /** Time of the last change. */
-  updated_at: string;
-}
-
 export type SignInMethod = "token" | "code" | "password" | "passkey" | "provider" | "link";
 
 /** A submission. This table is also the queue. */
@@ -203,12 +190,15 @@ export interface VerdictTable {
   engine_hash: Generated<string>;
 }
 
-/** A learner's unfinished program in one language. Only the latest version is stored. */
+/** A learner's unfinished program, warm-up or written answer, in one language. */
 export interface DraftTable {
   learner_id: string;
   slug: string;
   language: Generated<LanguageName>;
+  /** The text of the first version. */
   source: string;
+  /** JSON of a `Draft`, without that text. If it is null, `source` is the only version. */
+  versions: string | null;
   /** Increases by one with each change. */
   version: number;
   updated_at: string;

@@ -61,6 +61,10 @@ function restrictServices(
         if (isHidden(slug)) throw createUnknownExerciseError(slug);
         return await grading.saveDraft(learnerId, slug, draft);
       },
+      async mergeDraft(key, sent) {
+        if (isHidden(key.slug)) throw createUnknownExerciseError(key.slug);
+        return await grading.mergeDraft(key, sent);
+      },
     },
     shares: {
       ...shares,

@@ -18,6 +18,7 @@ const READABLE_ROUTES: ReadonlySet<string> = new Set([
   "/account/provider",
   "/account/provider/callback",
   "/api/break/:task/solution",
+  "/api/drafts",
   "/api/exercises/:slug/attempts",
   "/api/exercises/:slug/draft",
   "/api/exercises/:slug/earlier-part",
@@ -63,6 +64,7 @@ const READABLE_ROUTES: ReadonlySet<string> = new Set([
 const USABLE_ROUTES: ReadonlySet<string> = new Set([
   // The ways in. Each needs a credential, such as a join code or a signature.
   "/account",
+  "/account/guest-work",
   "/account/invitation",
   "/account/reset",
   "/account/sign-in",

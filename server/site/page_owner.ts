@@ -1,6 +1,5 @@
 import type { Middleware } from "fresh";
-import { sha256 } from "@/files/hash_files.ts";
-import type { Learner } from "@/server/learners/request_context.ts";
+import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import {
   compareOwners,
@@ -11,16 +10,6 @@ import {
   type Ownership,
 } from "@/lib/page_owner.ts";
 import type { State } from "./state.ts";
-
-/**
- * Returns an id for a learner, which the pages loaded for them send with every request. The site
- * can then reject pages that were loaded for somebody else. Does not reveal the learner's own id.
- */
-export async function createPageOwnerId(learner: Learner | undefined): Promise<string> {
-  if (learner === undefined) return NOBODY;
-  const hash = await sha256(`owner ${learner.id}`);
-  return `${learner.hasAccount ? "account" : "visitor"}-${hash.slice(0, 16)}`;
-}
 
 /**
  * Lets an open page notice that somebody else has signed in. If a request has the header with the

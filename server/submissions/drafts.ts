@@ -1,11 +1,23 @@
+/** Stores drafts. The first version's text has a column of its own, which staff and the API read. */
+import type { Selectable } from "kysely";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
+import { createDraft, type Draft, NO_DRAFT, NUMBERED_WRITER } from "@/lib/draft.ts";
 import { generateLearnerName } from "@/server/learners/learner_name.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import type { Database, DraftTable } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 
-/** A learner's unfinished program. */
-export interface Draft {
+/** Identifies a draft. A learner has one for each text and language. */
+export interface DraftKey {
+  readonly learnerId: string;
+  /** Of an exercise, a warm-up or an answer: see `lib/draft_name.ts`. */
+  readonly slug: string;
+  /** Default: TypeScript. */
+  readonly language?: LanguageName;
+}
+
+/** The first version of a draft, as the API shows it. */
+export interface DraftSummary {
   readonly source: string;
   /** Increases with each change. 0 if nothing was saved. */
   readonly version: number;
@@ -13,80 +25,84 @@ export interface Draft {
   readonly updatedAt: string | null;
 }
 
-const EMPTY_DRAFT: Draft = { source: "", version: 0, updatedAt: null };
-
-/** Identifies a draft. A learner has one for each exercise and language. */
-export interface DraftKey {
-  readonly learnerId: string;
+export interface StoredDraft {
   readonly slug: string;
-  /** Default: TypeScript. */
-  readonly language?: LanguageName;
+  readonly language: LanguageName;
+  readonly draft: Draft;
+  readonly summary: DraftSummary;
 }
 
-export async function readDraft(db: Database, key: DraftKey): Promise<Draft> {
-  const storedDraft = await findDraft(db, key);
-  return storedDraft === undefined ? EMPTY_DRAFT : fromStoredDraft(storedDraft);
+export const EMPTY_SUMMARY: DraftSummary = { source: "", version: 0, updatedAt: null };
+
+/** Returns an empty draft if nothing was saved. */
+export async function readDraft(db: Database, key: DraftKey): Promise<StoredDraft> {
+  const { learnerId, slug, language = DEFAULT_LANGUAGE.name } = key;
+  const row = await selectDrafts(db, learnerId).where("slug", "=", slug)
+    .where("language", "=", language).executeTakeFirst();
+  if (row === undefined) return { slug, language, draft: NO_DRAFT, summary: EMPTY_SUMMARY };
+  return fromRow(row);
 }
 
-/**
- * Stores a draft that was based on version `base`. If another page has saved a newer one, returns
- * that instead.
- */
-export async function writeDraft(
-  db: Database,
-  draft: Omit<NewDraft, "updatedAt">,
-): Promise<Draft> {
-  const updatedAt = new Date().toISOString();
-  const name = await generateLearnerName(draft.learnerId);
-  await insertLearnerIfMissing(db, { id: draft.learnerId, name, createdAt: updatedAt });
-  return fromStoredDraft(await saveDraft(db, { ...draft, updatedAt }));
-}
-
-export type StoredDraft = Pick<DraftTable, "source" | "version" | "updated_at">;
-
-export async function findDraft(
-  db: Database,
-  { learnerId, slug, language = DEFAULT_LANGUAGE.name }: DraftKey,
-): Promise<StoredDraft | undefined> {
-  return await db.selectFrom("drafts")
-    .where("learner_id", "=", learnerId)
-    .where("slug", "=", slug)
-    .where("language", "=", language)
-    .select(["source", "version", "updated_at"])
-    .executeTakeFirst();
-}
-
-export interface NewDraft extends DraftKey {
-  readonly source: string;
-  /**
-   * Version that the draft is based on; 0 for none. If undefined, the draft replaces any version.
-   */
-  readonly base?: number;
-  readonly updatedAt: string;
+/** Lists a learner's drafts, newest first. */
+export async function listDrafts(db: Database, learnerId: string): Promise<StoredDraft[]> {
+  return (await selectDrafts(db, learnerId).orderBy("updated_at", "desc").execute()).map(fromRow);
 }
 
 /**
- * Stores a draft if the stored version is still the one that it is based on.
+ * Changes a draft in one transaction, and returns the result.
  *
- * @returns the stored draft, whose source differs if another page saved first.
+ * @param change returns the new draft, or undefined to leave it as it is.
  */
-export async function saveDraft(db: Database, draft: NewDraft): Promise<StoredDraft> {
-  const { learnerId, slug, language, source, base, updatedAt } = draft;
+export async function changeDraft(
+  db: Database,
+  key: DraftKey,
+  change: (stored: StoredDraft) => Draft | undefined,
+): Promise<StoredDraft> {
+  const name = await generateLearnerName(key.learnerId);
   return await inTransaction(db, async (transaction) => {
-    const storedDraft = await findDraft(transaction, draft);
-    const version = storedDraft?.version ?? 0;
-    if (base !== undefined && base !== version && storedDraft !== undefined) return storedDraft;
-    const nextDraft = { source, version: version + 1, updated_at: updatedAt };
-    await transaction.insertInto("drafts")
-      .values({ learner_id: learnerId, slug, language, begun_at: updatedAt, ...nextDraft })
-      .onConflict((conflict) =>
-        conflict.columns(["learner_id", "slug", "language"]).doUpdateSet(nextDraft)
-      )
-      .execute();
-    return nextDraft;
+    const stored = await readDraft(transaction, key);
+    const draft = change(stored);
+    if (draft === undefined) return stored;
+    const updatedAt = new Date().toISOString();
+    await insertLearnerIfMissing(transaction, { id: key.learnerId, name, createdAt: updatedAt });
+    const summary = { version: stored.summary.version + 1, updatedAt };
+    await writeDraft(transaction, key, { draft, ...summary });
+    return { ...stored, draft, summary: { source: draft.versions[0]?.text ?? "", ...summary } };
   });
 }
 
-function fromStoredDraft({ source, version, updated_at }: StoredDraft): Draft {
-  return { source, version, updatedAt: updated_at };
+export async function writeDraft(db: Database, key: DraftKey, { draft, version, updatedAt }: {
+  readonly draft: Draft;
+  readonly version: number;
+  readonly updatedAt: string;
+}): Promise<void> {
+  const { learnerId, slug, language } = key;
+  const versions = draft.versions.map((each, index) => index === 0 ? { ...each, text: "" } : each);
+  const columns = {
+    source: draft.versions[0]?.text ?? "",
+    versions: JSON.stringify({ versions, seen: draft.seen }),
+    version,
+    updated_at: updatedAt,
+  };
+  await db.insertInto("drafts")
+    .values({ learner_id: learnerId, slug, language, begun_at: updatedAt, ...columns })
+    .onConflict((conflict) =>
+      conflict.columns(["learner_id", "slug", "language"]).doUpdateSet(columns)
+    )
+    .execute();
+}
+
+function selectDrafts(db: Database, learnerId: string) {
+  return db.selectFrom("drafts").where("learner_id", "=", learnerId).selectAll();
+}
+
+function fromRow(row: Selectable<DraftTable>): StoredDraft {
+  const { slug, language, source, version, updated_at: updatedAt } = row;
+  return { slug, language, draft: parseDraft(row), summary: { source, version, updatedAt } };
+}
+
+function parseDraft({ source: text, version, versions: json }: Selectable<DraftTable>): Draft {
+  if (json === null) return createDraft({ writer: NUMBERED_WRITER, counter: version, text });
+  const { versions, seen }: Draft = JSON.parse(json);
+  return { versions: versions.map((each, index) => index === 0 ? { ...each, text } : each), seen };
 }

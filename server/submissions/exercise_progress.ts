@@ -1,3 +1,4 @@
+import { isLessonDraft } from "@/lib/draft_name.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import type { Database, ManualGradeTable } from "@/server/db/schema.ts";
 import {
@@ -39,8 +40,9 @@ export async function listExerciseProgress(
     .select(["submissions.slug", "submissions.language", "submissions.created_at as createdAt"])
     .select(["verdicts.verdict", "verdicts.score"])
     .execute();
-  const drafts = await db.selectFrom("drafts").where("learner_id", "=", learnerId)
+  const allDrafts = await db.selectFrom("drafts").where("learner_id", "=", learnerId)
     .select(["slug", "begun_at"]).execute();
+  const drafts = allDrafts.filter(({ slug }) => !isLessonDraft(slug));
   const grades = await db.selectFrom("overrides").where("learner_id", "=", learnerId)
     .where("withdrawn_at", "is", null)
     .orderBy("id")
@@ -90,7 +92,8 @@ export async function readLatestWork(
   const rows = await db.selectFrom("drafts").where("learner_id", "=", learnerId)
     .select(["slug", "updated_at as workedAt", "language as workedIn"])
     .unionAll(submissions).orderBy("workedAt").execute();
-  return new Map(rows.map(({ slug, ...work }) => [slug, work]));
+  const exerciseRows = rows.filter(({ slug }) => !isLessonDraft(slug));
+  return new Map(exerciseRows.map(({ slug, ...work }) => [slug, work]));
 }
 
 /** Returns how many runs the learner's latest passing program went through; 0 if there is none. */

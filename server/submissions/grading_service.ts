@@ -22,7 +22,10 @@ import { type Arrival, chooseSubmissionId, stampArrival } from "./arrival.ts";
 import { GRADING_NICENESS } from "@/sandbox/wrap_command.ts";
 import { startRegradeApplier } from "./regrades/apply_regrades.ts";
 import { assertLanguageAllowed, assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
-import { type Draft, readDraft, writeDraft } from "./drafts.ts";
+import type { Draft } from "@/lib/draft.ts";
+import { isLessonDraft } from "@/lib/draft_name.ts";
+import { type DraftKey, type DraftSummary, readDraft } from "./drafts.ts";
+import { mergeIntoDraft, replaceDraft } from "./save_draft.ts";
 import { type ExerciseCatalog, listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import { type GradingStats, readGradingStats } from "./queue/grading_stats.ts";
 import { startGraderHeartbeat } from "./queue/heartbeats.ts";
@@ -43,7 +46,7 @@ import {
   type LearnerRates,
 } from "./rates.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { decodeDraft, decodeSource } from "./decode_source.ts";
+import { decodeSource } from "./decode_source.ts";
 import { assertLanguageOffered } from "./read_language.ts";
 import { handlePeerMessage, withChangeFeed, withPeerBroadcast } from "./queue/peer_messages.ts";
 import type { FirstFailure, SubmissionVerdict } from "./grader/verdict.ts";
@@ -115,7 +118,7 @@ export interface GradingService extends ExerciseCatalog {
   /** Ends all subscriptions, so that they do not keep the site from stopping. */
   endSubscriptions(): void;
   /** Returns the learner's latest draft for an exercise in a language. Default: TypeScript. */
-  draft(learnerId: string, slug: string, language?: LanguageName): Promise<Draft>;
+  draft(learnerId: string, slug: string, language?: LanguageName): Promise<DraftSummary>;
   /**
    * Saves a draft. If `base` is given, but another version has been stored since, saves nothing.
    * Throws RequestError.
@@ -126,7 +129,9 @@ export interface GradingService extends ExerciseCatalog {
     learnerId: string,
     slug: string,
     draft: { readonly source: string; readonly base?: number; readonly language?: LanguageName },
-  ): Promise<Draft>;
+  ): Promise<DraftSummary>;
+  /** Merges a page's copy into a draft, and returns the result. Throws RequestError. */
+  mergeDraft(key: Required<DraftKey>, sent: Draft): Promise<Draft>;
   /** Replays a counterexample of a submission. */
   readonly replay: ReplayService["replay"];
   /** Replays a counterexample of a submission with the reference solution. */
@@ -344,12 +349,19 @@ interface WriteOptions {
   readonly onStored: () => void;
 }
 
-function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit" | "saveDraft"> {
+function createWriteMethods(
+  options: WriteOptions,
+): Pick<GradingService, "submit" | "saveDraft" | "mergeDraft"> {
   const { db, grader, limits, onStored } = options;
   const assertExerciseExists = (slug: string, language: LanguageName) => {
     if (!grader.slugs.includes(slug)) throw createUnknownExerciseError(slug);
     assertLanguageOffered(language, listLanguages(grader, slug));
   };
+  const save = <Saved>(learnerId: string, write: () => Promise<Saved>) =>
+    rejectIfDiskFull(options, NOT_SAVED_MESSAGE, async () => {
+      await limits.countAction("drafts", learnerId);
+      return await write();
+    });
   return {
     async submit(learnerId, slug, source, { language = DEFAULT_LANGUAGE.name, arrival } = {}) {
       arrival ??= stampArrival();
@@ -379,16 +391,13 @@ function createWriteMethods(options: WriteOptions): Pick<GradingService, "submit
       onStored();
       return { id };
     },
-    async saveDraft(learnerId, slug, { source, base, language = DEFAULT_LANGUAGE.name }) {
+    async saveDraft(learnerId, slug, { language = DEFAULT_LANGUAGE.name, ...draft }) {
       assertExerciseExists(slug, language);
-      const text = decodeDraft(source);
-      await rejectIfDiskFull(
-        options,
-        NOT_SAVED_MESSAGE,
-        () => limits.countAction("drafts", learnerId),
-      );
-      const draft = { learnerId, slug, language, source: text, base };
-      return await rejectIfDiskFull(options, NOT_SAVED_MESSAGE, () => writeDraft(db, draft));
+      return await save(learnerId, () => replaceDraft(db, { learnerId, slug, language }, draft));
+    },
+    async mergeDraft(key, sent) {
+      if (!isLessonDraft(key.slug)) assertExerciseExists(key.slug, key.language);
+      return await save(key.learnerId, () => mergeIntoDraft(db, key, sent));
     },
   };
 }
@@ -456,7 +465,8 @@ export function createReadMethods(
       return { ...submission, ...deepCheck && { deepCheck } };
     },
     attempts: async (learnerId, slug) => toAttempts(await listAttempts(db, learnerId, slug)),
-    draft: (learnerId, slug, language) => readDraft(db, { learnerId, slug, language }),
+    draft: async (learnerId, slug, language) =>
+      (await readDraft(db, { learnerId, slug, language })).summary,
     newest: async (page) => toAttempts(await listNewestSubmissions(db, page)),
     exercises: () => listExercises(root),
     exercise: (slug) => readExercise(root, slug),

@@ -1,7 +1,7 @@
 /** Requests from pages of a learner who is no longer signed in. */
 import assert from "node:assert/strict";
 import { NOBODY, OWNER_HEADER, OWNER_PARAMETER } from "@/lib/page_owner.ts";
-import { createPageOwnerId } from "@/server/site/page_owner.ts";
+import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import { createVisitorHeaders } from "../server/visitors.ts";
 

@@ -18,6 +18,7 @@ import { createTestStorage } from "../support/storage/test_storage.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { GradingService, Submission } from "@/server/submissions/grading_service.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { mergeIntoDraft } from "@/server/submissions/save_draft.ts";
 import { createShareService } from "@/server/submissions/shares/shares.ts";
 import { createProgressService } from "@/server/accounts/account_progress.ts";
 import { createTaskRunService } from "@/server/practice/task_runs.ts";
@@ -152,7 +153,10 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
   const { dataDir, url } = scratch;
   const db = await openDatabase(dataDir, url);
   try {
-    const grading = createFakeGrading();
+    const grading = {
+      ...createFakeGrading(),
+      mergeDraft: (key, sent) => mergeIntoDraft(db, key, sent),
+    };
     const log: Record<string, unknown>[] = [];
     const sessions = await createSessionService({ db, dataDir });
     const metrics = createMetrics();

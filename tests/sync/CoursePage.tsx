@@ -2,12 +2,12 @@
 import { options, render } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { DeleteProgress } from "@/islands/contents/DeleteProgress.tsx";
+import { LessonDraftNotes } from "@/islands/drafts/DraftNotes.tsx";
 import { MAJORITY_WARM_UP } from "@/islands/figures/majority/warm_up.ts";
 import Notices from "@/islands/Notices.tsx";
 import QuestionCard from "@/islands/Question.tsx";
 import { useFunctionEditor } from "@/islands/warm_ups/use_function_editor.ts";
 import { useWarmUp } from "@/islands/warm_ups/use_warm_up.ts";
-import { useDraftSync } from "@/islands/workspace/use_draft_sync.ts";
 import { useProgram } from "@/islands/workspace/use_program.ts";
 import { useStages } from "@/islands/workspace/use_stages.ts";
 
@@ -23,17 +23,17 @@ const QUESTION = {
 const PROGRAM = { slug: "vector-clock", language: "typescript", files: { source: "", api: "" } };
 const STAGES = ["One", "Two", "Three"].map((title) => ({ title }));
 
-/** @param Extra an island that only some version's server adds. */
-export function showPage(Extra = () => null): void {
+export function showPage(): void {
   options.requestAnimationFrame = queueMicrotask;
   render(
-    [Notices, Extra, Answer, WarmUp, Draft, Stages, Reset].map((Part) => (
+    [Answer, WarmUp, Draft, Stages, Reset].map((Part) => (
       <div key={Part.name} id={Part.name}>
         <Part />
       </div>
     )),
-    document.body,
+    document.querySelector("main"),
   );
+  render(<Notices />, document.querySelector("footer"));
 }
 
 function Answer() {
@@ -41,35 +41,21 @@ function Answer() {
 }
 
 function WarmUp() {
-  const { source, replace, run } = useFunctionEditor(useWarmUp(MAJORITY_WARM_UP));
+  const { source, draft, replace } = useFunctionEditor(useWarmUp(MAJORITY_WARM_UP));
   return (
     <>
       <textarea value={source} onInput={({ target }) => replace(target.value)} />
-      <button type="button" onClick={run}>Run</button>
+      <LessonDraftNotes draft={draft} />
     </>
   );
 }
 
 function Draft() {
-  const program = useProgram({
-    ...PROGRAM,
-    onChange: () => sync.handleChange(),
-    onOtherTab: () => sync.handleOtherTab(),
-  });
-  const sync = useDraftSync({ ...PROGRAM, program });
+  const program = useProgram({ ...PROGRAM, onChange() {} });
   return (
     <>
       <textarea ref={program.textarea} onInput={program.handleChange} />
-      <output>{sync.theirs?.source}</output>
-      {["mine", "theirs"].map((choice) => (
-        <button
-          key={choice}
-          type="button"
-          onClick={() => sync.resolveConflict(choice)}
-        >
-          Keep {choice}
-        </button>
-      ))}
+      <LessonDraftNotes draft={program.draft} />
     </>
   );
 }

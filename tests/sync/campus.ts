@@ -1,27 +1,28 @@
-/** Two learners, three browsers and the real site. Checks the laws after each thing that happens. */
+/** Two people, three browsers and the real site. Checks the laws after each thing that happens. */
 import assert from "node:assert/strict";
-import { readDraft, writeDraft } from "@/server/submissions/drafts.ts";
+import { isDeepStrictEqual } from "node:util";
+import { listLearnerTables } from "@/server/accounts/learner_record.ts";
+import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
 import { Browser, EventLoop, type Tab } from "./fake_browser.ts";
-import { type Field, FIELDS, Laws, VISITOR, type Work } from "./laws.ts";
-import { type Scripts, TODAY } from "./load_modules.ts";
+import { CONVERGES, type Field, FIELDS, Laws, LEAVES_BROWSER, ONLY_GROWS } from "./laws.ts";
 
 const PASSWORD = "a few plain words";
-/** Long enough for a page to give up on a request, and to try it again. */
-export const CALM_MS = 60_000;
+const PEOPLE = ["ada", "grace"];
+const CHOICES = { shown: "Keep this draft", other: "Use the other draft" };
+/** Long enough for a page to give up on an attempt, and to try again. */
+export const CALM_MS = 90_000;
 
 /**
  * Runs a test, and fails it if it breaks a law. At first, Ada is signed in on her laptop and her
- * phone, and no tab is open. She shares the lab's computer with Grace, and with signed-out visitors.
+ * phone, and no tab is open. She shares the lab's computer with Grace, who has no account yet.
  */
-export function withCampus(body: (campus: Campus) => Promise<void>, scripts = TODAY) {
+export function withCampus(body: (campus: Campus) => Promise<void>): Promise<void> {
   return withFakeSite(async (site) => {
-    site.grading.draft = (learnerId, slug, language) =>
-      readDraft(site.db, { learnerId, slug, language });
-    site.grading.saveDraft = (learnerId, slug, draft) =>
-      writeDraft(site.db, { ...draft, learnerId, slug });
-    const campus = new Campus(site, scripts);
-    await campus.start();
+    const campus = new Campus(site);
+    await postAccountForm(campus.laptop, "sign-up", { name: "ada" });
+    await postAccountForm(campus.phone, "sign-in", { name: "ada" });
+    await campus.backUp();
     const [result] = await Promise.allSettled([body(campus)]);
     const broken = [...campus.laws.broken].map(([law, evidence]) => `${law}, but ${evidence}`);
     assert.ok(broken.length === 0, broken.join("\n"));
@@ -36,105 +37,128 @@ export class Campus {
   readonly phone = this.#createBrowser();
   readonly lab = this.#createBrowser();
   readonly #browsers = [this.laptop, this.phone, this.lab];
-  /** By name: the learner's id, their pages' owner, their furthest run, and their account's work. */
-  readonly #accounts = new Map<string, { id; owner; passedStage; work }>();
-  /** The owner of the page that each browser has loaded last. */
-  readonly #lastOwners = new Map<Browser, string>();
-  readonly #withEndedSession = new Set<Browser>();
+  /** The person for whom each browser has last loaded a page from the server. */
+  readonly #signedIn = new Map<Browser, string | undefined>([
+    [this.laptop, "ada"],
+    [this.phone, "ada"],
+  ]);
+  /** The furthest stage that each account has had since the last restore. */
+  readonly #bestStages = new Map<string, number>();
+  #backup: { table: string; rows: object[] }[] = [];
 
-  /** @param scripts the version that new tabs get. */
-  constructor(readonly site: FakeSite, public scripts: Scripts) {}
-
-  async start(): Promise<void> {
-    for (const name of ["ada", "grace"]) {
-      const browser = this.#createBrowser();
-      await postAccountForm(browser, "sign-up", name);
-      const { id } = await this.site.db.selectFrom("learners").where("name", "=", name).select("id")
-        .executeTakeFirst();
-      const account = { id, owner: await browser.readOwner(), passedStage: 0 };
-      this.#accounts.set(name, account);
-      account.work = await this.readAccount(name);
-    }
-    for (const browser of [this.laptop, this.phone]) {
-      await postAccountForm(browser, "sign-in", "ada");
-    }
-  }
+  constructor(readonly site: FakeSite) {}
 
   async open(browser: Browser, isOffline = ["offline", "502"].includes(browser.network)) {
-    const tab = await browser.open(this.scripts, isOffline);
-    this.#lastOwners.set(browser, tab.owner);
+    const tab = await browser.open(isOffline);
+    if (!isOffline) this.#signedIn.set(browser, await this.#findPerson(tab.owner));
     await this.wait();
     return tab;
   }
 
-  signIn(browser: Browser, name: string): Promise<Tab> {
-    return this.#changeLearner(browser, "sign-in", name);
+  /** Signs in or up, and answers truthfully if the site asks whose the guest's work is. */
+  async signIn(browser: Browser, name: string, isAnswerLost = false): Promise<Tab> {
+    const guest = this.laws.findGuest(browser);
+    const isNew = await this.#findId(name) === undefined;
+    // A sign-up takes the guest's work along, so Grace leaves that to Ada.
+    if (isNew && guest === "ada") return await this.open(browser);
+    if (isNew) (await this.signOut(browser)).close();
+    const form = isNew ? "sign-up" : "sign-in";
+    const next = await postAccountForm(browser, form, { name }, isAnswerLost);
+    // An account that a restore removes has no way in.
+    if (isNew) await this.backUp();
+    if (isNew && !isAnswerLost) this.laws.noteClaim(browser);
+    const tab = await this.open(browser, false);
+    const isAsked = next.includes("guest-work") || tab.readAll().includes("Was that you?");
+    if (isAnswerLost || !isAsked || guest !== name) return tab;
+    tab.close();
+    await postAccountForm(browser, "guest-work", { whose: "mine" });
+    this.laws.noteClaim(browser);
+    return await this.open(browser, false);
   }
 
-  signOut(browser: Browser): Promise<Tab> {
-    return this.#changeLearner(browser, "sign-out");
+  async signOut(browser: Browser, isAnswerLost = false): Promise<Tab> {
+    await postAccountForm(browser, "sign-out", {}, isAnswerLost);
+    return await this.open(browser, false);
   }
 
   /** Ends a browser's session without its knowledge, as "Sign out everywhere" does. */
   async endSession(browser: Browser): Promise<void> {
-    const cookies = [...browser.cookies];
-    await postAccountForm(browser, "sign-out");
-    for (const [name, value] of cookies) browser.cookies.set(name, value);
-    this.#withEndedSession.add(browser);
+    await postAccountForm(browser, "sign-out", {}, true);
   }
 
-  /** Replaces a text by a new one, which begins with `start`, and returns it. */
-  async type(tab: Tab, field: Field, start = "text"): Promise<string> {
-    const text = this.laws.addEdit({ ...this.#describeEdit(tab, field), start });
+  async backUp(): Promise<void> {
+    const tables = listLearnerTables().filter(([, { atDeletion }]) => atDeletion === "remove");
+    this.#backup = [];
+    for (const [table] of tables) {
+      this.#backup.push({
+        table,
+        rows: await this.site.db.selectFrom(table).selectAll().execute(),
+      });
+    }
+  }
+
+  async restore(): Promise<void> {
+    const { db } = this.site;
+    const before = (await Promise.all(PEOPLE.map((name) => this.readAccount(name)))).join();
+    for (const { table } of this.#backup) await db.deleteFrom(table).execute();
+    for (const { table, rows } of this.#backup.toReversed()) {
+      if (rows.length > 0) await db.insertInto(table).values(rows).execute();
+    }
+    const left = JSON.stringify([
+      this.#backup,
+      this.#browsers.map((each) => each.storage.entries()),
+    ]);
+    this.laws.noteRestore({ before, left });
+    this.#bestStages.clear();
+  }
+
+  /**
+   * Replaces a text by a new one, and returns it.
+   *
+   * @param guest who types if the page has no account, unless somebody else's work is still there.
+   */
+  async type(tab: Tab, field: Field, guest = "ada"): Promise<string | undefined> {
+    const shown = tab.read(field);
+    if (shown === undefined) return undefined;
+    const writer = await this.#findPerson(tab.owner);
+    const origin = writer === undefined
+      ? { writer: this.laws.findGuest(tab.browser) ?? guest, guestAt: tab.browser }
+      : { writer };
+    const text = this.laws.addText(origin, shown);
     tab.type(field, text);
     await this.wait();
     return text;
   }
 
-  async solve(tab: Tab): Promise<string> {
-    const text = await this.type(tab, "WarmUp", "right");
-    // The page may have replaced it by newer code from the account.
-    if (tab.read("WarmUp") !== text) return text;
-    this.laws.findEditsIn(text)[0].isSolved = true;
-    await this.click(tab, "Run");
-    return text;
-  }
-
-  async pass(tab: Tab, stage: number): Promise<void> {
-    const account = this.#accounts.get(this.#findAuthor(tab));
-    if (account) account.passedStage = Math.max(account.passedStage, stage);
-    await this.click(tab, `Pass ${stage}`);
-  }
-
-  async deleteProgress(tab: Tab): Promise<void> {
-    const edit = this.#describeEdit(tab, "Answer");
-    if (tab.isCurrent && tab.click("Delete progress")) this.laws.addEdit(edit);
+  /** Answers the question about a conflict. Returns false if the page asks none. */
+  async choose(tab: Tab, field: Field, choice: keyof typeof CHOICES): Promise<boolean> {
+    const [shown, other] = [tab.read(field), tab.read(field, "[role=alert] pre")];
+    if (other === undefined) return false;
+    this.laws.noteChoice(...choice === "shown" ? [shown, other] : [other, shown]);
+    tab.click(CHOICES[choice], `#${field}`);
     await this.wait();
+    return true;
   }
 
-  async chooseDraft(tab: Tab, choice: "mine" | "theirs"): Promise<void> {
-    const [mine, theirs] = [tab.read("Draft"), tab.read("Draft", "output")];
-    if (theirs === "") return;
-    this.laws.noteChoice(...choice === "mine" ? [mine, theirs] : [theirs, mine]);
-    await this.click(tab, `Keep ${choice}`);
-  }
-
-  async click(tab: Tab, label: string): Promise<void> {
-    assert.ok(tab.click(label), `There is no button "${label}"`);
-    await this.wait();
-  }
-
-  /** The default is long enough for a page to store a draft in the browser. */
   async wait(ms = 300): Promise<void> {
-    for (const browser of this.#browsers) {
-      const isSlow = browser.network !== "working" || browser.lateMessages.length > 0;
-      if (isSlow || this.#withEndedSession.has(browser)) this.laws.noteTrouble(browser);
-    }
     await this.loop.wait(ms);
     for (const browser of this.#browsers) {
-      const tabs = [...browser.tabs].filter(({ isActive, isCurrent }) => isActive && isCurrent);
-      this.laws.checkTabs(tabs.map(readPage));
-      this.laws.checkStorage(browser, browser.storage.entries(), this.#lastOwners.get(browser));
+      for (const tab of [...browser.tabs].filter(({ isActive }) => isActive)) {
+        // A page may also have learned that the session has ended.
+        const person = await this.#findPerson(tab.owner) && this.#signedIn.get(browser);
+        this.laws.checkPage(browser, person, tab.readAll());
+      }
+    }
+    for (const name of PEOPLE) {
+      const account = await this.readAccount(name);
+      this.laws.checkAccount(name, account);
+      const stage = Number(account.match(/bestCount\\":\[\d+,(\d+)/)?.[1] ?? 0);
+      this.laws.check(
+        ONLY_GROWS,
+        stage >= (this.#bestStages.get(name) ?? 0),
+        `${name} has ${stage}`,
+      );
+      this.#bestStages.set(name, stage);
     }
   }
 
@@ -145,78 +169,85 @@ export class Campus {
       this.loop.tasks.push(...browser.lateMessages.splice(0));
     }
     await this.wait(CALM_MS);
-    for (const [name, browsers] of [["grace", [this.lab]], ["ada", this.#browsers]]) {
-      const tabs = [];
-      for (const browser of browsers) {
-        browser.tabs.forEach((tab) => tab.close());
-        tabs.push(await this.signIn(browser, name));
-        await this.chooseDraft(tabs.at(-1), "mine");
-        await this.wait(CALM_MS);
-      }
+    await this.#checkOutcome("ada", this.#browsers);
+    await this.#checkOutcome("grace", [this.lab]);
+    for (const browser of this.#browsers) await this.signOut(browser);
+    const stored = JSON.stringify(this.#browsers.map(({ storage }) => storage.entries()));
+    const [left] = this.laws.findIn(stored);
+    this.laws.check(LEAVES_BROWSER, left === undefined, `"${left?.text}" is still there`);
+  }
+
+  /** Returns a person's rows in the tables that could have their texts. */
+  async readAccount(name: string): Promise<string> {
+    const id = await this.#findId(name);
+    const readRows = (table) =>
+      this.site.db.selectFrom(table).where("learner_id", "=", id ?? "").selectAll().execute();
+    return JSON.stringify(await Promise.all(["drafts", "progress"].map(readRows)));
+  }
+
+  async #checkOutcome(name: string, browsers: Browser[]): Promise<void> {
+    const tabs = [];
+    for (const browser of browsers) {
+      browser.tabs.forEach((tab) => tab.close());
+      tabs.push(await this.signIn(browser, name));
+      await this.wait(CALM_MS);
+    }
+    const returnToAll = async () => {
       tabs.forEach((tab) => tab.comeBack());
       await this.wait(CALM_MS);
-      const { passedStage, work } = this.#accounts.get(name);
-      this.laws.checkOutcome(name, work, { pages: tabs.map(readPage), passedStage });
-    }
-    for (const browser of this.#browsers) {
-      this.laws.checkSignedOutPage(browser, readPage(await this.signOut(browser)));
-    }
-  }
-
-  async readAccount(name: string): Promise<Work> {
-    const { id } = this.#accounts.get(name);
-    const progress = await this.site.services.progress.read(id);
-    const read = (key: string) => JSON.parse(progress[key]?.[2] || "null");
-    return {
-      Answer: read("reading|answers|lesson/why")?.text ?? "",
-      WarmUp: read("warm-ups|majority") ?? "",
-      Draft: (await this.site.grading.draft(id, "vector-clock")).source,
-      bestStage: read("stages|vector-clock|typescript|bestCount") ?? 0,
     };
-  }
-
-  async #changeLearner(browser: Browser, form: string, name?: string): Promise<Tab> {
-    this.laws.noteTrouble(browser);
-    this.#withEndedSession.delete(browser);
-    await postAccountForm(browser, form, name);
-    return await this.open(browser, false);
+    await returnToAll();
+    this.laws.checkOutcome(name, tabs.map((tab) => tab.readAll()) + await this.readAccount(name));
+    for (const field of FIELDS) while (await this.choose(tabs[0], field, "shown"));
+    await this.wait(CALM_MS);
+    await returnToAll();
+    const pages = tabs.map(readPage);
+    const isSame = pages.every((page) => isDeepStrictEqual(page, pages[0]));
+    this.laws.check(CONVERGES, isSame, JSON.stringify(pages));
+    tabs.forEach((tab) => tab.close());
   }
 
   #createBrowser(): Browser {
-    const browser = new Browser(this.loop, async (path, init) => {
-      const response = await this.site.get(path, init);
-      for (const [name, account] of ["POST", "PUT"].includes(init.method) ? this.#accounts : []) {
-        const before = account.work;
-        account.work = await this.readAccount(name);
-        this.laws.checkStep(name, before, account.work);
-      }
-      return response;
-    });
-    browser.onAnswer = (owner, bodies) => this.laws.noteConfirmed(bodies, { browser, owner });
-    return browser;
+    return new Browser(this.loop, (path, init) => this.site.get(path, init));
   }
 
-  #describeEdit(tab: Tab, field: Field) {
-    return {
-      field,
-      browser: tab.browser,
-      author: this.#findAuthor(tab),
-      shown: readPage(tab)[field],
-    };
+  async #findId(name: string): Promise<string | undefined> {
+    const row = await this.site.db.selectFrom("learners").where("name", "=", name).select("id")
+      .executeTakeFirst();
+    return row?.id;
   }
 
-  #findAuthor(tab: Tab): string {
-    return [...this.#accounts].find(([, { owner }]) => owner === tab.owner)?.[0] ?? VISITOR;
+  async #findPerson(owner: string): Promise<string | undefined> {
+    for (const name of PEOPLE) {
+      const id = await this.#findId(name);
+      if (owner === await createPageOwnerId({ id, hasAccount: true })) return name;
+    }
   }
 }
 
-/** Returns what a page shows. A starter, which has no edit's number, counts as no text. */
-export function readPage(tab: Tab): Work {
-  const texts = FIELDS.map((field) => [field, tab.read(field).replace(/^[^#]*$/, "")]);
+/** Returns what a page shows. A starter, which has no text's number, counts as no text. */
+export function readPage(tab: Tab) {
+  const texts = FIELDS.map((field) => [field, tab.read(field)?.replace(/^[^#]*$/, "")]);
   return { ...Object.fromEntries(texts), bestStage: Number(tab.read("Stages", "output")) };
 }
 
-async function postAccountForm(browser: Browser, form: string, name = ""): Promise<void> {
-  const body = new URLSearchParams({ name, email: `${name}@example.org`, password: PASSWORD });
-  assert.equal((await browser.request(`/account/${form}`, { method: "POST", body })).status, 303);
+/** Returns the path to which the site redirects. */
+export async function postAccountForm(
+  browser: Browser,
+  form: string,
+  fields = {},
+  isAnswerLost = false,
+): Promise<string> {
+  const body = new URLSearchParams({
+    ...fields,
+    email: `${fields.name}@example.org`,
+    password: PASSWORD,
+  });
+  const response = await browser.request(
+    `/account/${form}`,
+    { method: "POST", body },
+    isAnswerLost,
+  );
+  assert.equal(response.status, 303);
+  return response.headers.get("location");
 }

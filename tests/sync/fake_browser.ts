@@ -2,7 +2,7 @@
 import { parseHTML } from "linkedom";
 import { NOBODY, OWNER_HEADER } from "@/lib/page_owner.ts";
 import { FakeStorage } from "@/tests/support/fake_storage.ts";
-import { createImporter, type Scripts, VERSION_1_6 } from "./load_modules.ts";
+import { createImporter } from "./load_modules.ts";
 
 export const NETWORK_FAULTS = ["offline", "502", "lost answers", "late requests", "late answers"];
 
@@ -40,15 +40,17 @@ export class Browser {
   readonly lateMessages: (() => unknown)[] = [];
   /** "working", or one of `NETWORK_FAULTS`. */
   network = "working";
-  /** Learns of each request that has succeeded in time, with both bodies as one text. */
-  onAnswer = (_owner: string, _bodies: string) => {};
 
   constructor(readonly loop: EventLoop, readonly serve: typeof fetch) {}
 
+  get cookieHeader(): string {
+    return [...this.cookies].map((pair) => pair.join("=")).join("; ");
+  }
+
   /** Sends a request of the browser itself, such as a form. It always arrives. */
-  async request(path: string, init: RequestInit = {}): Promise<Response> {
+  async request(path: string, init: RequestInit = {}, isAnswerLost = false): Promise<Response> {
     const response = await this.serve(path, this.#addCookies(init));
-    this.#storeCookies(response);
+    if (!isAnswerLost) this.storeCookies(response.headers.getSetCookie());
     return response;
   }
 
@@ -59,8 +61,8 @@ export class Browser {
   }
 
   /** Opens a page from the server, or its offline copy. */
-  async open(scripts: Scripts, isOffline: boolean): Promise<Tab> {
-    const tab = new Tab(this, scripts, isOffline ? undefined : await this.readOwner());
+  async open(isOffline: boolean): Promise<Tab> {
+    const tab = new Tab(this, isOffline ? undefined : await this.readOwner());
     await this.loop.wait(0);
     return tab;
   }
@@ -79,9 +81,7 @@ export class Browser {
       (network === "late answers" ? lateMessages : tasks).push(() => {
         if (!tab.isActive || init.signal?.aborted) return;
         if (network === "lost answers") return reject(new TypeError("Failed to fetch"));
-        this.#storeCookies(response);
-        const owner = response.headers.get(OWNER_HEADER);
-        if (response.ok && network === "working") this.onAnswer(owner, init.body + answer);
+        this.storeCookies(response.headers.getSetCookie());
         resolve(new Response(answer || null, response));
       });
     });
@@ -90,12 +90,12 @@ export class Browser {
 
   #addCookies(init: RequestInit): RequestInit {
     const headers = new Headers(init.headers);
-    headers.set("cookie", [...this.cookies].map((pair) => pair.join("=")).join("; "));
+    headers.set("cookie", this.cookieHeader);
     return { ...init, headers };
   }
 
-  #storeCookies(response: Response): void {
-    for (const line of response.headers.getSetCookie()) {
+  storeCookies(lines: string[]): void {
+    for (const line of lines) {
       const [, name, value] = line.match(/^([\w-]+)=([^;]*)/);
       if (line.includes("Max-Age=0")) this.cookies.delete(name);
       else this.cookies.set(name, value);
@@ -111,28 +111,32 @@ export class Tab {
   readonly #importPath;
 
   /** @param owner the learner for whom the server has rendered the page. An offline copy has none. */
-  constructor(readonly browser: Browser, scripts: Scripts, owner: string | undefined) {
+  constructor(readonly browser: Browser, owner: string | undefined) {
     const attribute = owner === undefined ? "data-kept" : `data-owner="${owner}"`;
-    this.#window = parseHTML(`<html ${attribute}><body></body></html>`);
-    this.#importPath = createImporter(scripts, this.#createGlobals());
+    this.#window = parseHTML(
+      `<html ${attribute}><body><main></main><footer></footer></body></html>`,
+    );
+    this.#importPath = createImporter(this.#createGlobals());
     browser.tabs.add(this);
-    const hasIsland = scripts === VERSION_1_6 && owner?.startsWith("account-");
-    const island = hasIsland ? this.#importPath("islands/SyncNotice.tsx").default : undefined;
-    this.#importPath("tests/sync/CoursePage.tsx").showPage(island);
+    this.#importPath("tests/sync/CoursePage.tsx").showPage();
+  }
+
+  /** Imports one of the site's modules as this page has it. */
+  import(path: string) {
+    return this.#importPath(path);
   }
 
   get owner(): string {
     return this.#importPath("islands/owner/page_owner.ts").getPageOwner().learnerId;
   }
 
-  /** False while the page says that its learner has signed out. */
-  get isCurrent(): boolean {
-    return this.#importPath("islands/owner/page_owner.ts").getPageOwner().ownership === "own";
+  /** Returns the text that a part of `CoursePage.tsx` shows, or undefined if it is not there. */
+  read(part: string, tag = "textarea"): string | undefined {
+    return this.#window.document.querySelector(`#${part} ${tag}`)?.textContent;
   }
 
-  /** Returns the text that a part of `CoursePage.tsx` shows. */
-  read(part: string, tag = "textarea"): string {
-    return this.#window.document.querySelector(`#${part} ${tag}`).textContent;
+  readAll(): string {
+    return this.#window.document.body.textContent;
   }
 
   type(part: string, text: string): void {
@@ -142,8 +146,8 @@ export class Tab {
   }
 
   /** Returns false if there is no such button. */
-  click(label: string): boolean {
-    const buttons = [...this.#window.document.querySelectorAll("button")];
+  click(label: string, within = "body"): boolean {
+    const buttons = [...this.#window.document.querySelectorAll(`${within} button`)];
     const button = buttons.find(({ textContent }) => textContent === label);
     button?.click();
     return button !== undefined;
@@ -180,6 +184,10 @@ export class Tab {
   #createGlobals() {
     const { loop } = this.browser;
     const { document, HTMLElement } = this.#window;
+    Object.defineProperty(document, "cookie", {
+      get: () => this.browser.cookieHeader,
+      set: (line) => this.browser.storeCookies([line]),
+    });
     // Preact asks elements which events they know.
     Object.assign(HTMLElement.prototype, { oninput: null, onchange: null });
     const setTimeout = (run, ms = 0) => {
@@ -197,7 +205,8 @@ export class Tab {
       localStorage: this.#createStorage(),
       navigator: { onLine: true },
       // Only the old page matters: a test can open the new one.
-      location: { hash: "", reload: () => this.close() },
+      scrollTo() {},
+      location: { pathname: "/lesson", search: "", hash: "", reload: () => this.close() },
       addEventListener: this.#events.addEventListener.bind(this.#events),
       removeEventListener: this.#events.removeEventListener.bind(this.#events),
       dispatchEvent: this.#events.dispatchEvent.bind(this.#events),
@@ -205,7 +214,8 @@ export class Tab {
       setTimeout,
       clearTimeout: (timer) => loop.timers.delete(timer),
       setInterval: () => {},
-      AbortSignal: { timeout },
+      AbortSignal: { timeout, any: (signals) => AbortSignal.any(signals) },
+      Math: Object.create(Math, { random: { value: () => 0.5 } }),
       Date: class extends Date {
         static now = () => loop.nowMs;
         constructor(time = loop.nowMs) {

@@ -125,10 +125,12 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   // Drafts, the queue, grading, regrades, shares and access to solutions.
   submissions: [
     "EmbeddedExercise.tsx",
+    "drafts.ts",
     "exercise_progress.ts",
     "grading_service.ts",
     "load_exercise_work.ts",
     "public_submission.ts",
+    "save_draft.ts",
     "deep_checks/read_deep_check.ts",
     "deep_checks/refresh_deep_checks.ts",
     "grader/validate_counterexample.ts",

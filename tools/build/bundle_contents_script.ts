@@ -6,7 +6,7 @@ import { listOutputs } from "./list_outputs.ts";
 /** Bundles `/contents.js`. It is a classic script, since browsers paint before they run modules. */
 export const bundleContentsScript: BuildStep = {
   name: "contents_script",
-  sources: ["components", "explanations", "islands", "lib"],
+  sources: ["components", "engine", "explanations", "islands", "lib"],
 
   async run(root) {
     const { name, sources } = bundleContentsScript;

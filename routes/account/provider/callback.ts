@@ -32,6 +32,7 @@ export const handler = define.handlers({
     const learner = ctx.state.learner ?? (await sessions.newLearner(ctx.req)).learner;
     const learnerOrError = await accounts.signInWithProvider(learner, identity);
     if ("message" in learnerOrError) throw new HttpError(409, learnerOrError.message);
+    ctx.state.learner = learner;
     const response = await signInAndRedirect(ctx, learnerOrError, {
       means: "provider",
       redirectPath: from,

@@ -17,8 +17,8 @@ export const handler = define.handlers({
       const { challenge } = ticket;
       return await passkeys.signIn({ response, challenge, site: relyingPartyOf(ctx) });
     });
-    const headers = await signInLearner(ctx, learner, "passkey");
+    const { headers, asksAboutGuest } = await signInLearner(ctx, learner, "passkey");
     headers.append("Set-Cookie", tickets.discard(ctx.req, "enter"));
-    return ctx.json({}, { headers });
+    return ctx.json({ asksAboutGuest }, { headers });
   },
 });

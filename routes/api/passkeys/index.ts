@@ -19,7 +19,7 @@ export const handler = define.handlers({
     const { db, passkeys, tickets } = ctx.state.services;
     const response = await readJsonBody(ctx.req);
     const currentLearner = ctx.state.learner;
-    const { ticket, newPasskey } = await limitAttemptOrThrow(ctx, async () => {
+    const { ticket, learner, newPasskey } = await limitAttemptOrThrow(ctx, async () => {
       const ticket = await tickets.redeem(ctx.req, "add");
       // The ticket is for one account. Reject it if another person has signed in since.
       const isOwnTicket = ticket !== undefined &&
@@ -32,11 +32,12 @@ export const handler = define.handlers({
       const answer = { response, challenge, site: relyingPartyOf(ctx) };
       const browser = describeBrowser(ctx.req.headers.get("user-agent") ?? "");
       const newPasskey = await passkeys.add(learner, answer, browser);
-      return "message" in newPasskey ? newPasskey : { ticket, newPasskey };
+      return "message" in newPasskey ? newPasskey : { ticket, learner, newPasskey };
     });
-    const headers = currentLearner?.hasAccount
+    ctx.state.learner = learner;
+    const headers = learner.hasAccount
       ? new Headers()
-      : await signInLearner(ctx, newPasskey, "passkey");
+      : (await signInLearner(ctx, newPasskey, "passkey")).headers;
     headers.append("Set-Cookie", tickets.discard(ctx.req, "add"));
     const { code, email } = ticket;
     if (code === "") return ctx.json({}, { status: 201, headers });

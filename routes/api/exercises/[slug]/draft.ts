@@ -1,13 +1,13 @@
 import { type Context, HttpError } from "fresh";
 import { ROOT } from "@/files/root.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import { isLessonDraft } from "@/lib/draft_name.ts";
 import { ensureLearner } from "@/server/accounts/ensure_learner.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
+import { EMPTY_SUMMARY } from "@/server/submissions/drafts.ts";
 import { readExerciseLanguage, readLanguage } from "@/server/submissions/read_language.ts";
-
-const EMPTY_DRAFT = { source: "", version: 0, updatedAt: null };
 
 export const handler = define.handlers({
   /** Returns the learner's draft in `?language=`; version 0 if there is none. */
@@ -18,15 +18,15 @@ export const handler = define.handlers({
     const language = await services.grading.exercise(slug) === undefined
       ? readLanguage(requested)
       : await readExerciseLanguage(ROOT, slug, requested);
-    const draft = learner === undefined
-      ? EMPTY_DRAFT
+    const draft = learner === undefined || isLessonDraft(slug)
+      ? EMPTY_SUMMARY
       : await services.grading.draft(learner.id, slug, language);
     return ctx.json(draft, { headers: { "Cache-Control": "no-store" } });
   },
 
   /**
    * Saves `{ source, base, language }`, and returns the new version and time. `base` is the version
-   * that the page has seen. If another page has saved since, the response is 409 with the newer
+   * that the client has seen. If somebody has saved since, the response is 409 with the newer
    * draft, and nothing is overwritten. Without `base`, the last writer wins.
    */
   async PUT(ctx) {
