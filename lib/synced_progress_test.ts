@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
-import { findAdditions, listValues, mergeProgress, reconcile } from "./synced_progress.ts";
+import { addValues, listValues, mergeProgress, reconcile } from "./synced_progress.ts";
 
 /** Updates the copy of a browser that is offline. */
 const recordValues = (copy, values) => reconcile(copy, values, {});
@@ -48,28 +48,10 @@ Deno.test("if two browsers get further, the further one wins", () => {
   });
 });
 
-Deno.test("values from outside an account fill its gaps, and replace nothing", async () => {
-  await fc.assert(fc.property(edits, values, values, (history, found, foundElsewhere) => {
-    const account = history.reduce(recordValues, {});
-    const [first, late] = [found, foundElsewhere].map((each) => findAdditions(account, each));
+Deno.test("values from outside an account fill its gaps and raise its counts, but replace no bet", () => {
+  const own = { "stages|a": "2", "stages|b": "2", "bets|c": "2" };
 
-    const merged = listValues([first, late].reduce(mergeProgress, account));
+  const merged = addValues(own, { "stages|a": "1", "stages|b": "3", "bets|c": "3", "bets|d": "1" });
 
-    assert.deepEqual(merged, { ...foundElsewhere, ...found, ...listValues(account) });
-  }));
-});
-
-Deno.test("a value from outside loses to one that the account gets later", () => {
-  const outside = findAdditions({}, { "a|code": '"a long text"' });
-  const own = recordValues({}, { "a|code": '""' });
-
-  assert.deepEqual([mergeProgress(outside, own), mergeProgress(own, outside)], [own, own]);
-});
-
-Deno.test("a value from outside raises a count, but no bet", () => {
-  const account = recordValues({}, { "stages|a": "2", "stages|b": "2", "bets|c": "2" });
-
-  const added = findAdditions(account, { "stages|a": "1", "stages|b": "3", "bets|c": "3" });
-
-  assert.deepEqual(listValues(added), { "stages|b": "3" });
+  assert.deepEqual(merged, { ...own, "stages|b": "3", "bets|d": "1" });
 });

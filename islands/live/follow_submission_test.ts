@@ -53,9 +53,9 @@ Deno.test("followSubmission() reports the progress until the verdict, even over 
 
 Deno.test("followSubmission() polls if it cannot receive events", async () => {
   const answers = ["queued", "done"];
-  const fetch = () => Promise.resolve(Response.json({ id: "s1", state: answers.shift() }));
+  const read = () => Promise.resolve({ id: "s1", state: answers.shift() });
 
-  const following = followSubmission("s1", () => {}, { Source, fetch, sleep });
+  const following = followSubmission("s1", () => {}, { Source, read, sleep });
   FakeSource.last.fail(FakeSource.CLOSED);
 
   assert.equal((await following).state, "done");
@@ -64,16 +64,16 @@ Deno.test("followSubmission() polls if it cannot receive events", async () => {
 
 Deno.test("followSubmission() reports a lost connection until the server answers again", async () => {
   const answers = [
-    () => Response.json({ id: "s1", state: "running" }),
-    () => new Response("", { status: 502 }),
-    () => Response.json({ id: "s1", state: "done" }),
+    () => Promise.resolve({ id: "s1", state: "running" }),
+    () => Promise.reject(new ApiError("", 502)),
+    () => Promise.resolve({ id: "s1", state: "done" }),
   ];
-  const fetch = () => Promise.resolve(answers.shift()!());
+  const read = () => answers.shift()!();
   const waitingStates: GradingStatus[] = [];
 
   const following = followSubmission("s1", (waiting) => waitingStates.push(waiting), {
     Source,
-    fetch,
+    read,
     sleep,
   });
   FakeSource.last.fail(FakeSource.CLOSED);
@@ -87,9 +87,9 @@ Deno.test("followSubmission() reports a lost connection until the server answers
 });
 
 Deno.test("followSubmission() gives up if the submission belongs to somebody else", async () => {
-  const fetch = () => Promise.resolve(new Response("", { status: 404 }));
+  const read = () => Promise.reject(new ApiError("", 404));
 
-  const following = followSubmission("s1", () => {}, { Source, fetch, sleep });
+  const following = followSubmission("s1", () => {}, { Source, read, sleep });
   FakeSource.last.fail(FakeSource.CLOSED);
 
   await assert.rejects(following, ApiError);

@@ -17,10 +17,9 @@ function exerciseWith(
 }
 
 Deno.test("a link to the learner's own program opens the latest attempt that passed", () => {
-  const drafts = { "truthlab:draft:b": "draft" };
+  const drafts = { b: "draft" };
   const choose = (exercises: readonly RaftExercise[], drafts: Record<string, string> = {}) => {
-    const storage = () => ({ getItem: (key: string) => drafts[key] ?? null, setItem() {} });
-    return chooseOwnProgram(exercises, listOwnPrograms(exercises, storage))?.key;
+    return chooseOwnProgram(exercises, listOwnPrograms(exercises, (name) => drafts[name]))?.key;
   };
   const [older, newer] = [
     exerciseWith("a", [[5, "failed"], [2, "passed"]]),

@@ -110,6 +110,10 @@ export class Campus {
     ]);
     this.laws.noteRestore({ before, left });
     this.#bestStages.clear();
+    // A session comes back if the answer to its sign-out was lost.
+    for (const browser of this.#browsers.filter((each) => !this.#signedIn.get(each))) {
+      this.#signedIn.set(browser, await this.#findPerson(await browser.readOwner()));
+    }
   }
 
   /**
