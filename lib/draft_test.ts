@@ -15,7 +15,8 @@ import {
 const listTexts = ({ versions }: Draft) => versions.map(({ text }) => text);
 const typeOver = (draft: Draft, writer: string, text: string) =>
   editDraft(draft, { writer, text, replaced: [draft.versions[0]?.text] });
-const numbered = (counter: number, text: string) => createDraft({ writer: NUMBERED_WRITER, counter, text });
+const numbered = (counter: number, text: string) =>
+  createDraft({ writer: NUMBERED_WRITER, counter, text });
 
 /** Each step is an edit of one of three copies, or a merge of another copy into it. */
 const steps = fc.array(fc.tuple(fc.nat(2), fc.option(fc.nat(2), { freq: 2 })), { maxLength: 30 });
@@ -43,7 +44,10 @@ Deno.test("copies agree in any order of merges, on exactly the texts that nobody
 Deno.test("an edit of the first version stays the first beside a rival", () => {
   const stored = mergeDrafts(typeOver(NO_DRAFT, "a", "first"), typeOver(NO_DRAFT, "b", "rival"));
 
-  assert.deepEqual(listTexts(mergeDrafts(stored, typeOver(stored, "c", "edited"))), ["edited", "rival"]);
+  assert.deepEqual(listTexts(mergeDrafts(stored, typeOver(stored, "c", "edited"))), [
+    "edited",
+    "rival",
+  ]);
 });
 
 Deno.test("a draft forgets old writers, but none whose version it still has", () => {
@@ -60,8 +64,14 @@ Deno.test("a draft forgets old writers, but none whose version it still has", ()
 Deno.test("numbers order the versions of one learner, and not those of two", () => {
   assert.deepEqual(listTexts(mergeDrafts(numbered(5, "new"), numbered(3, "old"))), ["new"]);
   assert.deepEqual(listTexts(mergeDrafts(numbered(3, "one"), numbered(3, "two"))), ["one", "two"]);
-  assert.deepEqual(listTexts(joinDrafts(numbered(5, "own"), numbered(3, "guest"))), ["own", "guest"]);
-  assert.deepEqual(listTexts(joinDrafts(numbered(3, "own"), numbered(5, "guest"))), ["own", "guest"]);
+  assert.deepEqual(listTexts(joinDrafts(numbered(5, "own"), numbered(3, "guest"))), [
+    "own",
+    "guest",
+  ]);
+  assert.deepEqual(listTexts(joinDrafts(numbered(3, "own"), numbered(5, "guest"))), [
+    "own",
+    "guest",
+  ]);
 });
 
 Deno.test("isDraft() refuses anything that a merge could not handle", () => {

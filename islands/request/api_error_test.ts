@@ -6,7 +6,10 @@ const explain = (status: number, body = "", headers = {}) =>
 
 Deno.test("toApiError() gives the site's own reason, or else explains the status", () => {
   for (const status of [403, 404, 429, 503]) {
-    assert.equal(explain(status, '{"error":{"message":"Not before Monday."}}'), "Not before Monday.");
+    assert.equal(
+      explain(status, '{"error":{"message":"Not before Monday."}}'),
+      "Not before Monday.",
+    );
   }
   assert.match(explain(502, "<html>"), /The server has a problem/);
   assert.match(explain(403), /Reload the page/);

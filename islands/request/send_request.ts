@@ -54,7 +54,7 @@ export async function sendRequest<Answer>(
   options: RequestOptions = {},
 ): Promise<Answer> {
   if ((options.method ?? "GET") === "GET" || options.isReplay) return await repeat(path, options);
-  if (!navigator.onLine && !options.isBackground) throw new ApiError(UNREACHABLE_MESSAGE);
+  if (navigator.onLine === false && !options.isBackground) throw new ApiError(UNREACHABLE_MESSAGE);
   const key = crypto.getRandomValues(new Uint8Array(16)).toHex();
   const showNotice = () => {
     unansweredKeys.add(key);

@@ -8,7 +8,9 @@ const sleep = () => Promise.resolve();
 function answering(...answers: (string | number)[]) {
   return () => {
     const answer = answers.shift();
-    return typeof answer === "string" ? Promise.resolve({ state: answer }) : Promise.reject(new ApiError("", answer));
+    return typeof answer === "string"
+      ? Promise.resolve({ state: answer })
+      : Promise.reject(new ApiError("", answer));
   };
 }
 

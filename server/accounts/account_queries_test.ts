@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { Role } from "../roles.ts";
-import { deleteReplacedDraft, listReplacedDrafts } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { changeRole, listAccounts } from "./account_queries.ts";
 
@@ -48,17 +47,4 @@ Deno.test("changeRole() changes a role once, and rejects people whose role it ca
     assert.equal(await give("nobody", "owner"), "unknown");
     const audit = await db.selectFrom("audit").select("subject").orderBy("id").execute();
     assert.deepEqual(audit.map(({ subject }) => subject).sort(), ["ada", "zoe"]);
-  }));
-
-Deno.test("deleteReplacedDraft() deletes only the learner's own drafts", () =>
-  withDatabase(async (db) => {
-    await createAccount(db, "ada", "learner");
-    await createAccount(db, "bob", "learner");
-    const row = { learner_id: "ada", slug: "gcounter", source: "a", updated_at: AT };
-    await db.insertInto("set_aside").values({ id: "1", ...row }).execute();
-
-    await deleteReplacedDraft(db, "bob", "1");
-    assert.equal((await listReplacedDrafts(db, "ada")).length, 1);
-    await deleteReplacedDraft(db, "ada", "1");
-    assert.equal((await listReplacedDrafts(db, "ada")).length, 0);
   }));

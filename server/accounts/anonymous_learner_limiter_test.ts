@@ -3,7 +3,7 @@ import { addToken } from "./access_tokens.ts";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
-import { saveDraft } from "@/server/submissions/drafts.ts";
+import { storeDraft } from "@/tests/support/storage/store_draft.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import { createAnonymousLearnerLimiter } from "./anonymous_learner_limiter.ts";
@@ -37,7 +37,7 @@ Deno.test("AnonymousLearnerLimiter.take() deletes only expired learners without 
     }
     await insertLearnerIfMissing(db, { id: "young", name: "young", createdAt: YOUNG });
     for (const learnerId of ["old", "young"]) {
-      await saveDraft(db, { learnerId, slug: "x", source: "a", updatedAt: OLD });
+      await storeDraft(db, { learnerId, slug: "x", source: "a", updatedAt: OLD });
     }
     const rules = { lateRule: "mark", hiddenNames: "all", solutionsOpen: "passed" } as const;
     const settings = { name: "A", timeZone: "Europe/Berlin", latePercent: 0, ...rules };

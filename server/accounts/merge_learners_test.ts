@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { listDrafts } from "@/server/submissions/drafts.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { dissolveLearner, MERGED_TABLES, mergeLearners } from "./merge_learners.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
@@ -58,22 +59,21 @@ Deno.test("mergeLearners() moves submissions to the account and deletes the anon
     assert.deepEqual(learners.map(({ id }) => id), ["ada"]);
   }));
 
-const listDrafts = async (db: Database, table: "drafts" | "set_aside") =>
-  (await db.selectFrom(table).selectAll().execute())
-    .map(({ learner_id, source, version }) => [learner_id, source, version]);
+const listTexts = async (db: Database) =>
+  (await listDrafts(db, "ada"))
+    .map(({ draft, summary }) => [summary.version, ...draft.versions.map(({ text }) => text)]);
 
-Deno.test("mergeLearners() keeps the account's draft, and sets even a newer one aside", () =>
+Deno.test("mergeLearners() keeps both drafts, and opens the account's even if it is older", () =>
   inDatabase(async (db) => {
     await createDraft(db, "ada", "older", 1);
     await createDraft(db, "cookie", "newer", 4);
 
     await mergeLearners(db, "cookie", "ada");
 
-    assert.deepEqual(await listDrafts(db, "drafts"), [["ada", "older", 5]]);
-    assert.deepEqual(await listDrafts(db, "set_aside"), [["ada", "newer", undefined]]);
+    assert.deepEqual(await listTexts(db), [[5, "older", "newer"]]);
   }));
 
-Deno.test("dissolveLearner() keeps the newer of one person's drafts, and sets the other aside", async () => {
+Deno.test("dissolveLearner() keeps both drafts of one person, and opens the newer", async () => {
   for (const [newerId, olderId] of [["ada", "cookie"], ["cookie", "ada"]]) {
     await inDatabase(async (db) => {
       await createDraft(db, newerId, "newer", 3);
@@ -81,8 +81,7 @@ Deno.test("dissolveLearner() keeps the newer of one person's drafts, and sets th
 
       await dissolveLearner(db, "cookie", "ada");
 
-      assert.deepEqual(await listDrafts(db, "drafts"), [["ada", "newer", 4]]);
-      assert.deepEqual(await listDrafts(db, "set_aside"), [["ada", "older", undefined]]);
+      assert.deepEqual(await listTexts(db), [[4, "newer", "older"]]);
     });
   }
 });
@@ -142,7 +141,7 @@ Deno.test("mergeLearners() moves memberships and other rows, and drops tokens an
     assert.deepEqual(tokens.map((row) => [row.hash, row.learner_id]), [["1", "ada"]]);
   }));
 
-Deno.test("mergeLearners() sets a draft aside only for one in the same language", () =>
+Deno.test("mergeLearners() joins only drafts in the same language", () =>
   inDatabase(async (db) => {
     await createDraft(db, "ada", "account's Python", 1);
     await createDraft(db, "cookie", "newer Python", 2);
@@ -151,12 +150,8 @@ Deno.test("mergeLearners() sets a draft aside only for one in the same language"
 
     await mergeLearners(db, "cookie", "ada");
 
-    const list = async (table: "drafts" | "set_aside") =>
-      (await db.selectFrom(table).select(["language", "source"]).orderBy("language").execute())
-        .map(Object.values);
-    assert.deepEqual(await list("drafts"), [
-      ["python", "account's Python"],
-      ["typescript", "newest TypeScript"],
+    assert.deepEqual(await listTexts(db), [
+      [3, "newest TypeScript"],
+      [3, "account's Python", "newer Python"],
     ]);
-    assert.deepEqual(await list("set_aside"), [["python", "newer Python"]]);
   }));

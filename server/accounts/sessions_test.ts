@@ -151,10 +151,10 @@ Deno.test("SessionService.signInAsOwner() opens the same account in every browse
     await db.insertInto("drafts").values({ ...draft, learner_id: other.learner.id }).execute();
     const again = await open(other.cookie);
     assert.equal(again.owner.id, owner.id);
-    assert.match(again.cookies[1], /^learner=; Max-Age=0;/);
+    assert.equal(again.cookies.length, 1);
     const { learner_id } = await db.selectFrom("drafts").select("learner_id")
       .executeTakeFirstOrThrow();
-    assert.equal(learner_id, owner.id, "the browser's work moves to the account");
+    assert.equal(learner_id, other.learner.id, "the guest's work waits for the question");
 
     const password = { learner_id: owner.id, email: "ada@example.org", hash: "", changed_at: "" };
     await db.insertInto("passwords").values(password).execute();

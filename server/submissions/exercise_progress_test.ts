@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { saveDraft } from "./drafts.ts";
+import { storeDraft } from "@/tests/support/storage/store_draft.ts";
 import {
   computeExerciseProgress,
   formatDuration,
@@ -77,8 +77,8 @@ Deno.test("listExerciseProgress() returns only the learner's own drafts and atte
     for (const id of ["ada", "grace"]) {
       await insertLearnerIfMissing(db, { id, name: id, createdAt: at(0) });
     }
-    await saveDraft(db, { learnerId: "ada", slug: "orset", source: "a", updatedAt: at(1) });
-    await saveDraft(db, { learnerId: "grace", slug: "hlc", source: "a", updatedAt: at(1) });
+    await storeDraft(db, { learnerId: "ada", slug: "orset", source: "a", updatedAt: at(1) });
+    await storeDraft(db, { learnerId: "grace", slug: "hlc", source: "a", updatedAt: at(1) });
     const commonFields = { learnerName: "x", source: "a", createdAt: at(2) };
     await enqueueSubmission(db, { id: "s1", learnerId: "ada", slug: "gcounter", ...commonFields });
     for (const slug of ["orset", "lww"]) {

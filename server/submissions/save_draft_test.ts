@@ -54,7 +54,9 @@ Deno.test("mergeIntoDraft() refuses what is past a limit, and stores nothing of 
     await refuse({ ...KEY, slug: "answer/a b" }, fromPage("p", ""), "bad-request");
     assert.deepEqual(await read(db), [0]);
 
-    for (let count = 0; count < 8; count++) await mergeIntoDraft(db, KEY, fromPage(`p${count}`, `${count}`));
+    for (let count = 0; count < 8; count++) {
+      await mergeIntoDraft(db, KEY, fromPage(`p${count}`, `${count}`));
+    }
     await refuse(KEY, fromPage("p", "ninth"), "too-many-versions");
     for (let count = 0; count < 50; count++) {
       await mergeIntoDraft(db, { ...KEY, slug: `answer/${count}` }, fromPage("p", ""));

@@ -6,7 +6,7 @@ import {
   leaseSubmission,
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
-import { saveDraft } from "@/server/submissions/drafts.ts";
+import { storeDraft } from "@/tests/support/storage/store_draft.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findSubmission, listNewestSubmissions } from "@/server/submissions/submissions.ts";
 import { runTask } from "../server/run_task.ts";
@@ -45,7 +45,7 @@ async function withBoth(body: (source: Database, target: Database) => Promise<vo
         createdAt: "",
       });
       await leaseSubmission(source, { workerId: "w", nowMs: 0, untilMs: 2 ** 43 });
-      await saveDraft(source, { learnerId: "L1", slug: "x", source: "", updatedAt: "" });
+      await storeDraft(source, { learnerId: "L1", slug: "x", source: "", updatedAt: "" });
       await body(source, target);
     } finally {
       await source.destroy();

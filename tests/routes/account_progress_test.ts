@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
+import { createDraft } from "@/lib/draft.ts";
 import { PROGRESS_BYTES_MAX } from "@/lib/synced_progress.ts";
 import { writeLearnerExport } from "@/server/accounts/learner_export.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import { dissolveLearner } from "@/server/accounts/merge_learners.ts";
+import { listDrafts } from "@/server/submissions/drafts.ts";
 import { withFakeSite } from "../server/with_fake_site.ts";
 
 const READ = { "reading|read|flp": [0, 1, "true"] };
@@ -14,13 +16,16 @@ async function signUp(site, name) {
   const cookie = cookies.map((each) => each.split(";")[0]).join("; ");
   const { id } = await site.db.selectFrom("learners").where("name", "=", name).select("id")
     .executeTakeFirstOrThrow();
-  return { id, send: (entries) => send(site, entries, cookie) };
+  return { id, cookie, send: (entries) => send(site, entries, cookie) };
 }
 
 function send(site, entries, cookie = "") {
   const headers = { cookie, "content-type": "application/json" };
   return site.post("/api/progress", { headers, body: JSON.stringify(entries) });
 }
+
+const listTexts = async (site, id) =>
+  (await listDrafts(site.db, id)).map(({ draft }) => draft.versions.map(({ text }) => text));
 
 const countRows = async (db, table) => (await db.selectFrom(table).selectAll().execute()).length;
 
@@ -53,7 +58,59 @@ Deno.test("progress is in the learner's export alone, follows a merge, and is de
     assert.doesNotMatch(await readExport(ada.id, "staff"), /reading\|/);
     await site.db.deleteFrom("passwords").where("learner_id", "=", ada.id).execute();
     await dissolveLearner(site.db, ada.id, grace.id);
-    assert.deepEqual(await site.services.progress.read(grace.id), { ...READ, ...solved });
+    assert.deepEqual(await site.services.progress.read(grace.id), READ);
+    assert.match(await readExport(grace.id, "learner"), /attempt.*right|right.*attempt/s);
+    assert.doesNotMatch(await readExport(grace.id, "staff"), /warm-up|right/);
     await deleteLearner(site.db, grace.id);
     assert.equal(await countRows(site.db, "progress"), 0);
+  }));
+
+Deno.test("texts that a program sends come back as entries, but are stored as drafts", () =>
+  withFakeSite(async (site) => {
+    const ada = await signUp(site, "ada");
+    const entries = (text: string, at: number) => ({
+      "reading|answers|a/b": [0, at, JSON.stringify({ given: [], isRight: true, text, at })],
+      "warm-ups|merge.py": [at, text.length, JSON.stringify(text)],
+    });
+
+    for (const [text, at] of [["first", 1], ["second", 2]]) {
+      assert.deepEqual(await (await ada.send(entries(text, at))).json(), entries(text, at));
+    }
+    assert.deepEqual(await (await ada.send(entries("first", 1))).json(), entries("second", 2));
+
+    assert.deepEqual(await listTexts(site, ada.id), [["second"], ["second"]]);
+    assert.doesNotMatch(
+      JSON.stringify(await site.db.selectFrom("progress").selectAll().execute()),
+      /second/,
+    );
+  }));
+
+Deno.test("a program reads what a page has saved, and its own text does not erase that", () =>
+  withFakeSite(async (site) => {
+    const ada = await signUp(site, "ada");
+    const draft = createDraft({ writer: "page", counter: 1, text: "typed" });
+    await site.grading.mergeDraft({ learnerId: ada.id, slug: "warm-up/merge" }, draft);
+    assert.deepEqual(await (await ada.send({})).json(), { "warm-ups|merge": [0, 0, '"typed"'] });
+
+    const sent = { "warm-ups|merge": [1, 4, '"sent"'] };
+    assert.deepEqual(await (await ada.send(sent)).json(), sent);
+
+    assert.deepEqual(await listTexts(site, ada.id), [["sent", "typed"]]);
+  }));
+
+Deno.test("the account page lists a draft's other versions, and deletes only its own learner's", () =>
+  withFakeSite(async (site) => {
+    const [ada, grace] = [await signUp(site, "ada"), await signUp(site, "grace")];
+    for (const writer of ["first", "second"]) {
+      const draft = createDraft({ writer, counter: 1, text: `<b>${writer}` });
+      await site.grading.mergeDraft({ learnerId: ada.id, slug: "answer/a/b" }, draft);
+    }
+    const html = await (await site.get("/account", { headers: { cookie: ada.cookie } })).text();
+    assert.match(html, /Other drafts.*&lt;b>second/s);
+    const body = new URLSearchParams({ discard: html.match(/name="discard" value="([^"]+)"/)[1] });
+
+    await site.post("/account", { body, headers: { cookie: grace.cookie } });
+    assert.deepEqual(await listTexts(site, ada.id), [["<b>first", "<b>second"]]);
+    await site.post("/account", { body, headers: { cookie: ada.cookie } });
+    assert.deepEqual(await listTexts(site, ada.id), [["<b>first"]]);
   }));

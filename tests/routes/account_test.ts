@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import { createSignInLimiter } from "@/server/accounts/sign_in_limiter.ts";
-import { saveDraft } from "@/server/submissions/drafts.ts";
+import { storeDraft } from "@/tests/support/storage/store_draft.ts";
 import {
   archiveCohort,
   createCohort,
@@ -261,7 +261,7 @@ Deno.test("signing in starts a new session, and keeps the work done before it", 
       source: "mine",
       updatedAt: "2026",
     };
-    await saveDraft(site.db, draft);
+    await storeDraft(site.db, draft);
 
     const { email, password } = ADA;
     const signedIn = await otherBrowser.post("/account/sign-in", {

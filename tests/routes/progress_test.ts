@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
-import { saveDraft } from "@/server/submissions/drafts.ts";
+import { storeDraft } from "@/tests/support/storage/store_draft.ts";
 import { createLearnerWithVerdict } from "@/tests/server/create_learner_with_verdict.ts";
 import { type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
@@ -12,7 +12,7 @@ async function createLearner({ db, sessions }: FakeSite): Promise<{ id: string; 
   const { learner, cookie } = await sessions.newLearner(new Request("http://localhost:8000/"));
   const { id, name } = learner;
   await insertLearnerIfMissing(db, { id, name, createdAt: AT });
-  await saveDraft(db, { learnerId: id, slug: "vector-clock", source: "// mine", updatedAt: AT });
+  await storeDraft(db, { learnerId: id, slug: "vector-clock", source: "// mine", updatedAt: AT });
   return { id, cookie: cookie.split(";")[0] };
 }
 

@@ -22,6 +22,7 @@ export function withCampus(body: (campus: Campus) => Promise<void>): Promise<voi
     const campus = new Campus(site);
     await postAccountForm(campus.laptop, "sign-up", { name: "ada" });
     await postAccountForm(campus.phone, "sign-in", { name: "ada" });
+    campus.laptop.cookies.delete("note");
     await campus.backUp();
     const [result] = await Promise.allSettled([body(campus)]);
     const broken = [...campus.laws.broken].map(([law, evidence]) => `${law}, but ${evidence}`);
@@ -154,6 +155,7 @@ export class Campus {
       }
     }
     for (const name of PEOPLE) {
+      if (await this.#findId(name) === undefined) continue;
       const account = await this.readAccount(name);
       this.laws.checkAccount(name, account);
       const stage = Number(account.match(/bestCount\\":\[\d+,(\d+)/)?.[1] ?? 0);

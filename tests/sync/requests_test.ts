@@ -58,7 +58,10 @@ Deno.test("a request that only reads ends after any fault", async () => {
 Deno.test("a refusal ends a change at once, with the server's reason", () =>
   withCampus(async (campus) => {
     const body = { ...SUBMISSION.body, slug: "other" };
-    const outcome = send(await campus.open(campus.laptop), "/api/submissions", { ...SUBMISSION, body });
+    const outcome = send(await campus.open(campus.laptop), "/api/submissions", {
+      ...SUBMISSION,
+      body,
+    });
     await campus.wait();
 
     assert.deepEqual([outcome.error.status, outcome.error.message], [404, "No such exercise."]);

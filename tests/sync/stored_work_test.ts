@@ -46,7 +46,8 @@ async function storeAccount(db, { progress, draft }): Promise<void> {
   const { id } = await db.selectFrom("learners").select("id").executeTakeFirstOrThrow();
   await sql`alter table drafts drop column versions`.execute(db);
   await sql`create table set_aside (updated_at text)`.execute(db);
-  await db.insertInto("progress").values({ learner_id: id, entries: JSON.stringify(progress) }).execute();
+  await db.insertInto("progress").values({ learner_id: id, entries: JSON.stringify(progress) })
+    .execute();
   await db.insertInto("drafts")
     .values({ learner_id: id, slug: "vector-clock", source: draft, version: 1, updated_at: "2027" })
     .execute();
@@ -57,7 +58,9 @@ for (const [version, stored] of Object.entries({ "1.6": storedBy16, "1.7": store
   Deno.test(`what ${version} has stored in browsers opens, online and offline`, async () => {
     for (const network of ["working", "offline"]) {
       await withStoredWork(stored, async (campus) => {
-        for (const [name, work] of Object.entries({ phone: CONFIRMED, laptop: UNSENT, lab: GUESTS })) {
+        for (
+          const [name, work] of Object.entries({ phone: CONFIRMED, laptop: UNSENT, lab: GUESTS })
+        ) {
           campus[name].network = network;
           assert.deepEqual(readPage(await campus.open(campus[name])), work, `${name}, ${network}`);
         }

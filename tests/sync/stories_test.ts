@@ -40,8 +40,14 @@ Deno.test("after an offline edit and an online one, both devices ask, and one ch
     await campus.wait();
 
     for (const field of FIELDS) {
-      assert.deepEqual([phone.read(field), phone.read(field, OTHER_DRAFT)], [offline[field], online[field]]);
-      assert.deepEqual([laptop.read(field), laptop.read(field, OTHER_DRAFT)], [online[field], offline[field]]);
+      assert.deepEqual([phone.read(field), phone.read(field, OTHER_DRAFT)], [
+        offline[field],
+        online[field],
+      ]);
+      assert.deepEqual([laptop.read(field), laptop.read(field, OTHER_DRAFT)], [
+        online[field],
+        offline[field],
+      ]);
       await campus.choose(laptop, field, "other");
     }
     await campus.wait(CALM_MS);
@@ -84,7 +90,10 @@ Deno.test("a closing page sends its last keystroke, and any page sends what an e
     const key = `truthlab:${await campus.laptop.readOwner()}:draft:gcounter.py`;
     campus.laptop.storage.setItem(key, "# Unsent");
     await campus.open(campus.laptop);
-    assert.match(await campus.readAccount("ada"), /"gcounter","language":"python","source":"# Unsent"/);
+    assert.match(
+      await campus.readAccount("ada"),
+      /"gcounter","language":"python","source":"# Unsent"/,
+    );
   }));
 
 Deno.test("a draft that the server refuses says why, and stays in the browser", () =>
@@ -217,7 +226,10 @@ Deno.test("after a restore, many saves on another device do not replace a text t
 
     const tab = await campus.open(campus.laptop);
 
-    assert.deepEqual([tab.read("Draft"), tab.read("Draft", OTHER_DRAFT)], [lost.Draft, phone.read("Draft")]);
+    assert.deepEqual([tab.read("Draft"), tab.read("Draft", OTHER_DRAFT)], [
+      lost.Draft,
+      phone.read("Draft"),
+    ]);
   }));
 
 Deno.test("Back shows what was written in the meantime", () =>

@@ -8,7 +8,7 @@ import * as languages from "./0031_languages.ts";
 const UNDO = [
   "drop table drafts",
   "alter table submissions drop column language",
-  "alter table set_aside drop column language",
+  "create table set_aside (id text)",
   "alter table shares drop column language",
   "alter table cohorts drop column languages",
   "alter table regrade_jobs drop column grader_hash",

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { saveDraft } from "@/server/submissions/drafts.ts";
+import { storeDraft } from "@/tests/support/storage/store_draft.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
@@ -71,10 +71,10 @@ Deno.test("every staff page shows a member with only a draft as working", () =>
     const [{ revision }, exported] = [await readMatrix(), await readExport()];
     const draft = { slug, source: "//", updatedAt: "2027-01-02T10:00:00.000Z" };
     for (const learnerId of ["Ada", "Cyd", "Fay"]) {
-      await saveDraft(site.db, { ...draft, learnerId });
+      await storeDraft(site.db, { ...draft, learnerId });
     }
     const later = { language: "python", updatedAt: "2027-01-03T11:00:00.000Z" } as const;
-    await saveDraft(site.db, { ...draft, ...later, learnerId: "Fay" });
+    await storeDraft(site.db, { ...draft, ...later, learnerId: "Fay" });
 
     assert.notEqual((await readMatrix()).revision, revision);
     assert.equal(await readExport(), exported);
