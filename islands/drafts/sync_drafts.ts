@@ -83,7 +83,7 @@ async function exchange(draft: PageDraft): Promise<void> {
   const own = draft.read();
   const report = ({ status, message }: ApiError) =>
     draft.report(
-      status === 0 || status === 502 || status === 504 ? "unreachable" : { refusal: message },
+      status === 0 || status >= 500 && status !== 503 ? "unreachable" : { refusal: message },
     );
   try {
     const copy = await sendRequest<Draft>(`/api/drafts?name=${encodeURIComponent(draft.name)}`, {

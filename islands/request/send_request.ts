@@ -15,13 +15,16 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
   /** True if the server runs a program to answer. That may take long, and changes nothing. */
   readonly isReplay?: boolean;
-  /** True if nobody waits for the answer. The request then also outlasts a busy server. */
+  /**
+   * True if nobody waits for the answer, and taking effect twice does no harm. The request then also
+   * outlasts a server that is busy or was interrupted.
+   */
   readonly isBackground?: boolean;
   /** Learns of each failed attempt that will be repeated. Without it, a change shows a notice. */
   readonly onRetry?: (error: ApiError) => void;
 }
 
-/** The window gets this event when `countUnanswered()` changes. */
+/** The window gets this event when `hasUnansweredChange()` changes. */
 export const UNANSWERED_EVENT = "truthlab:unanswered";
 
 /** The limit doubles with each attempt, so that a slow connection gets through in the end. */
@@ -66,10 +69,14 @@ export async function sendRequest<Answer>(
       ...options,
       key,
     });
+  } catch (error) {
+    if (!options.isBackground || (error as ApiError).code !== OUTCOME_UNKNOWN) throw error;
   } finally {
     leaveFirstChange(key);
     if (unansweredKeys.delete(key)) dispatchEvent(new Event(UNANSWERED_EVENT));
   }
+  await pause(PAUSE_MS_MAX);
+  return await sendRequest(path, options);
 }
 
 /** Returns whether the outcome of a change is unknown, and its caller does not show that. */
@@ -142,9 +149,10 @@ async function attempt(
   }
 }
 
-/** Returns whether the site's own answer is missing. A proxy's errors have no code. */
+/** Returns whether a change may have taken effect all the same. A proxy's errors have no code. */
 function isInconclusive({ status, code }: ApiError): boolean {
-  return status === 0 || code === "still-running" || (status >= 500 && code === undefined);
+  if (status === 503) return code === undefined;
+  return status === 0 || status >= 500 || code === "still-running";
 }
 
 async function enterFirstChange(key: string, signal: AbortSignal): Promise<void> {

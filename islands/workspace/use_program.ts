@@ -70,31 +70,7 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const hasEditor = loadedEditor !== undefined && loadedEditor === editor.current;
   const [typeCheck, setTypeCheck] = useState<TypeCheckState>({ kind: "waiting" });
   const { formatError, format } = useFormat(editor);
-  const changes = useMemo(() => new EventTarget(), []);
-  const name = nameDraft(slug, language);
-  const history = useStoredHistory(name, editor);
-  const announceChange = (): void => {
-    latestOptions.current.onChange();
-    changes.dispatchEvent(new Event("change"));
-  };
-  useEffect(() => {
-    // Text that was typed before the script ran replaces nothing. HTML drops a leading line break.
-    const isTyped = files !== undefined && program.read().trim() !== files.source.trim();
-    if (isTyped) getPageDraft(name).edit(program.read(), []);
-  }, [files]);
-  const draft = useDraft(files && name, (source) => {
-    program.write(source ?? files!.source);
-    announceChange();
-  });
-  const handleChange = (): void => {
-    draft.edit(program.read());
-    history.saveSoon();
-    announceChange();
-  };
-  const replace = (source: string): void => {
-    program.write(source);
-    handleChange();
-  };
+  const { changes, draft, history, handleChange, replace } = useProgramDraft(program, options);
   useEffect(() => {
     setHasScript(true);
     setTypeCheck({ kind: "waiting" });
@@ -129,6 +105,41 @@ export function useProgram(options: ProgramOptions): ProgramEditor {
   const state = { hasScript, hasEditor, typeCheck, formatError, changes };
   const actions = { handleChange, replace, format, read: program.read, jump: program.jump };
   return { ...elements, ...state, ...actions, draft };
+}
+
+/** Keeps the program as a draft, and announces each change. */
+function useProgramDraft(
+  program: ReturnType<typeof useOpenProgram>,
+  { slug, language, files, onChange }: ProgramOptions,
+) {
+  const latestOnChange = useRef(onChange);
+  latestOnChange.current = onChange;
+  const changes = useMemo(() => new EventTarget(), []);
+  const name = nameDraft(slug, language);
+  const history = useStoredHistory(name, program.editor);
+  const announceChange = (): void => {
+    latestOnChange.current();
+    changes.dispatchEvent(new Event("change"));
+  };
+  useEffect(() => {
+    // Text that was typed before the script ran replaces nothing. HTML drops a leading line break.
+    const isTyped = files !== undefined && program.read().trim() !== files.source.trim();
+    if (isTyped) getPageDraft(name).edit(program.read(), []);
+  }, [files]);
+  const draft = useDraft(files && name, (source) => {
+    program.write(source ?? files!.source);
+    announceChange();
+  });
+  const handleChange = (): void => {
+    draft.edit(program.read());
+    history.saveSoon();
+    announceChange();
+  };
+  const replace = (source: string): void => {
+    program.write(source);
+    handleChange();
+  };
+  return { changes, draft, history, handleChange, replace };
 }
 
 /**

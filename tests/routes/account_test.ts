@@ -246,7 +246,7 @@ Deno.test("errors are shown next to their fields, and no account is created", ()
     assert.deepEqual(await idsOf(site), []);
   }));
 
-Deno.test("signing in starts a new session, and keeps the work done before it", () =>
+Deno.test("signing in starts a new session, and asks before the work done before it joins", () =>
   withFakeSite(async (site) => {
     const first = browse(site);
     await first.post("/account/sign-up", ADA);
@@ -269,7 +269,15 @@ Deno.test("signing in starts a new session, and keeps the work done before it", 
       password,
     });
 
-    assert.equal(signedIn.status, 303);
+    const question = signedIn.headers.get("location");
+    assert.equal(question, "/account/guest-work?from=%2Faccount");
+    assert.match(await (await otherBrowser.get(question)).text(), /left 1 draft\./);
+    const declined = await otherBrowser.post(question, { whose: "other" });
+    assert.equal(declined.headers.get("location"), "/account");
+    assert.deepEqual(new Set(await idsOf(site)), new Set([ada, anonymous]));
+
+    await otherBrowser.post(question, { whose: "mine" });
+
     assert.deepEqual(await idsOf(site), [ada]);
     const drafts = await site.db.selectFrom("drafts").select(["learner_id", "source"]).execute();
     assert.deepEqual(drafts.map(({ learner_id, source }) => [learner_id, source]), [[ada, "mine"]]);

@@ -66,11 +66,13 @@ Deno.test("a token that was created before signing up stops working", () =>
       form(account, { cookie: secondToken.cookie }),
     );
     assert.equal(signedIn.status, 303);
+    const cookie = signedIn.headers.getSetCookie().find((each) => each.startsWith("session="))!
+      .split(";")[0];
+    const bothCookies = { cookie: `${cookie}; ${secondToken.cookie}` };
+    await site.post("/account/guest-work", form({ whose: "mine" }, bothCookies));
     assert.ok(!await isGood(secondToken.token));
 
     // Tokens that were created in the account stay valid.
-    const cookie = signedIn.headers.getSetCookie().find((each) => each.startsWith("session="))!
-      .split(";")[0];
     const createdPage = await site.post(PAGE, form({ name: "own" }, { cookie }));
     const [token] = (await createdPage.text()).match(/truthlab_[\w-]{43}/)!;
     assert.ok(await isGood(token));

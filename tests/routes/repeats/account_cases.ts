@@ -22,6 +22,11 @@ export const ACCOUNT_CASES: RepeatCases = {
     await saveDraft(guest);
     return () => guest.press("/account/sign-in", "Sign in", ADA);
   },
+  "POST /account/guest-work": async ({ guest }) => {
+    await saveDraft(guest);
+    await guest.press("/account/sign-in", "Sign in", ADA);
+    return () => guest.press("/account/guest-work", "Yes, add it to my account");
+  },
   "POST /account/sign-out": ({ ada }) => () => ada.press("/account", "Sign out"),
   "POST /account/sessions, one": async ({ ada, guest }) => {
     await guest.press("/account/sign-in", "Sign in", ADA);

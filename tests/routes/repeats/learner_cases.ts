@@ -3,6 +3,7 @@ import {
   createTestCounterexample,
   createTestEvent,
 } from "@/explanations/story/create_test_events.ts";
+import { createDraft } from "@/lib/draft.ts";
 import { encodeSharedRun } from "@/lib/share_link.ts";
 import { formatUtcDate } from "@/server/practice/daily_task.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";
@@ -13,6 +14,7 @@ import { type RepeatCases, type Scene, slug } from "./scene.ts";
 import { SITE, type Visitor } from "./visitor.ts";
 
 export const PROGRAM = { slug, source: "let a = 1;" };
+const DRAFT = createDraft({ writer: "page", counter: 1, text: "let a;" });
 const DAILY_TASK = `/api/break/day/${formatUtcDate()}`;
 
 export const LEARNER_CASES: RepeatCases = {
@@ -24,6 +26,9 @@ export const LEARNER_CASES: RepeatCases = {
     ada.press(`/exercises/${slug}`, "form[action='/api/submissions']", PROGRAM),
   "PUT /api/exercises/:slug/draft": ({ ada }) => () => saveDraft(ada),
   "PUT /api/exercises/:slug/draft, as a first write": ({ guest }) => () => saveDraft(guest),
+  "PUT /api/drafts": ({ ada }) => () => ada.send("PUT", `/api/drafts?name=${slug}`, DRAFT),
+  "PUT /api/drafts, as a first write": ({ guest }) => () =>
+    guest.send("PUT", "/api/drafts?name=answer/summary/why", DRAFT),
   "POST /api/exercises/:slug/hints, by a script": ({ guest }) => () =>
     guest.send("POST", `/api/exercises/${slug}/hints`, { number: 1 }),
   "POST /api/exercises/:slug/hints, by a form": ({ ada }) => () =>
