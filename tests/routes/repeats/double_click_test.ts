@@ -20,7 +20,9 @@ import { SITE } from "./visitor.ts";
 
 /** Sends a request twice at once. Returns the second answer, since a browser drops the first. */
 async function doubleClick(scene: Scene, request: CaughtRequest): Promise<Response> {
-  return (await Promise.all(scene.processes.map((each) => deliver(each, request))))[1];
+  const [first, second] = await Promise.all(scene.processes.map((each) => deliver(each, request)));
+  assert.equal(second.status, first.status);
+  return second;
 }
 
 /** Opens a path in the browser that sent a request, and got this answer. */
