@@ -33,7 +33,7 @@ export async function signInLearner(
     cookies.push(await createSignOutNote(db, previous));
   }
   return {
-    headers: new Headers(cookies.map((cookie) => ["Set-Cookie", cookie])),
+    headers: new Headers(cookies.map((cookie): [string, string] => ["Set-Cookie", cookie])),
     asksAboutGuest: !isSameLearner && await findGuestWork(ctx) !== undefined,
   };
 }

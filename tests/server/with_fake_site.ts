@@ -99,6 +99,7 @@ export function createFakeGrading(): GradingService & { readonly all: Submission
     endSubscriptions: () => {},
     draft: () => Promise.resolve({ source: "", version: 0, updatedAt: null }),
     saveDraft: (_, __, { source }) => Promise.resolve({ source, version: 1, updatedAt: "" }),
+    mergeDraft: (_, sent) => Promise.resolve(sent),
     replay: () => Promise.resolve({ kind: "played", played: null, choices: [] }),
     replaySolution: () => Promise.resolve({ events: [] }),
     gradeSamples: () => Promise.resolve([]),
@@ -153,10 +154,8 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
   const { dataDir, url } = scratch;
   const db = await openDatabase(dataDir, url);
   try {
-    const grading = {
-      ...createFakeGrading(),
-      mergeDraft: (key, sent) => mergeIntoDraft(db, key, sent),
-    };
+    const grading = createFakeGrading();
+    grading.mergeDraft = (key, sent) => mergeIntoDraft(db, key, sent);
     const log: Record<string, unknown>[] = [];
     const sessions = await createSessionService({ db, dataDir });
     const metrics = createMetrics();
