@@ -159,11 +159,10 @@ Deno.test("strangers push out their own oldest keys, and none of an account", ()
 Deno.test("with a full disk, requests still reach their routes", () =>
   withDatabase(async (db) => {
     if (isPostgres(db)) return;
-    await sql`vacuum`.execute(db);
     // SQLite raises a limit that is too low to the current size.
     await sql`pragma max_page_count = 1`.execute(db);
     const send = createSite(db);
 
-    for (let run = 1; run <= 100; run++) assert.equal(await send(`k${run}`), `200 run ${run}`);
-    assert((await listKeys(db)).length < 100);
+    for (let run = 1; run <= 300; run++) assert.equal(await send(`k${run}`), `200 run ${run}`);
+    assert((await listKeys(db)).length < 300);
   }));
