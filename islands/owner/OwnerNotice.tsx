@@ -143,7 +143,8 @@ function guardForms(owner: PageOwner, options: {
     if (action.origin !== location.origin || OPEN_TO_ANY_PAGE.includes(action.pathname)) return;
     action.searchParams.set(OWNER_PARAMETER, owner.learnerId);
     form.setAttribute("action", action.href);
-    if (confirmedForms.delete(form) || !hasTypedText(form)) return;
+    // A second click is not checked again, since the first may have signed the learner out.
+    if (confirmedForms.has(form) || !hasTypedText(form)) return;
     event.preventDefault();
     await askWhoIsSignedIn();
     if (owner.ownership !== "own") return options.onRefused();

@@ -88,7 +88,7 @@ Deno.test("after one visit, the course and Run work offline, and a draft is sent
     await page.goto(`${url}/exercises/${SLUG}`);
     await editor(page).waitFor();
     const draftResponse = page.waitForResponse((response) =>
-      response.url().endsWith("/draft") && response.request().method() === "PUT"
+      response.url().includes("/api/drafts?") && response.request().method() === "PUT"
     );
     await reconnect(page);
     assert.equal((await draftResponse).status(), 200);

@@ -77,10 +77,6 @@ Deno.test("double clicks sign up, announce, reset and delete once", async () => 
 
     await page.goto(`${proxy.url}/progress/delete`);
     await page.locator("[name=words]").fill("delete everything");
-    // With an edited field, the page would first ask who is signed in, and drop the second click.
-    await page.locator("[name=words]").evaluate((field: HTMLInputElement) => {
-      field.defaultValue = field.value;
-    });
     await proxy.doubleClick(page, "Delete everything");
     assert.match(await page.getByRole("heading", { level: 1 }).innerText(), /deleted/i);
     assert.deepEqual([...ada.errors, ...owner.errors], []);

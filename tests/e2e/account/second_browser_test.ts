@@ -39,7 +39,7 @@ const waitForKey = (page, key, json = "true") =>
 async function readOffline(page, slug) {
   await page.goto(`${site.url}/chapter/${slug}`);
   await page.getByRole("button", { name: "Check" }).first().waitFor();
-  await page.route("**/api/progress", (route) => route.abort());
+  await page.route("**/api/progress?*", (route) => route.abort());
   await page.locator("article footer").scrollIntoViewIfNeeded();
   await page.getByText("Marked as read.").waitFor();
 }

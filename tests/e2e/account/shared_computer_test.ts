@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import type { BrowserContext, Page } from "playwright-core";
 import { appendText } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
-import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
+import { assertAccessible, visit } from "../visit.ts";
+import { waitForSavedDraft } from "../wait_for_draft.ts";
 
 const SLUG = "vector-clock";
 const PASSWORD = "a few plain words";
@@ -23,11 +24,17 @@ async function signUp(page: Page, name: string): Promise<void> {
   await page.getByRole("heading", { level: 1, name }).waitFor();
 }
 
-async function signIn(page: Page, name: string): Promise<void> {
+/** @param answer the button to click when the site asks about a guest's work. */
+async function signIn(page: Page, name: string, answer?: RegExp): Promise<void> {
   await page.goto(`${site.url}/account/sign-in`);
   await page.getByLabel("E-mail address").fill(addressOf(name));
   await page.getByLabel("Password").fill(PASSWORD);
   await page.getByRole("button", { name: "Sign in", exact: true }).click();
+  if (answer !== undefined) {
+    await page.getByText("and left 1 submission and 1 draft.").waitFor();
+    await assertAccessible(page);
+    await page.getByRole("button", { name: answer }).click();
+  }
   await page.getByRole("heading", { level: 1, name }).waitFor();
 }
 
@@ -65,45 +72,33 @@ async function readWork(page: Page): Promise<{ draft: string; attempts: readonly
   }, SLUG);
 }
 
-function waitUntilSaved(page: Page): Promise<unknown> {
-  return page.waitForResponse((response) =>
-    response.url().endsWith("/draft") && response.request().method() === "PUT" && response.ok()
-  );
-}
-
-Deno.test("a learner's open page sends nothing to the next account", async () => {
+Deno.test("a sign-out hides a learner's open page, which submits only once they are back", async () => {
   const { page: other, close } = await visit(site.browser, WITHOUT_MOTION);
   try {
     await signUp(other, "Ada");
     const page = await openExercise(other.context());
-    await page.getByRole("tab", { name: "Hints" }).click();
+    await Promise.all([waitForSavedDraft(page, "typed by Ada"), type(page, "typed by Ada")]);
     await signOut(other);
     await page.getByText("You are signed out.").waitFor();
+    assert.doesNotMatch(await page.content(), /typed by Ada/);
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /typed by Ada/);
     await signUp(other, "Grace");
 
     await page.getByText("Another account is signed in.").waitFor();
-    await type(page, "typed by Ada");
-    await page.getByRole("button", { name: "Show the first hint" }).click();
-    await page.getByText(/^This page belongs to an account that is no longer signed in/).waitFor();
-    await page.getByRole("button", { name: "Submit" }).click();
-    await page.getByText("Not submitted yet").waitFor();
-    await assertPartAccessible(page, "body");
-
+    await page.keyboard.press("Control+Shift+Enter");
+    await assertAccessible(page, "[role=status]");
     assert.deepEqual(await readWork(other), { draft: "", attempts: [] });
-    await other.goto(`${site.url}/exercises/${SLUG}`);
-    await other.locator(".cm-content").first().waitFor();
-    await other.getByRole("tab", { name: "Hints" }).click();
-    await other.getByText("0 of 3 shown").waitFor();
-    await other.locator(".cm-content").first().waitFor();
-    assert.doesNotMatch(await programIn(other), /typed by Ada/);
+    const next = await openExercise(other.context());
+    assert.doesNotMatch(await programIn(next), /typed by Ada/);
+    await next.close();
 
-    // After Ada has signed in again, her page continues and submits her program.
     await signOut(other);
     await signIn(other, "Ada");
+    await page.getByText("Your draft is saved.", { exact: true }).waitFor();
+    await page.getByRole("button", { name: "Submit" }).click();
     await page.getByText(/^Not yet: \d+ of \d+ hidden checks/).waitFor();
-    await page.getByText("Another account is signed in.").waitFor({ state: "detached" });
-    const { attempts: [submitted] } = await readWork(other);
-    assert.match(submitted, /typed by Ada/);
+    const { attempts } = await readWork(other);
+    assert.deepEqual(attempts.map((source) => source.includes("typed by Ada")), [true]);
   } finally {
     await close();
   }
@@ -120,7 +115,7 @@ Deno.test("a page whose session has ended says so, and saves once its learner si
     await page.getByText("You are signed out.").waitFor();
     assert.equal((await readWork(other)).draft, "");
 
-    const saved = waitUntilSaved(page);
+    const saved = waitForSavedDraft(page, "typed without a session");
     await signIn(other, "Barbara");
     await saved;
     assert.match((await readWork(other)).draft, /typed without a session/);
@@ -135,14 +130,12 @@ Deno.test("a form of one account's page keeps its text, and does nothing in anot
     await signUp(other, "Katherine");
     const page = await other.context().newPage();
     await page.goto(`${site.url}/account/tokens`);
-    await signOut(other);
-    await signUp(other, "Dorothy");
+    await page.getByLabel("Name of the new token").fill("laptop");
+    await other.context().clearCookies();
 
-    const name = page.getByLabel("Name of the new token");
-    await name.fill("laptop");
     await page.getByRole("button", { name: "Create token" }).click();
     await page.getByText(/^Nothing was sent/).waitFor();
-    assert.equal(await name.inputValue(), "laptop");
+    await signUp(other, "Dorothy");
     await other.goto(`${site.url}/account/tokens`);
     await other.getByText("None yet.").waitFor();
 
@@ -163,7 +156,7 @@ Deno.test("the Back button does not show a learner's page to the next one", asyn
   try {
     await signUp(page, "Evelyn");
     await page.goto(`${site.url}/exercises/${SLUG}`);
-    const saved = waitUntilSaved(page);
+    const saved = waitForSavedDraft(page, "typed by Evelyn");
     await type(page, "typed by Evelyn");
     await saved;
     await signOut(page);
@@ -208,22 +201,30 @@ Deno.test("text that a learner wrote offline waits for that learner", async () =
   }
 });
 
-Deno.test("anonymous work continues in the account that the learner signs in to", async () => {
+Deno.test("a guest's work joins only the account whose owner says that it is theirs", async () => {
   const { page: other, close } = await visit(site.browser, WITHOUT_MOTION);
   try {
-    await signUp(other, "Hedy");
-    await signOut(other);
+    for (const name of ["Hedy", "Ben"]) {
+      await signUp(other, name);
+      await signOut(other);
+    }
     const page = await openExercise(other.context());
-    const first = waitUntilSaved(page);
-    await type(page, "before the sign-in");
-    await first;
-    await signIn(other, "Hedy");
+    await Promise.all([waitForSavedDraft(page, "before the"), type(page, "before the sign-in")]);
+    await page.getByRole("button", { name: "Submit" }).click();
+    await page.getByText(/^Not yet: \d+ of \d+ hidden checks/).waitFor();
 
-    const savedAgain = waitUntilSaved(page);
-    await type(page, "after the sign-in");
-    await savedAgain;
+    await signIn(other, "Ben", /^No/);
+    await page.getByText("Somebody has signed in.").waitFor();
+    assert.deepEqual(await readWork(other), { draft: "", attempts: [] });
+    assert.equal(await other.getByText("Was that you?").count(), 0);
+    await signOut(other);
 
-    assert.match((await readWork(other)).draft, /before the sign-in\n\/\/ after the sign-in/);
+    await signIn(other, "Hedy", /^Yes/);
+    await Promise.all([waitForSavedDraft(page, "after the"), type(page, "after the sign-in")]);
+
+    const { draft, attempts } = await readWork(other);
+    assert.match(draft, /before the sign-in\n\/\/ after the sign-in/);
+    assert.equal(attempts.length, 1);
   } finally {
     await close();
   }

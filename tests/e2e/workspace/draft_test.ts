@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { appendText } from "../edit_program.ts";
+import { appendText, pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
+import { waitForSavedDraft } from "../wait_for_draft.ts";
 
 const SLUG = "vector-clock";
 
@@ -24,10 +25,7 @@ async function open(page: Page): Promise<void> {
 
 /** Adds text at the end, and waits until the server has stored it. */
 async function appendAndSend(page: Page, text: string): Promise<void> {
-  const draftResponse = page.waitForResponse((response) =>
-    response.url().endsWith("/draft") && response.request().method() === "PUT" &&
-    response.request().postDataJSON().source.endsWith(text)
-  );
+  const draftResponse = waitForSavedDraft(page, text);
   await appendText(page, text);
   await draftResponse;
 }
@@ -48,7 +46,7 @@ Deno.test("a draft follows its learner to another browser, and conflicting draft
     await appendAndSend(secondVisit.page, "\n// from the second");
     await appendAndSend(firstVisit.page, "\n// from the first again");
     const question = firstVisit.page.getByRole("alert");
-    await question.getByText("Another page has saved a draft of this program").waitFor();
+    await question.getByText("Another page has saved a different draft").waitFor();
     await question.getByRole("button", { name: "Compare" }).click();
     await firstVisit.page.getByText(
       "Your program differs from the other draft in one place.",
@@ -64,41 +62,40 @@ Deno.test("a draft follows its learner to another browser, and conflicting draft
     await firstVisit.page.keyboard.press("Control+z");
     await firstVisit.page.locator(".cm-line", { hasText: "// from the first again" }).waitFor();
     assert.deepEqual(secondVisit.errors, []);
-    // The browser logs the response with status 409.
-    assert.deepEqual(firstVisit.errors.filter((error) => !error.includes("409")), []);
+    assert.deepEqual(firstVisit.errors, []);
   } finally {
     await firstVisit.close();
     await secondVisit.close();
   }
 });
 
-Deno.test("one learner's data in the browser is not available to the next", async () => {
+Deno.test("a guest whose cookie is gone keeps their draft, and the server gets it again", async () => {
   const { page, errors, close } = await visit(site.browser);
-  const context = page.context();
   try {
     await open(page);
-    await appendAndSend(page, "\n// the first learner's");
-    // Load the page again, now that the learner has a cookie.
-    await open(page);
-    const first = await context.cookies();
+    await appendAndSend(page, "\n// the guest's");
+    await page.context().clearCookies();
 
-    await context.clearCookies();
-    await open(page);
-    assert.doesNotMatch(await program(page), /the first learner's/);
-    const storedText = await page.evaluate(() => JSON.stringify(localStorage));
-    assert.doesNotMatch(storedText, /the first learner's/);
-    await appendAndSend(page, "\n// the second learner's");
+    await Promise.all([waitForSavedDraft(page, "// the guest's"), open(page)]);
 
-    await open(page);
-    await context.clearCookies();
-    await context.addCookies(first);
-    await open(page);
-    // The server returns the learner's own draft.
-    await page.waitForFunction(() =>
-      document.querySelector("textarea")?.value.includes("the first learner's")
-    );
-    assert.doesNotMatch(await program(page), /the second learner's/);
+    assert.match(await program(page), /the guest's/);
     assert.deepEqual(errors, []);
+  } finally {
+    await close();
+  }
+});
+
+Deno.test("a draft near the limit is saved in any script, and one past it says why it is not", async () => {
+  const { page, close } = await visit(site.browser);
+  try {
+    await open(page);
+    const longest = `// ${"注释".repeat(9)}\n`.repeat(1_120);
+    await Promise.all([waitForSavedDraft(page, longest), pasteProgram(page, longest)]);
+
+    await pasteProgram(page, longest.repeat(3));
+    await page.getByText(/^Your draft is only in this browser\..* The limit is 64 KiB/).waitFor();
+    await page.getByRole("button", { name: "Run", exact: true }).click();
+    await page.locator("#result").getByText(/190\.3 KiB\. The limit is 64 KiB/).waitFor();
   } finally {
     await close();
   }
@@ -134,7 +131,7 @@ Deno.test("a program is compared with the starter and with an earlier attempt", 
   }
 });
 
-Deno.test("a reset can be undone", async () => {
+Deno.test("a reset can be undone, until the program is edited again", async () => {
   const { page, close } = await visit(site.browser);
   try {
     await open(page);
@@ -146,6 +143,11 @@ Deno.test("a reset can be undone", async () => {
     await page.getByRole("button", { name: "Undo the reset" }).click();
 
     assert.equal(await program(page), `${starter}\n// mine`);
+
+    await page.getByRole("button", { name: "Reset", exact: true }).click();
+    await page.getByRole("button", { name: "Undo the reset" }).waitFor();
+    await appendText(page, "\n// newer");
+    await page.getByRole("button", { name: "Reset", exact: true }).waitFor();
   } finally {
     await close();
   }

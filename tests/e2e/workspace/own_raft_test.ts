@@ -55,7 +55,7 @@ Deno.test("one click after the pass runs the program that passed, and not a late
     assert.match(await page.locator(":focus").innerText(), /^Run your Raft on/);
     await appendText(page, `throw new Error("unfinished");`);
     await page.waitForFunction(() =>
-      /unfinished/.test(localStorage["truthlab:draft:raft-election"])
+      /unfinished/.test(localStorage["truthlab:versions:raft-election"])
     );
     await button.click();
     await page.getByText("Your draft is different").waitFor();
