@@ -40,6 +40,8 @@ export function readDraftText(name: string): string | undefined {
 export class PageDraft extends EventTarget {
   /** False while the browser refuses to store the draft, which then lasts until the page closes. */
   isStored = true;
+  /** True from an edit on this page until the server has it. */
+  hasNewEdit = false;
   problem: DeliveryProblem | undefined;
   /** The fingerprint of the server's copy, when it last answered. */
   #serverFingerprint: string | undefined;
@@ -81,6 +83,7 @@ export class PageDraft extends EventTarget {
   edit(text: string, replaced: readonly (string | undefined)[]): void {
     const draft = this.read();
     this.#write(editDraft(draft, { writer: this.#writer, text, replaced }));
+    this.hasNewEdit = true;
     this.dispatchEvent(new Event("change"));
     dispatchEvent(new CustomEvent(DRAFT_EDITED_EVENT, { detail: this.name }));
   }
@@ -95,6 +98,7 @@ export class PageDraft extends EventTarget {
 
   confirm(serverFingerprint: string): void {
     this.#serverFingerprint = serverFingerprint;
+    if (this.isOnServer) this.hasNewEdit = false;
     this.report(undefined);
   }
 

@@ -54,7 +54,9 @@ async function compareDrafts(): Promise<void> {
     const draft = getPageDraft(name);
     const fingerprint = fingerprints.get(name) ?? fingerprintDraft(NO_DRAFT);
     if (fingerprint === fingerprintDraft(draft.read())) draft.confirm(fingerprint);
-    else await synchronize(name);
+    // Only an edit creates a guest. Its cookie would replace the one with which a sign-up whose answer
+    // was lost can be repeated.
+    else if (owner.learnerId !== NOBODY || draft.hasNewEdit) await synchronize(name);
   }
 }
 

@@ -29,10 +29,9 @@ export function useSubmission(options: RunResultOptions, startOperation: () => R
   const submit = useSubmitter(language);
   usePassEffects(attempts, options);
 
-  const send = async () => {
+  const send = async (source = read()): Promise<void> => {
     if (isSubmitting) return;
     const operation = startOperation();
-    const source = read();
     const refusal = findSourceError(source);
     if (refusal !== undefined) return operation.show({ kind: "refused", message: refusal });
     setSubmitting(true);
@@ -50,7 +49,7 @@ export function useSubmission(options: RunResultOptions, startOperation: () => R
       follow(operation, { id, createdAt: new Date().toISOString() });
     } catch (error) {
       const isUnknown = error instanceof ApiError && error.code === OUTCOME_UNKNOWN;
-      if (!isUnknown) return showFailure(operation, error, { retry: send });
+      if (!isUnknown) return showFailure(operation, error, { retry: () => send(source) });
       operation.show({ kind: "unanswered", isFinal: true });
       refresh();
     } finally {

@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { SourcePosition } from "@/engine/types.ts";
 import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import type { Definition } from "../language/protocol.ts";
+import { getPageOwner } from "../owner/page_owner.ts";
 import { useCarry } from "./use_carry.ts";
 import { useCodeDisplay } from "./use_code_display.ts";
 import { type ProgramEditor, useProgram } from "./use_program.ts";
@@ -59,7 +60,8 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     givenSource: files?.beginning.source,
   });
   const start = (operation: () => void): void => {
-    if (files === undefined) return;
+    // A page that is hidden after a sign-out still gets the keys.
+    if (files === undefined || getPageOwner().ownership !== "own") return;
     layout.open("result");
     operation();
   };

@@ -129,6 +129,8 @@ Deno.test("a form of one account's page keeps its text, and does nothing in anot
   try {
     await signUp(other, "Katherine");
     const page = await other.context().newPage();
+    // The page must not find out by itself that the session has ended.
+    await page.route("**/api/progress?*", (route) => route.abort());
     await page.goto(`${site.url}/account/tokens`);
     await page.getByLabel("Name of the new token").fill("laptop");
     await other.context().clearCookies();

@@ -69,16 +69,17 @@ Deno.test("a draft follows its learner to another browser, and conflicting draft
   }
 });
 
-Deno.test("a guest whose cookie is gone keeps their draft, and the server gets it again", async () => {
+Deno.test("a guest whose cookie is gone keeps their draft", async () => {
   const { page, errors, close } = await visit(site.browser);
   try {
     await open(page);
     await appendAndSend(page, "\n// the guest's");
     await page.context().clearCookies();
 
-    await Promise.all([waitForSavedDraft(page, "// the guest's"), open(page)]);
+    await open(page);
+    await appendAndSend(page, "\n// more");
 
-    assert.match(await program(page), /the guest's/);
+    assert.match(await program(page), /the guest's\n\/\/ more/);
     assert.deepEqual(errors, []);
   } finally {
     await close();
