@@ -26,7 +26,7 @@ export default function GuestWorkChoice(props: GuestWorkChoiceProps): VNode {
       </p>
       <p class="text-[0.9375rem] text-muted">
         If the work is yours, it moves to your account, where submissions can count for your class.
-        It replaces nothing. Otherwise, it stays with this browser.
+        It replaces nothing. Otherwise, submissions and drafts stay with this browser.
       </p>
       <div class="flex flex-wrap gap-3">
         <Button name="whose" value="mine">Yes, add it to my account</Button>

@@ -27,7 +27,7 @@ export const NO_DRAFT: Draft = { versions: [], seen: {} };
 export const NUMBERED_WRITER = "numbered";
 
 /** Forgetting a writer loses nothing, but a browser that is far behind may bring back an old text. */
-const WRITERS_MAX = 100;
+const WRITERS_MAX = 500;
 const WRITER_PATTERN = /^[a-z0-9]{1,16}$/;
 
 /** Returns a name for a writer. Only one page may use it, and for one learner. */

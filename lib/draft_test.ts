@@ -52,13 +52,13 @@ Deno.test("an edit of the first version stays the first beside a rival", () => {
 
 Deno.test("a draft forgets old writers, but none whose version it still has", () => {
   let draft = createDraft({ writer: "rival", counter: 1, text: "rival" });
-  for (let page = 0; page < 300; page++) {
+  for (let page = 0; page < 600; page++) {
     const edit = { writer: `w${page}`, text: `${page}`, replaced: [`${page - 1}`] };
     draft = mergeDrafts(editDraft(draft, edit), draft);
   }
 
-  assert.deepEqual(listTexts(draft), ["299", "rival"]);
-  assert.ok(Object.keys(draft.seen).length <= 102 && isDraft(draft));
+  assert.deepEqual(listTexts(draft), ["599", "rival"]);
+  assert.ok(Object.keys(draft.seen).length <= 502 && isDraft(draft));
 });
 
 Deno.test("numbers order the versions of one learner, and not those of two", () => {

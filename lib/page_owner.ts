@@ -4,6 +4,9 @@
  */
 export const NOBODY = "nobody";
 
+/** A test student counts as an account, so that their texts stay apart from the guest's. */
+export const TEST_STUDENT_PREFIX = "account-test";
+
 /** Header that contains the page's owner in a request, and the current learner in a response. */
 export const OWNER_HEADER = "Page-Owner";
 
@@ -41,6 +44,11 @@ export function compareOwners(page: string, current: string): Ownership {
 
 export function isAccount(owner: string): boolean {
   return owner.startsWith("account-");
+}
+
+/** Returns whether an owner is an account that a person has signed in to. */
+export function isRealAccount(owner: string): boolean {
+  return isAccount(owner) && !owner.startsWith(TEST_STUDENT_PREFIX);
 }
 
 /** Returns the page that asks whether a guest's work belongs to the account, and then opens `from`. */

@@ -32,18 +32,28 @@ export function removeTexts(progress: SyncedProgress): SyncedProgress {
   return Object.fromEntries(entries);
 }
 
-/** Adds texts, by the names of their drafts, to all entries that have not been deleted. */
-export function addTexts(marks: SyncedProgress, texts: Map<string, string>): SyncedProgress {
+/** A draft's first version. */
+export interface EntryText {
+  readonly text: string;
+  /** Grows with each save by a page, and is 0 if the text came as an entry. */
+  readonly laterEpochs: number;
+}
+
+/** Turns marks into entries with the text of their drafts. An empty text counts as deleted. */
+export function addTexts(marks: SyncedProgress, texts: Map<string, EntryText>): SyncedProgress {
   const progress: Record<string, ProgressEntry> = { ...marks };
-  for (const [name, text] of texts) {
-    const key = name.replace(/^warm-up\//, WARM_UP_PREFIX).replace(/^answer\//, ANSWER_PREFIX);
-    const [epoch, rank, json] = marks[key] ?? [0, 0, "{}"];
-    if (json === "") continue;
-    const { given = [], isRight = true, ...others } = JSON.parse(json) ?? {};
+  for (const [name, { text, laterEpochs }] of texts) {
+    const key = toEntryKey(name);
+    const [epoch, rank, json] = marks[key] ?? [0, 0, ""];
+    const { given = [], isRight = true, ...others } = JSON.parse(json || "{}") ?? {};
     const value = isWarmUpKey(key) ? text : { given, isRight, text, ...others };
-    progress[key] = [epoch, rank, JSON.stringify(value)];
+    progress[key] = [epoch + laterEpochs, rank, text === "" ? "" : JSON.stringify(value)];
   }
   return progress;
+}
+
+export function toEntryKey(draftName: string): string {
+  return draftName.replace(/^warm-up\//, WARM_UP_PREFIX).replace(/^answer\//, ANSWER_PREFIX);
 }
 
 export function isWarmUpKey(key: string): boolean {

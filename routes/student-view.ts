@@ -1,4 +1,5 @@
 import { HttpError } from "fresh";
+import { createSignOutNote } from "@/server/accounts/sign_out.ts";
 import {
   createTestStudent,
   endStudentView,
@@ -16,6 +17,7 @@ export const handler = define.handlers({
     if (state.studentView !== undefined) {
       const response = ctx.redirect(`/teach/cohorts/${state.studentView.cohortId}`, 303);
       response.headers.append("Set-Cookie", endStudentView(ctx));
+      response.headers.append("Set-Cookie", await createSignOutNote(db, state.learner!));
       return response;
     }
     if (!state.isStaff) throw new HttpError(403, "Only staff can see the site as a student.");

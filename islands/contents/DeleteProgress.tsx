@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { isAccount } from "@/lib/page_owner.ts";
+import { isRealAccount } from "@/lib/page_owner.ts";
 import {
   changeProgress,
   type ChapterReadingProgress,
@@ -17,7 +17,9 @@ export function DeleteProgress() {
     setDeleted(deleted === undefined ? progress : undefined);
     changeProgress((current) => deleted === undefined ? NO_PROGRESS : restore(deleted, current));
   };
-  const place = isAccount(getPageOwner().learnerId) ? "in your account" : "only in this browser";
+  const place = isRealAccount(getPageOwner().learnerId)
+    ? "in your account"
+    : "only in this browser";
   return (
     <p class="mt-6 text-sm text-muted">
       <span role="status">

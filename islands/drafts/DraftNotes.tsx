@@ -26,10 +26,10 @@ export function DraftConflict({ draft: { other, choose }, compare, class: classN
   return (
     <div role="alert" class={`bg-warn/10 px-3 py-3 text-[0.9375rem] sm:px-4 ${className}`}>
       <p>
-        Another page has saved a different draft
+        There is another version of this draft
         {savedAt !== undefined && (
           <>
-            , <Timestamp iso={savedAt} />
+            , saved <Timestamp iso={savedAt} />
           </>
         )}. Both are kept until you choose one. Choosing deletes the other.
       </p>

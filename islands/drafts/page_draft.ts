@@ -69,7 +69,8 @@ export class PageDraft extends EventTarget {
       // Another tab has written in the same moment, over this page's last edit.
       this.#write(mergeDrafts(this.#draft, stored));
     } else {
-      // A writer's next version would count as replacing those that have left the storage.
+      // The draft has left the storage. Under the same name, the next save would claim to have seen
+      // this page's earlier versions.
       if (storedCounter === undefined && this.#writer in this.#draft.seen) {
         this.#writer = createWriter();
       }
@@ -81,6 +82,7 @@ export class PageDraft extends EventTarget {
 
   /** Saves a text in place of the versions that the learner has seen. */
   edit(text: string, replaced: readonly (string | undefined)[]): void {
+    getPageOwner().noteWork();
     const draft = this.read();
     this.#write(editDraft(draft, { writer: this.#writer, text, replaced }));
     this.hasNewEdit = true;

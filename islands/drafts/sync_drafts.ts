@@ -85,7 +85,7 @@ async function exchange(draft: PageDraft): Promise<void> {
   const own = draft.read();
   const report = ({ status, message }: ApiError) =>
     draft.report(
-      status === 0 || status >= 500 && status !== 503 ? "unreachable" : { refusal: message },
+      [0, 502, 504].includes(status) ? "unreachable" : { refusal: message },
     );
   try {
     const copy = await sendRequest<Draft>(`/api/drafts?name=${encodeURIComponent(draft.name)}`, {

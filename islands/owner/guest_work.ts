@@ -1,6 +1,6 @@
 /** What somebody has stored in this browser while signed out. Texts move only if they are claimed. */
 import { fingerprintDraft, joinDrafts, NO_DRAFT } from "@/lib/draft.ts";
-import { isAccount, NOBODY } from "@/lib/page_owner.ts";
+import { isRealAccount, NOBODY } from "@/lib/page_owner.ts";
 import {
   getDraftKey,
   getHistoryKey,
@@ -10,8 +10,11 @@ import {
 } from "../drafts/stored_drafts.ts";
 import { getStorageOf, moveValue, readJson } from "./storage_keys.ts";
 
-/** Storage key for the guest's drafts of which an account has said that they are not its own. */
+/** Storage key for the fingerprints of the guest's drafts that an account has declined. */
 const DECLINED_KEY = "truthlab:declined-guest";
+
+/** Storage key for the time at which an account last took over the guest's work. */
+const CLAIMED_KEY = "truthlab:claimed-guest";
 
 const guest = getStorageOf(NOBODY);
 
@@ -28,6 +31,11 @@ export function adoptGuestDrafts(owner: string): void {
     if (own !== undefined) guest.removeItem(getHistoryKey(name));
     moveValue(guest, getDraftKey(name), () => writeStoredDraft(account, name, joined));
   }
+  account.setItem(CLAIMED_KEY, String(Date.now()));
+}
+
+export function hasClaimedSince(owner: string, timeMs: number): boolean {
+  return Number(readJson(getStorageOf(owner), CLAIMED_KEY)) >= timeMs;
 }
 
 /**
@@ -35,7 +43,7 @@ export function adoptGuestDrafts(owner: string): void {
  * is somebody else. `islands/sync/` merges the progress that both have.
  */
 export function adoptGuestValues(owner: string): void {
-  if (!isAccount(owner) || countGuestDrafts() > 0) return;
+  if (!isRealAccount(owner) || countGuestDrafts() > 0) return;
   const account = getStorageOf(owner);
   for (const key of guest.listKeys().filter((key) => account.getItem(key) === null)) {
     moveValue(guest, key, (value) => account.setItem(key, value));
@@ -44,7 +52,7 @@ export function adoptGuestValues(owner: string): void {
 
 /** Returns whether the guest has drafts about which an account has not been asked. */
 export function hasUnclaimedDrafts(owner: string): boolean {
-  return isAccount(owner) && countGuestDrafts() > 0 &&
+  return isRealAccount(owner) && countGuestDrafts() > 0 &&
     readJson(getStorageOf(owner), DECLINED_KEY) !== identifyGuestDrafts();
 }
 

@@ -1,6 +1,12 @@
-import { compareOwners, isAccount, OWNER_HEADER, type Ownership } from "@/lib/page_owner.ts";
-import { countGuestDrafts } from "./guest_work.ts";
-import { migrateStorage, prepareStorage } from "./prepare_storage.ts";
+import {
+  compareOwners,
+  isAccount,
+  NOBODY,
+  OWNER_HEADER,
+  type Ownership,
+} from "@/lib/page_owner.ts";
+import { countGuestDrafts, hasClaimedSince } from "./guest_work.ts";
+import { finishSignOut, migrateStorage, prepareStorage } from "./prepare_storage.ts";
 import { LAST_OWNER_KEY, readLastOwner } from "./storage_keys.ts";
 
 /**
@@ -13,6 +19,8 @@ export class PageOwner {
   #ownership: Ownership = "own";
   /** Number of times that the page's learner or its ownership has changed. */
   #updateCount = 0;
+  /** Time at which this page first saved or submitted anything. */
+  #workedAtMs: number | undefined;
 
   constructor(ownerId: string) {
     this.#learnerId = ownerId;
@@ -35,6 +43,11 @@ export class PageOwner {
     const lastOwner = readLastOwner();
     // A browser without storage knows no last owner, and has nothing to keep apart.
     return compareOwners(this.#learnerId, lastOwner) === "own" || !canReadStorage();
+  }
+
+  /** Must be called before the page saves or submits anything. */
+  noteWork(): void {
+    this.#workedAtMs ??= Date.now();
   }
 
   /**
@@ -62,8 +75,9 @@ export class PageOwner {
    * @param signedInLearner Id of the learner who is signed in to the browser now, or `NOBODY`.
    */
   updateOwnership(signedInLearner: string): void {
-    // A guest's page goes where the guest's drafts have gone.
-    const isTakenOver = !isAccount(this.#learnerId) && countGuestDrafts() === 0;
+    // A guest's page passes to an account if there is no work to keep apart, or it was claimed.
+    const isTakenOver = !isAccount(this.#learnerId) && countGuestDrafts() === 0 &&
+      (this.#workedAtMs === undefined || hasClaimedSince(signedInLearner, this.#workedAtMs));
     const ownership = isTakenOver ? "own" : compareOwners(this.#learnerId, signedInLearner);
     const learnerId = ownership === "own" ? signedInLearner : this.#learnerId;
     if (ownership === this.#ownership && learnerId === this.#learnerId) return;
@@ -110,16 +124,18 @@ export function getPageOwner(): PageOwner {
  */
 function createPageOwner(): PageOwner {
   const { owner: renderedOwner, kept } = document.documentElement.dataset;
-  const lastStoredOwner = readLastOwner();
   migrateStorage();
   // Pages that were cached for offline use do not name a learner: they are the same for everybody.
   const isOwnerKnown = renderedOwner !== undefined && kept === undefined;
+  if (!isOwnerKnown) finishSignOut();
+  const lastStoredOwner = readLastOwner();
   const owner = new PageOwner(isOwnerKnown ? renderedOwner : lastStoredOwner);
   if (isOwnerKnown && !isFromHistory()) prepareStorage(renderedOwner);
   else owner.updateOwnership(lastStoredOwner);
   addEventListener("storage", ({ key, newValue }) => {
     if (key === LAST_OWNER_KEY && newValue !== null) owner.updateOwnership(newValue);
   });
+  addEventListener("focus", () => finishSignOut() && owner.updateOwnership(NOBODY));
   reloadPagesOfOthers(owner);
   return owner;
 }

@@ -52,6 +52,16 @@ export function prepareStorage(owner: string): void {
   });
 }
 
+/** Finishes a sign-out whose next page did not come from the server. Returns whether there was one. */
+export function finishSignOut(): boolean {
+  const note = parseBrowserNote(document.cookie);
+  if (note === undefined || note.event === "claimed" || note.owner !== readLastOwner()) {
+    return false;
+  }
+  prepareStorage(NOBODY);
+  return true;
+}
+
 function followNote({ event, owner, fingerprints = [] }: BrowserNote): void {
   const storage = getStorageOf(owner);
   if (event === "claimed") return adoptGuestDrafts(owner);

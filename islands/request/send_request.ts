@@ -58,6 +58,7 @@ export async function sendRequest<Answer>(
 ): Promise<Answer> {
   if ((options.method ?? "GET") === "GET" || options.isReplay) return await repeat(path, options);
   if (navigator.onLine === false && !options.isBackground) throw new ApiError(UNREACHABLE_MESSAGE);
+  getPageOwner().noteWork();
   const key = crypto.getRandomValues(new Uint8Array(16)).toHex();
   const showNotice = () => {
     unansweredKeys.add(key);
@@ -93,7 +94,7 @@ async function repeat<Answer>(path: string, options: KeyedOptions): Promise<Answ
   const { key, isBackground, isReplay, signal } = options;
   const owner = getPageOwner();
   const endMs = Date.now() + REPEAT_MS_MAX;
-  let isOpen = false;
+  let mayHaveArrived = false;
   for (let count = 0;; count++) {
     const { learnerId } = owner;
     const outcome = await attempt(path, options, count);
@@ -101,15 +102,18 @@ async function repeat<Answer>(path: string, options: KeyedOptions): Promise<Answ
     if (!(outcome instanceof ApiError)) return outcome.answer as Answer;
     // The guest's page has passed to their account in the meantime.
     if (outcome.code === "other-account" && owner.learnerId !== learnerId) continue;
-    isOpen ||= isInconclusive(outcome);
-    // Such a refusal says nothing about the attempts before it.
-    const isPassing = outcome.status === 429 || outcome.status === 503 || owner.ownership !== "own";
-    if (!isInconclusive(outcome) && !(isPassing && (isBackground || isOpen))) throw outcome;
+    mayHaveArrived ||= isInconclusive(outcome);
+    // After one of these refusals, an earlier attempt may still have taken effect.
+    const isTemporary = outcome.status === 429 || outcome.status === 503 ||
+      owner.ownership !== "own";
+    if (!isInconclusive(outcome) && !(isTemporary && (isBackground || mayHaveArrived))) {
+      throw outcome;
+    }
     if (key === undefined && !isBackground && (isReplay || count + 1 >= READ_ATTEMPTS_MAX)) {
       throw outcome;
     }
     if (Date.now() > endMs) throw new ApiError(UNKNOWN_MESSAGE, 0, OUTCOME_UNKNOWN);
-    if (!isOpen) leaveFirstChange(key);
+    if (!mayHaveArrived) leaveFirstChange(key);
     options.onRetry?.(outcome);
     await pause(Math.min(PAUSE_MS_FIRST * 2 ** count, PAUSE_MS_MAX));
     if (key !== undefined || isBackground) await owner.waitForOwner();

@@ -1,5 +1,5 @@
 /** Keeps the browser's progress and the account's the same. Pages only ever read the browser's. */
-import { isAccount } from "@/lib/page_owner.ts";
+import { isRealAccount } from "@/lib/page_owner.ts";
 import { findNews, type SyncedProgress } from "@/lib/synced_progress.ts";
 import { STORED_EVENT } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
@@ -86,7 +86,7 @@ async function exchange(news?: SyncedProgress): Promise<SyncedProgress | undefin
 /** Also false in a browser without storage, which has no progress. */
 function hasAccount(): boolean {
   const { learnerId, isCurrent } = getPageOwner();
-  return isAccount(learnerId) && isCurrent && learnerId === readLastOwner();
+  return isRealAccount(learnerId) && isCurrent && learnerId === readLastOwner();
 }
 
 function getStorage(): LearnerStorage {

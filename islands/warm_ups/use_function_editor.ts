@@ -38,9 +38,9 @@ export function useFunctionEditor(state: WarmUpState): FunctionEditorState {
   // The first rendering has the default language, whatever the learner has chosen.
   const isChosen = useHydration() && language === readLanguage();
   const draft = useDraft(isChosen ? nameDraft(stopId, language) : undefined, (text) => {
-    setSource(latestSource.current = text ?? starter.source);
+    setSource(latestSource.current = text || starter.source);
     openEditor.current?.replace(latestSource.current);
-    if (text !== undefined && loadProgress().doneStops.includes(stopId)) restoreFunction(text);
+    if (text && loadProgress().doneStops.includes(stopId)) restoreFunction(text);
   });
   const onChange = (source: string) => {
     if (source === latestSource.current) return;

@@ -7,7 +7,7 @@ import { useSubmission } from "./use_submission.ts";
 /** Creates the page's owner. Other test files share the globals, so it removes its fakes again. */
 function openPage() {
   const storage = Object.getOwnPropertyDescriptor(globalThis, "localStorage");
-  globalThis.document = { documentElement: { dataset: {} }, addEventListener() {} };
+  globalThis.document = { cookie: "", documentElement: { dataset: {} }, addEventListener() {} };
   Object.defineProperty(globalThis, "localStorage", { value: new FakeStorage() });
   try {
     return getPageOwner();

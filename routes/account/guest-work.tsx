@@ -16,10 +16,10 @@ export const handler = define.handlers({
 
   /** Moves the work of the browser's guest to the account if the field `whose` is "mine". */
   async POST(ctx) {
-    const { learner, pageOwnerId, studentView, services: { db, sessions } } = ctx.state;
+    const { learner, pageOwnerId, services: { db, sessions } } = ctx.state;
     const isOwn = decodeUtf8((await readForm(ctx.req)).get("whose")) === "mine";
     const response = ctx.redirect(readReturnPath(ctx), 303);
-    if (!isOwn || studentView !== undefined) return response;
+    if (!isOwn) return response;
     const work = await findGuestWork(ctx);
     if (work !== undefined) await mergeLearners(db, work.guestId, learner!.id);
     const note = formatBrowserNote({ event: "claimed", owner: pageOwnerId! });

@@ -15,14 +15,18 @@ export const handler = define.handlers({
     if (!isSyncedProgress(changes)) {
       throw new HttpError(400, "Send an object with an [epoch, rank, json] for each key.");
     }
-    await services.progress.merge(learner!.id, changes);
+    await services.progress.merge(learner!.id, changes, hasTexts(ctx));
     return await respondWithProgress(ctx);
   },
 });
 
-/** Pages ask for `?marks`, since they get the texts as drafts. */
+/** Pages add `?marks`, since they exchange the texts as drafts. */
+function hasTexts({ url }: Context<State>): boolean {
+  return !url.searchParams.has("marks");
+}
+
 async function respondWithProgress(ctx: Context<State>): Promise<Response> {
   const { learner, services: { progress } } = ctx.state;
-  const read = ctx.url.searchParams.has("marks") ? progress.read : progress.readWithTexts;
+  const read = hasTexts(ctx) ? progress.readWithTexts : progress.read;
   return ctx.json(await read(learner!.id), { headers: { "Cache-Control": "no-store" } });
 }

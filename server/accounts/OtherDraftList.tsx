@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { hashText } from "@/engine/world/random.ts";
+import { getLanguage } from "@/languages/languages.ts";
 import { listOtherVersions, readSavedAt } from "@/lib/draft.ts";
 import { nameDraft, parseDraftName } from "@/lib/draft_name.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -49,7 +50,7 @@ export function OtherDraftList({ drafts }: { drafts: readonly OtherDraft[] }): V
           <li key={id} class="rounded-lg border border-line bg-panel px-4 py-3">
             <details>
               <summary class="cursor-pointer break-words font-medium">
-                {name}
+                {describeDraft(name)}
                 {savedAt !== undefined && (
                   <>
                     , <Timestamp iso={savedAt} />
@@ -59,7 +60,7 @@ export function OtherDraftList({ drafts }: { drafts: readonly OtherDraft[] }): V
               <pre
                 class="code mt-3 whitespace-pre-wrap"
                 tabindex={0}
-                aria-label={`Draft of ${name}`}
+                aria-label={`Other draft: ${describeDraft(name)}`}
               >
                 <code>{text}</code>
               </pre>
@@ -72,4 +73,12 @@ export function OtherDraftList({ drafts }: { drafts: readonly OtherDraft[] }): V
       </ul>
     </>
   );
+}
+
+function describeDraft(name: string): string {
+  const { slug, language } = parseDraftName(name);
+  const [kind, place, question] = slug.split("/");
+  if (kind === "answer") return `Your answer to “${question}” in the section “${place}”`;
+  const title = kind === "warm-up" ? `The warm-up “${place}”` : `The exercise “${slug}”`;
+  return `${title} in ${getLanguage(language).title}`;
 }

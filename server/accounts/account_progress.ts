@@ -1,9 +1,6 @@
 /** The progress that an account keeps for its browsers. Only the learner ever sees it. */
-import { createDraft, mergeDrafts } from "@/lib/draft.ts";
-import { isLessonDraft, nameDraft, parseDraftName } from "@/lib/draft_name.ts";
-import { addTexts, isWarmUpKey, readTexts, removeTexts } from "@/lib/progress_texts.ts";
+import { isWarmUpKey, removeTexts } from "@/lib/progress_texts.ts";
 import {
-  findNews,
   listValues,
   measureProgress,
   mergeProgress,
@@ -17,8 +14,7 @@ import type { Database } from "@/server/db/schema.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import { formatSizeLimit } from "@/server/http/read_body.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { changeDraft, listDrafts } from "@/server/submissions/drafts.ts";
-import { assertRoomForLessonDraft, assertValidChange } from "@/server/submissions/save_draft.ts";
+import { addDraftTexts, saveEntryTexts } from "./entry_texts.ts";
 
 /** A page saves at most once a second. */
 const SAVE_RATE = { name: "progress", burst: 120, perMinute: 60 };
@@ -29,19 +25,22 @@ export interface ProgressService {
   /** Also returns the written answers and warm-ups, as entries. */
   readWithTexts(learnerId: string): Promise<SyncedProgress>;
   /**
-   * Merges changes into the account's progress. Texts among them go into the learner's drafts.
+   * Merges changes into the account's progress.
+   *
+   * @param withTexts false if the changes come from a page, whose deleted marks leave the texts alone.
    *
    * @throws RequestError if that would be too large, or the learner saves too often.
    */
-  merge(learnerId: string, changes: SyncedProgress): Promise<void>;
+  merge(learnerId: string, changes: SyncedProgress, withTexts: boolean): Promise<void>;
 }
 
 export function createProgressService(db: Database, limits: RateLimiter): ProgressService {
   return {
     read: async (learnerId) =>
       selectKeys(await readProgress(db, learnerId), (key) => !isWarmUpKey(key)),
-    readWithTexts: (learnerId) => readWithTexts(db, learnerId),
-    async merge(learnerId, changes) {
+    readWithTexts: async (learnerId) =>
+      await addDraftTexts(db, learnerId, await readProgress(db, learnerId)),
+    async merge(learnerId, changes, withTexts) {
       const retryAfterSeconds = await limits.take(SAVE_RATE, learnerId);
       if (retryAfterSeconds > 0) {
         const message = "Your progress was saved too often. Send it again later.";
@@ -49,7 +48,7 @@ export function createProgressService(db: Database, limits: RateLimiter): Progre
       }
       await inTransaction(db, async (transaction) => {
         const marks = await readProgress(transaction, learnerId);
-        await saveTexts(transaction, learnerId, changes);
+        if (withTexts) await saveEntryTexts(transaction, learnerId, { marks, changes });
         const merged = mergeProgress(marks, removeTexts(changes));
         if (measureProgress(merged) > PROGRESS_BYTES_MAX) {
           const limit = formatSizeLimit(PROGRESS_BYTES_MAX);
@@ -70,28 +69,6 @@ export async function copyProgress(db: Database, fromId: string, intoId: string)
   const from = await readProgress(db, fromId);
   if (Object.keys(from).length === 0) return;
   await writeProgress(db, intoId, reconcile({}, listValues(from), await readProgress(db, intoId)));
-}
-
-async function readWithTexts(db: Database, learnerId: string): Promise<SyncedProgress> {
-  const texts = (await listDrafts(db, learnerId)).filter(({ slug }) => isLessonDraft(slug))
-    .map(({ slug, language, summary }) => [nameDraft(slug, language), summary.source] as const);
-  return addTexts(await readProgress(db, learnerId), new Map(texts));
-}
-
-/** An entry replaces the text of an earlier entry. A version that a page has saved stays beside it. */
-async function saveTexts(db: Database, learnerId: string, changes: SyncedProgress): Promise<void> {
-  if (readTexts(changes).size === 0) return;
-  for (const [name, sent] of readTexts(findNews(changes, await readWithTexts(db, learnerId)))) {
-    const key = { learnerId, ...parseDraftName(name) };
-    await assertRoomForLessonDraft(db, key);
-    await changeDraft(db, key, ({ draft }) => {
-      const [version] = sent.versions;
-      const counter = Math.max(version.counter, (draft.seen[version.writer] ?? 0) + 1);
-      const merged = mergeDrafts(createDraft({ ...version, counter }), draft);
-      assertValidChange(draft, merged);
-      return merged;
-    });
-  }
 }
 
 async function readProgress(db: Database, learnerId: string): Promise<SyncedProgress> {

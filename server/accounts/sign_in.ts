@@ -15,7 +15,7 @@ export interface SignIn {
   readonly asksAboutGuest: boolean;
 }
 
-/** Signs a learner in. If the account was `ctx.state.learner` until now, it is a guest's new one. */
+/** Signs a learner in. After a sign-up, `ctx.state.learner` must be the guest who became the account. */
 export async function signInLearner(
   ctx: AccountContext,
   account: SignedInLearner,

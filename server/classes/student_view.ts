@@ -39,7 +39,7 @@ export async function readStudentView(
   if (testStudent === undefined) return undefined;
   const { id, name, cohort } = testStudent;
   return {
-    student: { id, name, role: "learner", hasAccount: false },
+    student: { id, name, role: "learner", hasAccount: false, isTestStudent: true },
     view: { cohortId, cohortName: cohort },
   };
 }

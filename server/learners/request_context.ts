@@ -57,6 +57,8 @@ export interface Learner {
   readonly studiedCohortIds?: readonly string[];
   /** False for anonymous learners, known by a signed cookie only. */
   readonly hasAccount: boolean;
+  /** True for the learner as whom a staff member sees the site in the student view. */
+  readonly isTestStudent?: boolean;
   /** Id of the session that sent the request, for learners with an account. */
   readonly sessionId?: string;
   /** Sign-in method of that session. */

@@ -46,6 +46,6 @@ export const rejectPagesOfOtherAccounts: Middleware<State> = async (ctx) => {
 
 const MESSAGES_FOR_OTHER_PAGES: Record<Exclude<Ownership, "own">, string> = {
   "signed-out": "You are signed out, so nothing was saved. Sign in again, then repeat this.",
-  "other-account": "This page belongs to an account that is no longer signed in, so nothing was " +
-    "saved. Sign in to that account again, then repeat this.",
+  "other-account": "Somebody else has signed in since this page was loaded, so nothing was " +
+    "saved. Sign in as before, or reload the page, then repeat this.",
 };

@@ -2,6 +2,7 @@
 import { hashText } from "@/engine/world/random.ts";
 import { createWriter, type Draft, editDraft, fingerprintDraft, mergeDrafts } from "@/lib/draft.ts";
 import { isLessonDraft } from "@/lib/draft_name.ts";
+import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { decodeDraft } from "./decode_source.ts";
@@ -53,7 +54,13 @@ export async function replaceDraft(db: Database, key: DraftKey, { source, base }
 /** @throws RequestError if the change adds an invalid text, or a version too many. */
 export function assertValidChange(before: Draft, after: Draft): void {
   for (const { text } of after.versions) {
-    if (!before.versions.some((version) => version.text === text)) decodeDraft(text);
+    if (before.versions.some((version) => version.text === text)) continue;
+    const bytes = new Blob([text]).size;
+    if (bytes > SOURCE_BYTES_MAX) {
+      const message = `It has ${Math.ceil(bytes / 1024)} KiB. The limit is ${SOURCE_SIZE_MAX}.`;
+      throw new RequestError(413, "too-large", message);
+    }
+    decodeDraft(text);
   }
   if (after.versions.length <= Math.max(VERSIONS_MAX, before.versions.length)) return;
   const message = `This draft has more than ${VERSIONS_MAX} versions. Delete some under ` +

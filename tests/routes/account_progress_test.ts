@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { createDraft } from "@/lib/draft.ts";
+import { createDraft, editDraft } from "@/lib/draft.ts";
 import { PROGRESS_BYTES_MAX } from "@/lib/synced_progress.ts";
 import { writeLearnerExport } from "@/server/accounts/learner_export.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import { dissolveLearner } from "@/server/accounts/merge_learners.ts";
-import { listDrafts } from "@/server/submissions/drafts.ts";
+import { listDrafts, readDraft } from "@/server/submissions/drafts.ts";
 import { withFakeSite } from "../server/with_fake_site.ts";
 
 const READ = { "reading|read|flp": [0, 1, "true"] };
@@ -85,17 +85,49 @@ Deno.test("texts that a program sends come back as entries, but are stored as dr
     );
   }));
 
-Deno.test("a program reads what a page has saved, and its own text does not erase that", () =>
+Deno.test("a program's entry replaces a page's text only if it follows that text's epoch", () =>
   withFakeSite(async (site) => {
     const ada = await signUp(site, "ada");
-    const draft = createDraft({ writer: "page", counter: 1, text: "typed" });
-    await site.grading.mergeDraft({ learnerId: ada.id, slug: "warm-up/merge" }, draft);
-    assert.deepEqual(await (await ada.send({})).json(), { "warm-ups|merge": [0, 0, '"typed"'] });
+    const key = { learnerId: ada.id, slug: "warm-up/merge" };
+    const type = async (text: string) => {
+      const { draft, summary } = await readDraft(site.db, key);
+      const edit = { writer: "page", text, replaced: [summary.source] };
+      await site.grading.mergeDraft(key, editDraft(draft, edit));
+    };
+    const send = async (entry?) =>
+      (await (await ada.send(entry ? { "warm-ups|merge": entry } : {})).json())["warm-ups|merge"];
+    await type("old");
+    const old = await send();
+    await type("new");
 
-    const sent = { "warm-ups|merge": [1, 4, '"sent"'] };
-    assert.deepEqual(await (await ada.send(sent)).json(), sent);
+    const [epoch, , json] = await send(old);
+    assert.deepEqual([json, await listTexts(site, ada.id)], ['"new"', [["new"]]]);
 
-    assert.deepEqual(await listTexts(site, ada.id), [["sent", "typed"]]);
+    assert.deepEqual(await send([epoch + 1, 4, '"next"']), [epoch + 1, 4, '"next"']);
+    assert.deepEqual(await listTexts(site, ada.id), [["next"]]);
+
+    assert.deepEqual(await send([epoch + 2, -1, ""]), [epoch + 2, -1, ""]);
+    assert.deepEqual(await listTexts(site, ada.id), [[""]]);
+
+    await type("unseen");
+    assert.equal((await send())[2], '"unseen"');
+    assert.deepEqual(await send([1_000_000, 6, '"solved"']), [1_000_000, 6, '"solved"']);
+    assert.deepEqual(await listTexts(site, ada.id), [["solved", "unseen"]]);
+  }));
+
+Deno.test("a page that deletes the mark of an answer leaves its text in the API", () =>
+  withFakeSite(async (site) => {
+    const ada = await signUp(site, "ada");
+    const key = "reading|answers|a/b";
+    await ada.send({ [key]: [0, 1, '{"given":[],"isRight":true,"text":"mine"}'] });
+
+    const headers = { cookie: ada.cookie, "content-type": "application/json" };
+    await site.post("/api/progress?marks", {
+      headers,
+      body: JSON.stringify({ [key]: [1, -1, ""] }),
+    });
+
+    assert.match((await (await ada.send({})).json())[key][2], /"text":"mine"/);
   }));
 
 Deno.test("the account page lists a draft's other versions, and deletes only its own learner's", () =>

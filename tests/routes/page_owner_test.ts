@@ -37,7 +37,7 @@ Deno.test("a page cannot submit, save or read anything for another account", () 
     assert.equal(refused.headers.get(OWNER_HEADER), await ownerOnPage(site, grace));
     const { error } = await refused.json();
     assert.equal(error.code, "other-account");
-    assert.match(error.message, /Sign in to that account again/);
+    assert.match(error.message, /Sign in as before/);
     const saving = { ...submission(grace, owner), method: "PUT" };
     assert.equal((await site.get(DRAFT, saving)).status, 409);
     const reading = { headers: { ...grace, [OWNER_HEADER]: owner } };
@@ -94,7 +94,7 @@ Deno.test("a form is rejected if its page belongs to another account, except for
 
     const refused = await site.post(`/account/tokens?${query}`, form);
     assert.equal(refused.status, 409);
-    assert.match(await refused.text(), /Sign in to that account again/);
+    assert.match(await refused.text(), /Sign in as before/);
     assert.deepEqual(await site.db.selectFrom("tokens").selectAll().execute(), []);
 
     const signedOut = await site.post(`/account/sign-out?${query}`, { headers: grace });

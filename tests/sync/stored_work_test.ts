@@ -99,7 +99,7 @@ Deno.test("a browser that 1.7 has left behind takes the newer texts without a qu
     const phone = await campus.open(campus.phone);
 
     assert.deepEqual(readPage(phone), UNSENT);
-    assert.doesNotMatch(phone.readAll(), /Another page/);
+    assert.doesNotMatch(phone.readAll(), /another version/);
   }));
 
 Deno.test("a draft that 1.0 has stored under a guest's key opens only for its account", () =>

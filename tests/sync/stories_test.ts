@@ -1,6 +1,8 @@
 /** Days whose outcome the laws leave open, and the faults that 1.7 had. The laws hold here too. */
 import assert from "node:assert/strict";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
+import { FakeStorage } from "@/tests/support/fake_storage.ts";
+import { makeCohort } from "../server/visitors.ts";
 import { CALM_MS, type Campus, postAccountForm, readPage, withCampus } from "./campus.ts";
 import { NETWORK_FAULTS } from "./fake_browser.ts";
 import { FIELDS } from "./laws.ts";
@@ -54,7 +56,7 @@ Deno.test("after an offline edit and an online one, both devices ask, and one ch
     phone.comeBack();
     await campus.wait();
     assert.deepEqual([readPage(laptop), readPage(phone)], [offline, offline]);
-    assert.doesNotMatch(phone.readAll(), /Another page/);
+    assert.doesNotMatch(phone.readAll(), /another version/);
   }));
 
 Deno.test("after any fault of the network, a page or an offline copy saves, and asks nothing", async () => {
@@ -74,7 +76,7 @@ Deno.test("after any fault of the network, a page or an offline copy saves, and 
 
       const phone = await campus.open(campus.phone);
       assert.deepEqual(readPage(phone), own, fault);
-      assert.doesNotMatch(phone.readAll() + tab.readAll(), /Another page/, fault);
+      assert.doesNotMatch(phone.readAll() + tab.readAll(), /another version/, fault);
     });
   }
 });
@@ -103,7 +105,7 @@ Deno.test("a draft that the server refuses says why, and stays in the browser", 
     tab.type("Answer", text);
     await campus.wait(CALM_MS);
 
-    assert.match(tab.readAll(), /only in this browser\. .* 65 KiB\. The limit is 64 KiB/);
+    assert.match(tab.readAll(), /only in this browser\. It has 65 KiB\. The limit is 64 KiB/);
     await campus.signOut(campus.laptop);
     assert.equal((await campus.signIn(campus.laptop, "ada")).read("Answer"), text);
   }));
@@ -117,7 +119,7 @@ Deno.test("a sign-up keeps the guest's work, even if its answer is lost", async 
 
       const tab = await campus.signIn(campus.lab, "grace");
       assert.deepEqual(readPage(tab), own);
-      assert.doesNotMatch(tab.readAll(), /Another page|Was that you/);
+      assert.doesNotMatch(tab.readAll(), /another version|Was that you/);
     });
   }
 });
@@ -280,4 +282,54 @@ Deno.test("deleting an account clears it from the browser, and leaves the guest'
 
     assert.deepEqual(readPage(await campus.open(campus.lab)), strangers);
     assert.doesNotMatch(JSON.stringify(campus.lab.storage.entries()), /account-/);
+  }));
+
+Deno.test("a sign-out holds even if its next page is an offline copy", () =>
+  withCampus(async (campus) => {
+    const tab = await campus.signIn(campus.lab, "ada");
+    await work(campus, tab);
+    await postAccountForm(campus.lab, "sign-out");
+    campus.lab.network = "offline";
+
+    assert.deepEqual(readPage(await campus.open(campus.lab)), NO_WORK);
+    assert.equal(tab.read("Answer"), undefined);
+  }));
+
+Deno.test("a guest's text that no storage holds does not follow a sign-in, and comes back after it", () =>
+  withCampus(async (campus) => {
+    campus.lab.storage = new FakeStorage({}, 60);
+    const tab = await campus.open(campus.lab);
+    campus.lab.network = "offline";
+    const text = await campus.type(tab, "Answer", "grace");
+    await campus.wait(3_000);
+
+    await campus.signIn(campus.lab, "ada");
+    campus.lab.network = "working";
+    await campus.wait(CALM_MS);
+    await campus.signOut(campus.lab);
+
+    assert.equal(tab.read("Answer"), text);
+  }));
+
+Deno.test("the student view neither shows a guest's texts nor leaves its own to them", () =>
+  withCampus(async (campus) => {
+    const guests = await work(campus, await campus.open(campus.lab), { guest: "grace" });
+    const { db } = campus.site;
+    const { id } = await db.updateTable("learners").set({ role: "owner" }).where("name", "=", "ada")
+      .returning("id").executeTakeFirstOrThrow();
+    const body = new URLSearchParams({ cohort: await makeCohort(campus.site, id) });
+    const switchView = () => campus.lab.request("/student-view", { method: "POST", body });
+    await campus.signIn(campus.lab, "ada");
+    await switchView();
+
+    const tab = await campus.open(campus.lab);
+    assert.deepEqual(readPage(tab), NO_WORK);
+    tab.type("Draft", "The model solution");
+    await campus.wait(CALM_MS);
+    assert.doesNotMatch(tab.readAll(), /Was that you|Your latest progress/);
+    await switchView();
+    await campus.open(campus.lab);
+
+    assert.deepEqual(readPage(await campus.signOut(campus.lab)), guests);
+    assert.doesNotMatch(JSON.stringify(campus.lab.storage.entries()), /model solution/);
   }));

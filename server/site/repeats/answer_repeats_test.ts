@@ -14,7 +14,8 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import type { Services, State } from "../state.ts";
 import { answerRepeats } from "./answer_repeats.ts";
 import { KeyCleaner } from "./key_cleaner.ts";
-import { CLAIM_MS, KEY_LIFETIME_MS } from "./request_keys.ts";
+import { KEY_LIFETIME_MS } from "./keyed_request.ts";
+import { CLAIM_MS } from "./request_keys.ts";
 
 type Route = (run: number) => Response | Promise<Response>;
 

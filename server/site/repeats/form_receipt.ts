@@ -6,7 +6,8 @@
 import type { Context } from "fresh";
 import { createCookieJar } from "@/server/http/cookies.ts";
 import type { State } from "../state.ts";
-import { KEY_LIFETIME_MS, type RowId } from "./request_keys.ts";
+import { KEY_LIFETIME_MS } from "./keyed_request.ts";
+import type { RowId } from "./request_keys.ts";
 
 const RECEIPT_COOKIE = "last-form";
 

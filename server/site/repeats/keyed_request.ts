@@ -10,6 +10,7 @@ import { readCredential } from "./sender.ts";
 export interface KeyedRequest {
   /** True if the key came in a form's field, and not in the header. */
   readonly isForm: boolean;
+  readonly lifetimeMs: number;
   readonly keyHash: string;
   readonly credentialHash: string;
   readonly senderHash: string;
@@ -18,6 +19,9 @@ export interface KeyedRequest {
   readonly secret: Uint8Array;
 }
 
+export const KEY_LIFETIME_MS = 24 * 3600_000;
+/** A PUT does no harm if it runs again. So the keys of many draft saves never push out a submission's. */
+const PUT_KEY_LIFETIME_MS = 3600_000;
 const KEY_HEADER = "Idempotency-Key";
 const KEY_LENGTH_MAX = 255;
 /** Bytes of a staff member's body that are compared. A longer upload streams to its route. */
@@ -52,6 +56,7 @@ export async function readKeyedRequest(ctx: Context<State>): Promise<KeyedReques
   const hash = (text: string) => derive(text).toString("base64url").slice(0, HASH_LENGTH);
   return {
     isForm,
+    lifetimeMs: ctx.req.method === "PUT" ? PUT_KEY_LIFETIME_MS : KEY_LIFETIME_MS,
     // A form keeps its key when it is edited, so other content makes it another request.
     keyHash: hash(isForm ? `form ${content}` : "header"),
     credentialHash: hash(`credential ${credential}`),

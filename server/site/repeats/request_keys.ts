@@ -10,7 +10,6 @@ import type { KeyedRequest } from "./keyed_request.ts";
 
 export type RowId = Pick<KeyedRequest, "keyHash" | "credentialHash">;
 
-export const KEY_LIFETIME_MS = 24 * 3600_000;
 /** Time after which a request counts as dead, unless its process renews the claim. */
 export const CLAIM_MS = 30_000;
 /** Approximate size of a row without its answer, including the indexes. */
@@ -48,7 +47,7 @@ export async function claimKey(
     has_account: Number(sender?.hasAccount === true),
     bytes: ROW_BYTES,
     running_until_ms: Date.now() + CLAIM_MS,
-    expires_ms: Date.now() + KEY_LIFETIME_MS,
+    expires_ms: Date.now() + request.lifetimeMs,
   };
   const inserted = await commitWithoutSync(
     db,

@@ -9,7 +9,7 @@ import { sealAnswer } from "./sealed_answer.ts";
 import { findLearnerAfter } from "./sender.ts";
 
 /** Refusals that changed nothing, and that the same request may not get again. */
-const PASSING_STATUSES = [408, 429, 503];
+const TEMPORARY_STATUSES = [408, 429, 503];
 /** Maximum size of a stored answer. Only previews and replays, which change nothing, are larger. */
 const ANSWER_BYTES_MAX = 256 * 1024;
 const RENEWAL_INTERVAL_MS = CLAIM_MS / 6;
@@ -56,10 +56,10 @@ async function storeAnswer(ctx: Context<State>, { request, answer, cleaner }: {
 }): Promise<void> {
   const { db } = ctx.state.services;
   // A program sends a new key once it has removed the cause of a refusal, but a form cannot.
-  const mayPassLater = request.isForm
+  const isTemporary = request.isForm
     ? answer.status >= 400
-    : PASSING_STATUSES.includes(answer.status);
-  if (mayPassLater) return await deleteKey(db, request);
+    : TEMPORARY_STATUSES.includes(answer.status);
+  if (isTemporary) return await deleteKey(db, request);
   if (request.isForm) answer.headers.append("Set-Cookie", createReceipt(ctx, request));
   const sealed = await sealAnswer(answer, request.secret);
   if (sealed.length > ANSWER_BYTES_MAX) return await deleteKey(db, request);

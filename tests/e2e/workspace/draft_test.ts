@@ -46,7 +46,7 @@ Deno.test("a draft follows its learner to another browser, and conflicting draft
     await appendAndSend(secondVisit.page, "\n// from the second");
     await appendAndSend(firstVisit.page, "\n// from the first again");
     const question = firstVisit.page.getByRole("alert");
-    await question.getByText("Another page has saved a different draft").waitFor();
+    await question.getByText("There is another version of this draft").waitFor();
     await question.getByRole("button", { name: "Compare" }).click();
     await firstVisit.page.getByText(
       "Your program differs from the other draft in one place.",
