@@ -4,7 +4,7 @@
  * the server merge their copies in any order, and as often as they like. A copy that has fallen
  * behind, such as a restored database, gets the newer text back.
  */
-import { hashText } from "@/engine/world/random.ts";
+import { hashText } from "@/engine/world/hash_text.ts";
 
 export interface Draft {
   /** The versions that no save has replaced. A page opens the first. */

@@ -1,5 +1,5 @@
 import type { Data } from "../types.ts";
-import { hashText } from "./random.ts";
+import { hashText } from "./hash_text.ts";
 
 /**
  * Serializes a value so that two values get the same text exactly if no program can distinguish

@@ -1,6 +1,7 @@
 import { deepEqual, equal, notDeepEqual, ok, throws } from "node:assert/strict";
 import * as fc from "fast-check";
-import { deriveSeed, hashText, Random } from "./random.ts";
+import { hashText } from "./hash_text.ts";
+import { deriveSeed, Random } from "./random.ts";
 
 const draw = (random: Random, count = 20) => Array.from({ length: count }, () => random.uint32());
 

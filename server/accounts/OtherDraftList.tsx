@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
-import { hashText } from "@/engine/world/random.ts";
+import { hashText } from "@/engine/world/hash_text.ts";
 import { getLanguage } from "@/languages/languages.ts";
 import { listOtherVersions, readSavedAt } from "@/lib/draft.ts";
 import { nameDraft, parseDraftName } from "@/lib/draft_name.ts";

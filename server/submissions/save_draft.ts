@@ -1,5 +1,5 @@
 /** The two ways to save a draft: pages send their whole copy, and API clients a text. */
-import { hashText } from "@/engine/world/random.ts";
+import { hashText } from "@/engine/world/hash_text.ts";
 import { createWriter, type Draft, editDraft, fingerprintDraft, mergeDrafts } from "@/lib/draft.ts";
 import { isLessonDraft } from "@/lib/draft_name.ts";
 import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";

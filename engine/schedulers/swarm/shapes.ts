@@ -1,6 +1,6 @@
 import type { DeclaredWorld } from "../../declared_world.ts";
 import type { Data } from "../../types.ts";
-import { hashText } from "../../world/random.ts";
+import { hashText } from "../../world/hash_text.ts";
 
 const CODE_OF_0 = 48;
 /** The hash of every value that says nothing about a message's purpose. */

@@ -1,4 +1,5 @@
-import { hashText, Random } from "@/engine/world/random.ts";
+import { hashText } from "@/engine/world/hash_text.ts";
+import { Random } from "@/engine/world/random.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { changeCohortExercises, createCohort } from "@/server/classes/cohorts.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";

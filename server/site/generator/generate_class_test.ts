@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readMatrixView } from "@/server/classes/grades/read_matrix_view.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
-import { hashText } from "@/engine/world/random.ts";
+import { hashText } from "@/engine/world/hash_text.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { generateClass } from "./generate_class.ts";
 
