@@ -21,6 +21,8 @@ export class PageOwner {
   #updateCount = 0;
   /** Time at which this page first saved or submitted anything. */
   #workedAtMs: number | undefined;
+  /** Ends requests that may create a guest. After a sign-up, their cookie would leave its texts behind. */
+  #guestCreation = new AbortController();
 
   constructor(ownerId: string) {
     this.#learnerId = ownerId;
@@ -54,11 +56,15 @@ export class PageOwner {
    * Sends one request that names the page's learner. The server rejects it if another learner is
    * signed in. Only `sendRequest` calls this.
    */
-  async fetch(path: string, init: RequestInit): Promise<Response> {
+  async fetch(path: string, init: RequestInit & { signal: AbortSignal }): Promise<Response> {
     const [updateCount, lastOwner] = [this.#updateCount, readLastOwner()];
     const headers = new Headers(init.headers);
     headers.set(OWNER_HEADER, this.#learnerId);
-    const response = await fetch(path, { ...init, headers });
+    const mayCreateGuest = this.#learnerId === NOBODY && init.method !== undefined;
+    const signal = mayCreateGuest
+      ? AbortSignal.any([init.signal, this.#guestCreation.signal])
+      : init.signal;
+    const response = await fetch(path, { ...init, headers, signal });
     const signedInLearner = response.headers.get(OWNER_HEADER);
     // A response from before a sign-in or sign-out is out of date.
     const isOutdated = updateCount !== this.#updateCount || lastOwner !== readLastOwner();
@@ -82,6 +88,10 @@ export class PageOwner {
     const learnerId = ownership === "own" ? signedInLearner : this.#learnerId;
     if (ownership === this.#ownership && learnerId === this.#learnerId) return;
     this.#updateCount++;
+    if (isAccount(signedInLearner)) {
+      this.#guestCreation.abort();
+      this.#guestCreation = new AbortController();
+    }
     this.#learnerId = learnerId;
     this.#ownership = ownership;
     for (const watcher of this.#watchers) watcher(ownership);

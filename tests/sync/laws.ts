@@ -21,6 +21,8 @@ interface Text {
   readonly successors: Text[];
   /** True if the writer has chosen it over another, which is a new edit. */
   isChosen?: boolean;
+  /** True if the writer chose another text before a restore, which may have undone that choice. */
+  mayReturn?: boolean;
   /** True if a restore has dropped it while no browser had it. No site can keep such a text. */
   isLostWithDatabase?: boolean;
 }
@@ -62,6 +64,9 @@ export class Laws {
 
   noteRestore({ before, left }: { before: string; left: string }): void {
     for (const text of this.findIn(before)) text.isLostWithDatabase ||= !left.includes(text.text);
+    for (const text of this.#texts) {
+      text.mayReturn ||= text.successors.some(({ isChosen }) => isChosen);
+    }
   }
 
   /** @param person who is signed in, as far as the browser has heard. */
@@ -81,12 +86,12 @@ export class Laws {
   /** Checks everything that a person can find after all edits have had time to arrive. */
   checkOutcome(person: string, content: string): void {
     const own = this.#texts.filter(({ writer }) => writer === person);
-    for (const { text, successors, isChosen, isLostWithDatabase } of own) {
+    for (const { text, successors, isChosen, mayReturn, isLostWithDatabase } of own) {
       const isFound = content.includes(text);
       const mayBeGone = successors.length > 0 || isLostWithDatabase;
       this.check(STAYS_REACHABLE, isFound || mayBeGone, `"${text}" is gone`);
       const successor = successors.find((each) => content.includes(each.text));
-      const isBack = isFound && successor !== undefined && !isChosen;
+      const isBack = isFound && successor !== undefined && !isChosen && !mayReturn;
       this.check(STAYS_REPLACED, !isBack, `"${text}" is there beside "${successor?.text}"`);
     }
   }

@@ -333,3 +333,18 @@ Deno.test("the student view neither shows a guest's texts nor leaves its own to 
     assert.deepEqual(readPage(await campus.signOut(campus.lab)), guests);
     assert.doesNotMatch(JSON.stringify(campus.lab.storage.entries()), /model solution/);
   }));
+
+Deno.test("a first save that is answered after the sign-up leaves no copy to the next guest", () =>
+  withCampus(async (campus) => {
+    const tab = await campus.open(campus.lab);
+    campus.lab.network = "late answers";
+    await campus.type(tab, "Answer", "grace");
+    await campus.wait(3_000);
+    campus.lab.network = "working";
+    await campus.signIn(campus.lab, "grace");
+
+    campus.loop.tasks.push(...campus.lab.lateMessages);
+    await campus.wait(CALM_MS);
+
+    assert.deepEqual(readPage(await campus.signOut(campus.lab)), NO_WORK);
+  }));

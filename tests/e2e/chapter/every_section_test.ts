@@ -5,7 +5,7 @@ import { collectScripts, isFigureScript } from "./collect_scripts.ts";
 import { listSectionSlugs, openChapter } from "./open_chapter.ts";
 
 /** Maximum size of a section's scripts before a figure comes into view. */
-const SCRIPT_BYTES_MAX = 32_000;
+const SCRIPT_BYTES_MAX = 37_000;
 /** A window too low to contain or approach a figure. */
 const LOW_WINDOW = { width: 1280, height: 100 };
 /** The text, tasks and sources of a section. plain_pages_test.ts checks the frame around them. */

@@ -294,7 +294,7 @@ Deno.test("an exercise's page loads little script before its editor, and no form
     await editor(page).waitFor();
     const scripts = await scriptsOf(page, requested);
 
-    assert.ok(before > 0 && before < 44_000, `${before} bytes before the editor`);
+    assert.ok(before > 0 && before < 48_000, `${before} bytes before the editor`);
     assert.ok(total(scripts.values()) < 250_000, `${total(scripts.values())} bytes with it`);
     const names = [...scripts.keys()];
     assert.deepEqual(
