@@ -60,7 +60,7 @@ export class PageOwner {
     const [updateCount, lastOwner] = [this.#updateCount, readLastOwner()];
     const headers = new Headers(init.headers);
     headers.set(OWNER_HEADER, this.#learnerId);
-    const mayCreateGuest = this.#learnerId === NOBODY && init.method !== undefined;
+    const mayCreateGuest = !isAccount(this.#learnerId) && init.method !== undefined;
     const signal = mayCreateGuest
       ? AbortSignal.any([init.signal, this.#guestCreation.signal])
       : init.signal;

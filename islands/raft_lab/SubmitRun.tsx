@@ -6,7 +6,7 @@ import type { Simulation, TimedAction } from "@/lib/scene/simulation.ts";
 import { fitsTaskRunLimits, TASK_RUN_TOO_LONG_MESSAGE } from "@/lib/task_run_limits.ts";
 import { saveStopDone } from "../chapter/progress.ts";
 import { refreshPath } from "../path/use_path.ts";
-import { ApiError } from "../request/api_error.ts";
+import { ApiError, OUTCOME_UNKNOWN } from "../request/api_error.ts";
 import { readTaskSolution, submitTaskRun, type TaskStanding } from "../workspace/api_client.ts";
 import { LabResult } from "./LabResult.tsx";
 
@@ -35,10 +35,16 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
   const [standing, setStanding] = useState<TaskStanding>();
   const [note, setNote] = useState(canSave || isSolution ? "" : TASK_RUN_TOO_LONG_MESSAGE);
   const [localWin, setLocalWin] = useState<{ readonly mistake?: string }>();
+  const onRetry = () => {
+    setNote(
+      "The server has not answered, so your run may not be saved yet. This page keeps asking.",
+    );
+    setIsSaving(false);
+  };
   const save = async () => {
     setIsSaving(true);
     try {
-      setStanding(await submitTaskRun(task, encodeActions(actions)));
+      setStanding(await submitTaskRun(task, encodeActions(actions), { onRetry }));
       refreshPath();
     } catch (error) {
       // A closed site stores no run of a stranger.
@@ -46,6 +52,8 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
         saveStopDone(`break/${task}`);
         setLocalWin(await readTaskSolution(task).catch(() => ({})));
         setNote("This browser remembers your win. Only members of this site can set records.");
+      } else if (error instanceof ApiError && error.code === OUTCOME_UNKNOWN) {
+        setNote(error.message);
       } else setNote(`Your run is not saved. ${(error as Error).message}`);
     }
     setIsSaving(false);

@@ -115,6 +115,7 @@ async function repeat<Answer>(path: string, options: KeyedOptions): Promise<Answ
     if (Date.now() > endMs) throw new ApiError(UNKNOWN_MESSAGE, 0, OUTCOME_UNKNOWN);
     if (!mayHaveArrived) leaveFirstChange(key);
     options.onRetry?.(outcome);
+    signal?.throwIfAborted();
     await pause(Math.min(PAUSE_MS_FIRST * 2 ** count, PAUSE_MS_MAX));
     if (key !== undefined || isBackground) await owner.waitForOwner();
     signal?.throwIfAborted();

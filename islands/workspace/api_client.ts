@@ -48,6 +48,8 @@ export interface SentProgram {
   readonly language?: LanguageName;
 }
 
+type RetryOptions = Pick<RequestOptions, "signal" | "onRetry">;
+
 /** Returns why the server would reject a program, or undefined if it can be sent. */
 export function findSourceError(source: string): string | undefined {
   if (source.trim() === "") return "The file is empty. Write a program first.";
@@ -69,7 +71,7 @@ export function findSizeError(source: string): string | undefined {
  */
 export async function submitProgram(
   program: SentProgram,
-  options: Pick<RequestOptions, "signal" | "onRetry">,
+  options: RetryOptions,
 ): Promise<{ id: string; url: string }> {
   return await sendRequest("/api/submissions", { ...options, method: "POST", body: program });
 }
@@ -101,8 +103,12 @@ export interface TaskStanding {
  *
  * @throws ApiError if no property breaks in it.
  */
-export async function submitTaskRun(task: string, actions: string): Promise<TaskStanding> {
-  return await sendRequest(`/api/break/${task}`, { method: "POST", body: { actions } });
+export async function submitTaskRun(
+  task: string,
+  actions: string,
+  options: RetryOptions,
+): Promise<TaskStanding> {
+  return await sendRequest(`/api/break/${task}`, { ...options, method: "POST", body: { actions } });
 }
 
 /**
@@ -221,8 +227,13 @@ export async function replayOnServer<Outcome = ReplayOutcome>(
  */
 export async function storeSharedRun(
   run: { shared: string; program?: string; submission?: string },
+  options: RetryOptions = {},
 ): Promise<string> {
-  return (await sendRequest<{ url: string }>("/api/shares", { method: "POST", body: run })).url;
+  return (await sendRequest<{ url: string }>("/api/shares", {
+    ...options,
+    method: "POST",
+    body: run,
+  })).url;
 }
 
 /**

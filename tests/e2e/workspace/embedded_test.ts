@@ -166,9 +166,7 @@ Deno.test("an exercise loads in place, and leaves a reader who passes by alone",
     assert.deepEqual(requests.filter(isUnwanted), []);
     assert.deepEqual(await page.context().cookies(), []);
     assert.equal(
-      await page.evaluate(() =>
-        JSON.parse(localStorage["truthlab:versions:raft-election"]).versions[0].text
-      ),
+      await page.evaluate(() => localStorage["truthlab:versions:raft-election"]),
       undefined,
     );
   }));
