@@ -46,142 +46,13 @@ AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
 LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
 OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE
 SOFTWARE.*/
-// node_modules/pure-rand/lib/esm/generator/xoroshiro128plus.js
-var jumps = [
-  3639956645,
-  3750757012,
-  1261568508,
-  386426335
-];
-var XoroShiro128Plus = class XoroShiro128Plus2 {
-  constructor(s01, s00, s11, s10) {
-    this.s01 = s01;
-    this.s00 = s00;
-    this.s11 = s11;
-    this.s10 = s10;
-  }
-  clone() {
-    return new XoroShiro128Plus2(this.s01, this.s00, this.s11, this.s10);
-  }
-  next() {
-    const out = this.s00 + this.s10 | 0;
-    const a0 = this.s10 ^ this.s00;
-    const a1 = this.s11 ^ this.s01;
-    const s00 = this.s00;
-    const s01 = this.s01;
-    this.s00 = s00 << 24 ^ s01 >>> 8 ^ a0 ^ a0 << 16;
-    this.s01 = s01 << 24 ^ s00 >>> 8 ^ a1 ^ (a1 << 16 | a0 >>> 16);
-    this.s10 = a1 << 5 ^ a0 >>> 27;
-    this.s11 = a0 << 5 ^ a1 >>> 27;
-    return out;
-  }
-  jump() {
-    let ns01 = 0;
-    let ns00 = 0;
-    let ns11 = 0;
-    let ns10 = 0;
-    let s01 = this.s01;
-    let s00 = this.s00;
-    let s11 = this.s11;
-    let s10 = this.s10;
-    for (let i2 = 0; i2 !== 4; ++i2) {
-      const ji = jumps[i2];
-      for (let mask = 1; mask; mask <<= 1) {
-        if (ji & mask) {
-          ns01 ^= s01;
-          ns00 ^= s00;
-          ns11 ^= s11;
-          ns10 ^= s10;
-        }
-        const a0 = s10 ^ s00;
-        const a1 = s11 ^ s01;
-        const s00_ = s00;
-        const s01_ = s01;
-        s00 = s00_ << 24 ^ s01_ >>> 8 ^ a0 ^ a0 << 16;
-        s01 = s01_ << 24 ^ s00_ >>> 8 ^ a1 ^ (a1 << 16 | a0 >>> 16);
-        s10 = a1 << 5 ^ a0 >>> 27;
-        s11 = a0 << 5 ^ a1 >>> 27;
-      }
-    }
-    this.s01 = ns01;
-    this.s00 = ns00;
-    this.s11 = ns11;
-    this.s10 = ns10;
-  }
-  getState() {
-    return [
-      this.s01,
-      this.s00,
-      this.s11,
-      this.s10
-    ];
-  }
-};
-function xoroshiro128plusFromState(state) {
-  if (!(state.length === 4)) throw new Error("The state must have been produced by a xoroshiro128plus RandomGenerator");
-  return new XoroShiro128Plus(state[0], state[1], state[2], state[3]);
-}
-
-// engine/world/random.ts
-var UINT32_RANGE = 4294967296;
-var Random = class {
-  #generator;
-  /** The same seed and stream name give the same numbers on every platform. */
-  constructor(seed, stream = "") {
-    const start = (seed ^ hashText(stream)) >>> 0;
-    const drawWord = (number) => splitmix(start + number * 2654435769 >>> 0) | 0;
-    const words = [drawWord(1), drawWord(2), drawWord(3), drawWord(4)];
-    if (words.every((word) => word === 0)) words[0] = 1;
-    this.#generator = xoroshiro128plusFromState(words);
-  }
-  /** Returns an integer from 0 to 2^32 - 1. */
-  uint32() {
-    return this.#generator.next() >>> 0;
-  }
-  /**
-   * Returns a number in [0, 1) with 32 random bits. That is enough for delays and probabilities, at
-   * half the cost of 53 bits.
-   */
-  unit() {
-    return this.uint32() / UINT32_RANGE;
-  }
-  /** Returns an integer from `min` to `max`, both included. */
-  between(min, max) {
-    return min + Math.floor(this.unit() * (max - min + 1));
-  }
-  /** Returns true with the given probability. Draws no number if the result is certain. */
-  chance(probability) {
-    return probability > 0 && (probability >= 1 || this.unit() < probability);
-  }
-  /** Returns a random item. */
-  pick(items) {
-    if (items.length === 0) throw new RangeError("Cannot pick from an empty list");
-    return items[this.between(0, items.length - 1)];
-  }
-  /** Returns a copy in random order (Fisher and Yates). */
-  shuffle(items) {
-    const shuffled = [...items];
-    for (let last = shuffled.length - 1; last > 0; last--) {
-      const other = this.between(0, last);
-      [shuffled[last], shuffled[other]] = [shuffled[other], shuffled[last]];
-    }
-    return shuffled;
-  }
-};
+// engine/world/hash_text.ts
 function hashText(text) {
   let hash = 2166136261;
   for (let index = 0; index < text.length; index++) {
     hash = Math.imul(hash ^ text.charCodeAt(index), 16777619);
   }
   return hash >>> 0;
-}
-function deriveSeed(seed, name, index) {
-  return splitmix(splitmix((seed ^ hashText(name)) >>> 0) + index >>> 0);
-}
-function splitmix(state) {
-  let mixed = Math.imul(state ^ state >>> 16, 569420461);
-  mixed = Math.imul(mixed ^ mixed >>> 15, 1935289751);
-  return (mixed ^ mixed >>> 15) >>> 0;
 }
 
 // engine/world/encode.ts
@@ -310,6 +181,137 @@ function digestOf(message) {
 }
 function nodeIndexes(world, ids) {
   return ids.map((id) => world.indexOf(id)).filter((index) => index >= 0);
+}
+
+// node_modules/pure-rand/lib/esm/generator/xoroshiro128plus.js
+var jumps = [
+  3639956645,
+  3750757012,
+  1261568508,
+  386426335
+];
+var XoroShiro128Plus = class XoroShiro128Plus2 {
+  constructor(s01, s00, s11, s10) {
+    this.s01 = s01;
+    this.s00 = s00;
+    this.s11 = s11;
+    this.s10 = s10;
+  }
+  clone() {
+    return new XoroShiro128Plus2(this.s01, this.s00, this.s11, this.s10);
+  }
+  next() {
+    const out = this.s00 + this.s10 | 0;
+    const a0 = this.s10 ^ this.s00;
+    const a1 = this.s11 ^ this.s01;
+    const s00 = this.s00;
+    const s01 = this.s01;
+    this.s00 = s00 << 24 ^ s01 >>> 8 ^ a0 ^ a0 << 16;
+    this.s01 = s01 << 24 ^ s00 >>> 8 ^ a1 ^ (a1 << 16 | a0 >>> 16);
+    this.s10 = a1 << 5 ^ a0 >>> 27;
+    this.s11 = a0 << 5 ^ a1 >>> 27;
+    return out;
+  }
+  jump() {
+    let ns01 = 0;
+    let ns00 = 0;
+    let ns11 = 0;
+    let ns10 = 0;
+    let s01 = this.s01;
+    let s00 = this.s00;
+    let s11 = this.s11;
+    let s10 = this.s10;
+    for (let i2 = 0; i2 !== 4; ++i2) {
+      const ji = jumps[i2];
+      for (let mask = 1; mask; mask <<= 1) {
+        if (ji & mask) {
+          ns01 ^= s01;
+          ns00 ^= s00;
+          ns11 ^= s11;
+          ns10 ^= s10;
+        }
+        const a0 = s10 ^ s00;
+        const a1 = s11 ^ s01;
+        const s00_ = s00;
+        const s01_ = s01;
+        s00 = s00_ << 24 ^ s01_ >>> 8 ^ a0 ^ a0 << 16;
+        s01 = s01_ << 24 ^ s00_ >>> 8 ^ a1 ^ (a1 << 16 | a0 >>> 16);
+        s10 = a1 << 5 ^ a0 >>> 27;
+        s11 = a0 << 5 ^ a1 >>> 27;
+      }
+    }
+    this.s01 = ns01;
+    this.s00 = ns00;
+    this.s11 = ns11;
+    this.s10 = ns10;
+  }
+  getState() {
+    return [
+      this.s01,
+      this.s00,
+      this.s11,
+      this.s10
+    ];
+  }
+};
+function xoroshiro128plusFromState(state) {
+  if (!(state.length === 4)) throw new Error("The state must have been produced by a xoroshiro128plus RandomGenerator");
+  return new XoroShiro128Plus(state[0], state[1], state[2], state[3]);
+}
+
+// engine/world/random.ts
+var UINT32_RANGE = 4294967296;
+var Random = class {
+  #generator;
+  /** The same seed and stream name give the same numbers on every platform. */
+  constructor(seed, stream = "") {
+    const start = (seed ^ hashText(stream)) >>> 0;
+    const drawWord = (number) => splitmix(start + number * 2654435769 >>> 0) | 0;
+    const words = [drawWord(1), drawWord(2), drawWord(3), drawWord(4)];
+    if (words.every((word) => word === 0)) words[0] = 1;
+    this.#generator = xoroshiro128plusFromState(words);
+  }
+  /** Returns an integer from 0 to 2^32 - 1. */
+  uint32() {
+    return this.#generator.next() >>> 0;
+  }
+  /**
+   * Returns a number in [0, 1) with 32 random bits. That is enough for delays and probabilities, at
+   * half the cost of 53 bits.
+   */
+  unit() {
+    return this.uint32() / UINT32_RANGE;
+  }
+  /** Returns an integer from `min` to `max`, both included. */
+  between(min, max) {
+    return min + Math.floor(this.unit() * (max - min + 1));
+  }
+  /** Returns true with the given probability. Draws no number if the result is certain. */
+  chance(probability) {
+    return probability > 0 && (probability >= 1 || this.unit() < probability);
+  }
+  /** Returns a random item. */
+  pick(items) {
+    if (items.length === 0) throw new RangeError("Cannot pick from an empty list");
+    return items[this.between(0, items.length - 1)];
+  }
+  /** Returns a copy in random order (Fisher and Yates). */
+  shuffle(items) {
+    const shuffled = [...items];
+    for (let last = shuffled.length - 1; last > 0; last--) {
+      const other = this.between(0, last);
+      [shuffled[last], shuffled[other]] = [shuffled[other], shuffled[last]];
+    }
+    return shuffled;
+  }
+};
+function deriveSeed(seed, name, index) {
+  return splitmix(splitmix((seed ^ hashText(name)) >>> 0) + index >>> 0);
+}
+function splitmix(state) {
+  let mixed = Math.imul(state ^ state >>> 16, 569420461);
+  mixed = Math.imul(mixed ^ mixed >>> 15, 1935289751);
+  return (mixed ^ mixed >>> 15) >>> 0;
 }
 
 // engine/types.ts

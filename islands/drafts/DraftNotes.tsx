@@ -55,7 +55,7 @@ export function LessonDraftNotes({ draft }: { draft: LearnerDraft }): VNode {
   const problem = describeDraftProblem(draft);
   return (
     <>
-      <DraftConflict draft={draft} class="mt-3 rounded-lg" />
+      <DraftConflict draft={draft} class="my-3 rounded-lg" />
       <div role="status">
         {problem !== undefined && <p class="mt-2 text-sm font-medium text-warn">{problem}</p>}
       </div>

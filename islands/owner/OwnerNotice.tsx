@@ -70,7 +70,11 @@ function hideContent(): () => void {
   const [main, { scrollY }] = [document.querySelector("main")!, globalThis];
   const emptyMain = main.cloneNode() as HTMLElement;
   main.replaceWith(emptyMain);
+  // The footer says who is signed in.
+  const footer = document.querySelector("body > footer");
+  footer?.toggleAttribute("hidden", true);
   return () => {
+    footer?.removeAttribute("hidden");
     emptyMain.replaceWith(main);
     scrollTo(0, scrollY);
   };

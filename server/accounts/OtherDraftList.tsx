@@ -78,7 +78,7 @@ export function OtherDraftList({ drafts }: { drafts: readonly OtherDraft[] }): V
 function describeDraft(name: string): string {
   const { slug, language } = parseDraftName(name);
   const [kind, place, question] = slug.split("/");
-  if (kind === "answer") return `Your answer to “${question}” in the section “${place}”`;
+  if (kind === "answer") return `Your answer to the question “${question}”`;
   const title = kind === "warm-up" ? `The warm-up “${place}”` : `The exercise “${slug}”`;
   return `${title} in ${getLanguage(language).title}`;
 }

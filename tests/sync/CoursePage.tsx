@@ -33,7 +33,7 @@ export function showPage(): void {
     )),
     document.querySelector("main"),
   );
-  render(<Notices />, document.querySelector("footer"));
+  render(<Notices />, document.querySelector("aside"));
 }
 
 function Answer() {

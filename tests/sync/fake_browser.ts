@@ -114,7 +114,7 @@ export class Tab {
   constructor(readonly browser: Browser, owner: string | undefined) {
     const attribute = owner === undefined ? "data-kept" : `data-owner="${owner}"`;
     this.#window = parseHTML(
-      `<html ${attribute}><body><main></main><footer></footer></body></html>`,
+      `<html ${attribute}><body><main></main><aside></aside></body></html>`,
     );
     this.#importPath = createImporter(this.#createGlobals());
     browser.tabs.add(this);
