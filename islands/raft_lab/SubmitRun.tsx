@@ -31,36 +31,10 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
   const [isSolution] = useState(isPartOf(solutionRun));
   const isOwn = !isSolution && !isPartOf(linkedRun);
   const canSave = !isSolution && fitsTaskRunLimits(actions);
-  const [isSaving, setIsSaving] = useState(isOwn && canSave);
-  const [standing, setStanding] = useState<TaskStanding>();
-  const [note, setNote] = useState(canSave || isSolution ? "" : TASK_RUN_TOO_LONG_MESSAGE);
-  const [localWin, setLocalWin] = useState<{ readonly mistake?: string }>();
-  const onRetry = () => {
-    setNote(
-      "The server has not answered, so your run may not be saved yet. This page keeps asking.",
-    );
-    setIsSaving(false);
-  };
-  const save = async () => {
-    setIsSaving(true);
-    try {
-      setStanding(await submitTaskRun(task, encodeActions(actions), { onRetry }));
-      refreshPath();
-    } catch (error) {
-      // A closed site stores no run of a stranger.
-      if (error instanceof ApiError && error.code === "members-only") {
-        saveStopDone(`break/${task}`);
-        setLocalWin(await readTaskSolution(task).catch(() => ({})));
-        setNote("This browser remembers your win. Only members of this site can set records.");
-      } else if (error instanceof ApiError && error.code === OUTCOME_UNKNOWN) {
-        setNote(error.message);
-      } else setNote(`Your run is not saved. ${(error as Error).message}`);
-    }
-    setIsSaving(false);
-  };
-  useEffect(() => {
-    if (isSaving) save();
-  }, []);
+  const { isSaving, standing, note, localWin, save } = useRunSaving(task, actions, {
+    savesAtOnce: isOwn && canSave,
+    firstNote: canSave || isSolution ? "" : TASK_RUN_TOO_LONG_MESSAGE,
+  });
   const stepsText = formatStepCount(actions.length);
   const status = isSaving ? "Saving your run." : standing ? describeStanding(standing) : note;
   const win = standing ?? localWin;
@@ -89,6 +63,43 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
       )}
     </LabResult>
   );
+}
+
+function useRunSaving(task: string, actions: readonly TimedAction[], { savesAtOnce, firstNote }: {
+  readonly savesAtOnce: boolean;
+  readonly firstNote: string;
+}) {
+  const [isSaving, setIsSaving] = useState(savesAtOnce);
+  const [standing, setStanding] = useState<TaskStanding>();
+  const [note, setNote] = useState(firstNote);
+  const [localWin, setLocalWin] = useState<{ readonly mistake?: string }>();
+  const onRetry = () => {
+    setNote(
+      "The server has not answered, so your run may not be saved yet. This page keeps asking.",
+    );
+    setIsSaving(false);
+  };
+  const save = async () => {
+    setIsSaving(true);
+    try {
+      setStanding(await submitTaskRun(task, encodeActions(actions), { onRetry }));
+      refreshPath();
+    } catch (error) {
+      // A closed site stores no run of a stranger.
+      if (error instanceof ApiError && error.code === "members-only") {
+        saveStopDone(`break/${task}`);
+        setLocalWin(await readTaskSolution(task).catch(() => ({})));
+        setNote("This browser remembers your win. Only members of this site can set records.");
+      } else if (error instanceof ApiError && error.code === OUTCOME_UNKNOWN) {
+        setNote(error.message);
+      } else setNote(`Your run is not saved. ${(error as Error).message}`);
+    }
+    setIsSaving(false);
+  };
+  useEffect(() => {
+    if (isSaving) save();
+  }, []);
+  return { isSaving, standing, note, localWin, save };
 }
 
 /** Compares the length of the learner's run with that of the shortest run so far. */

@@ -3,7 +3,6 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { nameDraft } from "@/lib/draft_name.ts";
 import { loadProgress } from "../chapter/progress.ts";
 import { type LearnerDraft, useDraft } from "../drafts/use_draft.ts";
-import { useHydration } from "../figures/kit/use_is_hydrated.ts";
 import { loadModule } from "../lazy/load_module.ts";
 import { translateText } from "../run/format_call.ts";
 import { loadImage } from "../run/load_image.ts";
@@ -36,7 +35,7 @@ export function useFunctionEditor(state: WarmUpState): FunctionEditorState {
   const [source, setSource] = useState(starter.source);
   const latestSource = useRef(source);
   // The first rendering has the default language, whatever the learner has chosen.
-  const isChosen = useHydration() && language === readLanguage();
+  const isChosen = typeof document !== "undefined" && language === readLanguage();
   const draft = useDraft(isChosen ? nameDraft(stopId, language) : undefined, (text) => {
     setSource(latestSource.current = text || starter.source);
     openEditor.current?.replace(latestSource.current);

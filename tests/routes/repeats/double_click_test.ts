@@ -1,6 +1,6 @@
 /** What people see after a double click, a lost answer, or the Back button. */
 import assert from "node:assert/strict";
-import { createPageOwnerId } from "@/server/site/page_owner.ts";
+import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
 import { BOB, deleteEverything, openResetLink, saveDraft } from "./account_cases.ts";
 import { PROGRAM } from "./learner_cases.ts";
@@ -190,7 +190,7 @@ Deno.test("a repeat names the guest whom the first request created", () =>
     assert.equal(again.headers.get("page-owner"), first.headers.get("page-owner"));
   }));
 
-Deno.test("a guest's request is still a repeat after they have signed in", () =>
+Deno.test("a guest's request is still a repeat after their account has taken their work", () =>
   inScene(async ({ guest, grading }) => {
     await saveDraft(guest);
     const submit = () =>
@@ -198,6 +198,7 @@ Deno.test("a guest's request is still a repeat after they have signed in", () =>
     await submit();
 
     await guest.press("/account/sign-in", "Sign in", ADA);
+    await guest.press("/account/guest-work", "Yes, add it to my account");
 
     assert.equal((await (await submit()).json()).id, "s1");
     assert.equal(grading.all.length, 1);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { sql } from "kysely";
 import { createApp } from "@/server/site/app.ts";
-import { writeDraft } from "@/server/submissions/drafts.ts";
+import { replaceDraft } from "@/server/submissions/save_draft.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
@@ -46,7 +46,7 @@ export function inScene(body: (scene: Scene) => Promise<void>): Promise<void> {
   return withFakeSite(async (site) => {
     using cleanup = new DisposableStack();
     site.grading.saveDraft = (learnerId, slug, draft) =>
-      writeDraft(site.db, { learnerId, slug, ...draft });
+      replaceDraft(site.db, { learnerId, slug }, draft);
     const processes = [createApp(site.services).handler(), createApp(site.services).handler()];
     let trap: { caught?: Request } | undefined;
     const send = (request: Request) => {
