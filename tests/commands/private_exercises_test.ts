@@ -230,6 +230,9 @@ async function checkLearnCommand(member: string, slug: string, solution: string)
   await submission.find(/100 of 100 points/);
 }
 
+/** A start builds the whole site, which takes minutes on a busy machine. */
+const BUILD_MS_MAX = 900_000;
+
 Deno.test("own exercises are private until they open, and a backup has them", async (t) => {
   await copyExercise("judge-payments", SECRET, addMarker);
   await copyExercise(REPLACED, REPLACED, addMarker);
@@ -244,7 +247,7 @@ Deno.test("own exercises are private until they open, and a backup has them", as
   }
   {
     await using site = truthlab("start", { EXERCISES_DIR: `${home}/own` });
-    [, url] = await site.find(/Truthlab is ready: (\S+)\//);
+    [, url] = await site.find(/Truthlab is ready: (\S+)\//, BUILD_MS_MAX);
     await site.find(new RegExp(`Private until a class opens them: ${REPLACED}, ${SECRET}\n`));
     const [token] = await site.find(/teach-[\w-]+/);
     const staff = (await post("/teach/open", { token })).cookie;
@@ -276,7 +279,7 @@ Deno.test("own exercises are private until they open, and a backup has them", as
       await using restore = truthlab("restore site.tar", env);
       await restore.find(/Your own exercises are in/);
       await using restored = truthlab("start", env);
-      [, url] = await restored.find(/Truthlab is ready: (\S+)\//);
+      [, url] = await restored.find(/Truthlab is ready: (\S+)\//, BUILD_MS_MAX);
 
       const request = `GET /exercises/${SECRET}`;
       assert.match((await send(request, member)).text, new RegExp(MARKER));

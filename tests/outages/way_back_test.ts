@@ -182,6 +182,9 @@ Deno.test("the way back from an upgrade restores PostgreSQL exactly, or changes 
   for (const name of ["session.key", "instructor.sha256", "platforms.key"]) {
     await Deno.writeTextFile(`${env.DATA_DIR}/${name}`, "ab".repeat(16));
   }
+  for (const name of ["exercises", "graders", "solutions"]) {
+    await Deno.mkdir(`${host.folder}/${name}`);
+  }
   const before = await dump();
   // The manual names the replaced schema after the current second.
   const readRestore = (second: number) => `date() { echo ${second}; }\n${read("pg_restore")}`;

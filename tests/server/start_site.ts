@@ -130,12 +130,12 @@ export function collectOutput(process: Deno.ChildProcess) {
     hasEnded: () => hasEnded,
     text: () => text,
     /** Resolves when a line matches. Rejects if the process ends before that. */
-    find: (pattern: RegExp) =>
+    find: (pattern: RegExp, patienceMs?: number) =>
       waitUntil(`the process prints ${pattern}`, () => {
         // Match only complete lines, since a token could arrive in pieces.
         const match = text.slice(0, text.lastIndexOf("\n") + 1).match(pattern);
         if (match === null && hasEnded) throw new Error(`The process ended, and it said: ${text}`);
         return match;
-      }),
+      }, patienceMs),
   };
 }
