@@ -7,6 +7,8 @@ import { getPageOwner } from "./owner/page_owner.ts";
 
 interface GuestWorkChoiceProps {
   readonly accountName: string;
+  /** True if the server has anything of the guest's, even without submissions and drafts. */
+  readonly isStored: boolean;
   readonly submissionCount: number;
   /** The server's. The browser may have more. */
   readonly draftCount: number;
@@ -14,9 +16,11 @@ interface GuestWorkChoiceProps {
 
 /** Asks whether the work of the browser's guest belongs to the account that has signed in. */
 export default function GuestWorkChoice(props: GuestWorkChoiceProps): VNode {
-  const [storedCount, setStoredCount] = useState(0);
+  const [storedCount, setStoredCount] = useState<number>();
   useEffect(() => setStoredCount(countGuestDrafts()), []);
-  const work = describeWork(props.submissionCount, Math.max(props.draftCount, storedCount));
+  // The question may have been answered in another tab.
+  if (!props.isStored && storedCount === 0) return <p>This browser has no guest work to add.</p>;
+  const work = describeWork(props.submissionCount, Math.max(props.draftCount, storedCount ?? 0));
   return (
     <form method="post" class="space-y-5">
       <p>

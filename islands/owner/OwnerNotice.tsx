@@ -13,7 +13,7 @@ import { getPageOwner, type PageOwner } from "./page_owner.ts";
 
 /**
  * Hides the page while the browser is not signed in as its learner, and explains how to continue.
- * Reminds an account of a guest's drafts that nobody has claimed.
+ * Also asks a signed-in learner about any unclaimed guest drafts.
  */
 export function OwnerNotice({ account }: {
   /** Name on the account that the page belongs to. */

@@ -14,6 +14,7 @@ import {
   LAST_OWNER_KEY,
   listStoredOwners,
   readLastOwner,
+  SERVER_MARKS_KEY,
   SIGNED_OUT_KEY,
 } from "./storage_keys.ts";
 
@@ -72,7 +73,7 @@ function followNote({ event, owner, fingerprints = [] }: BrowserNote): void {
     storage.removeItem(getDraftKey(name));
     storage.removeItem(getHistoryKey(name));
   }
-  storage.removeItem("truthlab:server-progress");
+  storage.removeItem(SERVER_MARKS_KEY);
   storage.setItem(SIGNED_OUT_KEY, "true");
 }
 

@@ -10,6 +10,9 @@ export const LAST_OWNER_KEY = `${STORAGE_PREFIX}owner`;
 /** Storage key for the progress that an account has last reported. A sign-out removes it. */
 export const CONFIRMED_KEY = `${STORAGE_PREFIX}confirmed`;
 
+/** Storage key for the passes and wins that the server has last reported. A sign-out removes it. */
+export const SERVER_MARKS_KEY = `${STORAGE_PREFIX}server-progress`;
+
 /** Storage key that asks `islands/sync/` to delete an account's confirmed progress. */
 export const SIGNED_OUT_KEY = `${STORAGE_PREFIX}signed-out`;
 

@@ -2,8 +2,7 @@ import type { LearnerStop } from "@/lib/path.ts";
 import { type ChapterReadingProgress, loadProgress } from "../chapter/progress.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
-
-const SERVER_MARKS_KEY = "truthlab:server-progress";
+import { SERVER_MARKS_KEY } from "../owner/storage_keys.ts";
 
 /** Script for the head of a page. It tells `provisional.css` whether the browser has progress. */
 export const DETECT_PROGRESS_SCRIPT = `{

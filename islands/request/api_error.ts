@@ -1,6 +1,6 @@
 import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 
-/** The code of an error after which nobody knows whether the request took effect. */
+/** Error code for a request that may or may not have taken effect. */
 export const OUTCOME_UNKNOWN = "outcome-unknown";
 
 /** A failed request to the server, with a message for the learner. */

@@ -16,11 +16,11 @@ export interface RequestOptions {
   /** True if the server runs a program to answer. That may take long, and changes nothing. */
   readonly isReplay?: boolean;
   /**
-   * True if nobody waits for the answer, and taking effect twice does no harm. The request then also
-   * outlasts a server that is busy or was interrupted.
+   * True for a background request that is safe to apply twice. It is also retried while the server is
+   * busy, and after a crash.
    */
   readonly isBackground?: boolean;
-  /** Learns of each failed attempt that will be repeated. Without it, a change shows a notice. */
+  /** Called after each failed attempt that will be repeated. Without it, a change shows a notice. */
   readonly onRetry?: (error: ApiError) => void;
 }
 
@@ -33,7 +33,7 @@ const ANSWER_MS_MAX = 60_000;
 const PAUSE_MS_FIRST = 500;
 const PAUSE_MS_MAX = 10_000;
 const READ_ATTEMPTS_MAX = 2;
-/** The server remembers a key for twice as long. */
+/** Half the time for which the server remembers the key of a POST. */
 const REPEAT_MS_MAX = 12 * 3_600_000;
 /** Browsers finish 64 KiB of requests after a page has closed. */
 const KEEPALIVE_BYTES_MAX = 60_000;

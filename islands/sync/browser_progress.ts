@@ -18,8 +18,8 @@ import {
 import { readValues, writeValues } from "./progress_values.ts";
 import { readConfirmed, readCopy, writeConfirmed, writeCopy } from "./stored_copies.ts";
 
-/** Merges the account's answer into the browser, and returns the result. */
-export function mergeIntoBrowser(storage: LearnerStorage, account: SyncedProgress): SyncedProgress {
+/** Merges the account's answer into the browser. */
+export function mergeIntoBrowser(storage: LearnerStorage, account: SyncedProgress): void {
   const copy = readCopy(storage);
   const merged = reconcile(copy, readValues(storage), account);
   const wanted = listValues(merged);
@@ -28,7 +28,6 @@ export function mergeIntoBrowser(storage: LearnerStorage, account: SyncedProgres
   const stored = readValues(storage);
   writeCopy(storage, { ...copy, ...selectKeys(merged, (key) => stored[key] === wanted[key]) });
   writeConfirmed(storage, account);
-  return merged;
 }
 
 /** Returns the changes that the account has not confirmed. */

@@ -1,6 +1,6 @@
 /** Keeps the browser's progress and the account's the same. Pages only ever read the browser's. */
 import { isRealAccount } from "@/lib/page_owner.ts";
-import { findNews, type SyncedProgress } from "@/lib/synced_progress.ts";
+import type { SyncedProgress } from "@/lib/synced_progress.ts";
 import { STORED_EVENT } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import {
@@ -78,9 +78,8 @@ async function exchange(news?: SyncedProgress): Promise<SyncedProgress | undefin
   if (!hasAccount()) return undefined;
   mergeIntoBrowser(getStorage(), account);
   adoptGuestProgress(getStorage());
-  const merged = mergeIntoBrowser(getStorage(), account);
   dispatchEvent(new Event(SYNCED_EVENT));
-  return findNews(merged, account);
+  return findUnsent(getStorage());
 }
 
 /** Also false in a browser without storage, which has no progress. */

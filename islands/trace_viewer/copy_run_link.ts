@@ -35,7 +35,7 @@ async function createPath(run: SharedRun, origin: RunOrigin | undefined): Promis
   if (origin !== undefined) return await storeSharedRun({ shared, ...origin });
   const longPath = `/theatre#${shared}`;
   if ((location.origin + longPath).length <= LINK_LENGTH_MAX) return longPath;
-  // A long link works too, so nobody has to wait for a second attempt.
+  // Fall back to the long link instead of waiting for a retry.
   const givenUp = new AbortController();
   const options = { signal: givenUp.signal, onRetry: () => givenUp.abort() };
   return await storeSharedRun({ shared }, options).catch(() => longPath);

@@ -10,8 +10,9 @@ import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { submissionCount = 0, draftCount = 0 } = await findGuestWork(ctx) ?? {};
-    return page({ submissionCount, draftCount });
+    const work = await findGuestWork(ctx);
+    const { submissionCount = 0, draftCount = 0 } = work ?? {};
+    return page({ isStored: work !== undefined, submissionCount, draftCount });
   },
 
   /** Moves the work of the browser's guest to the account if the field `whose` is "mine". */

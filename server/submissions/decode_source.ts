@@ -28,14 +28,17 @@ export function decodeDraft(source: Uint8Array | string): string {
   return text;
 }
 
-/** @throws RequestError if a program of this size is too long. */
-export function assertSourceSize(byteCount: number): void {
+/**
+ * @param subject begins the message.
+ * @throws RequestError if a text of this size is too long.
+ */
+export function assertSourceSize(byteCount: number, subject = "The file"): void {
   if (byteCount <= SOURCE_BYTES_MAX) return;
   const size = Math.ceil(byteCount / 1024);
   throw new RequestError(
     413,
     "too-large",
-    `The file has ${size} KiB. The limit is ${SOURCE_SIZE_MAX}.`,
+    `${subject} has ${size} KiB. The limit is ${SOURCE_SIZE_MAX}.`,
   );
 }
 

@@ -2,10 +2,9 @@
 import { hashText } from "@/engine/world/hash_text.ts";
 import { createWriter, type Draft, editDraft, fingerprintDraft, mergeDrafts } from "@/lib/draft.ts";
 import { isLessonDraft } from "@/lib/draft_name.ts";
-import { SOURCE_BYTES_MAX, SOURCE_SIZE_MAX } from "@/lib/program_size.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { decodeDraft } from "./decode_source.ts";
+import { assertSourceSize, decodeDraft } from "./decode_source.ts";
 import { changeDraft, type DraftKey, type DraftSummary } from "./drafts.ts";
 
 /** Maximum number of versions that can wait for the learner's choice. */
@@ -55,11 +54,7 @@ export async function replaceDraft(db: Database, key: DraftKey, { source, base }
 export function assertValidChange(before: Draft, after: Draft): void {
   for (const { text } of after.versions) {
     if (before.versions.some((version) => version.text === text)) continue;
-    const bytes = new Blob([text]).size;
-    if (bytes > SOURCE_BYTES_MAX) {
-      const message = `It has ${Math.ceil(bytes / 1024)} KiB. The limit is ${SOURCE_SIZE_MAX}.`;
-      throw new RequestError(413, "too-large", message);
-    }
+    assertSourceSize(new Blob([text]).size, "It");
     decodeDraft(text);
   }
   if (after.versions.length <= Math.max(VERSIONS_MAX, before.versions.length)) return;

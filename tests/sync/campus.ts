@@ -204,7 +204,11 @@ export class Campus {
     };
     await returnToAll();
     this.laws.checkOutcome(name, tabs.map((tab) => tab.readAll()) + await this.readAccount(name));
-    for (const field of FIELDS) while (await this.choose(tabs[0], field, "shown"));
+    for (const field of FIELDS) {
+      for (let count = 0; await this.choose(tabs[0], field, "shown"); count++) {
+        assert.ok(count < 100, "The page never stops asking");
+      }
+    }
     await this.wait(CALM_MS);
     await returnToAll();
     const pages = tabs.map(readPage);

@@ -41,7 +41,12 @@ function startProxy() {
       await page.mouse.click(x + 9, y + 9);
       await waitUntil("the site has answered the first click", () => held!.isAnswered);
       await page.mouse.click(x + 9, y + 9);
-      await Promise.all([held.release.promise, loaded]);
+      let isRepeated = false;
+      held.release.promise.then(() => isRepeated = true);
+      await Promise.all([
+        waitUntil("the site has answered the second click", () => isRepeated),
+        loaded,
+      ]);
       held = undefined;
     },
     [Symbol.asyncDispose]: () => server.shutdown(),

@@ -227,6 +227,8 @@ Deno.test("a guest's work joins only the account whose owner says that it is the
     const { draft, attempts } = await readWork(other);
     assert.match(draft, /before the sign-in\n\/\/ after the sign-in/);
     assert.equal(attempts.length, 1);
+    await other.goto(`${site.url}/account/guest-work`);
+    await other.getByText("This browser has no guest work to add.").waitFor();
   } finally {
     await close();
   }
