@@ -1,4 +1,5 @@
 /** Groups the cells that staff decide about by their cause, so that the page explains each once. */
+import { roundScore } from "@/server/classes/grades/round_score.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import type { ChangeReason } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -171,6 +172,6 @@ export function nameColumn(column: Pick<LineItem, "label" | "has_link">, title: 
 
 /** Formats a cell's value for staff, such as `87.5, “See me”`. */
 export function formatValue(score: number | null, feedback: string | null = null): string {
-  const number = score === null ? "empty" : String(Number(score.toFixed(2)));
+  const number = score === null ? "empty" : String(roundScore(score, 2));
   return feedback === null ? number : `${number}, “${toPlainText(feedback)}”`;
 }

@@ -2,6 +2,7 @@
 import { type Expression, sql } from "kysely";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
 import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import { listPendingWork } from "@/server/classes/grades/pending_work.ts";
 import { IS_STAFF_MEMBER } from "@/server/classes/roster/staff_members.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type Course, selectCoursePeople } from "./courses.ts";
@@ -19,6 +20,8 @@ export interface Cell {
   readonly score: number | null;
   /** True if the score is a zero for missing work. */
   readonly isAutomatic: boolean;
+  /** True if the score is 0, but the grader still has work that may raise it. */
+  readonly isInterimZero: boolean;
   /** LTI cannot express an excuse, so the cell should be empty. */
   readonly isExcused: boolean;
   readonly dueAt: string | null;
@@ -97,6 +100,9 @@ async function listCells(db: Database, course: Course, where: Expression<boolean
   const schedule = await readSchedule(db, cohort_id, [
     ...new Set(rows.map((row) => row.learnerId)),
   ]);
+  const learnerIds = rows.filter(({ graded }) => !graded).map((row) => row.learnerId);
+  const pending = await listPendingWork(db, { cohortId: cohort_id, learnerIds });
+  const pendingKeys = new Set(pending.map(({ learnerId, slug }) => `${learnerId} ${slug}`));
   return rows.map((row): Cell => {
     const { learnerId, exercise: slug, state } = row;
     const key = { line_item_id: row.columnId ?? "", learner_id: learnerId, cohort_id, slug };
@@ -104,12 +110,14 @@ async function listCells(db: Database, course: Course, where: Expression<boolean
     const dueAt = row.assignedSlug === null ? null : schedule.dueTimeOf(learnerId, slug);
     const isExcused = row.assignedSlug !== null && schedule.isExcused(learnerId, slug);
     const cell = { ...row, slug, column: columns.get(key.line_item_id), dueAt, isExcused, sent };
-    if (isExcused) return { ...cell, score: null, isAutomatic: false };
+    if (isExcused) return { ...cell, score: null, isAutomatic: false, isInterimZero: false };
     // A zero stays until the first submission has its verdict.
     const isMissing = state === null || (state === "queued" && sent.is_automatic === 1);
     const isAutomatic = course.sends_zeros === 1 && isMissing && dueAt !== null &&
       isLate(Date.now(), dueAt);
-    return { ...cell, score: isAutomatic ? 0 : row.graded, isAutomatic };
+    const score = isAutomatic ? 0 : row.graded;
+    const isInterimZero = score === 0 && pendingKeys.has(`${learnerId} ${slug}`);
+    return { ...cell, score, isAutomatic, isInterimZero };
   });
 }
 

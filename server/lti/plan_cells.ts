@@ -36,6 +36,7 @@ export async function planCourse(db: Database, course: Course) {
 /** @param course with the result of `findStop`, if any, as its hold. */
 export function planCell(course: Course, cell: Cell): Plan {
   const { score, sent } = cell;
+  if (cell.isInterimZero && sent.decision !== "restore") return "nothing";
   if (isApproved(cell)) return "send";
   if (sent.decision === "keep") return hasNewScore(cell) ? "new score" : "kept";
   if (sent.decision === "ask again") return "differs";

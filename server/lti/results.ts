@@ -1,5 +1,6 @@
 /** The grades in a gradebook's column (LTI Assignment and Grade Services 2.0, section 3.3). */
 import type { Database } from "@/server/db/schema.ts";
+import { roundScore } from "../classes/grades/round_score.ts";
 import { SCORE_MAX } from "../classes/grades/score_max.ts";
 import { ScopeRefusal } from "./authorized_requests.ts";
 import type { Cell } from "./cells.ts";
@@ -81,7 +82,7 @@ export function isSameScore(one: number | null, other: number | null): boolean {
 
 /** Converts a result to the site's scale, precisely enough to put it back. */
 export function toScore({ points, maximum }: Result): number | null {
-  return points === null ? null : Number((points * SCORE_MAX / maximum).toFixed(6));
+  return points === null ? null : roundScore(points * SCORE_MAX / maximum, 6);
 }
 
 async function requestResults(source: ResultSource, { course, column, person }: ResultQuery) {

@@ -2,6 +2,11 @@ import assert from "node:assert/strict";
 import { setCohortExercise } from "@/server/classes/cohorts.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { removeMember } from "@/server/classes/roster/members.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
 import { addUnknownStudents } from "@/tests/support/storage/add_unknown_students.ts";
 import {
   addExerciseLink,
@@ -34,6 +39,21 @@ test(BOTH, "changes within one second all arrive, and a withdrawn grade is clear
   }
   await school.sendScores(DAY_MS);
   assert.equal(listScoreRequests(school).length, 5);
+});
+
+test(BOTH, "a 0 waits while another submission may raise it", async (school, course) => {
+  const { db } = school;
+  await course.submit(course.ada, 0);
+  const [learnerId, createdAt] = [await course.idOf(course.ada), new Date().toISOString()];
+  const program = { learnerId, learnerName: "", slug: LINKED_SLUG, source: "" };
+  await enqueueSubmission(db, { id: "second", createdAt, ...program });
+  await school.sendScores(HOUR_MS);
+  assert.deepEqual(listScoreRequests(school), []);
+
+  await leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
+  await storeVerdict(db, "second", "w", { verdict: "failed", score: 0, json: "{}", createdAt });
+  await school.sendScores(MINUTE_MS);
+  assert.deepEqual(course.readPoints(course.ada), [0]);
 });
 
 test(BOTH, "the grade of a removed member stays", async (school, course) => {

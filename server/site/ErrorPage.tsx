@@ -23,6 +23,7 @@ const TITLES_BY_STATUS: Record<number, string> = {
   404: "Page not found",
   405: "Method not allowed",
   408: "Request timed out",
+  409: "Not possible right now",
   413: "Too large",
   415: "Unsupported format",
   429: "Too many requests",

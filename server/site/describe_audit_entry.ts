@@ -28,7 +28,10 @@ const WORDINGS: Readonly<Record<string, Wording>> = {
   cohort: { label: "Class" },
   days: { label: "Extra days" },
   entry: { label: "Person" },
-  exercise: { label: "Exercise", choices: { "with-due-time": "all with a due time" } },
+  exercise: {
+    label: "Exercise",
+    choices: { due: "all that are due", "with-due-time": "all with a due time" },
+  },
   format: {
     label: "Format",
     choices: { canvas: "Canvas", moodle: "Moodle", csv: "CSV", json: "JSON" },

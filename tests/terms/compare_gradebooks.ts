@@ -55,6 +55,7 @@ export function isRight(cell: Cell): boolean {
   const hasOwnScore = history.sent?.score !== undefined &&
     !(history.isUnknown && history.isTouched);
   if (wanted.score === undefined && !hasOwnScore) return true;
+  if (wanted.isPending && wanted.score === 0) return true;
   // A zero may stay until the first submission has its verdict.
   return holds(cell, wanted.score) || (wanted.isQueued && !wanted.score && holds(cell, 0));
 }

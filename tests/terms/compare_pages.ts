@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { parse } from "csv-parse/sync";
 import type { MatrixView } from "@/lib/matrix_view.ts";
+import type { GradebookFormat } from "@/server/classes/grades/gradebook_csv.ts";
 import type { Grade } from "@/server/classes/grades/grades.ts";
+import { countUnlistedMembers } from "@/server/classes/roster/count_unlisted_members.ts";
 import { toPageText } from "./calendar.ts";
 import { compareDrafts, compareReminder } from "./drafts.ts";
 import {
@@ -16,6 +18,7 @@ import {
   findPerson,
   hasDoubles,
   hasOpenedSolution,
+  isAfter,
   listPeople,
   maySeeSolution,
   nameOf,
@@ -66,11 +69,34 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
   const readExport = (format: string) => read(`exports/grades?format=${format}&missing=0`);
   compareDetails(cohort, JSON.parse(await readExport("json")).grades, await readExport("csv"));
   for (const format of ["table", "canvas", "moodle"] as const) {
-    compareGradebookFile(cohort, format, parse(await readExport(format), { bom: true }));
+    await compareGradebookFiles(term, cohort, format, path);
   }
   // A gradebook would take one of the two rows, without a word.
   if (hasDoubles(cohort)) {
     assert((await read("exports")).includes("listed twice"), "Grades does not warn of doubles");
+  }
+}
+
+/** A file waits while one of its scores is pending. The other exercises can be exported alone. */
+async function compareGradebookFiles(
+  term: Term,
+  cohort: Cohort,
+  format: GradebookFormat,
+  path: string,
+): Promise<void> {
+  const download = (exercise: string) =>
+    send(term.instructor, `${path}/exports/grades?format=${format}&missing=0&exercise=${exercise}`);
+  const columns = listColumns(cohort);
+  const finalSlugs = columns.filter((slug) =>
+    listPeople(cohort).every((person) => !standingOf(cohort, person, slug).isPending)
+  );
+  const hasRoster = await countUnlistedMembers(term.site.services.db, path.split("/")[3]) > 0;
+  const isFinal = finalSlugs.length === columns.length;
+  if (!isFinal) assert.equal((await download("")).status, 409, "The export does not wait");
+  for (const slugs of isFinal ? [columns] : finalSlugs.map((slug) => [slug])) {
+    const { status, text } = await download(isFinal ? "" : slugs[0]);
+    assert.equal(status, 200, toText(text));
+    compareGradebookFile(cohort, { format, slugs, hasRoster }, parse(text, { bom: true }));
   }
 }
 
@@ -110,12 +136,16 @@ function compareMatrix(cohort: Cohort, section: string, { rows }: MatrixView): v
 function compareDetails(cohort: Cohort, json: readonly Grade[], csv: string): void {
   const expected = listPeople(cohort).flatMap((person) =>
     SLUGS.flatMap((slug) => {
-      const { score = 0, isLate, isByHand, isExcused } = standingOf(cohort, person, slug);
+      const { score = 0, isLate, isByHand, isExcused, isPending } = standingOf(
+        cohort,
+        person,
+        slug,
+      );
       if (!person.account && !isByHand && !isExcused) return [];
       const dueMs = dueTimeOf(cohort, person, slug);
       const dueAt = dueMs === null ? "" : new Date(dueMs).toISOString();
       const [{ name }, section] = [person.account ?? person.entry!, sectionOf(cohort, person)];
-      return [[name, section, slug, isExcused ? "" : score, isLate, isByHand, dueAt]];
+      return [[name, section, slug, isExcused || isPending ? "" : score, isLate, isByHand, dueAt]];
     })
   );
   assertSameRows(
@@ -153,17 +183,23 @@ function compareDetails(cohort: Cohort, json: readonly Grade[], csv: string): vo
 
 function compareGradebookFile(
   cohort: Cohort,
-  format: "table" | "canvas" | "moodle",
+  { format, slugs, hasRoster }: {
+    readonly hasRoster: boolean;
+    readonly format: GradebookFormat;
+    readonly slugs: readonly Slug[];
+  },
   [header, ...rows]: readonly string[][],
 ): void {
   const scoresOf = (person: Person) =>
-    listColumns(cohort).map((slug) => {
-      const { score, isMissing, isExcused } = standingOf(cohort, person, slug);
+    slugs.map((slug) => {
+      const { score, isExcused } = standingOf(cohort, person, slug);
       if (isExcused) return { table: "Excused", canvas: "EX", moodle: "-" }[format];
-      return isMissing ? 0 : score ?? (format === "moodle" ? "-" : "");
+      const isOverdue = isAfter(Date.now(), dueTimeOf(cohort, person, slug));
+      return score ?? (isOverdue ? 0 : { table: "", canvas: "", moodle: "-" }[format]);
     });
   const expected = listPeople(cohort).flatMap((person): unknown[][] => {
-    const [name, email, number] = [nameOf(person), person.entry?.email, person.entry?.number];
+    const [name, number] = [nameOf(person), person.entry?.number];
+    const email = hasRoster ? person.entry?.email : findExportedAddress(cohort, person);
     const section = sectionOf(cohort, person);
     const last = listPeople(cohort).some((each) => sectionOf(cohort, each)) ? [section] : [];
     if (format === "table") return [[name, email, number, ...scoresOf(person), ...last]];
@@ -176,6 +212,15 @@ function compareGradebookFile(
     format === "canvas" ? rows.slice(1) : rows,
     expected,
   );
+}
+
+/** A class without a roster uses typed addresses, unless two people have the same. */
+function findExportedAddress(cohort: Cohort, person: Person): string | null {
+  if (person.entry !== undefined) return person.entry.email;
+  const people = listPeople(cohort);
+  const addressOf = ({ entry, account }: Person) => (entry ?? cohort.members.get(account!)!).email;
+  const isShared = people.filter((each) => addressOf(each) === addressOf(person)).length > 1;
+  return isShared ? null : addressOf(person);
 }
 
 /** Compares a student's page of an exercise, and their access to its solution, with the model. */

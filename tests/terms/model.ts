@@ -244,6 +244,8 @@ export interface Standing {
   /** Time of the excuse, of the grade by hand, or of the submission that counts. */
   readonly scoredAtMs: number | undefined;
   readonly isQueued: boolean;
+  /** True if a submission in the queue, or one with a grader error, could raise the score. */
+  readonly isPending: boolean;
   /** True if it is due, and there is neither a submission nor a grade. */
   readonly isMissing: boolean;
   readonly isExcused?: true;
@@ -259,7 +261,7 @@ export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing
       countedAtMs: undefined,
       scoredAtMs: excuse.excusedAtMs,
     },
-    ...{ isLate: false, isByHand: false, isQueued: false, isMissing: false },
+    ...{ isLate: false, isByHand: false, isQueued: false, isPending: false, isMissing: false },
   };
 }
 
@@ -283,6 +285,10 @@ export function earnedStandingOf(cohort: Cohort, person: Person, slug: Slug): St
     countedAtMs: best?.atMs,
     scoredAtMs: (grade ?? best)?.atMs,
     isQueued: submissions.some(({ result }) => result === "queued"),
+    isPending: grade === undefined &&
+      submissions.some(({ result, atMs }) =>
+        typeof result !== "number" && deduct(cohort, 100, atMs, dueMs) > (best?.score ?? 0)
+      ),
     isMissing: submissions.length === 0 && grade === undefined && isAfter(Date.now(), dueMs),
   };
 }

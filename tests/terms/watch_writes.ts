@@ -87,6 +87,7 @@ function checkScore(cell: Cell, score: number | undefined, isAnswerLost: boolean
     !hasPoints || !wanted?.isExcused || history.restored,
     `${key} is excused, but got ${score}`,
   );
+  assert(score !== 0 || !wanted?.isPending || history.restored, `${key} got an interim 0`);
   if (hasPoints && !isAnswerLost) history.wasExcused = false;
   const isWithdrawal = score === undefined && (isVoid(cell) || history.sent?.score === undefined);
   const mayChange = wanted || isWithdrawal || history.approved || score === history.sent?.score;

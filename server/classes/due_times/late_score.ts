@@ -1,3 +1,4 @@
+import { roundScore } from "../grades/round_score.ts";
 import { countLateDays, isLate } from "./due_time.ts";
 import { addCalendarDays } from "./zoned_time.ts";
 import type { LateRule } from "@/server/db/schema.ts";
@@ -25,11 +26,8 @@ export function computeLateScore(
   const lateDays = dueAt === null ? 0 : countLateDays(createdAt, dueAt, timeZone);
   if (lateDays === 0) return { score: score ?? 0, isLate: false };
   if (isAfterLastDay(createdAt, terms)) return { score: 0, isLate: true };
-  const remainingShare = Math.max(
-    0,
-    1 - (lateDays * deductionPercentPerDay(createdAt, terms)) / 100,
-  );
-  return { score: Math.round((score ?? 0) * remainingShare), isLate: true };
+  const remainingPercent = Math.max(0, 100 - lateDays * deductionPercentPerDay(createdAt, terms));
+  return { score: roundScore((score ?? 0) * remainingPercent / 100, 0), isLate: true };
 }
 
 function isAfterLastDay(createdAt: string, { dueAt, timeZone, limit }: LateWorkTerms): boolean {

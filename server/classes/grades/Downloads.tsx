@@ -5,23 +5,33 @@ import { SelectField } from "@/components/Field.tsx";
 import { matrixUrl } from "@/lib/matrix_view.ts";
 import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { readSchedule } from "../due_times/schedule.ts";
-import { type CohortContext, listCohortExerciseEntries, loadCohort } from "../load_cohort.ts";
+import {
+  type CohortContext,
+  type CohortExerciseEntry,
+  listCohortExerciseEntries,
+  loadCohort,
+} from "../load_cohort.ts";
 import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
-import { findDoubles, findIdentifier, listPeople, type Person } from "../roster/list_people.ts";
+import { findDoubles, findIdentifier, type Person } from "../roster/list_people.ts";
 import { readSectionFilter, SectionField } from "../sections/SectionField.tsx";
+import { type ExportObstacle, listExportObstacles } from "./export_obstacles.ts";
 import { chooseMoodleIdentifier } from "./gradebook_csv.ts";
-import { EXERCISES_WITH_DUE_TIME } from "./load_export_scope.ts";
+import { listDueExercises } from "./list_due_exercises.ts";
+import { listExportedPeople } from "./list_exported_people.ts";
+import { DUE_EXERCISES, EXERCISES_WITH_DUE_TIME } from "./load_export_scope.ts";
 
 /** The notes cover the whole cohort, since each form can choose any section. */
 export async function readDownloads(ctx: CohortContext) {
   const { db } = ctx.state.services;
   const cohort = await loadCohort(ctx);
-  const people = await listPeople(db, cohort.id);
+  const people = await listExportedPeople(db, cohort.id);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
   const schedule = await readSchedule(db, cohort.id);
   return {
     cohort,
     exercises,
+    dueExercises: await listDueExercises(db, { cohort, people, schedule }, exercises),
+    obstacles: await listExportObstacles(db, { cohort, people, exercises }),
     sectionFilter: await readSectionFilter(db, cohort.id, ctx.url.searchParams),
     excuses: exercises.map(({ slug, title }) => ({
       title,
@@ -43,10 +53,13 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
   const { cohort, exercises, doubleNames } = data;
   const hasDueTimes = exercises.some(({ due_at }) => due_at !== null);
   const cohortPath = `/teach/cohorts/${cohort.id}`;
-  const renderFields = (offersDueExercises: boolean) => (
+  const renderFields = (isForGradebook: boolean) => (
     <div class="flex basis-full flex-wrap gap-3">
       <SelectField label="Exercise" name="exercise">
-        {offersDueExercises && <option value={EXERCISES_WITH_DUE_TIME}>All with a due time</option>}
+        {isForGradebook && <option value={DUE_EXERCISES}>All that are due</option>}
+        {isForGradebook && hasDueTimes && (
+          <option value={EXERCISES_WITH_DUE_TIME}>All with a due time</option>
+        )}
         <option value="">All</option>
         {exercises.map(({ slug, title }) => <option key={slug} value={slug}>{title}</option>)}
       </SelectField>
@@ -58,13 +71,15 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
       <section class="mt-6 grid items-start gap-x-12 lg:grid-cols-2 lg:grid-rows-[auto_1fr]">
         <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
         <div class="min-w-0 lg:col-start-2 lg:row-span-2 lg:row-start-1">
+          <Obstacles obstacles={data.obstacles} />
           <DeletionWarning names={data.deletedNames} />
           <GradebookNotes {...data} cohortId={cohort.id} />
           <ExcusesNote excuses={data.excuses} />
           <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
         </div>
         <form action={`${cohortPath}/exports/grades`} class="mt-3 flex min-w-0 flex-wrap gap-3">
-          {renderFields(hasDueTimes)}
+          {renderFields(true)}
+          <DueExercisesNote exercises={exercises} dueExercises={data.dueExercises} />
           <label class="flex basis-full items-center gap-2 text-[0.9375rem]">
             <input type="checkbox" name="missing" value="0" checked class="h-4 w-4 shrink-0" />
             Missing work counts as 0 once it is due. Otherwise its cell stays empty.
@@ -86,6 +101,35 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
   );
 }
 
+function Obstacles({ obstacles }: { obstacles: readonly ExportObstacle[] }) {
+  if (obstacles.length === 0) return null;
+  return (
+    <div role="note" class="my-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
+      <p class="font-semibold">Some grades are not final, so their files have to wait.</p>
+      {obstacles.map(({ kind, text, link }) => (
+        <p key={kind} class="mt-1">
+          {text} {link && <a href={link.href} class="underline underline-offset-4">{link.text}</a>}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function DueExercisesNote({ exercises, dueExercises }: {
+  exercises: readonly CohortExerciseEntry[];
+  dueExercises: readonly CohortExerciseEntry[];
+}) {
+  const titles = exercises.filter((each) => !dueExercises.includes(each)).map(({ title }) => title);
+  if (titles.length === 0) return null;
+  return (
+    <p class="basis-full text-[0.9375rem] text-muted">
+      {dueExercises.length === 0
+        ? "No exercise is due for everybody yet."
+        : `Not yet due for everybody: ${abridgeNames(titles)}.`}
+    </p>
+  );
+}
+
 function ImportAdvice() {
   return (
     <details class="group basis-full text-[0.9375rem]">
@@ -96,7 +140,8 @@ function ImportAdvice() {
       <p class="mt-2">
         <strong>Canvas</strong>{" "}
         does not scale scores: an existing assignment must be worth 100 points. An empty cell clears
-        the grade that Canvas has, even “excused”, so check its preview.
+        the grade that Canvas has, even “excused”. Such cells occur only if you change the choices
+        above.
       </p>
       <p class="mt-2">
         <strong>Moodle</strong>{" "}

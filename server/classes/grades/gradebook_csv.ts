@@ -128,9 +128,8 @@ function listScores(data: GradebookData, { member, entryId }: Person, excused: s
     const grade = data.grades.get(gradeKey(personId, exercise.slug));
     if (grade?.state === "excused") return excused;
     const dueAt = data.schedule.dueTimeOf(personId, exercise.slug);
-    const isMissing = grade === undefined || grade.state === "not begun";
     const isOverdue = dueAt !== null && isLate(Date.now(), dueAt);
-    return isMissing && isOverdue && data.countsMissingAsZero ? 0 : findScoreToReport(grade);
+    return findScoreToReport(grade) ?? (isOverdue && data.countsMissingAsZero ? 0 : undefined);
   });
   const marks = listMarkedExercises(data).map(({ slug }) => {
     if (data.schedule.isExcused(personId, slug)) return excused;

@@ -2,6 +2,7 @@ import { expressionBuilder } from "kysely";
 import { listPeople, type Person } from "../roster/list_people.ts";
 import { listMembers } from "../roster/members.ts";
 import { readSchedule, type Schedule } from "../due_times/schedule.ts";
+import { listPendingWork } from "./pending_work.ts";
 import { listRosterGrades } from "./roster_grades.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import type { Database, Schema, StandingState } from "@/server/db/schema.ts";
@@ -16,7 +17,7 @@ export interface Grade {
   readonly slug: string;
   /** "not begun" if nothing was submitted. */
   readonly state: StandingState | "not begun" | "excused";
-  /** From 0 to 100, after deductions for late work, or the manual grade; null if excused. */
+  /** From 0 to 100, after deductions for late work, or the manual grade; null if excused or pending. */
   readonly score: number | null;
   readonly isLate: boolean;
   readonly attempts: number;
@@ -113,6 +114,28 @@ async function readRosterResults(
       return [{ ...unscored, state, score, reason, isByHand: true }];
     })
   );
+}
+
+/** Removes the scores that may still change. Their state says why: see `listPendingWork`. */
+export async function* withholdPendingScores(
+  db: Database,
+  cohortId: string,
+  pages: AsyncIterable<readonly Grade[]>,
+): AsyncGenerator<Grade[]> {
+  for await (const grades of pages) {
+    const learnerIds = [...new Set(grades.map((grade) => grade.learnerId))];
+    const pending = await listPendingWork(db, { cohortId, learnerIds });
+    const pendingByLearner = Map.groupBy(pending, (work) => work.learnerId);
+    yield grades.map((grade) => {
+      const work = pendingByLearner.get(grade.learnerId)?.find(({ slug }) => slug === grade.slug);
+      if (work === undefined) return grade;
+      return {
+        ...grade,
+        state: work.kind === "grader error" ? "our fault" : "queued",
+        score: null,
+      };
+    });
+  }
 }
 
 /** Writes a JSON object with a cohort and its grades, one grade per line. */

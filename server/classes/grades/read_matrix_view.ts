@@ -22,6 +22,7 @@ import {
 } from "./matching_people.ts";
 import { countStandings, readCohortRevision, readStandings } from "./matrix.ts";
 import { listUnsubmittedDrafts } from "./unsubmitted_drafts.ts";
+import { roundScore } from "./round_score.ts";
 
 const PAGE_SIZE = 50;
 
@@ -119,7 +120,7 @@ async function readRows(
       name,
       details: listDetails(person, formatTime),
       section,
-      totalScore: cells.reduce((sum, { score }) => sum + Math.round(score * 100), 0) / 100,
+      totalScore: roundScore(cells.reduce((sum, { score }) => sum + score, 0), 2),
       passed: cells.filter(({ state }) => state === "passed").length,
       attempts: cells.reduce((sum, { attempts }) => sum + attempts, 0),
       lastText: formatTime(standings.map(({ last_at }) => last_at).sort().at(-1) ?? null),

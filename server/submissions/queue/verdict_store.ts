@@ -139,7 +139,8 @@ export class VerdictStore {
       score: verdict.score,
       json: JSON.stringify(verdict),
       createdAt: new Date().toISOString(),
-      graderHash: verdict.hashes.grader,
+      // Without a version, the verdict is outdated at once, so a regrade tries the program again.
+      graderHash: verdict.verdict === "our fault" ? "" : verdict.hashes.grader,
       engineHash: verdict.hashes.engine,
       failures: listFailedChecks(verdict),
     });

@@ -1,6 +1,8 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import { writeCohortArchive } from "@/server/archives/write_cohort_archive.ts";
-import { actorIdOf, loadCohort } from "@/server/classes/load_cohort.ts";
+import { listExportObstacles, refuseExport } from "@/server/classes/grades/export_obstacles.ts";
+import { listPeople } from "@/server/classes/roster/list_people.ts";
+import { actorIdOf, listCohortExerciseEntries, loadCohort } from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
 import { createDownloadResponse } from "@/server/http/download.ts";
 
@@ -11,6 +13,11 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { db } = ctx.state.services;
     const cohort = await loadCohort(ctx);
+    const people = await listPeople(db, cohort.id);
+    const exercises = await listCohortExerciseEntries(ctx, cohort.id);
+    const obstacles = await listExportObstacles(db, { cohort, people, exercises });
+    // The archive contains the submissions with grader errors, so its copy can regrade them.
+    refuseExport(obstacles.filter(({ kind }) => kind !== "grader error"));
     const subject = cohort.id;
     await recordAudit(db, { actorId: actorIdOf(ctx), action: "cohort.export", subject });
     return createDownloadResponse(

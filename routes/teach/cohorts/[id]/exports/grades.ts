@@ -1,7 +1,13 @@
 import { HttpError } from "fresh";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { readCheckoffStates } from "@/server/classes/checkoffs/checkoff_states.ts";
-import { type Grade, listGradePages, writeGradesJson } from "@/server/classes/grades/grades.ts";
+import { listExportObstacles, refuseExport } from "@/server/classes/grades/export_obstacles.ts";
+import {
+  type Grade,
+  listGradePages,
+  withholdPendingScores,
+  writeGradesJson,
+} from "@/server/classes/grades/grades.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import { loadExportScope } from "@/server/classes/grades/load_export_scope.ts";
 import { define } from "@/server/site/define.ts";
@@ -27,6 +33,7 @@ export const handler = define.handlers({
     if (gradebook === undefined && format !== "csv" && format !== "json") {
       throw new HttpError(400, `Grades come as ${GRADEBOOK_FORMATS.join(", ")}, csv or json.`);
     }
+    if (gradebook !== undefined) refuseExport(await listExportObstacles(db, scope));
     const includesMarks = gradebook !== undefined && ctx.url.searchParams.get("checkoffs") === "on";
     await recordAudit(db, {
       actorId: actorIdOf(ctx),
@@ -49,9 +56,13 @@ export const handler = define.handlers({
     }
     const name = `grades${fileSuffix}.${format}`;
     const { id, name: title, time_zone: timeZone } = cohort;
+    const finalPages = withholdPendingScores(db, id, pages);
     const [parts, type] = format === "csv"
-      ? [writeGradesCsv(pages), "text/csv; charset=utf-8"]
-      : [writeGradesJson({ id, name: title, timeZone }, pages), "application/json; charset=utf-8"];
+      ? [writeGradesCsv(finalPages), "text/csv; charset=utf-8"]
+      : [
+        writeGradesJson({ id, name: title, timeZone }, finalPages),
+        "application/json; charset=utf-8",
+      ];
     // Stream the grades: a large cohort has 20,000 lines, and other requests must not wait for
     // them.
     const body = ReadableStream.from(parts).pipeThrough(new TextEncoderStream());

@@ -1,5 +1,6 @@
 import { HttpError } from "fresh";
 import { recordAudit } from "@/server/audit/audit.ts";
+import { listExportObstacles, refuseExport } from "@/server/classes/grades/export_obstacles.ts";
 import { loadExportScope } from "@/server/classes/grades/load_export_scope.ts";
 import { listProgramPaths, writeProgramsZip } from "@/server/classes/grades/programs_zip.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
@@ -10,7 +11,9 @@ export const handler = define.handlers({
   /** Downloads the programs that count as a ZIP file. Recorded in the audit log. */
   async GET(ctx) {
     const { db } = ctx.state.services;
-    const { cohort: { id }, people, exercises, fileSuffix, detail } = await loadExportScope(ctx);
+    const scope = await loadExportScope(ctx);
+    refuseExport(await listExportObstacles(db, scope));
+    const { cohort: { id }, people, exercises, fileSuffix, detail } = scope;
     const paths = await listProgramPaths(db, id, people, exercises.map(({ slug }) => slug));
     if (paths.size === 0) {
       throw new HttpError(404, "There is nothing to download: no program counts here yet.");

@@ -1,0 +1,69 @@
+/** The reasons why an export would not be final. "Grades" shows them, and downloads wait. */
+import { HttpError } from "fresh";
+import { formatCount } from "@/lib/format_count.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { abridgeNames } from "@/server/people/abridge_names.ts";
+import type { Person } from "../roster/list_people.ts";
+import { listPendingWork, type PendingWork } from "./pending_work.ts";
+
+/** The part of a cohort that an export covers. */
+export interface ExportedWork {
+  readonly cohort: { readonly id: string };
+  readonly people: readonly Person[];
+  readonly exercises: readonly { readonly slug: string; readonly title: string }[];
+}
+
+export interface ExportObstacle {
+  readonly kind: PendingWork["kind"];
+  /** Says what is not final, with a count, and what to do about it. */
+  readonly text: string;
+  /** The page on which staff can remove the obstacle, if they have to act. */
+  readonly link?: { readonly text: string; readonly href: string };
+}
+
+/** Lists every reason why an export has to wait. */
+export async function listExportObstacles(
+  db: Database,
+  exported: ExportedWork,
+): Promise<ExportObstacle[]> {
+  return [
+    ...await listGradingObstacles(db, exported),
+  ];
+}
+
+/**
+ * Refuses a download that would not be final.
+ *
+ * @throws HttpError 409 with the obstacles, if there are any.
+ */
+export function refuseExport(obstacles: readonly ExportObstacle[]): void {
+  if (obstacles.length === 0) return;
+  const reasons = obstacles.map(({ text }) => text).join(" ");
+  throw new HttpError(409, `There is no file yet, because the grades are not final. ${reasons}`);
+}
+
+async function listGradingObstacles(
+  db: Database,
+  { cohort, people, exercises }: ExportedWork,
+): Promise<ExportObstacle[]> {
+  const names = new Map(people.flatMap(({ member, name }) => member ? [[member.id, name]] : []));
+  const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
+  const pending = await listPendingWork(db, { cohortId: cohort.id, learnerIds: [...names.keys()] });
+  const exportedWork = pending.filter(({ slug }) => titles.has(slug));
+  return [...Map.groupBy(exportedWork, ({ kind }) => kind)].map(([kind, work]) => {
+    const count = formatCount(work.length, "submission");
+    const where = abridgeNames([...new Set(work.map(({ slug }) => titles.get(slug)!))]);
+    if (kind !== "grader error") {
+      const state = kind === "queued" ? "still being graded" : "being regraded";
+      const verb = work.length === 1 ? "is" : "are";
+      return { kind, text: `${count} ${verb} ${state} (${where}). Try again in a moment.` };
+    }
+    const authors = abridgeNames([...new Set(work.map(({ learnerId }) => names.get(learnerId)!))]);
+    return {
+      kind,
+      text: `The grader had an error with ${count} by ${authors} (${where}). ` +
+        "Run a regrade, or set a manual grade.",
+      link: { text: "Regrade", href: `/teach/regrade?cohort=${cohort.id}` },
+    };
+  });
+}

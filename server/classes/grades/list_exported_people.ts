@@ -1,0 +1,17 @@
+import type { Database } from "@/server/db/schema.ts";
+import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
+import { findDoubles, listPeople, type Person } from "../roster/list_people.ts";
+
+/**
+ * Lists a cohort's people with the addresses by which a gradebook finds them. Without a roster,
+ * those are the addresses that members typed, except for any that two people have.
+ */
+export async function listExportedPeople(db: Database, cohortId: string): Promise<Person[]> {
+  const people = await listPeople(db, cohortId);
+  if (await countUnlistedMembers(db, cohortId) > 0) return people;
+  const addressed = people.map((person) =>
+    person.entryId === null ? { ...person, email: person.member!.email } : person
+  );
+  const doubles = new Set(findDoubles(addressed));
+  return addressed.map((person, index) => doubles.has(person) ? people[index] : person);
+}
