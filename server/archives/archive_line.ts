@@ -2,6 +2,7 @@ import { Ajv, type ErrorObject, type ValidateFunction } from "ajv";
 import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
+import type { ClockTime } from "@/server/classes/due_times/clock_times.ts";
 import { findSectionNameError, toSectionName } from "@/server/classes/sections/section_name.ts";
 import type {
   AnnouncementTable,
@@ -54,6 +55,8 @@ export interface CohortLine {
   readonly exportedAt: string;
   readonly name: CohortTable["name"];
   readonly timeZone: string;
+  /** Offsets of the times that were still ahead. Missing if there were none, and before 2.0. */
+  readonly clockTimes?: readonly ClockTime[];
   readonly lateRule: LateRule;
   readonly latePercent: number;
   readonly hiddenNames: HiddenNamesRule;
@@ -220,6 +223,7 @@ const TYPED_TIME_SCHEMA: JsonSchema = {
   ...TIME_SCHEMA,
   pattern: "^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z$",
 };
+const OFFSET_SCHEMA: JsonSchema = { type: "string", pattern: "^[+-][01]\\d:[0-5]\\d$" };
 const SCORE_SCHEMA: JsonSchema = { type: "integer", minimum: 0, maximum: 100 };
 const SLUG_SCHEMA: JsonSchema = { type: "string", pattern: "^[a-z0-9-]{1,64}$" };
 const LANGUAGE_SCHEMA = choiceSchema(...LANGUAGES.map(({ name }) => name));
@@ -326,6 +330,12 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
 /** Schemas of fields that older archives do not have. */
 const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> = {
   cohort: {
+    clockTimes: listSchema(
+      objectSchema({ at: TYPED_TIME_SCHEMA, offset: OFFSET_SCHEMA }, {
+        formerOffset: OFFSET_SCHEMA,
+      }),
+      100_000,
+    ),
     lateRefusedSince: nullableSchema(TIME_SCHEMA),
     latePercentBefore: nullableSchema(SCORE_SCHEMA),
     lastDay: objectSchema({

@@ -4,6 +4,7 @@
  */
 import { recordAudit } from "@/server/audit/audit.ts";
 import { isCohortInstructor, storeInstructor } from "@/server/classes/cohort_instructors.ts";
+import { followRulesInCohort } from "@/server/classes/due_times/follow_time_zone_rules.ts";
 import { createJoinCode } from "@/server/classes/roster/join_code.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { CohortTable, Database } from "@/server/db/schema.ts";
@@ -52,6 +53,7 @@ export function beginImport(
         id,
         name: line.name,
         time_zone: line.timeZone,
+        clock_times: line.clockTimes === undefined ? null : JSON.stringify(line.clockTimes),
         join_code: createJoinCode(),
         created_at: now,
         // Nobody can join an archived cohort, and its rules do not apply.
@@ -101,6 +103,7 @@ export async function completeImport(
   await transaction.updateTable("cohorts").set({ archived_at: null, import_percent: null })
     .where("id", "=", cohortId).execute();
   await storeInstructor(transaction, cohortId, actorId);
+  await followRulesInCohort(transaction, cohortId);
   const detail = { members };
   await recordAudit(transaction, { actorId, action: "cohort.import", subject: cohortId, detail });
 }

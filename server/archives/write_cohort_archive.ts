@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
+import { listClockTimes } from "@/server/classes/due_times/clock_times.ts";
 import { listMembers } from "@/server/classes/roster/members.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -44,6 +45,7 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
   const { id } = cohort;
   // The times since when rules hold matter only if a submission breaks one.
   const datesRules = (await listUncountedWork(db, id)).length > 0;
+  const clockTimes = listClockTimes(cohort);
   yield {
     kind: "cohort",
     format: COHORT_ARCHIVE_FORMAT,
@@ -51,6 +53,7 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
     exportedAt: new Date().toISOString(),
     name: cohort.name,
     timeZone: cohort.time_zone,
+    clockTimes: clockTimes.length > 0 ? clockTimes : undefined,
     lateRule: cohort.late_rule,
     latePercent: cohort.late_percent,
     hiddenNames: cohort.hidden_names,

@@ -2,7 +2,9 @@ import { type ComponentChildren, createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button } from "@/components/Button.tsx";
-import type { Role } from "../roles.ts";
+import { isAtLeast, type Role } from "../roles.ts";
+import type { StoredCohort } from "./cohorts.ts";
+import { ClockTimesQuestion } from "./due_times/ClockTimesQuestion.tsx";
 import { SampleNotice } from "./SampleNotice.tsx";
 import { type PageTab, PageTabs } from "./StaffNav.tsx";
 
@@ -10,12 +12,7 @@ import { type PageTab, PageTabs } from "./StaffNav.tsx";
 export const CohortVisit = createContext({ section: "", waitingScoreCount: 0 });
 
 export interface CohortHeaderProps {
-  readonly cohort: {
-    readonly id: string;
-    readonly name: string;
-    readonly archived_at: string | null;
-    readonly is_sample: number;
-  };
+  readonly cohort: StoredCohort;
   /** Title of the page, if it is not the cohort's main page. */
   readonly title?: ComponentChildren;
   /** Path of the current tab, below the cohort's URL. */
@@ -96,6 +93,7 @@ export function CohortHeader(
           </form>
         )}
       </div>
+      {isAtLeast(role, "instructor") && <ClockTimesQuestion cohort={cohort} />}
     </header>
   );
 }

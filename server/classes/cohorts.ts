@@ -1,7 +1,7 @@
 import type { Selectable } from "kysely";
 import { newId } from "../new_id.ts";
 import { findClosedSince } from "./due_times/closed_since.ts";
-import { keepClockTime } from "./due_times/zoned_time.ts";
+import { keepClockTime, type Occurrence } from "./due_times/zoned_time.ts";
 import type {
   CohortExerciseTable,
   CohortTable,
@@ -17,7 +17,7 @@ import { storeInstructor } from "./cohort_instructors.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { IS_STAFF_MEMBER } from "./roster/staff_members.ts";
 import {
-  keepLocalSectionTimes,
+  moveSectionTimes,
   type SectionTimeChange,
   storeSectionTimes,
 } from "./sections/section_times.ts";
@@ -71,6 +71,7 @@ export async function storeCohort(
     .values({
       id,
       ...toCohortColumns(settings),
+      clock_times: "[]",
       join_code: createJoinCode(),
       created_at: now,
       languages_since: now,
@@ -126,11 +127,13 @@ export async function changeCohort(
         .set({
           late_days_since: settings.lateDaysMax ? previousCohort.late_days_since ?? now : null,
         })
+        .$if(hasNewZone, (query) => query.set({ clock_times: "[]" }))
         .$if(hasNewLanguages, (query) => query.set({ languages_since: now }))
         .where("id", "=", id)
         .execute();
       const zones = { from: previousCohort.time_zone, to: settings.timeZone };
-      if (hasNewZone) await keepLocalTimes(transaction, id, zones, now);
+      if (!hasNewZone) return;
+      await moveTimes(transaction, id, (iso, twice) => keepClockTime(iso, zones, twice), now);
     });
     const detail = Object.fromEntries(
       Object.entries(columns)
@@ -165,26 +168,28 @@ function previousLateRuleColumns(
   };
 }
 
-async function keepLocalTimes(
+/** Moves all opening and due times of a cohort. The caller recomputes any scores that depend on them. */
+export async function moveTimes(
   db: Database,
   cohortId: string,
-  zones: { readonly from: string; readonly to: string },
+  move: (iso: string, twice: Occurrence) => string,
   now: string,
 ): Promise<void> {
-  const keepLocalTime = (iso: string | null) => iso === null ? null : keepClockTime(iso, zones);
+  const moveDueTime = (iso: string) => move(iso, "later");
   const fixedTimes = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
     .where("due_at", "is not", null).select(["id", "due_at"]).execute();
   for (const [dueAt, extensions] of Map.groupBy(fixedTimes, ({ due_at }) => due_at)) {
     for (const ids of splitIntoBatches(extensions.map(({ id }) => id))) {
-      await db.updateTable("extensions").set({ due_at: keepLocalTime(dueAt) })
+      await db.updateTable("extensions").set({ due_at: moveDueTime(dueAt!) })
         .where("id", "in", ids).execute();
     }
   }
   for (const exercise of await listCohortExercises(db, cohortId)) {
-    const [opens_at, due_at] = [exercise.opens_at, exercise.due_at].map(keepLocalTime);
+    const opens_at = exercise.opens_at && move(exercise.opens_at, "earlier");
+    const due_at = exercise.due_at && moveDueTime(exercise.due_at);
     await storeExercise(db, { ...exercise, opens_at, due_at }, now);
   }
-  await keepLocalSectionTimes(db, cohortId, zones);
+  await moveSectionTimes(db, cohortId, moveDueTime);
 }
 
 /** Adds an exercise to a cohort, or changes its times. */

@@ -6,6 +6,7 @@ import {
   listLoweredScores,
   readCohortScores,
 } from "./grades/lowered_scores.ts";
+import { recordClockTimes } from "./due_times/clock_times.ts";
 import { notifyOfNewDueTimes } from "./due_times/notify_due_times.ts";
 
 /** The instructor who changes a cohort, and whether the change may lower scores. */
@@ -29,7 +30,10 @@ export async function runCohortChange(
   change: (transaction: Database) => Promise<void>,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
-    const run = () => notifyOfNewDueTimes(transaction, cohortId, () => change(transaction));
+    const run = async () => {
+      await notifyOfNewDueTimes(transaction, cohortId, () => change(transaction));
+      await recordClockTimes(transaction, cohortId);
+    };
     if (mayLowerScores) return await run();
     const previousScores = await readCohortScores(transaction, cohortId);
     const previousSlugs = await listSlugs(transaction, cohortId);

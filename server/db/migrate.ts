@@ -56,7 +56,7 @@ import * as archivedStudents from "./migrations/0053_archived_students.ts";
 import * as progress from "./migrations/0054_progress.ts";
 import * as requestKeys from "./migrations/0055_request_keys.ts";
 import * as draftVersions from "./migrations/0056_draft_versions.ts";
-import * as finalExports from "./migrations/0058_final_exports.ts";
+import * as exportsAndClockTimes from "./migrations/0058_exports_and_clock_times.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -121,7 +121,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0054_progress": progress,
   "0055_request_keys": requestKeys,
   "0056_draft_versions": draftVersions,
-  "0058_final_exports": finalExports,
+  "0058_exports_and_clock_times": exportsAndClockTimes,
 };
 
 /**

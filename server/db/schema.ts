@@ -283,6 +283,8 @@ export interface CohortTable {
   name: string;
   /** IANA name of the time zone for opening and due times. */
   time_zone: string;
+  /** JSON list of the `ClockTime` of each future time. Null if a release before 2.0 stored them. */
+  clock_times: Generated<string | null>;
   join_code: string;
   created_at: string;
   /** Time of archiving. Nobody can join an archived cohort, and its rules no longer apply. */

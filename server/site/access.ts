@@ -131,6 +131,7 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/cohorts/:id/announcements": { read: "assistant", write: "class staff" },
   "/teach/cohorts/:id/checkoffs": "assistant",
   "/teach/cohorts/:id/checkoffs/:slug/:learner": "assistant",
+  "/teach/cohorts/:id/clock-times": "instructor",
   "/teach/cohorts/:id/events": "assistant",
   "/teach/cohorts/:id/exercises": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/exercises/:slug": "assistant",

@@ -11,6 +11,7 @@ import { createResetLinkService } from "@/server/accounts/reset_links.ts";
 import { createSessionService } from "@/server/accounts/sessions.ts";
 import { createTicketService } from "@/server/http/tickets.ts";
 import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
+import { followTimeZoneRules } from "@/server/classes/due_times/follow_time_zone_rules.ts";
 import { readRosterInChild } from "@/server/classes/roster/read_in_child.ts";
 import { waitForDatabase } from "@/server/db/wait_for_database.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -40,6 +41,8 @@ export async function openServices(settings: Settings, database?: Database): Pro
   };
   await prepareDataDir(dataDir);
   const db = database ?? await waitForDatabase(dataDir, settings.databaseUrl);
+  await followTimeZoneRules(db)
+    .catch((error) => log({ level: "error", event: "cannot-store", error: String(error) }));
   const limits = createRateLimiter({ db, dataDir });
   const clientInfo = createClientInfo(settings.trustsProxy, () => log(PROXY_IGNORED_LOG_LINE));
   const { isSecure } = clientInfo;

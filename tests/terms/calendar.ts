@@ -12,9 +12,10 @@ export function timeOn(day: number, time = "23:59"): number {
     .toZonedDateTime({ timeZone: TIME_ZONE, plainTime: time }).epochMilliseconds;
 }
 
-/** Returns the time at which clocks show the same as at `ms`, some days later. */
+/** Returns the time at which clocks last show the same as at `ms`, some days later. */
 export function addDays(ms: number, days: number): number {
-  return days === 0 ? ms : inZone(ms).add({ days }).epochMilliseconds;
+  return inZone(ms).toPlainDateTime().add({ days })
+    .toZonedDateTime(TIME_ZONE, { disambiguation: "later" }).epochMilliseconds;
 }
 
 /** Formats a time for a form's field: "2026-10-22T23:59". */

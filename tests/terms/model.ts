@@ -223,7 +223,7 @@ export function dueTimeOf(cohort: Cohort, person: Person, slug: Slug): number | 
   const sum = (key: "days" | "percent") => own.reduce((all, each) => all + (each[key] ?? 0), 0);
   const minutes = (opensMs === null ? WEEK_MS : dueMs - opensMs) / MINUTE_MS;
   return Math.max(
-    addDays(dueMs, sum("days")) + Math.ceil(minutes * sum("percent") / 100) * MINUTE_MS,
+    addDays(addDays(dueMs, sum("days")) + Math.ceil(minutes * sum("percent") / 100) * MINUTE_MS, 0),
     ...own.map((each) => each.dueMs ?? 0),
   );
 }
@@ -316,7 +316,7 @@ export function countedSubmissionsOf(
 function deduct(cohort: Cohort, score: number, atMs: number, dueMs: number | null): number {
   if (dueMs === null) return score;
   let days = 0;
-  while (atMs >= addDays(dueMs + MINUTE_MS, days)) days++;
+  while (atMs >= addDays(dueMs, days) + MINUTE_MS) days++;
   const { lateRule, accepted, lastDay } = cohort;
   if (lastDay !== undefined && atMs >= lastDay.sinceMs && days > lastDay.days) return 0;
   const rule = accepted !== undefined && atMs < accepted.untilMs ? accepted.rule : lateRule;

@@ -17,10 +17,10 @@ export function isLate(at: string | number, dueAt: string): boolean {
  */
 export function countLateDays(at: string, dueAt: string, timeZone: string): number {
   if (!isLate(at, dueAt)) return 0;
-  const [startMs, atMs] = [firstLateMs(dueAt), Date.parse(at)];
+  const [dueMinuteMs, atMs] = [firstLateMs(dueAt) - MINUTE_MS, Date.parse(at)];
   // A change of the clocks moves the end of a late day by less than a day.
-  let days = Math.max(1, Math.floor((atMs - startMs) / DAY_MS));
-  while (addCalendarDays(startMs, days, timeZone) <= atMs) days++;
+  let days = Math.max(1, Math.floor((atMs - dueMinuteMs - MINUTE_MS) / DAY_MS));
+  while (addCalendarDays(dueMinuteMs, days, timeZone) + MINUTE_MS <= atMs) days++;
   return days;
 }
 

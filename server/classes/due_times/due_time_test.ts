@@ -22,3 +22,15 @@ Deno.test("countLateDays() counts days in the cohort's time zone", () => {
   assert.equal(days("2026-03-29T21:59:59.999Z", spring), 1);
   assert.equal(days("2026-03-29T22:00:00.000Z", spring), 2);
 });
+
+Deno.test("a late day ends at the second occurrence of a repeated time, and only of that time", () => {
+  const days = (at: string, due: string) => countLateDays(at, due, "America/New_York");
+
+  // On 1 November, clocks show 01:00 to 01:59 from 05:00 UTC, and again from 06:00 UTC.
+  const halfPastOne = "2026-10-31T05:30:00.000Z";
+  assert.equal(days("2026-11-01T06:30:59.000Z", halfPastOne), 1);
+  assert.equal(days("2026-11-01T06:31:00.000Z", halfPastOne), 2);
+  assert.equal(days("2026-11-01T05:00:00.000Z", "2026-10-31T04:59:00.000Z"), 2);
+  // On 8 March, the minute after 01:59 is 03:00. The next day still ends after 01:59.
+  assert.equal(days("2026-03-09T06:00:00.000Z", "2026-03-08T06:59:00.000Z"), 2);
+});

@@ -45,7 +45,8 @@ export function learnerDueTime(
   const percent = matchingExtensions.reduce((sum, each) => sum + (each.percent ?? 0), 0);
   const days = matchingExtensions.reduce((sum, each) => sum + (each.days ?? 0), 0);
   const extraMs = Math.ceil(lengthMs * percent / 100 / MINUTE_MS) * MINUTE_MS;
-  const extendedMs = addCalendarDays(dueMs, days, timeZone) + extraMs;
+  // Adding no days moves the end of the extra time to the second occurrence of a repeated hour.
+  const extendedMs = addCalendarDays(addCalendarDays(dueMs, days, timeZone) + extraMs, 0, timeZone);
   const latestMs = Math.max(
     dueMs,
     extendedMs,

@@ -37,3 +37,16 @@ Deno.test("learnerDueTime() is never earlier than the cohort's due time", () => 
 Deno.test("learnerDueTime() combines extensions for one exercise and for all", () => {
   assert.equal(due({ percent: 50 }, { slug: "gcounter", days: 1 }), "2026-10-27T22:59:00.000Z");
 });
+
+Deno.test("extra time that ends in a repeated hour lasts until its second occurrence", () => {
+  // In Santiago, 23:59 on 3 April is both 02:59 and 03:59 UTC.
+  const exercise = {
+    slug: "gcounter",
+    opens_at: "2027-04-02T02:59:00.000Z",
+    due_at: "2027-04-03T02:59:00.000Z",
+  };
+  for (const amount of [{ days: 1 }, { percent: 100 }]) {
+    const dueAt = learnerDueTime(exercise, "America/Santiago", [{ ...NONE, ...amount }]);
+    assert.equal(dueAt, "2027-04-04T03:59:00.000Z");
+  }
+});

@@ -47,7 +47,7 @@ Deno.test("toLocalTime() and formatInTimeZone() show the time in the time zone",
 });
 
 Deno.test("keepClockTime() moves a moment to the same clock time in another zone", () => {
-  const move = (iso: string, to: string) => keepClockTime(iso, { from: BERLIN, to });
+  const move = (iso: string, to: string) => keepClockTime(iso, { from: BERLIN, to }, "earlier");
 
   // 23:59 in Berlin, and then in New York.
   assert.equal(move("2026-11-29T22:59:00.000Z", "America/New_York"), "2026-11-30T04:59:00.000Z");
@@ -58,4 +58,22 @@ Deno.test("keepClockTime() moves a moment to the same clock time in another zone
 Deno.test("isTimeZone() accepts IANA names, and no offsets", () => {
   for (const zone of [BERLIN, "UTC", "America/Argentina/Buenos_Aires"]) assert(isTimeZone(zone));
   for (const text of ["", "Berlin", "+01:00", "Europe/Atlantis"]) assert(!isTimeZone(text));
+});
+
+Deno.test("keepClockTime() chooses an occurrence of a repeated time, and never goes back for a skipped one", () => {
+  const zones = { from: "UTC", to: BERLIN };
+  const [repeated, skipped] = ["2026-10-25T02:30:00.000Z", "2026-03-29T02:30:00.000Z"];
+
+  assert.equal(keepClockTime(repeated, zones, "earlier"), "2026-10-25T00:30:00.000Z");
+  assert.equal(keepClockTime(repeated, zones, "later"), "2026-10-25T01:30:00.000Z");
+  assert.equal(keepClockTime(skipped, zones, "earlier"), "2026-03-29T01:30:00.000Z");
+  assert.equal(keepClockTime(skipped, zones, "later"), "2026-03-29T01:30:00.000Z");
+});
+
+Deno.test("this Deno knows the changes of clocks in 2026", () => {
+  const toUtc = (zone: string) => toInstant("2027-01-20T23:59", zone, "later");
+
+  assert.equal(toUtc("America/Vancouver"), "2027-01-21T06:59:00.000Z");
+  assert.equal(toUtc("America/Edmonton"), "2027-01-21T05:59:00.000Z");
+  assert.equal(toUtc("Africa/Casablanca"), "2027-01-20T23:59:00.000Z");
 });

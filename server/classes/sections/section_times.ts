@@ -1,7 +1,6 @@
 /** Sections' own due times. A section has one only where its cohort has one too. */
 import { recordAudits } from "@/server/audit/audit.ts";
 import type { Database, SectionDueTimeTable } from "@/server/db/schema.ts";
-import { keepClockTime } from "../due_times/zoned_time.ts";
 import { refreshLateStandings } from "../grades/standings.ts";
 import { readSectionTimes } from "./sections.ts";
 
@@ -32,14 +31,14 @@ export async function storeSectionTimes(
   );
 }
 
-/** Keeps sections' clock times in a new time zone. Call it after moving the cohort's own times. */
-export async function keepLocalSectionTimes(
+/** Moves sections' due times. Call it after moving the cohort's own times. */
+export async function moveSectionTimes(
   transaction: Database,
   cohortId: string,
-  zones: { readonly from: string; readonly to: string },
+  move: (dueAt: string) => string,
 ): Promise<void> {
   const changes = (await readSectionTimes(transaction, cohortId))
-    .map((time) => ({ ...time, due_at: keepClockTime(time.due_at, zones) }));
+    .map((time) => ({ ...time, due_at: move(time.due_at) }));
   await replaceTimes(transaction, cohortId, changes);
 }
 

@@ -1,5 +1,6 @@
 import { ROOT } from "@/files/root.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
+import { followTimeZoneRules } from "@/server/classes/due_times/follow_time_zone_rules.ts";
 import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { createReadMethods } from "@/server/submissions/grading_service.ts";
 import { finishRegradeJob, leaseRegradeJob } from "@/server/submissions/regrades/regrade_queue.ts";
@@ -86,6 +87,13 @@ export const STAFF_CASES: RepeatCases = {
   "POST /teach/cohorts/:id/people/actions, write": inClass(
     act("write", "button[value=save]", ANNOUNCE[2]),
   ),
+  "POST /teach/cohorts/:id/clock-times": async ({ db, owner, cohort }) => {
+    await db.updateTable("cohorts").set({ time_zone: "America/Vancouver", clock_times: null })
+      .execute();
+    await db.updateTable("cohort_exercises").set({ due_at: "2099-01-21T07:59:00.000Z" }).execute();
+    await followTimeZoneRules(db);
+    return () => owner.press(cohort, "button[value=former]");
+  },
   "POST /teach/cohorts/:id/extensions": inClass(EXTEND, [
     "/extensions",
     "form:has([name=remove]) button",

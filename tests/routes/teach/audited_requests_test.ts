@@ -72,6 +72,7 @@ const REQUESTS: readonly AuditedRequest[] = [
   ["/teach/cohorts/:id/people/:person", { action: "change", name: "Cyd Ray" }, "roster.change"],
   ["/teach/cohorts/:id/people/:person", { action: "merge", other: "ada" }, "roster.merge"],
   ["/teach/cohorts/:id/people/:person", { action: "remove" }, "roster.remove"],
+  ["/teach/cohorts/:id/clock-times", { typed: "current" }, "cohort.change"],
   ["/teach/cohorts/:id/people", { deed: "code" }, "cohort.code"],
   ["/teach/cohorts/:id/learners/:learner", GRADE, "grade.override"],
   [
@@ -153,6 +154,10 @@ async function preparePeople({ db }: FakeSite): Promise<void> {
 /** Creates what a request needs, and returns its path. */
 async function prepare({ db }: FakeSite, [pattern, { action }]: AuditedRequest): Promise<string> {
   const [cohort] = await listCohorts(db);
+  if (pattern.endsWith("/clock-times")) {
+    const time = { at: "2099-01-01T00:00:00.000Z", offset: "+00:00", formerOffset: "+01:00" };
+    await db.updateTable("cohorts").set({ clock_times: JSON.stringify([time]) }).execute();
+  }
   if (pattern.startsWith("/teach/cohorts/:id")) {
     await joinCohort(db, (await findCohort(db, cohort.id))!.join_code, "ada");
     const [entry] = await listRoster(db, cohort.id);

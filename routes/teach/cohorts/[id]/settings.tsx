@@ -191,7 +191,8 @@ async function findMovedTimes(
   return exercises.flatMap(({ title, opens_at, due_at }) =>
     ([["opens", opens_at], ["is due", due_at]] as const).flatMap(([what, iso]) => {
       if (iso === null) return [];
-      const instantBefore = Date.parse(keepClockTime(iso, { from: to, to: from }));
+      const twice = what === "opens" ? "earlier" : "later";
+      const instantBefore = Date.parse(keepClockTime(iso, { from: to, to: from }, twice));
       const minutes = (Date.parse(iso) - instantBefore) / 60_000;
       return [{ title, what, newTimeText: formatInTimeZone(iso, to), minutes }];
     })
