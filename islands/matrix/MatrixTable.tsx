@@ -219,7 +219,7 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
       )}
       {listTotals(view.asked).map(([sort, , field]) => (
         <td key={sort} class={`${CELL_CLASS} ${sort === "points" ? "" : WIDE_SCREEN_ONLY_CLASS}`}>
-          {hasJoined && row[field]}
+          {(hasJoined || row.cells.length > 0) && row[field]}
         </td>
       ))}
       {view.exercises.map((exercise) => (

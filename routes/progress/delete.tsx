@@ -4,12 +4,13 @@ import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
-import { listClassRemains } from "@/server/accounts/class_remains.ts";
+import { countUngradedWork, listClassRemains } from "@/server/accounts/class_remains.ts";
 import { DeletionRemains, type DeletionRemainsProps } from "@/server/accounts/DeletionRemains.tsx";
 import { listPlatformsOfLearner } from "@/server/accounts/list_platforms_of_learner.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
 import { hasStoredNames } from "@/server/audit/stored_names.ts";
 import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
+import { formatCount } from "@/lib/format_count.ts";
 import { formatBrowserNote } from "@/lib/browser_note.ts";
 import { NOBODY } from "@/lib/page_owner.ts";
 import type { State } from "@/server/site/state.ts";
@@ -21,7 +22,7 @@ const CONFIRMATION_WORDS = "delete everything";
 
 interface PageData {
   readonly step: "asked" | "mistyped" | "done";
-  readonly remains: DeletionRemainsProps;
+  readonly remains: DeletionRemainsProps & { readonly ungradedCount: number };
 }
 
 export const handler = define.handlers({
@@ -79,8 +80,9 @@ function requireLearner({ state }: Context<State>): NonNullable<State["learner"]
 async function readRemains(
   { state: { services: { db, grading } } }: Context<State>,
   learnerId: string,
-): Promise<DeletionRemainsProps> {
+): Promise<PageData["remains"]> {
   return {
+    ungradedCount: await countUngradedWork(db, learnerId),
     classes: await listClassRemains(db, learnerId),
     titles: new Map((await grading.exercises()).map(({ slug, title }) => [slug, title])),
     platforms: await listPlatformsOfLearner(db, learnerId),
@@ -109,12 +111,20 @@ function ConfirmationForm(
       <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Delete your data</h1>
       <div class="prose mt-4">
         <p>
-          This permanently deletes your drafts, your attempts with their verdicts and points,
-          comments and checkoffs, your progress, memberships of classes, tokens, shared links, and
-          your account if you have one. Attempts that count for a class are deleted too, and grading
-          of unfinished ones stops. Your drafts, marks and answers are also removed from this
-          browser.
+          This permanently deletes your drafts, your programs with their verdicts and comments, your
+          progress, memberships of classes, tokens, shared links, and your account if you have one.
+          Your drafts, marks and answers are also removed from this browser.
         </p>
+        {remains.ungradedCount > 0 && (
+          <p>
+            <strong>
+              {`The grader has yet to finish ${
+                formatCount(remains.ungradedCount, "submission")
+              } of yours.`}
+            </strong>{" "}
+            Work that is deleted before it is graded earns no points in your class.
+          </p>
+        )}
         <h2>What stays</h2>
         <DeletionRemains {...remains} />
       </div>

@@ -42,11 +42,10 @@ export function DeletionRemains(
 function ClassItem(
   { remains, titles }: { remains: ClassRemains } & Pick<DeletionRemainsProps, "titles">,
 ) {
-  const { cohortName, entry, grades, hasExtensions } = remains;
+  const { cohortName, entry, grades, openedSlugs } = remains;
   const { name, email, studentNumber, section } = entry;
-  const scores = grades.map(({ slug, score }) =>
-    `${score} of 100 in “${titles.get(slug) ?? slug}”`
-  );
+  const quote = (slug: string): string => `“${titles.get(slug) ?? slug}”`;
+  const scores = grades.map(({ slug, score }) => `${score} of 100 in ${quote(slug)}`);
   return (
     <li class="break-words">
       <strong>
@@ -60,10 +59,16 @@ function ClassItem(
         studentNumber ? "your student number and " : ""
       }a note that you deleted your data.`}
       {grades.length > 0 &&
-        ` Grades that staff set by hand stay there with their reasons, and count again if you return: ${
+        ` Your scores stay there with the times of your attempts, and count again if you return: ${
           scores.join(", ")
         }.`}
-      {hasExtensions && " Your extensions and excuses stay there with their reasons."}
+      {remains.hasManualGrades && " Grades that staff set by hand keep their reasons."}
+      {remains.hasCheckoffs && " Your checkoff marks stay there with their notes."}
+      {remains.hasExtensions && " Your extensions and excuses stay there with their reasons."}
+      {openedSlugs.length > 0 &&
+        ` The class remembers that you opened the solution of ${
+          openedSlugs.map(quote).join(", ")
+        }, so your later work there will not count if you return.`}
     </li>
   );
 }

@@ -1,9 +1,15 @@
 /** The data that classes keep of a learner who deletes their own. */
-import { leaveGradesToEntry } from "@/server/classes/grades/roster_grades.ts";
-import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
-import type { Database } from "@/server/db/schema.ts";
+import { selectOpeningsInCohort } from "@/server/classes/grades/solution_openings.ts";
+import { selectCountedWork } from "@/server/classes/grades/uncounted_submissions.ts";
+import {
+  describeMember,
+  HOLDING_TABLES,
+  leaveRecordToEntry,
+  releaseHoldings,
+} from "@/server/classes/roster/entry_holdings.ts";
+import { isMember, type MemberKey } from "@/server/classes/roster/members.ts";
 import type { RosterEntry } from "@/server/classes/roster/roster.ts";
-import { newId } from "../new_id.ts";
+import type { Database } from "@/server/db/schema.ts";
 
 /** The data that one class keeps. */
 export interface ClassRemains {
@@ -11,103 +17,115 @@ export interface ClassRemains {
   readonly cohortName: string;
   /** The person as the roster will list them. */
   readonly entry: RosterEntry;
-  /** Null if the entry must first be added, since manual grades need one. */
-  readonly entryId: string | null;
+  /** Set if the learner has been removed from the class, and has left this entry behind. */
+  readonly leftEntryId: string | undefined;
   readonly grades: readonly { readonly slug: string; readonly score: number }[];
+  /** The exercises whose solution they opened without having passed. */
+  readonly openedSlugs: readonly string[];
+  readonly hasManualGrades: boolean;
+  readonly hasCheckoffs: boolean;
   readonly hasExtensions: boolean;
 }
 
 /** Lists the classes that would keep something if the learner deleted their data now. */
 export async function listClassRemains(db: Database, learnerId: string): Promise<ClassRemains[]> {
-  const grades = await db.selectFrom("overrides").where("learner_id", "=", learnerId)
-    .where("withdrawn_at", "is", null).orderBy("slug")
-    .select(["cohort_id", "entry_id", "slug", "score"]).execute();
-  const extensions = await db.selectFrom("extensions").where("learner_id", "=", learnerId)
-    .where((each) => each("entry_id", "is not", null).or("is_excuse", "=", 1))
-    .select(["cohort_id", "entry_id"]).execute();
-  const memberIn = new Set((await listCohortsOfLearner(db, learnerId)).map(({ id }) => id));
-  const holdings = [...grades, ...extensions];
-  const cohortIds = new Set([...memberIn, ...holdings.map(({ cohort_id }) => cohort_id)]);
   const remains: ClassRemains[] = [];
-  for (const cohortId of cohortIds) {
-    const isOfCohort = ({ cohort_id }: { cohort_id: string }) => cohort_id === cohortId;
-    const keptGrades = grades.filter(isOfCohort)
-      .filter(({ entry_id }) => memberIn.has(cohortId) || entry_id !== null);
-    const [heldEntryId = null] = holdings.filter(isOfCohort).flatMap((each) => each.entry_id ?? []);
-    const entry = await findEntry(db, { cohortId, learnerId, heldEntryId });
-    const isEntryNew = !entry?.isClaimed && keptGrades.some(({ entry_id }) => entry_id === null);
-    if (entry === undefined && !isEntryNew) continue;
-    const { name } = await db.selectFrom("cohorts").where("id", "=", cohortId).select("name")
-      .executeTakeFirstOrThrow();
-    // After a merge, the entry can have a copy of an extension, which names no learner.
-    const extensionOfEntry = await db.selectFrom("extensions").where("cohort_id", "=", cohortId)
-      .where("entry_id", "=", entry?.id ?? null).select("id").executeTakeFirst();
+  for (const { id: cohortId, name, archived_at } of await listCohortsWithData(db, learnerId)) {
+    const member = { cohortId, learnerId };
+    const isEnrolled = await isMember(db, cohortId, learnerId);
+    const entry = await findEntry(db, member, isEnrolled);
+    if (entry === undefined && !isEnrolled) continue;
+    const record = await readRecord(db, member, { entryId: entry?.id ?? null, isEnrolled });
+    const hasRecord = record.grades.length + record.openedSlugs.length > 0 ||
+      record.hasCheckoffs || record.hasExtensions;
+    // In an archived class, even a row without work is a final grade.
+    if (entry === undefined && !hasRecord && archived_at === null) continue;
     remains.push({
+      ...record,
       cohortId,
       cohortName: name,
-      entry: isEntryNew ? await describeMember(db, cohortId, learnerId) : entry!,
-      entryId: isEntryNew ? null : entry!.id,
-      grades: keptGrades,
-      hasExtensions: extensions.some(isOfCohort) || extensionOfEntry !== undefined,
+      entry: entry ?? await describeMember(db, member),
+      leftEntryId: isEnrolled ? undefined : entry!.id,
     });
   }
   return remains;
 }
 
-/** Finds the learner's roster entry, or the one that they left behind when they were removed. */
-async function findEntry(
-  db: Database,
-  { cohortId, learnerId, heldEntryId }: {
-    readonly cohortId: string;
-    readonly learnerId: string;
-    readonly heldEntryId: string | null;
-  },
-): Promise<RosterEntry & { readonly id: string; readonly isClaimed: boolean } | undefined> {
-  const row = await db.selectFrom("roster").where("cohort_id", "=", cohortId)
-    .where((each) => each("learner_id", "=", learnerId).or("id", "=", heldEntryId))
-    .orderBy("learner_id", (by) => by.asc().nullsLast())
-    .select(["id", "name", "email", "student_number as studentNumber", "section", "learner_id"])
-    .executeTakeFirst();
-  return row && { ...row, isClaimed: row.learner_id === learnerId };
-}
-
-/** Returns the name and address by which a member without an entry is recognized later. */
-async function describeMember(
-  db: Database,
-  cohortId: string,
-  learnerId: string,
-): Promise<RosterEntry> {
-  const { name, joinEmail, signInEmail, section } = await db.selectFrom("memberships")
-    .innerJoin("learners", "learners.id", "memberships.learner_id")
-    .leftJoin("passwords", "passwords.learner_id", "learners.id")
-    .where("memberships.cohort_id", "=", cohortId)
-    .where("memberships.learner_id", "=", learnerId)
-    .select(["learners.name", "memberships.email as joinEmail", "passwords.email as signInEmail"])
-    .select("memberships.section")
-    .executeTakeFirstOrThrow();
-  return { name, email: joinEmail ?? signInEmail, section };
+/** Counts the submissions that would count in a learner's classes, but have no score yet. */
+export async function countUngradedWork(db: Database, learnerId: string): Promise<number> {
+  const ids = new Set<string>();
+  for (const { id: cohortId } of await listCohortsWithData(db, learnerId)) {
+    if (!await isMember(db, cohortId, learnerId)) continue;
+    const rows = await selectCountedWork(db, { cohortId, learnerId })
+      .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
+      .where((each) => each("verdict", "is", null).or("verdict", "=", "our fault"))
+      .select("id").execute();
+    for (const { id } of rows) ids.add(id);
+  }
+  return ids.size;
 }
 
 /**
- * Moves a learner's manual grades to their roster entries before the learner is deleted, as part of
- * a transaction. Otherwise, deleting one's data would be a way to get rid of a grade.
+ * Leaves a learner's record to their roster entries before the learner is deleted, as part of a
+ * transaction. Otherwise, deleting one's data would be a way to get rid of a grade or a penalty.
  */
 export async function leaveRemainsToClasses(
   transaction: Database,
   learnerId: string,
 ): Promise<void> {
-  const now = new Date().toISOString();
-  for (const { cohortId, entry, entryId } of await listClassRemains(transaction, learnerId)) {
-    const id = entryId ?? newId();
-    if (entryId === null) {
-      const { name, email, section } = entry;
-      const row = { id, cohort_id: cohortId, learner_id: learnerId, added_at: now };
-      await transaction.insertInto("roster").values({ ...row, name, email, section }).execute();
-    }
-    await leaveGradesToEntry(transaction, { cohortId, learnerId });
-    await transaction.updateTable("roster").set({ account_deleted_at: now }).where("id", "=", id)
-      .execute();
+  for (const { cohortId, leftEntryId } of await listClassRemains(transaction, learnerId)) {
+    const id = leftEntryId ?? await leaveRecordToEntry(transaction, { cohortId, learnerId });
+    await transaction.updateTable("roster").set({ account_deleted_at: new Date().toISOString() })
+      .where("id", "=", id).execute();
   }
-  await transaction.updateTable("overrides").set({ learner_id: null })
-    .where("learner_id", "=", learnerId).where("entry_id", "is not", null).execute();
+  for (const { id: cohortId } of await listCohortsWithData(transaction, learnerId)) {
+    await releaseHoldings(transaction, { cohortId, learnerId });
+  }
+}
+
+function listCohortsWithData(db: Database, learnerId: string) {
+  const selectIds = (table: "memberships" | typeof HOLDING_TABLES[number]) =>
+    db.selectFrom(table).where("learner_id", "=", learnerId).select("cohort_id")
+      .$castTo<{ cohort_id: string | null }>();
+  const ids = selectIds("memberships").union(HOLDING_TABLES.map(selectIds));
+  return db.selectFrom("cohorts").where("id", "in", ids).orderBy("name").orderBy("id")
+    .select(["id", "name", "archived_at"]).execute();
+}
+
+/** Finds a member's roster entry, or the one that a removed learner left behind. */
+function findEntry(db: Database, { cohortId, learnerId }: MemberKey, isEnrolled: boolean) {
+  const entries = db.selectFrom("roster").where("cohort_id", "=", cohortId)
+    .select(["id", "name", "email", "student_number as studentNumber", "section"]);
+  if (isEnrolled) return entries.where("learner_id", "=", learnerId).executeTakeFirst();
+  const [first, ...others] = HOLDING_TABLES
+    .map((table) => db.selectFrom(table).where("learner_id", "=", learnerId).select("entry_id"));
+  return entries.where("id", "in", first.union(others).$castTo<{ entry_id: string }>())
+    .executeTakeFirst();
+}
+
+async function readRecord(
+  db: Database,
+  { cohortId, learnerId }: MemberKey,
+  { entryId, isEnrolled }: { readonly entryId: string | null; readonly isEnrolled: boolean },
+) {
+  const selectKept = (table: "overrides" | "checkoffs" | "extensions") =>
+    db.selectFrom(table).where("cohort_id", "=", cohortId).where((each) =>
+      each("entry_id", "=", entryId).or("learner_id", "=", isEnrolled ? learnerId : null)
+    );
+  const manualGrades = await selectKept("overrides").where("withdrawn_at", "is", null)
+    .orderBy("slug").select(["slug", "score"]).execute();
+  const slugs = db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId).select("slug");
+  const earned = await db.selectFrom("standings").where("cohort_id", "=", cohortId)
+    .where("learner_id", "=", learnerId).where("slug", "in", slugs)
+    .where("override_id", "is", null).where("counted_at", "is not", null)
+    .orderBy("slug").select(["slug", "score"]).execute();
+  const openings = await selectOpeningsInCohort(db, cohortId)
+    .where("opening.learner_id", "=", learnerId).execute();
+  return {
+    grades: [...earned, ...manualGrades],
+    openedSlugs: [...new Set(openings.map(({ slug }) => slug))],
+    hasManualGrades: manualGrades.length > 0,
+    hasCheckoffs: await selectKept("checkoffs").select("id").executeTakeFirst() !== undefined,
+    hasExtensions: await selectKept("extensions").select("id").executeTakeFirst() !== undefined,
+  };
 }

@@ -57,6 +57,14 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   deep_checks: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   failures: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   verdicts: { ...ROWS_OF_SUBMISSION, exportedColumns: [] },
+  class_submissions: {
+    ...ROWS_OF_SUBMISSION,
+    exportedColumns: ["submission_id", "cohort_id", "status"],
+  },
+  kept_attempts: {
+    ...ROWS_OF_LEARNER,
+    exportedColumns: ["cohort_id", "slug", "language", "created_at", "verdict", "score"],
+  },
   gradings: { ...ROWS_OF_LEARNER, exportedColumns: [] },
   standings: {
     ...ROWS_OF_LEARNER,
@@ -190,7 +198,7 @@ export async function readLearnerRecord(db: Database, learnerId: string): Promis
 
 /**
  * Deletes a learner with their data, including submissions, and records the request in the audit
- * log. Classes keep their roster entries and manual grades. The verdict of a running grading is
+ * log. Classes keep their record: see `leaveRemainsToClasses`. The verdict of a running grading is
  * discarded.
  */
 export async function deleteLearner(db: Database, learnerId: string): Promise<void> {
@@ -206,11 +214,6 @@ export async function deleteLearner(db: Database, learnerId: string): Promise<vo
 
 /** Deletes a learner and all their data, without an audit entry. */
 export async function deleteLearnerRows(transaction: Database, learnerId: string): Promise<void> {
-  // The extensions of a roster entry stay with it. The account may have been somebody else's.
-  await transaction.updateTable("extensions").set({ learner_id: null })
-    .where("learner_id", "=", learnerId)
-    .where("entry_id", "is not", null)
-    .execute();
   for (const [table, description] of listLearnerTables()) {
     const belongsToLearner = createLearnerFilter(transaction, description, learnerId);
     if (description.atDeletion === "remove") {

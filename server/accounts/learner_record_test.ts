@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { ColumnMetadata, TableMetadata } from "kysely";
+import { HOLDING_TABLES } from "@/server/classes/roster/entry_holdings.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import {
   deleteLearner,
@@ -106,8 +107,8 @@ Deno.test("deleteLearner() deletes all data of the learner, and no data of other
         await db.selectFrom(table.name as "learners").selectAll().execute(),
       );
       assert.match(rows, /grace/, table.name);
-      // The roster entry stays with its extensions and manual grades, but without its learner.
-      const stays = ["roster", "extensions", "overrides"].includes(table.name);
+      // The roster entry stays with its holdings, but without its learner.
+      const stays = ["roster", ...HOLDING_TABLES].includes(table.name);
       assert.doesNotMatch(rows, stays ? /"learner_id":"ada"/ : /\bada\b/, table.name);
     }
     const learners = await db.selectFrom("learners").select("id").execute();

@@ -1,4 +1,5 @@
 import { type DraftVersion, joinDrafts } from "@/lib/draft.ts";
+import { keepGradesApart } from "@/server/classes/grades/final_grades.ts";
 import { withdrawReplacedManualGrades } from "@/server/classes/grades/manual_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
@@ -23,6 +24,7 @@ const MOVED_TABLES = [
   "deep_checks",
   "overrides",
   "checkoffs",
+  "kept_attempts",
   "extensions",
   "notifications",
   "roster",
@@ -106,6 +108,7 @@ export async function dissolveLearner(
   fromId: string,
   intoId: string,
 ): Promise<void> {
+  await keepGradesApart(transaction, [fromId, intoId]);
   await moveDrafts(transaction, { fromId, intoId, first: "the newer" });
   await copyProgress(transaction, fromId, intoId);
   for (const run of await listTaskRuns(transaction, fromId)) {

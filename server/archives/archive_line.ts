@@ -9,6 +9,7 @@ import type {
   CheckoffTable,
   CohortTable,
   HiddenNamesRule,
+  KeptAttemptTable,
   LateRule,
   ManualGradeTable,
   SolutionAccessRule,
@@ -19,7 +20,7 @@ import { parseScore } from "../classes/grades/parse_score.ts";
 /**
  * A line of a cohort's archive. The archive is gzipped JSON, with one object per line: the cohort,
  * its exercises and sections' times, members, roster entries, graded submissions, manual grades,
- * checkoffs, extensions and excuses, opened solutions, announcements, and a last line with a
+ * checkoffs, extensions and excuses, opened solutions, kept attempts, announcements, and a last line with a
  * checksum of all bytes before it. Ids are only valid within the file. Times are ISO 8601 in UTC.
  * Optional fields are missing in older archives.
  */
@@ -40,7 +41,8 @@ export type ArchiveLine =
   | ManualGradeLine
   | CheckoffLine
   | ExtensionLine
-  | { readonly kind: "opened solution"; member: string; slug: string; openedAt: string }
+  | OpeningLine
+  | KeptAttemptLine
   | AnnouncementLine
   | EndLine;
 
@@ -73,6 +75,8 @@ export interface CohortLine {
   readonly languages?: LanguageName;
   /** Time at which `languages` was set. Missing if all submissions in the archive count. */
   readonly languagesSince?: string | null;
+  /** Time of archiving, and the time until which work counts. Missing unless it is archived. */
+  readonly archived?: { readonly at: string; readonly countsUntil: string };
 }
 
 export interface MemberLine {
@@ -134,16 +138,23 @@ export interface SubmissionLine {
   readonly remarks: readonly {
     readonly line: number;
     readonly text: string;
+    readonly author?: string;
     readonly createdAt: string;
   }[];
 }
 
-export interface ManualGradeLine {
-  readonly kind: "override";
-  /** Id of the member; null if only a roster entry has the grade. */
+/** The person to whom a line belongs. */
+export interface Holder {
+  /** Id of the member; null if only a roster entry has it. */
   readonly member: string | null;
   /** Id of the roster entry with which it stays, if any. */
   readonly entry?: string;
+}
+
+export interface ManualGradeLine extends Holder {
+  readonly kind: "override";
+  /** Name of the staff member, like every `author`. */
+  readonly author?: string;
   readonly slug: string;
   readonly state: ManualGradeTable["state"];
   readonly score: number;
@@ -152,10 +163,23 @@ export interface ManualGradeLine {
   readonly withdrawnAt: string | null;
 }
 
-export interface CheckoffLine extends Pick<CheckoffTable, "slug" | "mark" | "note"> {
+export interface CheckoffLine extends Holder, Pick<CheckoffTable, "slug" | "mark" | "note"> {
   readonly kind: "checkoff";
-  /** Id of the member. */
-  readonly member: string;
+  readonly author?: string;
+  readonly createdAt: string;
+}
+
+export interface OpeningLine extends Holder {
+  readonly kind: "opened solution";
+  readonly slug: string;
+  readonly openedAt: string;
+  /** Set if the cohort has kept it from a deleted account. */
+  readonly isKept?: true;
+}
+
+export interface KeptAttemptLine
+  extends Holder, Pick<KeptAttemptTable, "id" | "slug" | "language" | "verdict" | "score"> {
+  readonly kind: "kept attempt";
   readonly createdAt: string;
 }
 
@@ -184,6 +208,9 @@ export interface AnnouncementLine {
   readonly section?: string;
   readonly title: string;
   readonly text: string;
+  readonly author?: string;
+  /** The members who got it, and when they read it. */
+  readonly recipients?: readonly { readonly member: string; readonly readAt: string | null }[];
   readonly createdAt: string;
 }
 
@@ -228,6 +255,7 @@ const SCORE_SCHEMA: JsonSchema = { type: "integer", minimum: 0, maximum: 100 };
 const SLUG_SCHEMA: JsonSchema = { type: "string", pattern: "^[a-z0-9-]{1,64}$" };
 const LANGUAGE_SCHEMA = choiceSchema(...LANGUAGES.map(({ name }) => name));
 const ID_SCHEMA = textSchema(200);
+const AUTHOR_SCHEMA = textSchema(200);
 const EMAIL_SCHEMA = textSchema(320);
 const SECTION_SCHEMA: JsonSchema = { type: "string", format: "section name" };
 const HASH_SCHEMA = textSchema(200);
@@ -287,7 +315,9 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
       1_000,
     ),
     remarks: listSchema(
-      objectSchema({ line: COUNT_SCHEMA, text: textSchema(20_000), createdAt: TIME_SCHEMA }),
+      objectSchema({ line: COUNT_SCHEMA, text: textSchema(20_000), createdAt: TIME_SCHEMA }, {
+        author: AUTHOR_SCHEMA,
+      }),
       10_000,
     ),
   },
@@ -301,7 +331,7 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
     withdrawnAt: nullableSchema(TIME_SCHEMA),
   },
   checkoff: {
-    member: ID_SCHEMA,
+    member: nullableSchema(ID_SCHEMA),
     slug: SLUG_SCHEMA,
     mark: choiceSchema("explained", "partly", "come back"),
     note: REASON_SCHEMA,
@@ -316,7 +346,20 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
     reason: REASON_SCHEMA,
     createdAt: TIME_SCHEMA,
   },
-  "opened solution": { member: ID_SCHEMA, slug: SLUG_SCHEMA, openedAt: TIME_SCHEMA },
+  "opened solution": {
+    member: nullableSchema(ID_SCHEMA),
+    slug: SLUG_SCHEMA,
+    openedAt: TIME_SCHEMA,
+  },
+  "kept attempt": {
+    id: ID_SCHEMA,
+    member: nullableSchema(ID_SCHEMA),
+    slug: SLUG_SCHEMA,
+    language: LANGUAGE_SCHEMA,
+    verdict: VERDICT_FIELDS.verdict,
+    score: SCORE_SCHEMA,
+    createdAt: TIME_SCHEMA,
+  },
   announcement: {
     audience: choiceSchema("all", "stuck", "chosen"),
     slug: nullableSchema(SLUG_SCHEMA),
@@ -344,6 +387,7 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     }),
     languages: LANGUAGE_SCHEMA,
     languagesSince: nullableSchema(TIME_SCHEMA),
+    archived: objectSchema({ at: TIME_SCHEMA, countsUntil: TIME_SCHEMA }),
   },
   exercise: { closedSince: nullableSchema(TIME_SCHEMA) },
   member: { email: nullableSchema(EMAIL_SCHEMA), section: SECTION_SCHEMA },
@@ -354,10 +398,21 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     accountDeletedAt: TIME_SCHEMA,
     section: SECTION_SCHEMA,
   },
-  override: { entry: ID_SCHEMA },
+  override: { entry: ID_SCHEMA, author: AUTHOR_SCHEMA },
+  checkoff: { entry: ID_SCHEMA, author: AUTHOR_SCHEMA },
+  "opened solution": { entry: ID_SCHEMA, isKept: choiceSchema(true) },
+  "kept attempt": { entry: ID_SCHEMA },
   submission: { language: LANGUAGE_SCHEMA, missingLanguages: listSchema(LANGUAGE_SCHEMA, 20) },
   extension: { entry: nullableSchema(ID_SCHEMA), isExcuse: choiceSchema(true) },
-  announcement: { mistake: textSchema(20_000), section: SECTION_SCHEMA },
+  announcement: {
+    mistake: textSchema(20_000),
+    section: SECTION_SCHEMA,
+    author: AUTHOR_SCHEMA,
+    recipients: listSchema(
+      objectSchema({ member: ID_SCHEMA, readAt: nullableSchema(TIME_SCHEMA) }),
+      100_000,
+    ),
+  },
 };
 
 /** Schema of the fields of a verdict's JSON that pages use. Other fields are allowed. */

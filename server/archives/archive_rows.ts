@@ -1,25 +1,30 @@
 import type { Insertable } from "kysely";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
+import { NOTIFICATIONS_PATH } from "@/server/classes/announcements.ts";
 import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, Schema } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { formatId, newId } from "../new_id.ts";
 import type {
+  AnnouncementLine,
   ArchiveLine,
   ExtensionLine,
+  Holder,
+  KeptAttemptLine,
   ManualGradeLine,
   MemberLine,
   RosterLine,
   SubmissionLine,
 } from "./archive_line.ts";
 
-/** Author of imported comments and grades, whose real authors have no account here. */
+/** Stands for an author whom the archive does not name. */
 const IMPORTED_AUTHOR = "imported";
 
 /** The tables that an archive fills. Each refers only to earlier ones. */
 const TABLES = [
   "cohort_exercises",
   "section_due_times",
+  "imported_authors",
   "learners",
   "memberships",
   "roster",
@@ -32,7 +37,9 @@ const TABLES = [
   "checkoffs",
   "extensions",
   "solution_openings",
+  "kept_attempts",
   "announcements",
+  "notifications",
 ] as const;
 
 type Table = typeof TABLES[number];
@@ -47,6 +54,9 @@ export class ArchiveRows {
   /** New ids, by the ids in the archive. */
   readonly #memberIds = new Map<string, string>();
   readonly #entryIds = new Map<string, string>();
+  readonly #submissionIds = new Map<string, string>();
+  /** New ids, by name. */
+  readonly #authorIds = new Map<string, string>();
   /** New id of each member's first roster entry, by the member's id in the archive. */
   readonly #entryIdsByMember = new Map<string, string>();
   #position = 0;
@@ -93,24 +103,21 @@ export class ArchiveRows {
       case "override":
         return this.#addManualGrade(line);
       case "checkoff": {
-        const { member, slug, mark, note, createdAt } = line;
-        const key = { cohort_id, learner_id: this.#learnerIdOf(member), slug };
-        return this.#addRow("checkoffs", { ...this.#authorship(createdAt), ...key, mark, note });
+        const { slug, mark, note } = line;
+        const origin = { ...this.#authorship(line), ...this.#holderOf(line) };
+        return this.#addRow("checkoffs", { ...origin, slug, mark, note });
       }
       case "extension":
         return this.#addExtension(line);
       case "opened solution": {
-        const key = { learner_id: this.#learnerIdOf(line.member), slug: line.slug };
-        return this.#addRow("solution_openings", { ...key, opened_at: line.openedAt });
+        const holder = { ...this.#holderOf(line), cohort_id: line.isKept ? cohort_id : null };
+        const opening = { slug: line.slug, opened_at: line.openedAt };
+        return this.#addRow("solution_openings", { ...holder, ...opening });
       }
-      case "announcement": {
-        const { kind: _, createdAt, ...rest } = line;
-        return this.#addRow("announcements", {
-          ...this.#authorship(createdAt),
-          cohort_id,
-          ...rest,
-        });
-      }
+      case "kept attempt":
+        return this.#addKeptAttempt(line);
+      case "announcement":
+        return this.#addAnnouncement(line);
     }
   }
 
@@ -139,8 +146,26 @@ export class ArchiveRows {
     return formatId(Date.parse(time), this.#position++);
   }
 
-  #authorship(createdAt: string) {
-    return { id: this.#createId(createdAt), author_id: IMPORTED_AUTHOR, created_at: createdAt };
+  #authorship({ createdAt, author }: { readonly createdAt: string; readonly author?: string }) {
+    const author_id = author === undefined ? IMPORTED_AUTHOR : this.#authorIdOf(author);
+    return { id: this.#createId(createdAt), author_id, created_at: createdAt };
+  }
+
+  #authorIdOf(name: string): string {
+    if (!this.#authorIds.has(name)) {
+      const id = newId();
+      this.#authorIds.set(name, id);
+      this.#addRow("imported_authors", { id, cohort_id: this.#cohortId, name });
+    }
+    return this.#authorIds.get(name)!;
+  }
+
+  #holderOf({ member, entry }: Holder) {
+    return {
+      cohort_id: this.#cohortId,
+      learner_id: member === null ? null : this.#learnerIdOf(member),
+      entry_id: entry === undefined ? null : this.#entryIds.get(entry)!,
+    };
   }
 
   #learnerIdOf(member: string): string {
@@ -179,12 +204,10 @@ export class ArchiveRows {
   }
 
   #addManualGrade(line: ManualGradeLine): void {
-    const { member, entry, slug, state, score, reason, createdAt, withdrawnAt } = line;
+    const { member, entry, slug, state, score, reason, withdrawnAt } = line;
     this.#addRow("overrides", {
-      ...this.#authorship(createdAt),
-      cohort_id: this.#cohortId,
-      learner_id: member === null ? null : this.#learnerIdOf(member),
-      entry_id: entry === undefined || withdrawnAt !== null ? null : this.#entryIds.get(entry)!,
+      ...this.#authorship(line),
+      ...this.#holderOf({ member, entry: withdrawnAt === null ? entry : undefined }),
       slug,
       state,
       score,
@@ -193,10 +216,36 @@ export class ArchiveRows {
     });
   }
 
+  #addKeptAttempt(line: KeptAttemptLine): void {
+    const { slug, language, verdict, score, createdAt: created_at } = line;
+    const id = this.#submissionIds.get(line.id) ?? this.#createId(created_at);
+    const result = { slug, language, verdict, score, created_at };
+    this.#addRow("kept_attempts", { id, ...this.#holderOf(line), ...result });
+  }
+
+  #addAnnouncement(line: AnnouncementLine): void {
+    const { audience, slug, mistake, section, title, text, createdAt, recipients = [] } = line;
+    const origin = { ...this.#authorship(line), cohort_id: this.#cohortId };
+    this.#addRow("announcements", { ...origin, audience, slug, mistake, section, title, text });
+    for (const { member, readAt } of recipients) {
+      this.#addRow("notifications", {
+        id: this.#createId(createdAt),
+        learner_id: this.#learnerIdOf(member),
+        kind: "announcement",
+        path: NOTIFICATIONS_PATH,
+        text: title,
+        cohort_id: this.#cohortId,
+        announcement_id: origin.id,
+        created_at: createdAt,
+        read_at: readAt,
+      });
+    }
+  }
+
   #addExtension(line: ExtensionLine): void {
-    const { member, slug, days, percent, dueAt, reason, createdAt } = line;
+    const { member, slug, days, percent, dueAt, reason } = line;
     this.#addRow("extensions", {
-      ...this.#authorship(createdAt),
+      ...this.#authorship(line),
       cohort_id: this.#cohortId,
       learner_id: member === null ? null : this.#learnerIdOf(member),
       entry_id: this.#findEntryId(line),
@@ -217,6 +266,7 @@ export class ArchiveRows {
   #addSubmission(line: SubmissionLine): void {
     const { member, slug, language = DEFAULT_LANGUAGE.name, source, createdAt, verdict } = line;
     const id = this.#createId(createdAt);
+    this.#submissionIds.set(line.id, id);
     const origin = { learner_id: this.#learnerIdOf(member), slug, created_at: createdAt };
     this.#batch.characters += source.length + verdict.json.length;
     this.#addRow("submissions", {
@@ -253,8 +303,9 @@ export class ArchiveRows {
         regrade_id: IMPORTED_AUTHOR,
       });
     }
-    for (const { createdAt, ...comment } of line.remarks) {
-      this.#addRow("remarks", { ...this.#authorship(createdAt), submission_id: id, ...comment });
+    for (const comment of line.remarks) {
+      const content = { submission_id: id, line: comment.line, text: comment.text };
+      this.#addRow("remarks", { ...this.#authorship(comment), ...content });
     }
   }
 }

@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
-import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
-import { sendAnnouncement } from "@/server/classes/announcements.ts";
+import {
+  archiveCohort,
+  createCohort,
+  findCohort,
+  setCohortExercise,
+} from "@/server/classes/cohorts.ts";
+import { listAnnouncements, sendAnnouncement } from "@/server/classes/announcements.ts";
 import { listCheckoffs, markCheckoff } from "@/server/classes/checkoffs/checkoffs.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { setSection } from "@/server/classes/sections/change_sections.ts";
@@ -17,6 +22,8 @@ import { addComment } from "@/server/submissions/comments.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listAudit } from "@/server/audit/audit.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
+import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
+import { replaceVerdict } from "@/server/submissions/regrades/regrades.ts";
 import { listRosterGrades } from "@/server/classes/grades/roster_grades.ts";
 import { type TestStorage, withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
@@ -276,6 +283,43 @@ Deno.test("an archive keeps the grade of a learner who deleted their data, and s
     assert.deepEqual([name, score], ["=bob", 87.35]);
     const deleted = (await listRoster(db, copy)).filter((entry) => entry.account_deleted_at);
     assert.deepEqual(deleted.map((entry) => entry.name), ["=bob"]);
+  }));
+
+Deno.test("an archived class is imported with its state, authors, recipients and kept scores", () =>
+  withDatabase(async (db, scratch) => {
+    const imports = await openImports(db, scratch);
+    const id = await makeCohort(db);
+    await storeSolutionOpening(db, "bob", "x");
+    await archiveCohort(db, id, { isArchived: true, actorId: "eve" });
+    // Another class's regrade changes a verdict, which this one keeps.
+    await replaceVerdict(db, {
+      ...verdict("x", 0),
+      submissionId: "s1",
+      regradeId: "r",
+      reason: "",
+    });
+    const describe = async (id: string) => ({
+      archivedAt: (await findCohort(db, id))!.archived_at,
+      scores: await listScores(db, id),
+      marks: (await listCheckoffs(db, { cohort_id: id })).map(({ mark, author }) => [mark, author]),
+      messages: (await listAnnouncements(db, id)).map(({ author, learners }) => [author, learners]),
+    });
+    const original = await describe(id);
+    assert.partialDeepStrictEqual(original, {
+      scores: [["=ada", "x", 70]],
+      marks: [["explained", "eve"]],
+      messages: [["eve", 1], ["eve", 2]],
+    });
+    assert.deepEqual(await describe(await importFile(imports, await archive(db, id))), original);
+
+    for (const learnerId of ["ada", "bob"]) await deleteLearner(db, learnerId);
+    const file = await archive(db, id);
+    const copy = await importFile(imports, file);
+
+    assert.deepEqual(await describe(copy), await describe(id));
+    assert.partialDeepStrictEqual(await listScores(db, copy), [["=ada", "x", 70]]);
+    assert.match(await unpack(file), /"opened solution","member":null/);
+    assert.deepEqual(await contentOf(await archive(db, copy)), await contentOf(file));
   }));
 
 /** The code of each release wrote its file in `released/`, from a cohort like that of `makeCohort`. */

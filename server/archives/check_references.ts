@@ -12,6 +12,7 @@ export function createReferenceChecker(): (line: ArchiveLine) => string | undefi
     member: new Set<string>(),
     "roster entry": new Set<string>(),
     submission: new Set<string>(),
+    "kept attempt": new Set<string>(),
   };
   type Kind = keyof typeof ids;
   const define = (kind: Kind, id: string | undefined) => {
@@ -22,6 +23,10 @@ export function createReferenceChecker(): (line: ArchiveLine) => string | undefi
   const refer = (kind: Kind, ...references: (string | null | undefined)[]) => {
     const missing = references.find((id) => typeof id === "string" && !ids[kind].has(id));
     if (missing !== undefined) return `it refers to a missing ${kind}: "${missing}"`;
+  };
+  const referToHolder = (line: { kind: string; member: string | null; entry?: string | null }) => {
+    if ((line.member ?? line.entry ?? null) === null) return `the ${line.kind} belongs to nobody`;
+    return refer("member", line.member) ?? refer("roster entry", line.entry);
   };
   const sections = new Set<string>();
   const countSection = (section: string | undefined) => {
@@ -42,15 +47,15 @@ export function createReferenceChecker(): (line: ArchiveLine) => string | undefi
           refer("member", line.member, ...line.separatedMembers ?? []);
       case "submission":
         return define("submission", line.id) ?? refer("member", line.member);
+      case "announcement":
+        return refer("member", ...line.recipients?.map(({ member }) => member) ?? []);
+      case "kept attempt":
+        return define("kept attempt", line.id) ?? referToHolder(line);
       case "checkoff":
       case "opened solution":
-        return refer("member", line.member);
       case "override":
       case "extension":
-        if ((line.member ?? line.entry ?? null) === null) {
-          return `the ${line.kind} belongs to nobody`;
-        }
-        return refer("member", line.member) ?? refer("roster entry", line.entry);
+        return referToHolder(line);
     }
   };
 }

@@ -57,7 +57,8 @@ export function beginImport(
         join_code: createJoinCode(),
         created_at: now,
         // Nobody can join an archived cohort, and its rules do not apply.
-        archived_at: now,
+        archived_at: line.archived?.at ?? now,
+        counts_until: line.archived?.countsUntil ?? null,
         late_rule: line.lateRule,
         late_percent: line.latePercent,
         hidden_names: line.hiddenNames,
@@ -94,14 +95,15 @@ export async function recordProgress(
   return numUpdatedRows > 0n;
 }
 
-/** Opens the cohort of a complete import, as part of a transaction. */
+/** Completes an import, as part of a transaction. The cohort opens, unless it was archived. */
 export async function completeImport(
   transaction: Database,
   cohortId: string,
   { actorId, members }: { readonly actorId: string; readonly members: number },
 ): Promise<void> {
-  await transaction.updateTable("cohorts").set({ archived_at: null, import_percent: null })
-    .where("id", "=", cohortId).execute();
+  const update = transaction.updateTable("cohorts").where("id", "=", cohortId);
+  await update.set({ import_percent: null }).execute();
+  await update.set({ archived_at: null }).where("counts_until", "is", null).execute();
   await storeInstructor(transaction, cohortId, actorId);
   await followRulesInCohort(transaction, cohortId);
   const detail = { members };

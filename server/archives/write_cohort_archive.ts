@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { sql } from "kysely";
 import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listClockTimes } from "@/server/classes/due_times/clock_times.ts";
@@ -6,15 +7,20 @@ import { listMembers } from "@/server/classes/roster/members.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import {
+  type AnnouncementLine,
   type ArchiveLine,
   COHORT_ARCHIVE_FORMAT,
   COHORT_ARCHIVE_VERSION,
   type SubmissionLine,
 } from "./archive_line.ts";
+import { selectKeptAttempts } from "@/server/classes/grades/kept_attempts.ts";
 import { listUncountedWork } from "@/server/classes/grades/uncounted_submissions.ts";
+import { authorName } from "@/server/people/author_names.ts";
 
 /** Maximum number of submissions in memory at the same time. */
 const SUBMISSIONS_PER_PAGE = 25;
+
+const AUTHOR = authorName("author_id").as("author");
 
 /**
  * Returns a cohort's archive as a stream of gzipped bytes. The archive is created while the stream
@@ -42,7 +48,7 @@ async function* encodeLines(
 }
 
 async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<ArchiveLine> {
-  const { id } = cohort;
+  const { id, archived_at: at, counts_until: countsUntil } = cohort;
   // The times since when rules hold matter only if a submission breaks one.
   const datesRules = (await listUncountedWork(db, id)).length > 0;
   const clockTimes = listClockTimes(cohort);
@@ -65,9 +71,9 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
     ...cohort.late_days_max !== null &&
       { lastDay: { days: cohort.late_days_max, since: cohort.late_days_since } },
     ...datesRules && { languagesSince: cohort.languages_since },
+    archived: at === null ? undefined : { at, countsUntil: countsUntil ?? at },
   };
-  const { exercises, sectionTimes, members, entries, grades, checkoffs, extensions, openings } =
-    await readPeople(db, id);
+  const { exercises, sectionTimes, members, entries, holdings } = await readPeople(db, id);
   yield* exercises.map(({ closedSince, ...line }) => datesRules ? { ...line, closedSince } : line);
   yield* [...sectionTimes, ...members, ...entries];
   // Query submissions member by member, since that uses an index.
@@ -85,8 +91,8 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
       lastId = page.at(-1)!.id;
     }
   }
-  yield* [...grades, ...checkoffs, ...extensions, ...openings];
-  yield* await listAnnouncements(db, id);
+  yield* holdings;
+  yield* listAnnouncements(db, id, new Set(members.map((member) => member.id)));
 }
 
 /**
@@ -113,22 +119,22 @@ function readPeople(db: Database, cohortId: string) {
       member: keepIfIn(studentIds, extension.member),
       entry: keepIfIn(entryIds, extension.entry),
     }));
-    const grades = (await listManualGrades(transaction, cohortId)).map((grade) => ({
-      ...grade,
-      member: keepIfIn(studentIds, grade.member),
-      entry: keepIfIn(entryIds, grade.entry ?? null) ?? undefined,
+    const held = [
+      ...await listManualGrades(transaction, cohortId),
+      ...await listCheckoffs(transaction, cohortId),
+      ...await listSolutionOpenings(transaction, cohortId),
+      ...await listKeptAttempts(transaction, cohortId),
+    ].map((line) => ({
+      ...line,
+      member: keepIfIn(studentIds, line.member),
+      entry: keepIfIn(entryIds, line.entry ?? null) ?? undefined,
     }));
-    const checkoffs = await listCheckoffs(transaction, cohortId);
-    const openings = await listSolutionOpenings(transaction, cohortId);
     return {
       exercises: await listExercises(transaction, cohortId),
       sectionTimes: await listSectionTimes(transaction, cohortId),
-      openings: openings.filter(({ member }) => studentIds.has(member)),
       members: students.map(({ separatedFrom: _, ...member }) => member),
       entries,
-      grades: grades.filter(({ member, entry }) => member !== null || entry !== undefined),
-      checkoffs: checkoffs.filter(({ member }) => studentIds.has(member)),
-      extensions: extensions.filter(({ member, entry }) => member !== null || entry !== null),
+      holdings: [...held, ...extensions].filter(({ member, entry }) => member ?? entry),
     };
   });
 }
@@ -157,15 +163,32 @@ async function listSectionTimes(db: Database, cohortId: string) {
 }
 
 async function listSolutionOpenings(db: Database, cohortId: string) {
-  const rows = await db.selectFrom("solution_openings as opening")
-    .innerJoin("memberships", "memberships.learner_id", "opening.learner_id")
-    .innerJoin("cohort_exercises", "cohort_exercises.slug", "opening.slug")
-    .where("memberships.cohort_id", "=", cohortId)
-    .where("cohort_exercises.cohort_id", "=", cohortId)
+  const slugs = db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId).select("slug");
+  const memberIds = db.selectFrom("memberships").where("cohort_id", "=", cohortId)
+    .select("learner_id");
+  const rows = await db.selectFrom("solution_openings")
+    .where("slug", "in", slugs)
+    .where((each) =>
+      each.or([
+        each("cohort_id", "=", cohortId),
+        each("cohort_id", "is", null).and("learner_id", "in", memberIds),
+      ])
+    )
     .orderBy("opened_at")
-    .select(["opening.learner_id as member", "opening.slug", "opened_at as openedAt"])
+    .select(["learner_id as member", "entry_id as entry", "slug", "opened_at as openedAt"])
+    .select("cohort_id")
     .execute();
-  return rows.map((row) => ({ kind: "opened solution" as const, ...row }));
+  return rows.map(({ cohort_id, ...row }) => ({
+    kind: "opened solution" as const,
+    ...row,
+    isKept: cohort_id === null ? undefined : true as const,
+  }));
+}
+
+async function listKeptAttempts(db: Database, cohortId: string) {
+  const rows = await selectKeptAttempts(db, cohortId)
+    .select(["learner_id as member", "entry_id as entry"]).execute();
+  return rows.map((row) => ({ kind: "kept attempt" as const, ...row }));
 }
 
 async function listMemberships(db: Database, cohortId: string) {
@@ -204,18 +227,19 @@ async function listManualGrades(db: Database, cohortId: string) {
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
     .select(["learner_id as member", "entry_id as entry", "slug", "state", "score", "reason"])
-    .select(["created_at as createdAt", "withdrawn_at as withdrawnAt"])
+    .select(["created_at as createdAt", "withdrawn_at as withdrawnAt", AUTHOR])
     .execute();
-  return rows.map((row) => ({ kind: "override" as const, ...row }));
+  return rows.map((row) => ({ kind: "override" as const, ...omitUnknownAuthor(row) }));
 }
 
 async function listCheckoffs(db: Database, cohortId: string) {
   const rows = await db.selectFrom("checkoffs")
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
-    .select(["learner_id as member", "slug", "mark", "note", "created_at as createdAt"])
+    .select(["learner_id as member", "entry_id as entry", "slug", "mark", "note"])
+    .select(["created_at as createdAt", AUTHOR])
     .execute();
-  return rows.map((row) => ({ kind: "checkoff" as const, ...row }));
+  return rows.map((row) => ({ kind: "checkoff" as const, ...omitUnknownAuthor(row) }));
 }
 
 async function listExtensions(db: Database, cohortId: string) {
@@ -232,23 +256,37 @@ async function listExtensions(db: Database, cohortId: string) {
   }));
 }
 
-async function listAnnouncements(db: Database, cohortId: string): Promise<ArchiveLine[]> {
+async function* listAnnouncements(
+  db: Database,
+  cohortId: string,
+  memberIds: ReadonlySet<string>,
+): AsyncGenerator<AnnouncementLine> {
   const rows = await db.selectFrom("announcements")
     .where("cohort_id", "=", cohortId)
     .orderBy("id")
     .select(["audience", "slug", "mistake", "section", "title", "text", "created_at as createdAt"])
+    .select(["id", AUTHOR])
     .execute();
-  return rows.map(({ mistake, ...row }) => ({
-    kind: "announcement",
-    ...row,
-    section: row.section ?? undefined,
-    ...mistake !== null && { mistake },
-  }));
+  for (const { id, mistake, ...row } of rows) {
+    const recipients = await db.selectFrom("notifications").where("announcement_id", "=", id)
+      .orderBy("id").select(["learner_id as member", "read_at as readAt"]).execute();
+    yield {
+      kind: "announcement",
+      ...omitUnknownAuthor(row),
+      section: row.section ?? undefined,
+      mistake: mistake ?? undefined,
+      recipients: recipients.filter(({ member }) => memberIds.has(member)),
+    };
+  }
+}
+
+function omitUnknownAuthor<Row extends { author: string | null }>({ author, ...row }: Row) {
+  return { ...row, author: author ?? undefined };
 }
 
 /**
- * Lists a member's graded submissions to the cohort's exercises. Leaves out those from after it was
- * archived, which would count in the imported copy.
+ * Lists a member's graded submissions to the cohort's exercises. Leaves out those that belong to an
+ * earlier cohort, or came after it was archived.
  */
 async function listSubmissions(
   db: Database,
@@ -269,6 +307,8 @@ async function listSubmissions(
     )
     .where("submissions.id", ">", afterId)
     .$if(counts_until !== null, (each) => each.where("submissions.created_at", "<=", counts_until))
+    .where(sql<boolean>`not exists (select 1 from class_submissions as marked
+      where marked.submission_id = submissions.id and cohort_id = ${cohortId} and status <> 'counted')`)
     .orderBy("submissions.id")
     .limit(SUBMISSIONS_PER_PAGE)
     .select([
@@ -312,12 +352,12 @@ async function readSubmissionParts(db: Database, ids: readonly string[]) {
       .select(["submission_id as of", "verdict", "score", "json", "reason"])
       .select(["created_at as createdAt", "replaced_at as replacedAt"]).execute(),
     db.selectFrom("remarks").where("submission_id", "in", ids).orderBy("id")
-      .select(["submission_id as of", "line", "text", "created_at as createdAt"]).execute(),
+      .select(["submission_id as of", "line", "text", "created_at as createdAt", AUTHOR]).execute(),
   ]);
   return {
     failures: groupBySubmission(failures),
     past: groupBySubmission(pastVerdicts),
-    remarks: groupBySubmission(remarks),
+    remarks: groupBySubmission(remarks.map(omitUnknownAuthor)),
   };
 }
 

@@ -4,10 +4,11 @@ import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { abridgeNames } from "@/server/people/abridge_names.ts";
 import type { StoredCohort } from "./cohorts.ts";
+import { listMembersWithLaterChanges } from "./grades/final_grades.ts";
 import { listNamedMembers } from "./roster/members.ts";
 import { HAS_STAFF_ROLE } from "./roster/staff_members.ts";
 
-/** Names of students who have submitted work or joined the staff since a cohort was archived. */
+/** Names of students whose work has changed, or who have joined the staff, since a cohort was archived. */
 interface LaterChanges {
   readonly submitters: readonly string[];
   readonly staff: readonly string[];
@@ -30,7 +31,9 @@ export async function findLaterChanges(db: Database, cohort: StoredCohort): Prom
     const ids = new Set(rows.map(({ learner_id }) => learner_id));
     return members.filter(({ id }) => ids.has(id)).map(({ name }) => name);
   };
-  return { submitters: toNames(submitters), staff: toNames(staff) };
+  const changed = (await listMembersWithLaterChanges(db, cohort.id))
+    .map((learner_id) => ({ learner_id }));
+  return { submitters: toNames([...submitters, ...changed]), staff: toNames(staff) };
 }
 
 const WARNING_CLASS = "mt-4 break-words rounded-xl border border-warn px-5 py-4 text-[0.9375rem]";
@@ -48,7 +51,7 @@ export function ArchiveForm({ cohort, waitingScoreCount, later }: {
       <p class="mt-2 max-w-[48ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
         {isArchived
           ? "This class is archived. If you restore it, its join code, times and rules apply again."
-          : "An archived class cannot be joined, counts no new work, and lifts its times and " +
+          : "An archived class cannot be joined, has final grades, and lifts its times and " +
             "rules. Nothing is deleted, and you can restore it later."}
       </p>
       {!isArchived && waitingScoreCount > 0 && (
@@ -65,8 +68,8 @@ export function ArchiveForm({ cohort, waitingScoreCount, later }: {
       {later.submitters.length > 0 && (
         <p class={WARNING_CLASS}>
           Restoring can change the grades of{" "}
-          <bdi>{abridgeNames(later.submitters)}</bdi>. The work that they submitted while the class
-          was archived would be scored by its rules.
+          <bdi>{abridgeNames(later.submitters)}</bdi>. Work and regrades from the time when the
+          class was archived would count.
         </p>
       )}
       {later.staff.length > 0 && (

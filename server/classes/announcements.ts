@@ -3,6 +3,7 @@ import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { AnnouncementTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { authorName } from "@/server/people/author_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
 import { newId } from "../new_id.ts";
 import { listMemberIds } from "./roster/list_member_ids.ts";
@@ -19,7 +20,7 @@ export type NewAnnouncement = AnnouncementAudience & Pick<AnnouncementTable, "ti
 };
 
 /** Page that shows announcements. */
-const NOTIFICATIONS_PATH = "/notifications";
+export const NOTIFICATIONS_PATH = "/notifications";
 
 /** Sends an announcement to members of a cohort. */
 export async function sendAnnouncement(
@@ -102,11 +103,10 @@ export async function listAnnouncements(
   cohortId: string,
 ): Promise<StoredAnnouncement[]> {
   const rows = await db.selectFrom("announcements")
-    .leftJoin("learners", "learners.id", "announcements.author_id")
     .where("announcements.cohort_id", "=", cohortId)
     .orderBy("announcements.id", "desc")
     .selectAll("announcements")
-    .select("learners.name as author")
+    .select(authorName("announcements.author_id").as("author"))
     .select((each) => {
       const notifications = each.selectFrom("notifications")
         .whereRef("notifications.announcement_id", "=", "announcements.id")

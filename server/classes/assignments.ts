@@ -4,6 +4,7 @@ import { type CohortRule, listCohortRules } from "./cohort_rules.ts";
 import { describeExcuse, nameWithSection } from "./cohort_notes.ts";
 import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
+import { listClassScores } from "./grades/class_scores.ts";
 import { listActiveManualGrades } from "./grades/manual_grades.ts";
 import { readSolutionOpenings } from "./grades/solution_openings.ts";
 import { listUncountedPasses } from "./grades/uncounted_submissions.ts";
@@ -42,18 +43,21 @@ export async function listAssignments(
   const grades = await listActiveManualGrades(db, learnerId);
   const checkoffs = await listCheckoffs(db, { learner_id: learnerId });
   const uncountedPasses = await listUncountedPasses(db, learnerId, rules.map(({ slug }) => slug));
+  const keptPasses = (await listClassScores(db, learnerId))
+    .filter(({ isKept, state }) => isKept && state === "passed");
   const findOpening = await readSolutionOpenings(db, learnerId);
   return exercises.flatMap(({ slug, isPassed }) =>
     rules.filter((rule) => rule.slug === slug).map((rule) => {
       const isOfRule = (each: { cohort_id: string; slug: string }): boolean =>
         each.cohort_id === rule.cohortId && each.slug === slug;
       const progress = {
-        isPassed,
+        isPassed: isPassed || keptPasses.some(isOfRule),
         mark: checkoffs.find(isOfRule)?.mark,
         hasOpenedSolution: findOpening(rule) !== undefined,
         nowMs: Date.now(),
       };
-      return rule.excuse === null && uncountedPasses.some(isOfRule) && !grades.some(isOfRule)
+      const isSettled = rule.excuse !== null || [...grades, ...keptPasses].some(isOfRule);
+      return uncountedPasses.some(isOfRule) && !isSettled
         ? describeUncountedPass(rule, progress)
         : describeAssignment(rule, progress);
     })

@@ -14,7 +14,7 @@ import { toShownReason } from "./roster/private_details.ts";
 
 /**
  * Describes when an exercise opens and is due in each of the learner's cohorts, and how late work
- * counts. Also returns the learner's manual grades and checkoffs for the exercise.
+ * counts, or their final grade in an archived one. Also returns the learner's manual grades and checkoffs for the exercise.
  */
 export async function readCohortNotes(
   db: Database,
@@ -43,12 +43,16 @@ export async function readCohortNotes(
       cohort,
       sentences: [
         ...openedAt === undefined ? describeTimes(rule) : [describeOpening(openedAt, rule)],
-        ...describeLateScore(scores.find((each) => each.cohort_id === cohortId)),
+        ...describeScore(scores.find((each) => each.cohort_id === cohortId)),
         ...describeUncounted(uncounted.filter((each) => each.cohortId === cohortId)),
       ],
       checkoff: describeCheckoff(checkoffs.find((each) => each.cohort_id === cohortId)),
     };
   });
+  for (const score of scores.filter(({ isArchived }) => isArchived)) {
+    const checkoff = describeCheckoff(checkoffs.find((each) => each.cohort_id === score.cohort_id));
+    notes.push({ cohort: score.cohortName, sentences: describeFinalGrade(score), checkoff });
+  }
   return {
     notes: notes.filter(({ sentences, checkoff }) =>
       sentences.length > 0 || checkoff !== undefined
@@ -113,14 +117,26 @@ function describeCheckoff(checkoff: StoredCheckoff | undefined): CohortNote["che
   };
 }
 
-function describeLateScore(best: ClassScore | undefined): string[] {
-  return best?.is_late ? [`Your best submission was late, and counts ${best.score} of 100.`] : [];
+function describeScore(best: ClassScore | undefined): string[] {
+  if (best?.isLate) return [`Your best submission was late, and counts ${best.score} of 100.`];
+  return best?.isKept ? [`The work of your deleted account counts ${best.score} of 100.`] : [];
+}
+
+function describeFinalGrade({ state, score, isLate }: ClassScore): string[] {
+  const grade = state === "excused"
+    ? "You were excused from this exercise."
+    : `Your final grade is ${score} of 100${isLate ? " (late)" : ""}.`;
+  return ["This class is archived.", grade];
 }
 
 function describeUncounted(submissions: readonly UncountedSubmission[]): string[] {
-  return [...Map.groupBy(submissions, ({ reason }) => reason)].map(([reason, { length }]) =>
+  const sentences = [...Map.groupBy(submissions, ({ reason }) => reason)].map((
+    [reason, { length }],
+  ) =>
     length === 1
       ? `One of your submissions does not count. It ${reason}.`
       : `${length} of your submissions do not count. Each ${reason}.`
   );
+  const maySubmitAgain = submissions.some(({ isFromEarlierClass }) => isFromEarlierClass);
+  return maySubmitAgain ? [...sentences, "You can submit the same program again."] : sentences;
 }

@@ -1,4 +1,4 @@
-import type { Selectable } from "kysely";
+import { type Selectable, sql } from "kysely";
 import { newId } from "../new_id.ts";
 import { findClosedSince } from "./due_times/closed_since.ts";
 import { keepClockTime, type Occurrence } from "./due_times/zoned_time.ts";
@@ -23,7 +23,16 @@ import {
 } from "./sections/section_times.ts";
 import { createJoinCode } from "./roster/join_code.ts";
 import { type CohortChangeOptions, runCohortChange } from "./run_cohort_change.ts";
-import { refreshAfterRuleChange, refreshLateStandings } from "./grades/standings.ts";
+import {
+  assertGradesFinal,
+  listMembersWithLaterChanges,
+  releaseFinalGrades,
+} from "./grades/final_grades.ts";
+import {
+  refreshAfterRuleChange,
+  refreshLateStandings,
+  refreshStandingsOfMembers,
+} from "./grades/standings.ts";
 
 interface CohortCreation {
   readonly actorId: string;
@@ -225,7 +234,11 @@ function toCohortColumns(settings: CohortSettings) {
   };
 }
 
-/** Archives a cohort or restores it. Later work and roles count only once it is restored. */
+/**
+ * Archives a cohort or restores it. Later work, regrades and roles count only once it is restored.
+ *
+ * @throws RequestError if work that counts still waits for a verdict.
+ */
 export async function archiveCohort(
   db: Database,
   id: string,
@@ -233,17 +246,35 @@ export async function archiveCohort(
 ): Promise<void> {
   const { isArchived, actorId } = archive;
   await inTransaction(db, async (transaction) => {
-    const time = isArchived ? new Date().toISOString() : null;
+    const { archived_at } = await transaction.selectFrom("cohorts").where("id", "=", id)
+      .select("archived_at").executeTakeFirstOrThrow();
     // Archiving again from an old page must not let the work in between count.
-    const update = transaction.updateTable("cohorts").set({ archived_at: time, counts_until: time })
-      .where("id", "=", id).where("archived_at", isArchived ? "is" : "is not", null);
-    await transaction.updateTable("memberships").set({ stays_student: Number(isArchived) })
-      .where("cohort_id", "=", id).where(({ not }) => not(IS_STAFF_MEMBER)).execute();
-    if (isArchived) await update.execute();
-    else await refreshAfterRuleChange(transaction, { cohortId: id }, () => update.execute());
+    if (isArchived === (archived_at !== null)) return;
+    await (isArchived ? storeArchiving : storeRestoring)(transaction, id);
     const action = isArchived ? "cohort.archive" : "cohort.unarchive";
     await recordAudit(transaction, { actorId, action, subject: id });
   });
+}
+
+async function storeArchiving(transaction: Database, id: string): Promise<void> {
+  await assertGradesFinal(transaction, id);
+  const now = new Date().toISOString();
+  await transaction.updateTable("cohorts").set({ archived_at: now, counts_until: now })
+    .where("id", "=", id).execute();
+  await transaction.updateTable("memberships").where("cohort_id", "=", id)
+    .set({ stays_student: sql`case when ${IS_STAFF_MEMBER} then -1 else 1 end` }).execute();
+}
+
+async function storeRestoring(transaction: Database, id: string): Promise<void> {
+  const changedIds = await listMembersWithLaterChanges(transaction, id);
+  await transaction.updateTable("memberships").set({ stays_student: 0 })
+    .where("cohort_id", "=", id).execute();
+  await refreshAfterRuleChange(transaction, { cohortId: id }, async () => {
+    await transaction.updateTable("cohorts").set({ archived_at: null, counts_until: null })
+      .where("id", "=", id).execute();
+    await releaseFinalGrades(transaction, id);
+  });
+  await refreshStandingsOfMembers(transaction, id, changedIds);
 }
 
 /** Creates a new join code. The old one becomes invalid. */

@@ -57,6 +57,7 @@ import * as progress from "./migrations/0054_progress.ts";
 import * as requestKeys from "./migrations/0055_request_keys.ts";
 import * as draftVersions from "./migrations/0056_draft_versions.ts";
 import * as exportsAndClockTimes from "./migrations/0058_exports_and_clock_times.ts";
+import * as classRecords from "./migrations/0059_class_records.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -122,6 +123,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0055_request_keys": requestKeys,
   "0056_draft_versions": draftVersions,
   "0058_exports_and_clock_times": exportsAndClockTimes,
+  "0059_class_records": classRecords,
 };
 
 /**

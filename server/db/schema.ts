@@ -44,6 +44,10 @@ export interface Schema extends PlatformTables {
   /** Manual grades. */
   overrides: ManualGradeTable;
   checkoffs: CheckoffTable;
+  kept_attempts: KeptAttemptTable;
+  class_submissions: ClassSubmissionTable;
+  /** Staff members whom an imported cohort names as authors. They have no account here. */
+  imported_authors: { id: string; cohort_id: string; name: string };
   failures: FailedCheckTable;
   mistakes: MistakeTable;
   deep_checks: DeepCheckTable;
@@ -353,7 +357,11 @@ export interface CohortExerciseTable {
 
 /** The first time since joining a cohort that a member opened a solution without having passed. */
 export interface SolutionOpeningTable {
-  learner_id: string;
+  /** Null if only a roster entry has it. */
+  learner_id: string | null;
+  /** Set if a cohort has kept it from a deleted account. It then applies only there. */
+  cohort_id?: string | null;
+  entry_id?: string | null;
   slug: string;
   opened_at: string;
 }
@@ -466,7 +474,7 @@ export interface MembershipTable {
   separated_from: string | null;
   /** The same as on their roster entry, if they have one: see `syncSections`. */
   section?: string | null;
-  /** 1 while the cohort is archived, if they were its student until then. */
+  /** While the cohort is archived: 1 if they were its student until then, -1 if its staff. */
   stays_student?: number;
 }
 
@@ -551,13 +559,40 @@ export interface ManualGradeTable {
 export interface CheckoffTable {
   id: string;
   cohort_id: string;
-  learner_id: string;
+  /** Null if only a roster entry has it. */
+  learner_id: string | null;
+  /** Set if the cohort has kept it from a deleted account. */
+  entry_id?: string | null;
   slug: string;
   mark: "explained" | "partly" | "come back";
   /** The author's note, shown to the learner. May be empty. */
   note: string;
   author_id: string;
   created_at: string;
+}
+
+/** The result of a submission, as one cohort keeps it: see `kept_attempts.ts`. */
+export interface KeptAttemptTable {
+  /** Id of the submission, which may be gone. */
+  id: string;
+  cohort_id: string;
+  /** Null if only a roster entry has it. */
+  learner_id: string | null;
+  entry_id?: string | null;
+  slug: string;
+  language: LanguageName;
+  created_at: string;
+  verdict: VerdictKind;
+  /** The score before deductions for late work. */
+  score: number;
+}
+
+/** A fact about a submission in one cohort that its other tables no longer show. */
+export interface ClassSubmissionTable {
+  submission_id: string;
+  cohort_id: string;
+  /** "counted": it counted there until its learner was removed. The others keep it from counting. */
+  status: "counted" | "earlier class" | "merged later";
 }
 
 /** A failed check of a submission. Computed from the verdict, and updated with it. */

@@ -22,6 +22,8 @@ const STATE_TEXTS: Readonly<Record<ExerciseProgress["state"], string>> = {
   "passed": "Passed",
 };
 
+const NOT_BEGUN: ExerciseProgress = { state: "not begun", attempts: 0, best: null, toPassMs: null };
+
 /** Describes a learner's results in exercises and games, by stop. */
 export async function readStopNotes(
   db: Database,
@@ -30,7 +32,11 @@ export async function readStopNotes(
 ): Promise<Partial<Record<StopId, string>>> {
   const broken = await listExercisesWithFinding(db, learnerId);
   const scores = Map.groupBy(await listClassScores(db, learnerId), ({ slug }) => slug);
-  const exercises = [...await listExerciseProgress(db, learnerId)].map(([slug, progress]) => {
+  const progressBySlug = await listExerciseProgress(db, learnerId);
+  for (const [slug, grades] of scores) {
+    if (!progressBySlug.has(slug) && grades.some(hasOwnNote)) progressBySlug.set(slug, NOT_BEGUN);
+  }
+  const exercises = [...progressBySlug].map(([slug, progress]) => {
     const finding = broken.includes(slug) ? ". The deep check found a run that breaks it" : "";
     return [
       `exercise/${slug}`,
@@ -51,11 +57,26 @@ function describeExercise(
   showsPoints: boolean,
   scores: readonly ClassScore[] = [],
 ): string {
-  const parts = [STATE_TEXTS[state]];
+  const parts = state === "not begun" ? [] : [STATE_TEXTS[state]];
   if (attempts > 0) parts.push(formatCount(attempts, "attempt"));
-  if (scores.some(({ score }) => score !== (best ?? 0))) {
-    parts.push(`counts ${scores.map(describeClassScore).join(" and ")}`);
-  } else if (showsPoints && best !== null) parts.push(`best score ${best} of 100`);
+  const { excused = [], counted = [] } = Object.groupBy(
+    scores,
+    (each) => each.state === "excused" ? "excused" : "counted",
+  );
+  const needsClassNames = excused.length > 0 ||
+    counted.some((each) => each.score !== (best ?? 0) || each.isKept);
+  if (needsClassNames && counted.length > 0) {
+    parts.push(`counts ${counted.map(describeClassScore).join(" and ")}`);
+  } else if (showsPoints && best !== null && !needsClassNames) {
+    parts.push(`best score ${best} of 100`);
+  }
+  parts.push(...excused.filter(hasOwnNote).map(({ cohortName }) => `Excused in ${cohortName}`));
   if (toPassMs !== null) parts.push(`${formatDuration(toPassMs)} from start to pass`);
-  return parts.join(", ");
+  const text = parts.join(", ");
+  return text[0].toUpperCase() + text.slice(1);
+}
+
+/** Returns whether neither the learner's own work nor an assignment tells of a grade. */
+function hasOwnNote({ state, isArchived, isKept }: ClassScore): boolean {
+  return state === "excused" ? isArchived : isKept;
 }

@@ -2,6 +2,7 @@ import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { CommentTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { authorName } from "@/server/people/author_names.ts";
 import { newId } from "../new_id.ts";
 
 export type StoredComment = CommentTable & { readonly author: string | null };
@@ -58,11 +59,10 @@ export async function removeComment(
 /** Lists all comments on a submission, sorted by line. */
 export async function listComments(db: Database, submissionId: string): Promise<StoredComment[]> {
   return await db.selectFrom("remarks")
-    .leftJoin("learners", "learners.id", "remarks.author_id")
     .where("remarks.submission_id", "=", submissionId)
     .orderBy("remarks.line")
     .orderBy("remarks.id")
     .selectAll("remarks")
-    .select("learners.name as author")
+    .select(authorName("remarks.author_id").as("author"))
     .execute();
 }

@@ -40,11 +40,15 @@ async function readScoreNote(
   const { db } = state.services;
   const uncounted = (await listUncountedSubmissions(db, learnerId, slug))
     .filter((each) => each.id === id);
-  const texts = (await listClassScores(db, learnerId, slug))
-    .filter(({ score }) => score < verdict.score).map(describeClassScore);
   const sentences = uncounted.map(({ cohortName, reason }) =>
     `This submission does not count in ${cohortName}, because it ${reason}.`
   );
+  if (uncounted.some(({ isFromEarlierClass }) => isFromEarlierClass)) {
+    sentences.push("To get points there, submit the program again.");
+  }
+  const texts = (await listClassScores(db, learnerId, slug))
+    .filter(({ state }) => state !== "excused" && state !== "not begun")
+    .filter(({ score }) => score < verdict.score).map(describeClassScore);
   if (texts.length > 0) sentences.push(`Your work counts ${texts.join(" and ")}.`);
   return sentences.join(" ") || undefined;
 }

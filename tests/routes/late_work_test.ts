@@ -177,7 +177,7 @@ Deno.test("a learner's list shows the score that counts, unless they are excused
     });
     assert.match(await read(`/api/submissions/${shown.id}`), /"Your work counts 70 of 100/);
     await give({ is_excuse: 1 });
-    assert.match(await read("/exercises"), /best score 100 of 100/);
+    assert.doesNotMatch(await read("/exercises"), /\d of 100/);
   }));
 
 Deno.test("a copy of a class has all its rules, and leads to its moved times", () =>

@@ -1,9 +1,11 @@
 /** Steps with passwords, and those that follow a deletion or lead to connected accounts. */
 import assert from "node:assert/strict";
 import { listRosterGrades } from "@/server/classes/grades/roster_grades.ts";
-import { type Account, findPerson } from "./model.ts";
+import { archiveOnceGraded } from "./archive_step.ts";
+import { submitAs } from "./grade_steps.ts";
+import { type Account, findPerson, SLUGS } from "./model.ts";
 import { areTwoPeople, claimEntry, connectAccounts } from "./model_roster.ts";
-import { deleteData, isStaff, signOut } from "./people_steps.ts";
+import { deleteData, enterJoinCode, isStaff, signOut } from "./people_steps.ts";
 import { openLink } from "./platform_steps.ts";
 import {
   type Choose,
@@ -83,18 +85,38 @@ const connect: Step = async (term, choose) => {
   if (pair[0].openings.length > 0) return { points: true };
 };
 
-/** Tries to get rid of a grade by hand. */
+/** Tries to get rid of a grade, or of the penalty for an opened solution. */
 const deleteAndReturn: Step = async (term, choose) => {
   const { student, visit } = chooseVisit(
     term,
     choose,
     ({ account }) =>
-      account !== undefined &&
-      term.cohorts.some(({ grades }) => grades.some((each) => each.account === account)),
+      account !== undefined && (account.submissions.length + account.openings.length > 0 ||
+        term.cohorts.some(({ grades }) => grades.some((each) => each.account === account))),
   );
   await deleteData(term, student);
   await term.settle();
   await visit();
+};
+
+/** A student with work in one class joins another. The first may be archived, or just be over. */
+const repeatCourse: Step = async (term, choose) => {
+  const { student, earlier, later } = choose(term.students.flatMap((student) => {
+    const account = student.account!;
+    const [earlier] = term.cohorts.filter(({ members }) => members.has(account));
+    const [later] = term.cohorts.filter((each) => !each.members.has(account) && !each.isArchived);
+    const isFit = earlier && later && !isStaff(term, student);
+    return isFit ? [{ student, earlier, later }] : [];
+  }));
+  const hasStaff = term.courses.some(({ cohort, staff }) => cohort === earlier && staff.size > 0);
+  const isArchived = choose([true, false]) && !hasStaff;
+  await submitAs(term, choose, student, choose(SLUGS));
+  await term.settle();
+  if (isArchived && !earlier.isArchived) {
+    term.story.push(`The instructor archives ${earlier.name}.`);
+    await archiveOnceGraded(term, earlier);
+  }
+  await enterJoinCode(term, later, student);
 };
 
 const withdrawKeptGrade: Step = async (term, choose) => {
@@ -118,5 +140,6 @@ export const ACCOUNT_STEPS = {
   signInWithPassword,
   connect,
   deleteAndReturn,
+  repeatCourse,
   withdrawKeptGrade,
 } as const;

@@ -1,10 +1,53 @@
 import assert from "node:assert/strict";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { compareCohort } from "./compare_pages.ts";
+import { gradeSubmissions } from "./grade_steps.ts";
+import { type Cohort, listPeople, SLUGS, standingOf } from "./model.ts";
+import * as record from "./model_record.ts";
 import { pathOf, post, send, type Step, type Term } from "./term.ts";
 import { SITE_URL } from "./term_site.ts";
 
 const IMPORT_PATH = "/teach/cohorts/import";
+
+/** Archives a cohort, which has to wait for the grader, or restores one. */
+export const archive: Step = async (term, choose) => {
+  const archived = term.cohorts.filter(({ isArchived }) => isArchived);
+  // The model has no members who are hidden as staff. steady_grades_test.ts covers such a restore.
+  const hasStaffMember = (cohort: Cohort) =>
+    term.courses.filter((each) => each.cohort === cohort).flatMap(({ staff }) => [...staff])
+      .some(({ platformAccount }) => cohort.members.has(platformAccount!));
+  const options = archived.length > 0 ? archived : term.cohorts;
+  const cohort = choose(options.filter((each) => !hasStaffMember(each)));
+  term.story.push(`The instructor ${cohort.isArchived ? "restores" : "archives"} ${cohort.name}.`);
+  if (!cohort.isArchived) return await archiveOnceGraded(term, cohort);
+  await post(term.instructor, `${pathOf(cohort)}/settings`, { deed: "unarchive" });
+  record.restore(cohort, term.submissions);
+  // The page has warned that regrades and merges from the time in between will count.
+  return { points: true };
+};
+
+export async function archiveOnceGraded(term: Term, cohort: Cohort): Promise<void> {
+  const path = `${pathOf(cohort)}/settings`;
+  const work = [...cohort.members.keys()].flatMap((each) => record.listCountedWork(cohort, each));
+  if (work.some(({ result }) => result === "queued")) {
+    const { status } = await send(term.instructor, path, { deed: "archive" });
+    assert.equal(
+      status,
+      409,
+      "The class was archived while work that counts waited for the grader",
+    );
+    await gradeSubmissions(term);
+    await term.settle();
+  }
+  // After an error of the grader, staff have to act first.
+  const isPending = listPeople(cohort)
+    .some((person) => SLUGS.some((slug) => standingOf(cohort, person, slug).isPending));
+  if (isPending) {
+    return assert.equal((await send(term.instructor, path, { deed: "archive" })).status, 409);
+  }
+  await post(term.instructor, path, { deed: "archive" });
+  record.archive(cohort);
+}
 
 /** Exports a cohort's archive and imports it twice, which makes one copy with the same grades. */
 export const copyByArchive: Step = async (term, choose) => {
@@ -13,17 +56,23 @@ export const copyByArchive: Step = async (term, choose) => {
   const cohort = choose(hasQueue ? [] : term.cohorts);
   term.story.push(`The instructor exports the archive of ${cohort.name}, and imports it twice.`);
   const response = await term.instructor.fetch(`${SITE_URL}${pathOf(cohort)}/exports/archive`);
-  const archive = await response.blob();
-  const path = await importArchive(term, archive);
-  assert.equal(await importArchive(term, archive), path, "The second import made a second class");
+  const file = await response.blob();
+  const path = await importArchive(term, file);
+  assert.equal(await importArchive(term, file), path, "The second import made a second class");
   await compareCohort(term, cohort, path);
+  const { text } = await send(term.instructor, `${path}/settings`);
+  assert.equal(
+    text.includes('value="unarchive"'),
+    cohort.isArchived,
+    "Whether the copy is archived",
+  );
   await post(term.instructor, `${path}/settings`, { deed: "archive" });
 };
 
 /** Returns the path of the cohort. On a busy machine, the site shows the progress first. */
-async function importArchive({ instructor }: Term, archive: Blob): Promise<string> {
+async function importArchive({ instructor }: Term, file: Blob): Promise<string> {
   const form = new FormData();
-  form.set("archive", archive, "archive.gz");
+  form.set("archive", file, "archive.gz");
   const path = await post(instructor, IMPORT_PATH, form);
   if (!path.startsWith(IMPORT_PATH)) return path;
   return await waitUntil("the import is complete", async () => {

@@ -1,4 +1,8 @@
-/** Compares what instructors and learners see with the model. */
+/**
+ * Compares what instructors and learners see with the model. With `compare_gradebooks.ts`, this is the
+ * law that a grade is the same on the student's pages, on the staff's, in every export and on the
+ * platform, also in an archived class and in an imported copy.
+ */
 import assert from "node:assert/strict";
 import { parse } from "csv-parse/sync";
 import type { MatrixView } from "@/lib/matrix_view.ts";
@@ -12,6 +16,7 @@ import {
   activeCohortsOf,
   closingTimeOf,
   type Cohort,
+  countedSubmissionsOf,
   dueTimeOf,
   excusesOf,
   extensionsOf,
@@ -48,6 +53,7 @@ export async function comparePages(term: Term, slugs: readonly Slug[]): Promise<
   for (const cohort of term.cohorts) await compareCohort(term, cohort);
   for (const student of term.students.filter(({ account }) => account !== undefined)) {
     for (const slug of slugs) await compareOwnPages(term, student, slug);
+    await compareOwnGrades(term, student);
   }
 }
 
@@ -119,13 +125,12 @@ function compareMatrix(cohort: Cohort, section: string, { rows }: MatrixView): v
     ]),
     listPeople(cohort).filter((each) => !section || sectionOf(cohort, each) === section).map(
       (person) => {
-        // The list shows no scores for people without an account.
-        const standings = SLUGS.map((slug) => person.account && standingOf(cohort, person, slug));
+        const standings = SLUGS.map((slug) => standingOf(cohort, person, slug));
         return [
           nameOf(person),
           sectionOf(cohort, person),
           listColumns(cohort).filter((slug) => standingOf(cohort, person, slug).isExcused),
-          standings.reduce((sum, each) => sum + (each?.score ?? 0), 0).toFixed(2),
+          standings.reduce((sum, each) => sum + (each.score ?? 0), 0).toFixed(2),
           ...standings.map(describe),
         ];
       },
@@ -141,7 +146,8 @@ function compareDetails(cohort: Cohort, json: readonly Grade[], csv: string): vo
         person,
         slug,
       );
-      if (!person.account && !isByHand && !isExcused) return [];
+      const hasWork = countedSubmissionsOf(cohort, person, slug).length > 0;
+      if (!person.account && !hasWork && !isByHand && !isExcused) return [];
       const dueMs = dueTimeOf(cohort, person, slug);
       const dueAt = dueMs === null ? "" : new Date(dueMs).toISOString();
       const [{ name }, section] = [person.account ?? person.entry!, sectionOf(cohort, person)];
@@ -235,16 +241,21 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
     const { score, isByHand } = standingOf(cohort, findPerson(cohort, account), slug);
     return isByHand ? [`${cohort.name}: set by hand to failed, ${score} of`] : [];
   });
+  const final = term.cohorts.filter(({ members, isArchived }) => isArchived && members.has(account))
+    .map((cohort) => {
+      const { score = 0, isExcused } = standingOf(cohort, findPerson(cohort, account), slug);
+      return isExcused ? "were excused" : `final grade is ${score} of`;
+    });
   const notes = toText(
     html.match(/<div role="note" class="[^"]*border-l-4.*?<\/div>/gs)?.join("") ?? "",
   );
   const found = notes.match(
-    /(ue|ends) \d+ \w+ \d+, \d+:\d+|Excused|You opened|counts \d+ of|Reason \d+!|\w: set by hand.*? of/g,
+    /(ue|ends) \d+ \w+ \d+, \d+:\d+|Excused|were excused|final grade is [\d.]+ of|You opened|counts \d+ of|Reason \d+!|\w: set by hand.*? of/g,
   );
   assertSameRows(
     `The page of ${student.nickname} for ${slug}`,
     (found ?? []).flatMap((each) => maskReason(account, each, "site") || []).map((each) => [each]),
-    [...expected, ...byHand].flatMap((each) => maskReason(account, each, "model") || [])
+    [...expected, ...final, ...byHand].flatMap((each) => maskReason(account, each, "model") || [])
       .map((each) => [each]),
   );
   const isStaff = account.kind === "platform" &&
@@ -254,6 +265,30 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   assert.equal(text.includes("See our solution"), isOpen, `${what}: the model says ${isOpen}`);
   const { status } = await send(student.browser, `/exercises/${slug}/solution`);
   assert.equal(status, isOpen ? 200 : 403, `${what}: the site answers ${status}`);
+}
+
+/** Compares the grades on a student's list of exercises with the model, for each of their classes. */
+async function compareOwnGrades(term: Term, student: Student): Promise<void> {
+  const account = student.account!;
+  const cohorts = term.cohorts.filter(({ members }) => members.has(account));
+  if (cohorts.length === 0) return;
+  const { text: html } = await send(student.browser, "/exercises");
+  for (const slug of SLUGS) {
+    const note = html.match(`"id":"exercise/${slug}"[^{]*?"result":"([^"]*)"`)?.[1] ?? "";
+    for (const cohort of cohorts) {
+      const { score = 0, isExcused } = standingOf(cohort, findPerson(cohort, account), slug);
+      const [, shown] = note.match(`([\\d.]+) of 100 in ${cohort.name}`) ??
+        note.match(/best score ([\d.]+)/) ?? [];
+      const isRight = isExcused
+        ? shown === undefined && note.includes(`Excused in ${cohort.name}`) === cohort.isArchived
+        : Number(shown ?? 0) === score;
+      const wanted = isExcused ? "an excuse" : score;
+      assert(
+        isRight,
+        `For ${slug}, ${student.nickname} reads "${note}", but has ${wanted} in ${cohort.name}`,
+      );
+    }
+  }
 }
 
 /** Blanks a reason that the site must hide, and on both sides one that it may hide. */
@@ -269,8 +304,10 @@ function listNotes(cohort: Cohort, account: Account, slug: Slug): string[] {
   const [excuse] = excusesOf(cohort, person, slug);
   if (excuse !== undefined) return ["Excused", excuse.reason];
   const [dueMs, closingMs] = [dueTimeOf(cohort, person, slug), closingTimeOf(cohort, person, slug)];
-  const { score, isLate } = standingOf(cohort, person, slug);
-  const lateScore = isLate ? [`counts ${score} of`] : [];
+  const { score, isLate, isByHand, countedAtMs } = standingOf(cohort, person, slug);
+  const isKept = !isByHand && countedAtMs !== undefined &&
+    !account.submissions.some(({ atMs }) => atMs === countedAtMs);
+  const lateScore = isLate || isKept ? [`counts ${score} of`] : [];
   if (hasOpenedSolution(cohort, account, slug)) return ["You opened", ...lateScore];
   const reasons = dueMs === sectionTimeOf(cohort, person, slug) ? [] : extensionsOf(cohort, person)
     .filter((each) => (each.slug ?? slug) === slug).map(({ reason }) => reason);
@@ -290,7 +327,10 @@ export async function compareOwnExport(term: Term, student: Student): Promise<vo
   assertSameRows(
     what,
     tables.solution_openings.map(({ slug, opened_at }) => [slug, Date.parse(opened_at)]),
-    account.openings.map(({ slug, atMs }) => [slug, atMs]),
+    [
+      account,
+      ...term.cohorts.flatMap(({ records }) => records.filter((each) => each.account === account)),
+    ].flatMap(({ openings }) => openings).map(({ slug, atMs }) => [slug, atMs]),
   );
   for (const cohort of activeCohortsOf(term.cohorts, account)) {
     const person = findPerson(cohort, account);

@@ -36,7 +36,8 @@ export function compareDrafts(term: Term, cohort: Cohort, { rows }: MatrixView):
     const row = rows.find(({ id }) => id === account.siteId);
     for (const slug of row === undefined ? [] : SLUGS) {
       const { isExcused, isByHand } = standingOf(cohort, findPerson(cohort, account), slug);
-      const hasResult = isExcused || isByHand || countedSubmissionsOf(cohort, account, slug).length;
+      const hasResult = isExcused || isByHand ||
+        countedSubmissionsOf(cohort, { account }, slug).length;
       const times = account.drafts.filter((each) => !hasResult && each.slug === slug)
         .map(({ atMs }) => atMs);
       const possible = (account.wasRematched ? times : times.slice(-1))

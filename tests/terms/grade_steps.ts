@@ -257,7 +257,13 @@ const regrade: Step = async (term, choose) => {
   const isLower = (result: Result) => typeof result === "number" && score < result;
   for (const submission of stale.filter((each) => each.slug === slug)) {
     submission.isRegraded = true;
-    if (policy === "take passes" || !isLower(submission.result)) submission.result = score;
+    if (policy === "take passes" || !isLower(submission.result)) {
+      submission.result = score;
+      // Of the archived classes, only the one whose regrade this is takes the new result.
+      if (cohort.final?.results.has(submission.source)) {
+        cohort.final.results.set(submission.source, score);
+      }
+    }
   }
   return { points: policy === "take passes" };
 };

@@ -27,6 +27,19 @@ export interface Submission {
   isRegraded?: boolean;
 }
 
+export interface Opening {
+  readonly slug: Slug;
+  readonly atMs: number;
+}
+
+/** The work of a deleted account. It belongs to an entry, and counts for the account that has it. */
+export interface KeptRecord {
+  entry: Entry | undefined;
+  account: Account | undefined;
+  submissions: Submission[];
+  readonly openings: readonly Opening[];
+}
+
 export interface Account {
   siteId: string;
   name: string;
@@ -36,7 +49,7 @@ export interface Account {
   /** Every change of a draft. */
   readonly drafts: { readonly slug: Slug; readonly atMs: number }[];
   /** The solutions that its owner opened without having passed. */
-  readonly openings: { readonly slug: Slug; readonly atMs: number }[];
+  readonly openings: Opening[];
   /** Set if it has a password. */
   signInEmail?: string;
   mergedInto?: Account;
@@ -113,6 +126,14 @@ export interface Cohort {
   readonly solutionRule: SolutionRule;
   isArchived: boolean;
   archivedAtMs?: number;
+  /** While it is archived: the only results, by source, and the only openings that it knows. */
+  final?: { readonly results: Map<string, Result>; readonly openings: ReadonlySet<Opening> };
+  /** All cohorts of the term, including this one. */
+  readonly allCohorts: readonly Cohort[];
+  /** Sources of the submissions that belong to an earlier class. */
+  readonly earlierWork: Set<string>;
+  readonly countedUntilRemoval: Set<string>;
+  records: KeptRecord[];
   entries: Entry[];
   /** In the order of joining. */
   readonly members: Map<Account, Membership>;
@@ -268,7 +289,7 @@ export function standingOf(cohort: Cohort, person: Person, slug: Slug): Standing
 /** Returns the standing that a person has unless they are excused. */
 export function earnedStandingOf(cohort: Cohort, person: Person, slug: Slug): Standing {
   const dueMs = dueTimeOf(cohort, person, slug);
-  const submissions = countedSubmissionsOf(cohort, person.account, slug);
+  const submissions = countedSubmissionsOf(cohort, person, slug);
   const [best] = submissions
     .flatMap(({ result, atMs }) =>
       typeof result === "number" ? [{ atMs, score: deduct(cohort, result, atMs, dueMs) }] : []
@@ -295,22 +316,43 @@ export function earnedStandingOf(cohort: Cohort, person: Person, slug: Slug): St
 
 /**
  * A rule about languages spares earlier submissions, and no others, however they came in. So does an
- * opened solution, but joining a class gives a fresh start. An archived class counts no new work.
+ * opened solution, but joining a class gives a fresh start. An archived class counts no new work,
+ * and no class counts that of an earlier one.
  */
-export function countedSubmissionsOf(
-  { onlyLanguage, members, archivedAtMs = Infinity }: Cohort,
-  account: Account | undefined,
-  slug: Slug,
-): Submission[] {
-  const wasMember = (atMs: number) => atMs >= members.get(account!)!.joinedAtMs;
-  const knewSolution = (atMs: number) =>
-    account!.openings.some((each) =>
-      each.slug === slug && each.atMs < atMs && wasMember(each.atMs) === wasMember(atMs)
-    );
-  return (account?.submissions ?? []).filter((each) =>
-    each.slug === slug && each.atMs <= archivedAtMs && !knewSolution(each.atMs) &&
+export function countedSubmissionsOf(cohort: Cohort, person: Person, slug: Slug): Submission[] {
+  const records = recordsOf(cohort, person);
+  const kept = records.flatMap(({ submissions }) => submissions);
+  const own = person.account === undefined ? [] : listOwnWork(cohort, person.account, records);
+  return [...kept, ...own].filter((each) => each.slug === slug);
+}
+
+function listOwnWork(cohort: Cohort, account: Account, records: readonly KeptRecord[]) {
+  const { onlyLanguage, members, final, earlierWork } = cohort;
+  const wasMember = (atMs: number) => atMs >= members.get(account)!.joinedAtMs;
+  const knewSolution = ({ slug, atMs }: Submission) =>
+    [
+      ...records.flatMap(({ openings }) => openings),
+      ...account.openings.filter((each) =>
+        wasMember(each.atMs) === wasMember(atMs) && (final?.openings.has(each) ?? true)
+      ),
+    ].some((each) => each.slug === slug && each.atMs < atMs);
+  return account.submissions.filter((each) =>
+    (final?.results.has(each.source) ?? true) && !earlierWork.has(each.source) &&
+    !knewSolution(each) &&
     (!onlyLanguage || each.language === onlyLanguage.name || each.atMs < onlyLanguage.sinceMs)
+  ).map((each) => ({ ...each, result: final?.results.get(each.source) ?? each.result }));
+}
+
+function recordsOf({ records }: Cohort, { entry, account }: Person): KeptRecord[] {
+  return records.filter((each) =>
+    account ? each.account === account : entry && each.entry === entry
   );
+}
+
+/** A pass of a deleted account earns its points, but does not open the solution. */
+function hasOwnPass(cohort: Cohort, account: Account, slug: Slug): boolean {
+  return listOwnWork(cohort, account, recordsOf(cohort, { account }))
+    .some((each) => each.slug === slug && each.result === 100);
 }
 
 function deduct(cohort: Cohort, score: number, atMs: number, dueMs: number | null): number {
@@ -362,13 +404,21 @@ export function listCohortsAtStake(
 ): Cohort[] {
   return activeCohortsOf(cohorts, account).filter((cohort) =>
     !hasOpenedSolution(cohort, account!, slug) &&
-    countedSubmissionsOf(cohort, account, slug).every(({ result }) => result !== 100)
+    !hasOwnPass(cohort, account!, slug)
   );
 }
 
-export function hasOpenedSolution({ members }: Cohort, account: Account, slug: Slug): boolean {
-  const { joinedAtMs } = members.get(account)!;
-  return account.openings.some((each) => each.slug === slug && each.atMs >= joinedAtMs);
+export function hasOpenedSolution(cohort: Cohort, account: Account, slug: Slug): boolean {
+  return openingsOf(cohort, account).some((each) => each.slug === slug);
+}
+
+/** Lists the openings that cost a member their later work. */
+export function openingsOf(cohort: Cohort, account: Account): Opening[] {
+  const { joinedAtMs } = cohort.members.get(account)!;
+  return [
+    ...recordsOf(cohort, { account }).flatMap(({ openings }) => openings),
+    ...account.openings.filter(({ atMs }) => atMs >= joinedAtMs),
+  ];
 }
 
 /**
@@ -387,10 +437,9 @@ export function maySeeSolution(
   if (deciding.length === 0) return account.submissions.some(isPass);
   return deciding.every((cohort) => {
     const people = own.length > 0 ? [findPerson(cohort, account)] : [{}, ...listPeople(cohort)];
-    const hasPassed =
-      (own.length > 0 ? countedSubmissionsOf(cohort, account, slug) : account.submissions).some(
-        isPass,
-      );
+    const hasPassed = own.length > 0
+      ? hasOwnPass(cohort, account, slug)
+      : account.submissions.some(isPass);
     const { dueMs, sections } = cohort.times[slug];
     const shared = own.length > 0 ? [dueMs, ...Object.values(sections).filter(Boolean)] : [];
     const isDue = [...shared, ...people.map((each) => dueTimeOf(cohort, each, slug))].every((

@@ -3,21 +3,24 @@ import {
   type Account,
   changeSections,
   type Cohort,
+  countedSubmissionsOf,
   type Entry,
   extensionsOf,
   findPerson,
   type Identity,
   listPeople,
   type Membership,
+  openingsOf,
   type Person,
   type Slug,
   SLUGS,
 } from "./model.ts";
+import { addMember, endMembership, excludeEarlierWork, keepRecord } from "./model_record.ts";
 
 /** A learner joins with the code, and takes the entry that is surely theirs. */
 export function joinByCode(cohort: Cohort, account: Account, email: string | null): void {
   if (cohort.members.has(account)) return;
-  cohort.members.set(account, { email, joinedAtMs: Date.now() });
+  addMember(cohort, account, { email, joinedAtMs: Date.now() });
   claimEntry(cohort, account, email);
 }
 
@@ -36,8 +39,13 @@ function giveEntry(cohort: Cohort, entry: Entry, account: Account | undefined): 
   const membership = cohort.members.get(account!);
   entry.section ??= membership?.section;
   delete membership?.section;
-  for (const grade of cohort.grades) if (grade.entry === entry) grade.account = account;
+  for (const held of listHeld(cohort)) if (held.entry === entry) held.account = account;
   keepNewestGrades(cohort);
+}
+
+/** Lists the things that can belong to an entry, an account or both. */
+function listHeld({ grades, records }: Cohort): { entry?: Entry; account?: Account }[] {
+  return [...grades, ...records];
 }
 
 function keepNewestGrades(cohort: Cohort): void {
@@ -53,7 +61,7 @@ export function joinByLaunch(cohort: Cohort, account: Account, identity: Identit
   const own = findEntryOf(cohort, identity, account);
   if (own !== undefined) fillIn(own, identity);
   if (cohort.members.has(account)) return;
-  cohort.members.set(account, { email: null, joinedAtMs: Date.now() });
+  addMember(cohort, account, { email: null, joinedAtMs: Date.now() });
   const free = cohort.entries.filter((entry) => entry.account === undefined);
   const known = match([identity], free, isOtherPerson).get(identity);
   giveEntry(cohort, storeEntry(cohort, identity, known), account);
@@ -196,7 +204,7 @@ function mergeEntries(cohort: Cohort, [entry, otherEntry]: readonly Entry[], acc
     storeEntry(cohort, otherEntry, entry);
     entry.section ??= otherEntry.section;
     moveExtensions(cohort, otherEntry, entry);
-    for (const grade of cohort.grades) if (grade.entry === otherEntry) grade.entry = entry;
+    for (const held of listHeld(cohort)) if (held.entry === otherEntry) held.entry = entry;
     for (const each of cohort.members.values()) {
       if (each.separatedFrom === otherEntry) each.separatedFrom = entry;
     }
@@ -216,6 +224,7 @@ function withdrawLowerGrade(cohort: Cohort, people: readonly Person[], slug: Slu
 }
 
 export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: Account): void {
+  keepGradesApart(cohorts, [from, into]);
   from.mergedInto = into;
   into.wasRematched = true;
   (into.addressed ??= []).push(...from.addressed ?? []);
@@ -240,8 +249,30 @@ export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: A
     if (dissolved !== undefined && kept === undefined) cohort.members.set(into, dissolved);
     cohort.members.delete(from);
     moveExtensions(cohort, from, into);
-    for (const grade of cohort.grades) if (grade.account === from) grade.account = into;
+    for (const held of listHeld(cohort)) if (held.account === from) held.account = into;
     keepNewestGrades(cohort);
+  }
+}
+
+/** Neither account brings work of an earlier class, or anything at all into an archived one. */
+function keepGradesApart(cohorts: readonly Cohort[], pair: readonly Account[]): void {
+  const places = cohorts.flatMap((cohort) => {
+    const rank = (account: Account): number => findPerson(cohort, account).entry ? 0 : 1;
+    const joinedAt = (account: Account): number => cohort.members.get(account)!.joinedAtMs;
+    const [member, second] = pair.filter((each) => cohort.members.has(each))
+      .sort((one, other) => rank(one) - rank(other) || joinedAt(one) - joinedAt(other));
+    if (member === undefined) return [];
+    const other = pair.find((each) => each !== member)!;
+    if (second === undefined) excludeEarlierWork(cohort, other, joinedAt(member));
+    return [{ cohort, other }];
+  });
+  for (const { cohort, other } of places.filter(({ cohort }) => cohort.isArchived)) {
+    deleteAccount(cohort, other);
+    for (const { source } of other.submissions) cohort.final!.results.delete(source);
+    cohort.final = {
+      ...cohort.final!,
+      openings: cohort.final!.openings.difference(new Set(other.openings)),
+    };
   }
 }
 
@@ -272,37 +303,43 @@ export function separate(cohort: Cohort, { entry, account }: Required<Person>): 
   if (membership.email === entry.email) membership.email = null;
 }
 
-/** A class keeps the grades by hand of a member who deletes their data, with a roster entry. */
+/** A class keeps all that counts for a member who deletes their data, with a roster entry. */
 export function deleteAccount(cohort: Cohort, account: Account): void {
   const membership = cohort.members.get(account);
-  const grades = cohort.grades.filter((each) => each.account === account);
-  let entry = cohort.entries.find((each) => each.account === account);
-  if (membership !== undefined && grades.length > 0) {
-    const email = membership.email ?? account.signInEmail ?? null;
+  let { entry } = findPerson(cohort, account);
+  if (membership !== undefined && (entry || cohort.isArchived || hasRecord(cohort, account))) {
+    const typed = membership.email ?? account.signInEmail ?? null;
+    const email = cohort.entries.some((each) => each.email === typed) ? null : typed;
     entry ??= storeEntry(cohort, { name: account.name, email, number: null });
     entry.section ??= membership.section;
-    for (const grade of grades) grade.entry = entry;
-  }
-  if (entry !== undefined) {
-    const excuses = cohort.extensions.get(account)?.filter((each) => each.excusedAtMs);
-    cohort.extensions.set(account, excuses ?? []);
+    for (const grade of cohort.grades) if (grade.account === account) grade.entry = entry;
+    keepRecord(cohort, account, entry);
     moveExtensions(cohort, account, entry);
     giveEntry(cohort, entry, undefined);
   }
   cohort.grades = cohort.grades.filter((each) => each.account !== account);
+  cohort.records = cohort.records.filter((each) => each.account !== account);
+  cohort.extensions.delete(account);
   cohort.members.delete(account);
+}
+
+function hasRecord(cohort: Cohort, account: Account): boolean {
+  const work = SLUGS.flatMap((slug) => countedSubmissionsOf(cohort, { account }, slug));
+  return work.some(({ result }) => typeof result === "number") ||
+    cohort.grades.some((each) => each.account === account) ||
+    extensionsOf(cohort, { account }).length + openingsOf(cohort, account).length > 0;
 }
 
 /** The account keeps the person's extensions and grades, in case it returns. */
 export function removePerson(cohort: Cohort, person: Person): void {
   const { entry, account } = person;
   if (account !== undefined) cohort.extensions.set(account, extensionsOf(cohort, person));
-  for (const grade of cohort.grades.filter((each) => entry && each.entry === entry)) {
-    Object.assign(grade, { account, entry: undefined });
+  endMembership(cohort, account);
+  for (const held of listHeld(cohort).filter((each) => entry && each.entry === entry)) {
+    Object.assign(held, { account, entry: undefined });
   }
   cohort.grades = cohort.grades.filter((each) => each.account ?? each.entry);
   keepNewestGrades(cohort);
-  cohort.members.delete(account!);
   cohort.entries = cohort.entries.filter((each) => each !== entry);
 }
 

@@ -7,12 +7,14 @@ import { compareOwnExport } from "./compare_pages.ts";
 import {
   type Account,
   type Cohort,
+  earnedStandingOf,
   extensionsOf,
   findPerson,
   type Identity,
   listPeople,
   type Person,
   SECTIONS,
+  SLUGS,
 } from "./model.ts";
 import * as roster from "./model_roster.ts";
 import {
@@ -70,11 +72,16 @@ const joinWithCode: Step = async (term, choose) => {
     student.account = Object.assign(await findAccount(term, student), { name, kind: "code" });
     return roster.joinByCode(cohort, student.account, email);
   }
+  await enterJoinCode(term, cohort, student);
+};
+
+export async function enterJoinCode(term: Term, cohort: Cohort, student: Student): Promise<void> {
+  const { join_code: code } = (await findCohort(term.site.services.db, cohort.siteId))!;
   term.story.push(`${student.nickname}, signed in, enters the join code of ${cohort.name}.`);
   await send(student.browser, "/account", { code });
   if (isStaffOf(term, cohort, student)) return;
-  roster.joinByCode(cohort, student.account, student.account.signInEmail ?? null);
-};
+  roster.joinByCode(cohort, student.account!, student.account!.signInEmail ?? null);
+}
 
 /** Returns whether the account in a student's browser is on the staff of a cohort. */
 export function isStaffOf({ courses }: Term, cohort: Cohort, student: Student): boolean {
@@ -123,6 +130,14 @@ export async function deleteData(term: Term, student: Student): Promise<void> {
   await compareOwnExport(term, student);
   const notice = toText((await send(student.browser, "/progress/delete")).text);
   const people = term.cohorts.map((cohort) => findPerson(cohort, student.account!));
+  for (const [index, cohort] of term.cohorts.entries()) {
+    if (!cohort.members.has(student.account!)) continue;
+    for (const slug of SLUGS) {
+      const { score } = earnedStandingOf(cohort, people[index], slug);
+      const isNamed = score === undefined || notice.includes(` ${score} of 100 in `);
+      assert(isNamed, `The page did not say that the score ${score} stays`);
+    }
+  }
   const { status } = await send(student.browser, "/progress/delete", {
     words: "delete everything",
   });
@@ -201,21 +216,6 @@ const remove: Step = async (term, choose) => {
   roster.removePerson(cohort, person);
 };
 
-const archive: Step = async (term, choose) => {
-  const archived = term.cohorts.filter(({ isArchived }) => isArchived);
-  // The model has no members who are hidden as staff. steady_grades_test.ts covers such a restore.
-  const hasStaffMember = (cohort: Cohort) =>
-    term.courses.filter((each) => each.cohort === cohort).flatMap(({ staff }) => [...staff])
-      .some(({ platformAccount }) => cohort.members.has(platformAccount!));
-  const options = archived.length > 0 ? archived : term.cohorts;
-  const cohort = choose(options.filter((each) => !hasStaffMember(each)));
-  cohort.isArchived = !cohort.isArchived;
-  cohort.archivedAtMs = cohort.isArchived ? Date.now() : undefined;
-  term.story.push(`The instructor ${cohort.isArchived ? "archives" : "restores"} ${cohort.name}.`);
-  const deed = cohort.isArchived ? "archive" : "unarchive";
-  await post(term.instructor, `${pathOf(cohort)}/settings`, { deed });
-};
-
 function keyOf({ entry, account }: Person): string {
   return (entry ?? account)!.siteId!;
 }
@@ -233,5 +233,4 @@ export const PEOPLE_STEPS = {
   merge,
   separate,
   remove,
-  archive,
 } as const;

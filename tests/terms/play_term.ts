@@ -6,7 +6,7 @@ import { createScoreSender } from "@/server/lti/send_scores.ts";
 import type { Clock } from "@/tests/support/stop_clock.ts";
 import { HOUR_MS, MINUTE_MS } from "./calendar.ts";
 import { ACCOUNT_STEPS } from "./account_steps.ts";
-import { copyByArchive } from "./archive_step.ts";
+import { archive, copyByArchive } from "./archive_step.ts";
 import { compareGradebooks } from "./compare_gradebooks.ts";
 import { comparePages } from "./compare_pages.ts";
 import { closeGradebooks, review } from "./decision_steps.ts";
@@ -34,6 +34,7 @@ const STEPS = {
   ...GRADEBOOK_STEPS,
   keepDraft,
   review,
+  archive,
   copyByArchive,
 };
 type StepName = keyof typeof STEPS;
@@ -47,7 +48,8 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   extend: 3,
   wait: 5,
   connect: 5,
-  deleteAndReturn: 2,
+  deleteAndReturn: 4,
+  repeatCourse: 3,
   importRoster: 2,
   merge: 2,
   separate: 2,

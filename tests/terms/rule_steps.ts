@@ -111,7 +111,7 @@ const dropExercise: Step = async (term, choose) => {
   const fields = { ...await loadForm(term, path, "Save all"), [`use-${slug}`]: "" };
   const count =
     listPeople(cohort).filter((person) =>
-      countedSubmissionsOf(cohort, person.account, slug).length > 0 ||
+      countedSubmissionsOf(cohort, person, slug).length > 0 ||
       earnedStandingOf(cohort, person, slug).isByHand
     ).length;
   const { status, text } = await send(term.instructor, path, fields);

@@ -78,6 +78,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   // Classes and their staff, rosters, due times and grades.
   classes: [
     "CohortForm.tsx",
+    "announcements.ts",
     "assignments.ts",
     "cohort_instructors.ts",
     "cohort_notes.ts",
@@ -97,7 +98,9 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "due_times/schedule.ts",
     "due_times/transfer_roster_extensions.ts",
     "grades/class_scores.ts",
+    "grades/final_grades.ts",
     "grades/grades.ts",
+    "grades/kept_attempts.ts",
     "grades/lowered_scores.ts",
     "grades/manual_grades.ts",
     "grades/uncounted_submissions.ts",

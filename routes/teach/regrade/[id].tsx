@@ -44,7 +44,6 @@ import { hasOutdatedFindings } from "@/server/submissions/regrades/count_finding
 import { FindingsSummary, GradeEffect } from "@/server/submissions/regrades/FindingsEffect.tsx";
 import {
   type FindingsPreview,
-  listChangedArchivedClasses,
   previewFindings,
 } from "@/server/submissions/regrades/preview_grades.ts";
 
@@ -67,12 +66,8 @@ export const handler = define.handlers({
       : await listRegradeResults(db, regrade.id, { ...query, change, limit: PAGE_SIZE + 1 });
     const learners = await findAllowedLearners(ctx, regrade);
     const hasPreview = regrade.scope === "findings" && regrade.state === "running";
-    const awaitsApproval = regrade.state === "running" && regrade.tried === regrade.all;
     return page({
       regrade,
-      archivedNames: awaitsApproval && learners
-        ? await listChangedArchivedClasses(db, { ...regrade, learners })
-        : [],
       cohort: await enterCohort(ctx, regrade.cohort_id),
       hasPlatforms: ctx.state.services.platforms !== undefined,
       mayDecide: learners !== undefined,
@@ -244,9 +239,7 @@ export default define.page<typeof handler>(({ data, state: site }) => {
           )}
         </>
       )}
-      {awaitsApproval && (
-        <ApprovalForm counts={counts} preview={preview} archivedNames={data.archivedNames} />
-      )}
+      {awaitsApproval && <ApprovalForm counts={counts} preview={preview} />}
     </Page>
   );
 });
@@ -413,10 +406,9 @@ function VerdictAndScore({ verdict, score }: { verdict: string; score: number })
   );
 }
 
-function ApprovalForm({ counts, preview, archivedNames }: {
+function ApprovalForm({ counts, preview }: {
   counts: readonly ChangeCount[];
   preview?: FindingsPreview;
-  archivedNames: readonly string[];
 }) {
   const countOf = (change: VerdictChange) =>
     counts.find((each) => each.change === change)?.count ?? 0;
@@ -431,12 +423,6 @@ function ApprovalForm({ counts, preview, archivedNames }: {
           } more would lose points. `}
         Every verdict that is replaced is kept, and its learner sees it.
       </p>
-      {archivedNames.length > 0 && (
-        <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
-          Applying all changes would also change grades in these archived classes:{" "}
-          <bdi>{archivedNames.join("; ")}</bdi>.
-        </p>
-      )}
       <form method="post" class="mt-6 space-y-6">
         <input type="hidden" name="action" value="apply" />
         {preview === undefined

@@ -4,6 +4,7 @@
  */
 import { recordAudit } from "@/server/audit/audit.ts";
 import { removeRepeatedExtensions } from "@/server/classes/due_times/transfer_roster_extensions.ts";
+import { keepGradesApart } from "@/server/classes/grades/final_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { transferEntryHoldings } from "@/server/classes/roster/entry_holdings.ts";
 import { toRosterRow } from "@/server/classes/roster/match_members.ts";
@@ -41,6 +42,8 @@ export async function connectAccounts(
   return await inTransaction(db, async (transaction) => {
     const refusal = await findConnectionRefusal(transaction, pair);
     if (refusal !== undefined) return refusal;
+    // This can end a membership in an archived class, so it comes before the places are read.
+    await keepGradesApart(transaction, [dissolvedId, keptId]);
     const places = await listPlaces(transaction, pair);
     await moveAccountData(transaction, dissolvedId, keptId);
     await dissolveLearner(transaction, dissolvedId, keptId);

@@ -5,9 +5,9 @@ import type { Schedule } from "../due_times/schedule.ts";
 
 /**
  * A student's newest mark, or "unmarked" if they have none and one of their programs passed. A
- * manual grade leaves nothing to ask about.
+ * manual grade leaves nothing to ask about. "gone": they were to come back, but deleted their account.
  */
-export type CheckoffState = CheckoffTable["mark"] | "unmarked";
+export type CheckoffState = CheckoffTable["mark"] | "unmarked" | "gone";
 
 /** States by slug and student. An excused student has no state. */
 export type CheckoffStates = ReadonlyMap<string, ReadonlyMap<string, CheckoffState>>;
@@ -23,7 +23,7 @@ interface CheckoffQuery {
    * classes hold checkoffs for few exercises or none.
    */
   readonly slug?: string;
-  /** Default: every student. */
+  /** Ids of members, or of roster entries without one. Default: every student. */
   readonly learnerIds?: readonly string[];
 }
 
@@ -43,11 +43,17 @@ export async function readCheckoffStates(
     .where("slug", "in", slugs).where(isListed).where("passed_at", "is not", null)
     .select(["slug", "learner_id"]).execute();
   const marksOldestFirst = await checkoffs.where("slug", "in", slugs).where(isListed)
-    .orderBy("id").select(["slug", "learner_id", "mark"]).execute();
+    .orderBy("id").select(["slug", "learner_id", "mark"]).$narrowType<{ learner_id: string }>()
+    .execute();
+  const keptMarks = await checkoffs.where("slug", "in", slugs).where("entry_id", "is not", null)
+    .where(isAmong(db, "entry_id", learnerIds)).orderBy("id")
+    .select(["slug", "entry_id as learner_id", "mark"]).$narrowType<{ learner_id: string }>()
+    .execute();
   const setState = ({ slug, learner_id }: (typeof passes)[number], state: CheckoffState): void => {
     if (!schedule.isExcused(learner_id, slug)) states.get(slug)!.set(learner_id, state);
   };
   for (const row of passes) setState(row, "unmarked");
   for (const row of marksOldestFirst) setState(row, row.mark);
+  for (const row of keptMarks) setState(row, row.mark === "come back" ? "gone" : row.mark);
   return states;
 }

@@ -1,6 +1,7 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { authorName } from "@/server/people/author_names.ts";
 import { newId } from "../../new_id.ts";
 import { selectBrokenRule } from "../grades/uncounted_submissions.ts";
 import {
@@ -20,8 +21,8 @@ export function isMark(text: string): text is CheckoffTable["mark"] {
   return Object.hasOwn(MARK_LABELS, text);
 }
 
-export type CheckoffKey = Pick<CheckoffTable, "cohort_id" | "learner_id" | "slug">;
-/** A checkoff with its author's name, which is null if the author has no account here. */
+export type CheckoffKey = Record<"cohort_id" | "learner_id" | "slug", string>;
+/** A checkoff with its author's name, which is null if the author's account is gone. */
 export type StoredCheckoff = CheckoffTable & { readonly author: string | null };
 
 /**
@@ -33,7 +34,7 @@ export type StoredCheckoff = CheckoffTable & { readonly author: string | null };
  */
 export async function markCheckoff(
   db: Database,
-  checkoff: Omit<CheckoffTable, "id" | "created_at">,
+  checkoff: CheckoffKey & Omit<CheckoffTable, "id" | "created_at">,
   replacedId: string,
   { isFromOutside = false } = {},
 ): Promise<boolean> {
@@ -111,11 +112,10 @@ export function listCheckoffs(
   filter: Partial<CheckoffKey>,
 ): Promise<StoredCheckoff[]> {
   return db.selectFrom("checkoffs")
-    .leftJoin("learners", "learners.id", "checkoffs.author_id")
     .where((each) => each.and(filter))
     .orderBy("checkoffs.id", "desc")
     .selectAll("checkoffs")
-    .select("learners.name as author")
+    .select(authorName("checkoffs.author_id").as("author"))
     .execute();
 }
 

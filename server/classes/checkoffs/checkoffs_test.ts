@@ -101,7 +101,7 @@ Deno.test("a checkoff is about the newest passing program, and a grade by hand i
     assert.deepEqual(students.map(({ state }) => state), ["unmarked", undefined]);
   }));
 
-Deno.test("a mark holds in one cohort, rests while its learner is out, and is deleted with them", () =>
+Deno.test("a mark holds in one cohort, rests while its learner is out, and outlasts their account", () =>
   withDatabase(async (db) => {
     const { cohortId, code, ada } = await makeCohort(db);
     await markCheckoff(db, { ...ada, ...BY_TOM }, "");
@@ -130,7 +130,8 @@ Deno.test("a mark holds in one cohort, rests while its learner is out, and is de
     ]);
 
     await deleteLearner(db, "ada");
-    assert.deepEqual(await listCheckoffs(db, { cohort_id: cohortId }), []);
+    const marks = (await listMarks(db, cohortId)).map(([, mark]) => mark);
+    assert.deepEqual(marks, ["come back", undefined]);
   }));
 
 Deno.test("merged accounts keep all marks, and the newest counts", () =>

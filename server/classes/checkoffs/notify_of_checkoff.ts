@@ -15,7 +15,7 @@ const TEXTS: Readonly<Record<CheckoffTable["mark"], string>> = {
  */
 export async function notifyOfCheckoff(
   db: Database,
-  { mark, note, ...key }: Omit<CheckoffTable, "id" | "created_at">,
+  { mark, note, ...key }: CheckoffKey & Pick<CheckoffTable, "mark" | "note">,
   { isFirst }: { readonly isFirst: boolean },
 ): Promise<void> {
   if (isFirst && mark === "explained" && note === "") return;

@@ -5,7 +5,7 @@ import { listPeople, type Person } from "../roster/list_people.ts";
 import { type CheckoffState, readCheckoffStates } from "./checkoff_states.ts";
 import { listCheckoffs, type StoredCheckoff } from "./checkoffs.ts";
 
-/** A member of a cohort, and how far they are with the checkoff of one exercise. */
+/** A student of a cohort, and how far they are with the checkoff of one exercise. */
 export interface CheckoffStudent extends Person {
   readonly id: string;
   readonly state: CheckoffState | undefined;
@@ -14,7 +14,7 @@ export interface CheckoffStudent extends Person {
   readonly checkoff: StoredCheckoff | undefined;
 }
 
-/** Lists all members except staff, sorted by their name on the roster. */
+/** Lists all members except staff, and entries that keep a mark, sorted by their name on the roster. */
 export async function listCheckoffStudents(
   db: Database,
   cohortId: string,
@@ -27,12 +27,15 @@ export async function listCheckoffStudents(
     listCheckoffs(db, { cohort_id: cohortId, slug }),
   ]);
   const checkoffsById = Map.groupBy(checkoffs, ({ learner_id }) => learner_id);
+  const checkoffsByEntry = Map.groupBy(checkoffs, ({ entry_id }) => entry_id);
   const states = (await readCheckoffStates(db, cohortId, { schedule, slug })).get(slug)!;
   return people.flatMap((person) => {
-    if (person.member === null || (section !== undefined && person.section !== section)) return [];
-    const { id } = person.member;
+    const { member, entryId } = person;
+    const id = member?.id ?? entryId!;
+    const checkoff = (member ? checkoffsById : checkoffsByEntry).get(id)?.[0];
+    if (!(member ?? checkoff) || (section !== undefined && person.section !== section)) return [];
     const progress = { state: states.get(id), isExcused: schedule.isExcused(id, slug) };
-    return { ...person, id, ...progress, checkoff: checkoffsById.get(id)?.[0] };
+    return { ...person, id, ...progress, checkoff };
   });
 }
 
@@ -57,6 +60,6 @@ function toCsvRows(student: CheckoffStudent) {
   const { id, name, email, studentNumber, section, entryId, member, checkoff } = student;
   if (checkoff === undefined) return [];
   const { slug, mark, note, author, created_at } = checkoff;
-  const onRoster = [entryId === null ? null : name, email ?? member!.email, studentNumber];
-  return [[id, member!.name, slug, mark, note, author, created_at, ...onRoster, section]];
+  const onRoster = [entryId === null ? null : name, email ?? member?.email, studentNumber];
+  return [[id, member?.name ?? name, slug, mark, note, author, created_at, ...onRoster, section]];
 }

@@ -78,8 +78,8 @@ export async function leaveExtensionsToAccount(
   }
 }
 
-/** Lets the excuses of an account stay with its roster entry, as part of a transaction. */
-export async function leaveExcusesToEntry(
+/** Lets the extensions of an account stay with its roster entry, as part of a transaction. */
+export async function leaveExtensionsToEntry(
   transaction: Database,
   cohortId: string,
   { entryId, learnerId }: { readonly entryId: string; readonly learnerId: string },
@@ -88,7 +88,7 @@ export async function leaveExcusesToEntry(
     .where("cohort_id", "=", cohortId).where("entry_id", "=", entryId).selectAll().execute();
   const entryActions = new Set(ofEntry.map(identifyAction));
   for (const own of await listExtensions(transaction, { cohortId, learnerId })) {
-    if (!own.is_excuse || own.entry_id !== null || entryActions.has(identifyAction(own))) continue;
+    if (own.entry_id !== null || entryActions.has(identifyAction(own))) continue;
     await transaction.updateTable("extensions").set({ entry_id: entryId })
       .where("id", "=", own.id).execute();
   }

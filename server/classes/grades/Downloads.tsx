@@ -42,8 +42,6 @@ export async function readDownloads(ctx: CohortContext) {
     unlistedNames: await countUnlistedMembers(db, cohort.id) === 0
       ? []
       : people.filter(({ entryId }) => entryId === null).map(({ name }) => name),
-    deletedNames: people.filter((each) => each.member === null && each.accountDeletedAt)
-      .map(({ name }) => name),
     doubleNames: findDoubles(people).map(({ name }) => name),
   };
 }
@@ -72,7 +70,6 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
         <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
         <div class="min-w-0 lg:col-start-2 lg:row-span-2 lg:row-start-1">
           <Obstacles obstacles={data.obstacles} />
-          <DeletionWarning names={data.deletedNames} />
           <GradebookNotes {...data} cohortId={cohort.id} />
           <ExcusesNote excuses={data.excuses} />
           <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
@@ -151,18 +148,6 @@ function ImportAdvice() {
         longer show there.
       </p>
     </details>
-  );
-}
-
-function DeletionWarning({ names }: { names: readonly string[] }) {
-  if (names.length === 0) return null;
-  return (
-    <p role="note" class="mb-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
-      These students deleted their accounts, with their scores and checkoffs:{" "}
-      <bdi>{names.join("; ")}</bdi>. Except for manual grades, their rows may show 0 or nothing for
-      work that they did. Check those rows before you import the file, since they can overwrite
-      earlier grades.
-    </p>
   );
 }
 

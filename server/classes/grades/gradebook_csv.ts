@@ -110,6 +110,7 @@ const MARK_SCORES: Readonly<Record<CheckoffState, Cell>> = {
   explained: SCORE_MAX,
   partly: SCORE_MAX / 2,
   "come back": 0,
+  gone: 0,
   unmarked: undefined,
 };
 

@@ -3,7 +3,9 @@ import { listPeople, type Person } from "../roster/list_people.ts";
 import { listMembers } from "../roster/members.ts";
 import { readSchedule, type Schedule } from "../due_times/schedule.ts";
 import { listPendingWork } from "./pending_work.ts";
+import { selectKeptAttempts } from "./kept_attempts.ts";
 import { listRosterGrades } from "./roster_grades.ts";
+import { listEntryStandings } from "./standings.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import type { Database, Schema, StandingState } from "@/server/db/schema.ts";
 import type { LanguageName } from "@/languages/languages.ts";
@@ -11,7 +13,7 @@ import { selectBrokenRule } from "./uncounted_submissions.ts";
 
 /** A member's result in an exercise. */
 export interface Grade {
-  /** Id of the member, or of the roster entry for a manual grade that no member has. */
+  /** Id of the member, or of the roster entry if no member has it. */
   readonly learnerId: string;
   readonly learnerName: string;
   readonly slug: string;
@@ -60,8 +62,8 @@ const NO_ATTEMPTS = { attempts: 0, firstAt: null, lastAt: null, passedAt: null }
 const MEMBERS_PER_PAGE = 100;
 
 /**
- * Returns a grade for every member and every exercise of a cohort, or for one exercise. The manual
- * grades and excuses of unclaimed roster entries follow.
+ * Returns a grade for every member and every exercise of a cohort, or for one exercise. The kept
+ * scores, manual grades and excuses of unclaimed roster entries follow.
  */
 export async function listGrades(db: Database, cohortId: string, slug?: string): Promise<Grade[]> {
   return (await Array.fromAsync(listGradePages(db, cohortId, { slug }))).flat();
@@ -104,14 +106,32 @@ async function readRosterResults(
   people: readonly Person[],
   schedule: Schedule,
 ): Promise<Result[]> {
-  const gradesByEntry = Map.groupBy(await listRosterGrades(db, cohortId), ({ entryId }) => entryId);
+  const standings = Map.groupBy(await listEntryStandings(db, cohortId), (each) => each.learner_id);
+  const reasons = new Map((await listRosterGrades(db, cohortId)).map((each) => [each.id, each]));
+  const attempts = await selectKeptAttempts(db, cohortId).select("entry_id").execute();
+  const attemptsByEntry = Map.groupBy(attempts, ({ entry_id }) => entry_id);
   return people.filter(({ member }) => member === null).flatMap(({ entryId, name }) =>
     schedule.exercises.flatMap(({ slug }): Result[] => {
-      const unscored = { learnerId: entryId!, learnerName: name, slug, ...NO_ATTEMPTS, ...EXCUSED };
-      const grade = gradesByEntry.get(entryId!)?.find((each) => each.slug === slug);
-      if (grade === undefined) return schedule.isExcused(entryId!, slug) ? [unscored] : [];
-      const { state, score, reason } = grade;
-      return [{ ...unscored, state, score, reason, isByHand: true }];
+      const key = { learnerId: entryId!, learnerName: name, slug };
+      const standing = standings.get(entryId!)?.find((each) => each.slug === slug);
+      if (standing === undefined) {
+        return schedule.isExcused(entryId!, slug) ? [{ ...key, ...NO_ATTEMPTS, ...EXCUSED }] : [];
+      }
+      const { state, score, attempts, override_id, counted_at: countedAt } = standing;
+      const times = { firstAt: standing.first_at, lastAt: standing.last_at };
+      const counted = attemptsByEntry.get(entryId!)
+        ?.findLast((each) => each.slug === slug && each.createdAt === countedAt);
+      return [{
+        ...key,
+        ...attempts === 0 ? NO_ATTEMPTS : { ...times, attempts, passedAt: standing.passed_at },
+        state,
+        score,
+        countedAt,
+        language: counted?.language ?? null,
+        isLate: standing.is_late === 1,
+        isByHand: override_id !== null,
+        reason: reasons.get(override_id ?? "")?.reason ?? null,
+      }];
     })
   );
 }
@@ -191,7 +211,15 @@ async function readResults(
       "overrides.id as overrideId",
       "overrides.reason",
     ])
-    .select(selectCountedSubmission(cohortId).select("submissions.language").as("language"))
+    .select(({ fn, selectFrom }) =>
+      fn.coalesce(
+        selectCountedSubmission(cohortId).select("submissions.language"),
+        selectFrom("kept_attempts as kept").whereRef("kept.learner_id", "=", "standings.learner_id")
+          .whereRef("kept.slug", "=", "standings.slug")
+          .whereRef("kept.created_at", "=", "standings.counted_at")
+          .limit(1).select("kept.language"),
+      ).as("language")
+    )
     .execute();
   return rows.map(({ state, score, late, attempts, overrideId, reason, ...row }) => ({
     ...row,

@@ -3,7 +3,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { isLate } from "../due_times/due_time.ts";
 import type { Schedule } from "../due_times/schedule.ts";
 import type { ExportedWork } from "./export_obstacles.ts";
-import { listRosterGrades } from "./roster_grades.ts";
+import { listEntryStandings } from "./standings.ts";
 
 /**
  * Lists the exercises whose columns are complete: no section's due time is still ahead, and everybody
@@ -18,7 +18,7 @@ export async function listDueExercises<Exercise extends { readonly slug: string 
   const hasPassed = (dueAt: string | null) => dueAt !== null && isLate(nowMs, dueAt);
   const personIds = people.map(({ member, entryId }) => member?.id ?? entryId!);
   const sections = [...new Set(personIds.map(schedule.sectionOf))];
-  const rosterGrades = await listRosterGrades(db, cohort.id);
+  const kept = await listEntryStandings(db, cohort.id);
   const dueExercises: Exercise[] = [];
   for (const exercise of exercises) {
     const { slug } = exercise;
@@ -29,7 +29,7 @@ export async function listDueExercises<Exercise extends { readonly slug: string 
         !schedule.isExcused(id, slug) && !hasPassed(schedule.dueTimeOf(id, slug))
       ),
     );
-    for (const grade of rosterGrades) if (grade.slug === slug) openIds.delete(grade.entryId);
+    for (const each of kept) if (each.slug === slug) openIds.delete(each.learner_id);
     if (openIds.size <= await countStandings(db, cohort.id, slug, [...openIds])) {
       dueExercises.push(exercise);
     }

@@ -2,7 +2,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { listMembers, listNamedMembers } from "../roster/members.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
-import { listRosterGrades } from "./roster_grades.ts";
+import { listEntryStandings } from "./standings.ts";
 
 /**
  * A score that a change of the cohort lowers: a member's score in an exercise, before and after the
@@ -71,9 +71,9 @@ export async function listDroppedExercises(
   const listResults = async (table: "standings" | "checkoffs") =>
     (await db.selectFrom(table).where("cohort_id", "=", cohortId).where("slug", "in", slugs)
       .select(["learner_id", "slug"]).distinct().execute())
-      .filter(({ learner_id }) => memberIds.has(learner_id));
+      .filter(({ learner_id }) => learner_id === null || memberIds.has(learner_id));
   const [standings, checkoffs] = [await listResults("standings"), await listResults("checkoffs")];
-  const grades = [...standings, ...await listRosterGrades(db, cohortId)];
+  const grades = [...standings, ...await listEntryStandings(db, cohortId)];
   return slugs.map((slug) => ({
     slug,
     grades: grades.filter((row) => row.slug === slug).length,
@@ -104,7 +104,7 @@ export async function readBestScores(
 /** Number of members whose scores are read at once. Other requests wait for one such batch. */
 const MEMBERS_PER_BATCH = 100;
 
-/** Returns the scores of all members of a cohort, sorted by name. */
+/** Returns the scores of a cohort's members, sorted by name, and then those that entries hold. */
 export async function readCohortScores(db: Database, cohortId: string) {
   const scores = new Map<string, { learner: string; slug: string; score: number }>();
   for (const members of splitIntoBatches(await listNamedMembers(db, cohortId), MEMBERS_PER_BATCH)) {
@@ -121,6 +121,15 @@ export async function readCohortScores(db: Database, cohortId: string) {
         scores.set(`${id} ${slug}`, { learner: name, slug, score });
       }
     }
+  }
+  const kept = await listEntryStandings(db, cohortId);
+  const entries = kept.length === 0
+    ? []
+    : await db.selectFrom("roster").where("cohort_id", "=", cohortId).select(["id", "name"])
+      .execute();
+  const names = new Map(entries.map(({ id, name }) => [id, name]));
+  for (const { learner_id: id, slug, score } of kept) {
+    scores.set(`${id} ${slug}`, { learner: names.get(id)!, slug, score });
   }
   return scores;
 }

@@ -5,6 +5,7 @@ import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { Database, ManualGradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { authorName } from "@/server/people/author_names.ts";
 
 /** Identifies a manual grade. */
 export interface ManualGradeKey {
@@ -224,7 +225,6 @@ export async function listActiveManualGrades(
 
 function selectManualGrades(db: Database) {
   return db.selectFrom("overrides")
-    .leftJoin("learners", "learners.id", "overrides.author_id")
     .selectAll("overrides")
-    .select("learners.name as author");
+    .select(authorName("overrides.author_id").as("author"));
 }

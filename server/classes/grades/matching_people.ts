@@ -27,6 +27,7 @@ import { rankHelpNeeds } from "../needs_help/list_learners_needing_help.ts";
 import { findHelpGroups, type HelpNeeds } from "../needs_help/find_help_needs.ts";
 import { filterPeople, listPeople, type Person } from "../roster/list_people.ts";
 import { type MatrixScope, readSums } from "./matrix.ts";
+import { listEntryStandings } from "./standings.ts";
 import { listUnsubmittedDrafts } from "./unsubmitted_drafts.ts";
 
 export interface ListedPerson extends Person {
@@ -40,7 +41,7 @@ export interface ListedExercise extends Pick<CohortExerciseEntry, "slug" | "titl
   readonly unit?: string;
 }
 
-/** Everything that a filter looks at, except the standings. */
+/** Everything that a filter looks at, except the members' standings. */
 export interface PeopleList extends MatrixScope {
   /** The exercises that can have checkoffs. */
   readonly checkoffSlugs: readonly string[];
@@ -99,7 +100,9 @@ export async function readPeopleList(
   const everybody = await listEverybody(db, cohortId);
   const schedule = await readSchedule(db, cohortId);
   const help = await findHelpGroups(db, cohortId, { slugs, schedule });
-  return { db, cohortId, slugs, checkoffSlugs, everybody, schedule, help };
+  const entryStandings = (await listEntryStandings(db, cohortId))
+    .filter(({ learner_id, slug }) => !schedule.isExcused(learner_id, slug));
+  return { db, cohortId, slugs, checkoffSlugs, everybody, schedule, help, entryStandings };
 }
 
 /** Returns the people who match a filter, in its order. */
@@ -202,7 +205,7 @@ async function filterByProgress(
   const begunCounts = await readSums(list, "begun");
   const passedCounts = await readSums(list, "passed");
   return people.filter(({ id, member }) => {
-    if (member === null) return false;
+    if (member === null && !begunCounts.has(id)) return false;
     const [begun, passed] = [begunCounts.get(id) ?? 0, passedCounts.get(id) ?? 0];
     if (progress === "passed") return passed > 0;
     if (progress === "not passed") return begun > passed;

@@ -1,16 +1,19 @@
 import { createHash } from "node:crypto";
 import { type RawBuilder, sql } from "kysely";
-import type { Database, StandingTable } from "@/server/db/schema.ts";
+import type { Database } from "@/server/db/schema.ts";
 import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
 import { selectSectionMemberIds } from "../sections/sections.ts";
 import { findHelpNeeds } from "../needs_help/find_help_needs.ts";
 import { IS_STAFF_MEMBER, selectStaffMemberIds } from "../roster/staff_members.ts";
+import type { Standing } from "./standings.ts";
 
 /** The standings of a cohort in some of its exercises. */
 export interface MatrixScope {
   readonly db: Database;
   readonly cohortId: string;
   readonly slugs: readonly string[];
+  /** The standings of roster entries without a member, except excused ones. */
+  readonly entryStandings: readonly Standing[];
 }
 
 /** Condition on a row of `standings`. Few members have an excuse, and ruling that out is quick. */
@@ -29,9 +32,18 @@ const SUMS = {
   activity: sql`max(last_at)`,
 };
 
-/** Returns a figure about each member's standings, by id, to sort or filter by. Skips excused ones. */
+/** What one standing adds to each of these sums. */
+const SUMMANDS: Readonly<Record<keyof typeof SUMS, (standing: Standing) => number>> = {
+  points: ({ score }) => Math.round(score * 100),
+  begun: () => 1,
+  passed: ({ state }) => Number(state === "passed"),
+  attempts: ({ attempts }) => attempts,
+  activity: ({ last_at }) => Date.parse(last_at ?? "") || 0,
+};
+
+/** Returns a figure about each person's standings, by id, to sort or filter by. Skips excused ones. */
 export async function readSums(
-  { db, cohortId, slugs }: MatrixScope,
+  { db, cohortId, slugs, entryStandings }: MatrixScope,
   kind: keyof typeof SUMS,
 ): Promise<Map<string, number>> {
   if (slugs.length === 0) return new Map();
@@ -43,14 +55,19 @@ export async function readSums(
     .select(["learner_id", SUMS[kind].as("sum")])
     .execute();
   const toNumber = kind === "activity" ? Date.parse : Number;
-  return new Map(rows.map(({ learner_id, sum }) => [learner_id, toNumber(String(sum))]));
+  const sums = new Map(rows.map(({ learner_id, sum }) => [learner_id, toNumber(String(sum))]));
+  for (const standing of entryStandings.filter(({ slug }) => slugs.includes(slug))) {
+    const [sum, summand] = [sums.get(standing.learner_id) ?? 0, SUMMANDS[kind](standing)];
+    sums.set(standing.learner_id, kind === "activity" ? Math.max(sum, summand) : sum + summand);
+  }
+  return sums;
 }
 
-/** Reads the standings of some members, by id, except excused ones. */
+/** Reads the standings of some people, by id, except excused ones. */
 export async function readStandings(
-  { db, cohortId, slugs }: MatrixScope,
+  { db, cohortId, slugs, entryStandings }: MatrixScope,
   ids: readonly string[],
-): Promise<Map<string, StandingTable[]>> {
+): Promise<Map<string, Standing[]>> {
   if (ids.length === 0) return new Map();
   const rows = await db.selectFrom("standings")
     .where("cohort_id", "=", cohortId)
@@ -60,7 +77,8 @@ export async function readStandings(
     .orderBy("slug")
     .selectAll()
     .execute();
-  return Map.groupBy(rows.filter(({ slug }) => slugs.includes(slug)), (row) => row.learner_id);
+  const all = [...rows, ...entryStandings];
+  return Map.groupBy(all.filter(({ slug }) => slugs.includes(slug)), (row) => row.learner_id);
 }
 
 /** Numbers of members in an exercise. */

@@ -1,5 +1,5 @@
 import type { MatrixCell, MatrixExercise, MatrixRow, MatrixView } from "@/lib/matrix_view.ts";
-import type { Database, StandingTable } from "@/server/db/schema.ts";
+import type { Database } from "@/server/db/schema.ts";
 import { createPersonMatcher } from "@/server/people/search_text.ts";
 import {
   type CheckoffStates,
@@ -21,6 +21,7 @@ import {
   readPeopleList,
 } from "./matching_people.ts";
 import { countStandings, readCohortRevision, readStandings } from "./matrix.ts";
+import type { Standing } from "./standings.ts";
 import { listUnsubmittedDrafts } from "./unsubmitted_drafts.ts";
 import { roundScore } from "./round_score.ts";
 
@@ -142,7 +143,8 @@ function describeCheckoffs(checkoffs: CheckoffStates, id: string): MatrixRow["ch
   return Object.fromEntries([...checkoffs].flatMap(([slug, states]) => {
     const state = states.get(id);
     if (state === undefined) return [];
-    const text = state === "unmarked" ? "needs a checkoff" : `checkoff: ${MARK_LABELS[state]}`;
+    const mark = state === "gone" ? "come back" : state;
+    const text = mark === "unmarked" ? "needs a checkoff" : `checkoff: ${MARK_LABELS[mark]}`;
     return [[slug, { text, isNeeded: needsCheckoff(state) }]];
   }));
 }
@@ -185,7 +187,7 @@ function listDetails(
   return details;
 }
 
-function toCell(standing: StandingTable, needsHelp: boolean): MatrixCell {
+function toCell(standing: Standing, needsHelp: boolean): MatrixCell {
   const { slug, state, score, attempts, is_late, override_id, failing_check } = standing;
   return {
     slug,

@@ -8,7 +8,7 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { leaveExcusesToEntry } from "../due_times/transfer_roster_extensions.ts";
+import { leaveExtensionsToEntry } from "../due_times/transfer_roster_extensions.ts";
 import type { MemberKey } from "../roster/members.ts";
 import { createWithdrawal, withdrawReplacedManualGrades } from "./manual_grades.ts";
 import { refreshStandings } from "./standings.ts";
@@ -64,7 +64,7 @@ function selectRosterGrades(db: Database, cohortId: string) {
     .where("roster.learner_id", "is", null);
 }
 
-/** Lets a member's manual grades and excuses stay with their roster entry, as part of a transaction. */
+/** Lets a member's manual grades and extensions stay with their roster entry, as part of a transaction. */
 export async function leaveGradesToEntry(
   transaction: Database,
   { cohortId, learnerId }: MemberKey,
@@ -72,7 +72,7 @@ export async function leaveGradesToEntry(
   const entry = await transaction.selectFrom("roster").where("cohort_id", "=", cohortId)
     .where("learner_id", "=", learnerId).select("id").executeTakeFirst();
   if (entry === undefined) return;
-  await leaveExcusesToEntry(transaction, cohortId, { entryId: entry.id, learnerId });
+  await leaveExtensionsToEntry(transaction, cohortId, { entryId: entry.id, learnerId });
   await transaction.updateTable("overrides").set({ entry_id: entry.id })
     .where("learner_id", "=", learnerId)
     .where("cohort_id", "=", cohortId)

@@ -3,8 +3,9 @@ import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import type { TimedExercise } from "../due_times/learner_due_time.ts";
 import type { LateWorkTerms } from "../due_times/late_score.ts";
-import { readSchedule } from "../due_times/schedule.ts";
-import { type GradedAttempt, summarizeAttempts } from "./summarize_attempts.ts";
+import { readSchedule, type Schedule } from "../due_times/schedule.ts";
+import { selectKeptAttempts } from "./kept_attempts.ts";
+import { type GradedAttempt, type ManualGrade, summarizeAttempts } from "./summarize_attempts.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
 import { listUncountedWork, selectBrokenRule } from "./uncounted_submissions.ts";
 
@@ -123,6 +124,23 @@ export async function previewStandings(
   return changes;
 }
 
+/**
+ * Computes the standings of roster entries without a member, from the attempts and manual grades that
+ * they hold. `learner_id` is the entry's id. Few entries hold any, so these are not stored.
+ */
+export async function listEntryStandings(db: Database, cohortId: string): Promise<Standing[]> {
+  const entryIds = db.selectFrom("roster").where("cohort_id", "=", cohortId)
+    .where("learner_id", "is", null).select("id");
+  const attempts = await selectKeptAttempts(db, cohortId).where("entry_id", "in", entryIds)
+    .select("entry_id as learner_id").$narrowType<{ learner_id: string }>().execute();
+  const grades = await selectManualGrades(db, cohortId).where("entry_id", "in", entryIds)
+    .select("entry_id as learner_id").$narrowType<{ learner_id: string }>().execute();
+  if (attempts.length + grades.length === 0) return [];
+  const [cohort] = await listCohortTerms(db, { cohortId });
+  const lateTermsOf = createLateTerms(cohort, await readSchedule(db, cohortId));
+  return summarizeWork({ cohortId, lateTermsOf }, attempts, grades);
+}
+
 type CohortTerms = Awaited<ReturnType<typeof listCohortTerms>>[number];
 
 async function listCohortTerms(db: Database, { cohortId, learnerId }: StandingScope) {
@@ -172,25 +190,29 @@ async function* listBatches(
   allLearnerIds: readonly string[],
   slug: string | undefined,
 ): AsyncGenerator<MemberBatch> {
-  const { late_refused_since: until, late_percent_before: percent, time_zone: timeZone } = cohort;
-  const { late_days_max: days, late_days_since: since } = cohort;
   const batchSize = MEMBERS_PER_BATCH[slug === undefined ? "allExercises" : "oneExercise"];
   for (const learnerIds of splitIntoBatches(allLearnerIds, batchSize)) {
-    const { dueTimeOf } = await readSchedule(db, cohort.id, learnerIds);
-    const lateTermsOf: MemberBatch["lateTermsOf"] = (key) => ({
-      dueAt: dueTimeOf(key.learner_id, key.slug),
-      timeZone,
-      rule: cohort.late_rule,
-      percent: cohort.late_percent,
-      acceptedBefore: until === null ? undefined : { until, percent: percent ?? 0 },
-      limit: days === null ? undefined : { days, since: since ?? "" },
-    });
+    const lateTermsOf = createLateTerms(cohort, await readSchedule(db, cohort.id, learnerIds));
     yield { cohortId: cohort.id, learnerIds, slug, lateTermsOf };
   }
 }
 
+function createLateTerms(cohort: CohortTerms, { dueTimeOf }: Schedule): MemberBatch["lateTermsOf"] {
+  const { late_refused_since: until, late_percent_before: percent, time_zone: timeZone } = cohort;
+  const { late_days_max: days, late_days_since: since } = cohort;
+  return (key) => ({
+    dueAt: dueTimeOf(key.learner_id, key.slug),
+    timeZone,
+    rule: cohort.late_rule,
+    percent: cohort.late_percent,
+    acceptedBefore: until === null ? undefined : { until, percent: percent ?? 0 },
+    limit: days === null ? undefined : { days, since: since ?? "" },
+  });
+}
+
 type StandingKey = Pick<StandingTable, "learner_id" | "slug">;
-type Standing = Omit<StandingTable, "updated_at">;
+export type Standing = Omit<StandingTable, "updated_at">;
+type Attempt = StandingKey & GradedAttempt & { readonly id: string };
 
 function formatKey({ learner_id, slug }: StandingKey): string {
   return `${learner_id} ${slug}`;
@@ -201,26 +223,51 @@ async function computeStandings(
   batch: MemberBatch,
   outcomes?: ReadonlyMap<string, Outcome>,
 ): Promise<Standing[]> {
-  const { lateTermsOf } = batch;
   const stored = await listAttempts(db, batch);
-  const attemptsByKey = Map.groupBy(
-    outcomes ? stored.map((attempt) => ({ ...attempt, ...outcomes.get(attempt.id) })) : stored,
-    formatKey,
-  );
-  const gradesByKey = Map.groupBy(await listCurrentManualGrades(db, batch), formatKey);
+  const attempts = outcomes
+    ? stored.map((attempt) => ({ ...attempt, ...outcomes.get(attempt.id) }))
+    : stored;
+  const { cohortId, learnerIds, slug } = batch;
+  const grades = await selectManualGrades(db, cohortId).where("learner_id", "in", learnerIds)
+    .$if(slug !== undefined, (query) => query.where("slug", "=", slug!))
+    .select("learner_id").$narrowType<{ learner_id: string }>().execute();
+  return summarizeWork(batch, attempts, grades);
+}
+
+/** Attempts and manual grades must be sorted, oldest first. */
+function summarizeWork(
+  { cohortId, lateTermsOf }: Pick<MemberBatch, "cohortId" | "lateTermsOf">,
+  allAttempts: readonly Attempt[],
+  grades: readonly (StandingKey & ManualGrade & { readonly createdAt: string })[],
+): Standing[] {
+  const attemptsByKey = Map.groupBy(allAttempts, formatKey);
+  const gradesByKey = Map.groupBy(grades, formatKey);
   return [...new Set([...attemptsByKey.keys(), ...gradesByKey.keys()])].map((key) => {
     const attempts = attemptsByKey.get(key) ?? [];
     const newestGrade = gradesByKey.get(key)?.at(-1);
     const { learner_id, slug } = newestGrade ?? attempts[0];
     const summary = summarizeAttempts(attempts, lateTermsOf({ learner_id, slug }), newestGrade);
-    return { cohort_id: batch.cohortId, learner_id, slug, ...summary };
+    return { cohort_id: cohortId, learner_id, slug, ...summary };
   });
 }
 
-async function listAttempts(
+/** Lists the submissions that count and the kept attempts, whose results take precedence. */
+async function listAttempts(db: Database, batch: MemberBatch): Promise<Attempt[]> {
+  const { cohortId, learnerIds, slug } = batch;
+  const submissions = await listCountedSubmissions(db, batch);
+  const kept = await selectKeptAttempts(db, cohortId).where("learner_id", "in", learnerIds)
+    .$if(slug !== undefined, (query) => query.where("slug", "=", slug!))
+    .select("learner_id").$narrowType<{ learner_id: string }>().execute();
+  if (kept.length === 0) return submissions;
+  const attempts = new Map(submissions.map((each) => [each.id, each]));
+  for (const each of kept) attempts.set(each.id, { ...attempts.get(each.id), ...each });
+  return [...attempts.values()].sort((one, other) => one.id < other.id ? -1 : 1);
+}
+
+async function listCountedSubmissions(
   db: Database,
   { cohortId, learnerIds, slug }: MemberBatch,
-): Promise<(StandingKey & GradedAttempt & { readonly id: string })[]> {
+): Promise<Attempt[]> {
   return await db.selectFrom("submissions")
     .leftJoin("verdicts", "verdicts.submission_id", "submissions.id")
     .leftJoin(
@@ -247,16 +294,12 @@ async function listAttempts(
     .execute();
 }
 
-async function listCurrentManualGrades(db: Database, { cohortId, learnerIds, slug }: MemberBatch) {
-  return await db.selectFrom("overrides")
+function selectManualGrades(db: Database, cohortId: string) {
+  return db.selectFrom("overrides")
     .where("cohort_id", "=", cohortId)
-    .where("learner_id", "in", learnerIds)
-    .$if(slug !== undefined, (query) => query.where("slug", "=", slug!))
     .where("withdrawn_at", "is", null)
     .orderBy("id")
-    .select(["id", "learner_id", "slug", "state", "score", "created_at as createdAt"])
-    .$narrowType<{ learner_id: string }>()
-    .execute();
+    .select(["id", "slug", "state", "score", "created_at as createdAt"]);
 }
 
 /** Replaces the stored standings of a batch. Writes only those that differ. */

@@ -6,7 +6,7 @@ import { computeLateScore, type LateWorkTerms } from "../due_times/late_score.ts
 export interface GradedAttempt extends AttemptResult {
   readonly createdAt: string;
   /** The first check that it failed. */
-  readonly failedCheck: string | null;
+  readonly failedCheck?: string | null;
 }
 
 /** A grade that an instructor set by hand, which replaces the grader's. */

@@ -1,16 +1,20 @@
 /**
  * The submissions that count for nothing in a cohort: those from after it was archived or the
- * learner opened the solution, and those that it would have refused. The latter reach a member's
- * account anyway if the learner was signed out, or if another cohort accepted them.
+ * learner opened the solution, those of an earlier cohort, and those that it would have refused. The
+ * latter reach a member's account anyway if the learner was signed out, or if another cohort
+ * accepted them.
  */
-import { type Expression, type RawBuilder, sql } from "kysely";
+import { type Expression, type RawBuilder, type SelectQueryBuilder, sql } from "kysely";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
-import type { Database } from "@/server/db/schema.ts";
+import type { ClassSubmissionTable, Database, Schema } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
+import type { MemberKey } from "../roster/members.ts";
 
 const REASONS = {
   "archived": "was submitted after the class was archived",
+  "merged later": "was added to the account after the class was archived",
+  "earlier class": "already counted in an earlier class",
   "opening time": "was submitted before the exercise opened",
   "solution": "was submitted after opening the solution",
 } as const;
@@ -19,14 +23,19 @@ const REASONS = {
  * Returns SQL for the rule of a cohort that a row of `submissions` breaks; null if the submission
  * counts there. A rule spares the submissions from before it was set, and an opening time also
  * those from before the learner joined. A solution that they opened before joining spares the work
- * from after joining, so that they can repeat the course.
+ * from after joining, so that they can repeat the course. No opening of the account affects a
+ * result that an archived cohort has kept.
  */
 export function selectBrokenRule(
   cohortId: string | Expression<string>,
 ): RawBuilder<"language" | keyof typeof REASONS | null> {
   const joinedAt = sql`(select joined_at from memberships as own
     where own.cohort_id = ${cohortId} and own.learner_id = submissions.learner_id)`;
-  return sql`case
+  return sql`coalesce(
+    (select status from class_submissions as marked
+      where marked.submission_id = submissions.id and marked.cohort_id = ${cohortId}
+        and status <> 'counted'),
+    case
     when submissions.created_at > (select counts_until from cohorts as ended
       where ended.id = ${cohortId})
     then 'archived'
@@ -45,8 +54,41 @@ export function selectBrokenRule(
     when exists (select 1 from solution_openings as opening
       where opening.learner_id = submissions.learner_id and opening.slug = submissions.slug
         and opening.opened_at < submissions.created_at
-        and (opening.opened_at >= ${joinedAt} or submissions.created_at < ${joinedAt}))
-    then 'solution' end`;
+        and (opening.cohort_id = ${cohortId} or opening.cohort_id is null
+          and (opening.opened_at >= ${joinedAt} or submissions.created_at < ${joinedAt})
+          and not exists (select 1 from kept_attempts as kept
+            where kept.cohort_id = ${cohortId} and kept.id = submissions.id)))
+    then 'solution' end)`;
+}
+
+type SubmissionQuery = SelectQueryBuilder<Schema, "submissions", Record<never, never>>;
+
+/** Selects a member's submissions that count in a cohort's exercises. */
+export function selectCountedWork(
+  db: Database,
+  { cohortId, learnerId }: MemberKey,
+): SubmissionQuery {
+  const slugs = db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId).select("slug");
+  return db.selectFrom("submissions").where("submissions.learner_id", "=", learnerId)
+    .where("submissions.slug", "in", slugs).where(selectBrokenRule(cohortId), "is", null);
+}
+
+/** Gives submissions a status in a cohort. An earlier one stays, except that a merge ends "counted". */
+export async function markSubmissions(
+  transaction: Database,
+  submissions: SubmissionQuery,
+  { cohortId, status }: { readonly cohortId: string } & Pick<ClassSubmissionTable, "status">,
+): Promise<void> {
+  const values = [sql.val(cohortId).as("cohort_id"), sql.val(status).as("status")];
+  await transaction.insertInto("class_submissions")
+    .columns(["submission_id", "cohort_id", "status"])
+    .expression(submissions.select("submissions.id").select(values))
+    .onConflict((conflict) =>
+      conflict.columns(["submission_id", "cohort_id"]).doUpdateSet({ status })
+        .where("class_submissions.status", "=", "counted")
+        .where("excluded.status", "=", "merged later")
+    )
+    .execute();
 }
 
 /** A submission that does not count in one of its learner's cohorts. */
@@ -57,6 +99,7 @@ export interface UncountedSubmission {
   readonly language: LanguageName;
   /** Completes "It does not count, because it". */
   readonly reason: string;
+  readonly isFromEarlierClass: boolean;
 }
 
 /** Lists a learner's submissions to an exercise that a cohort with it does not count, newest first. */
@@ -80,6 +123,7 @@ export async function listUncountedSubmissions(
     .execute();
   return rows.map(({ rule, languages, ...row }) => ({
     ...row,
+    isFromEarlierClass: rule === "earlier class",
     reason: rule === "language"
       ? `is in ${getLanguage(row.language).title}, and the class accepts only ${
         getLanguage(languages as LanguageName).title

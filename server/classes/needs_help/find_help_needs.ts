@@ -2,6 +2,7 @@ import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
 import { isTooLateForPoints } from "../due_times/late_score.ts";
 import { readSchedule, type Schedule } from "../due_times/schedule.ts";
+import { selectOpeningsInCohort } from "../grades/solution_openings.ts";
 import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
 import {
   findHelpReason,
@@ -86,10 +87,7 @@ async function createGainTest(
   const terms = await db.selectFrom("cohorts").where("id", "=", cohortId)
     .select(["time_zone as timeZone", "late_rule as lateRule", "late_percent as latePercent"])
     .executeTakeFirstOrThrow();
-  const openings = await db.selectFrom("memberships")
-    .innerJoin("solution_openings", "solution_openings.learner_id", "memberships.learner_id")
-    .where("cohort_id", "=", cohortId).whereRef("opened_at", ">=", "joined_at")
-    .select(["memberships.learner_id", "slug"]).execute();
+  const openings = await selectOpeningsInCohort(db, cohortId).execute();
   const opened = new Set(openings.map(({ learner_id, slug }) => `${learner_id} ${slug}`));
   // Calendar arithmetic is slow, and most members share their due times.
   const tooLateByDueTime = new Map<string | null, boolean>();

@@ -5,6 +5,7 @@ import { transferEntryHoldings } from "./entry_holdings.ts";
 import { normalizeJoinCode } from "./join_code.ts";
 import { nameKey } from "./match_people.ts";
 import type { Database, MembershipTable } from "@/server/db/schema.ts";
+import { excludeEarlierWork, noteCountedWork } from "../grades/earlier_work.ts";
 import { leaveGradesToEntry } from "../grades/roster_grades.ts";
 import { refreshStandings } from "../grades/standings.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
@@ -101,6 +102,7 @@ export async function addMember(
     .onConflict((conflict) => conflict.columns(["cohort_id", "learner_id"]).doNothing())
     .executeTakeFirst();
   if (Number(insertion.numInsertedOrUpdatedRows ?? 0) === 0) return;
+  await excludeEarlierWork(transaction, { cohortId, learnerId }, joinedAt);
   await claim();
   await recordAudit(transaction, {
     actorId: learnerId,
@@ -209,6 +211,7 @@ export async function endMembership(
   actorId: string,
 ): Promise<void> {
   await leaveGradesToEntry(transaction, { cohortId, learnerId });
+  await noteCountedWork(transaction, { cohortId, learnerId });
   for (const table of ["standings", "memberships"] as const) {
     await transaction.deleteFrom(table)
       .where("cohort_id", "=", cohortId)

@@ -5,7 +5,7 @@ import { newId } from "../../new_id.ts";
 import { notifyOfNewDueTimes } from "../due_times/notify_due_times.ts";
 import { removeRepeatedExtensions } from "../due_times/transfer_roster_extensions.ts";
 import { removeReplacedRosterGrades } from "../grades/roster_grades.ts";
-import { leaveHoldingsToAccount, transferEntryHoldings } from "./entry_holdings.ts";
+import { HOLDING_TABLES, leaveHoldingsToAccount, transferEntryHoldings } from "./entry_holdings.ts";
 import { endMembership, updateMembership } from "./members.ts";
 import type { RosterEntry } from "./roster.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
@@ -112,7 +112,7 @@ export async function mergeRosterEntries(
 
 /** Deletes a roster entry. Everything that refers to it then refers to another one. */
 async function replaceEntry(db: Database, entry: RosterTable, otherId: string): Promise<void> {
-  for (const table of ["extensions", "overrides"] as const) {
+  for (const table of HOLDING_TABLES) {
     await db.updateTable(table).set({ entry_id: otherId }).where("entry_id", "=", entry.id)
       .execute();
   }
@@ -145,7 +145,7 @@ export async function separateAccount(
     const member = { cohortId, learnerId: entry.learner_id };
     await transaction.updateTable("roster").set({ learner_id: null })
       .where("id", "=", entryId).execute();
-    for (const table of ["extensions", "overrides"] as const) {
+    for (const table of HOLDING_TABLES) {
       await transaction.updateTable(table).set({ learner_id: null })
         .where("entry_id", "=", entryId).where("learner_id", "=", member.learnerId).execute();
     }

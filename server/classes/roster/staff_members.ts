@@ -9,9 +9,10 @@ export const HAS_STAFF_ROLE = createStaffCondition(
 
 /**
  * Condition on a row of `memberships`: the member joined the staff, and is left out of the roster,
- * the matrix and all grades. An archived cohort keeps a student who gets such a role later.
+ * the matrix and all grades. In an archived cohort, a later change of role makes no difference.
  */
-export const IS_STAFF_MEMBER = sql<boolean>`(memberships.stays_student = 0 and ${HAS_STAFF_ROLE})`;
+export const IS_STAFF_MEMBER = sql<boolean>`(memberships.stays_student = -1
+  or memberships.stays_student = 0 and ${HAS_STAFF_ROLE})`;
 
 /** Selects the ids of those members of a cohort who are its staff, or owners. */
 export function selectStaffMemberIds(db: Database, cohortId: string) {

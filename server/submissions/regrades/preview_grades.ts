@@ -36,16 +36,6 @@ export async function previewFindings(
   return { changes, uncheckedIds: [...new Set(unchecked.map((row) => row.learner_id))] };
 }
 
-/** Names the archived classes in which a grade would change if all new verdicts were applied. */
-export async function listChangedArchivedClasses(db: Database, run: DryRun): Promise<string[]> {
-  const archived = (await listClasses(db, run)).filter(({ archived_at }) => archived_at !== null);
-  const changes = archived.length === 0 ? [] : await previewGrades(db, run, archived);
-  const names = changes
-    .filter(({ before, after }) => before.score !== after.score || before.state !== after.state)
-    .map(({ cohortName }) => cohortName);
-  return [...new Set(names)];
-}
-
 function selectJobs(db: Database, { id, learners }: DryRun) {
   return db.selectFrom("regrade_jobs")
     .innerJoin("submissions", "submissions.id", "regrade_jobs.submission_id")
@@ -80,11 +70,12 @@ async function previewGrades(
   return changes;
 }
 
-/** Lists the classes that have an exercise. A verdict counts in all classes of its learner. */
-async function listClasses(db: Database, { slug, learners: { instructorId } }: DryRun) {
+/** Lists the classes that have an exercise. An archived class takes only its own regrades. */
+async function listClasses(db: Database, { slug, learners: { cohortId, instructorId } }: DryRun) {
   return await db.selectFrom("cohorts")
     .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "cohorts.id")
     .where("slug", "=", slug)
+    .where((each) => each("archived_at", "is", null).or("cohorts.id", "=", cohortId))
     .$if(instructorId !== null, (query) =>
       query.where(
         "cohorts.id",
@@ -93,6 +84,6 @@ async function listClasses(db: Database, { slug, learners: { instructorId } }: D
           .select("cohort_id"),
       ))
     .orderBy("cohorts.id")
-    .select(["cohorts.id", "cohorts.name", "cohorts.archived_at"])
+    .select(["cohorts.id", "cohorts.name"])
     .execute();
 }

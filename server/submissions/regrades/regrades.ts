@@ -6,6 +6,7 @@
  */
 import { sql } from "kysely";
 import type { RegradePolicy, VerdictChange, VerdictKind } from "@/lib/verdict_change.ts";
+import { keepFinalVerdict } from "@/server/classes/grades/final_grades.ts";
 import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, RegradeJobTable, RegradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
@@ -305,6 +306,7 @@ export async function replaceVerdict(
     .where("submission_id", "=", submissionId)
     .select(["submission_id", "verdict", "score", "json", "created_at"])
     .executeTakeFirstOrThrow();
+  await keepFinalVerdict(transaction, replacement);
   await transaction.insertInto("verdict_history")
     .values({
       id: newId(),

@@ -29,7 +29,7 @@ export interface RegradableLearners {
   readonly cohortId: string | null;
   /**
    * Set for instructors: learners who also do the exercise in another instructor's cohort are
-   * excluded, since a verdict counts in both. Null for owners.
+   * excluded, since a verdict counts in both, unless that one is archived. Null for owners.
    */
   readonly instructorId: string | null;
 }
@@ -240,6 +240,9 @@ export function selectStaleSubmissions(
             .innerJoin("verdicts as better", "better.submission_id", "other.id")
             .whereRef("other.learner_id", "=", "submissions.learner_id")
             .whereRef("other.slug", "=", "submissions.slug")
+            // A repeater's best submission may be one that their class does not count.
+            .where(sql<boolean>`not exists (select 1 from class_submissions
+              where submission_id = other.id and status = 'earlier class')`)
             .where((one) =>
               one.or([
                 one("better.score", ">", one.ref("verdicts.score")),
@@ -266,6 +269,7 @@ export function isRegradable(
   return instructorId === null ? sql`${isMember}` : sql`${isMember} and not exists (
     select 1 from memberships as elsewhere
     join cohort_exercises on cohort_exercises.cohort_id = elsewhere.cohort_id
+    join cohorts on cohorts.id = elsewhere.cohort_id and cohorts.archived_at is null
     where elsewhere.learner_id = ${learner}
       and cohort_exercises.slug = ${slug}
       and elsewhere.cohort_id not in (

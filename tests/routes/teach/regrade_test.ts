@@ -11,7 +11,6 @@ import {
 } from "@/server/submissions/queue/queue.ts";
 import { applyNextVerdicts } from "@/server/submissions/regrades/regrade.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
-import { joinClass } from "@/tests/support/storage/join_class.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 
 const form = (fields: Record<string, string>): RequestInit => ({
@@ -99,25 +98,6 @@ Deno.test("/teach/regrade starts a dry run, shows both verdicts, and removes no 
     assert.match(await read(path), /Applied to 1 of 1/);
     assert.match(await read("/teach/audit"), /passed, 100 points/);
     assert.match(await read("/teach/regrade"), /None: all verdicts are from/);
-  }));
-
-Deno.test("a dry run names the archived classes whose grades it would change", () =>
-  withFakeSite(async (site) => {
-    const { db } = site;
-    const { slug } = FAKE_EXERCISE;
-    const archivedAt = { Active: null, "Ended before": "2026-11-01", "Ended after": "2026-12-01" };
-    for (const [name, archived_at] of Object.entries(archivedAt)) {
-      const id = await joinClass(db, "ada", { slug, solutionsOpen: "passed", dueAt: null });
-      await db.updateTable("cohorts").set({ name, archived_at, counts_until: archived_at })
-        .where("id", "=", id).execute();
-    }
-    await storeOldPass(site);
-    const { read, send } = await openTeaching(site);
-    const path = (await send("/teach/regrade", { slug, scope: "all" })).headers.get("location")!;
-    const { id } = (await leaseRegradeJob(db, LEASE))!;
-    await finishRegradeJob(db, id, "w", createVerdict("failed", 80));
-
-    assert.match(await read(path), /archived classes: <bdi[^>]*>Ended after</);
   }));
 
 Deno.test("/teach/regrade rejects invalid choices", () =>

@@ -394,12 +394,10 @@ Deno.test("a grade by hand outlasts a deletion, and leaves a wrong account with 
     assert.match(question, /count again if you return: 0 of 100 in “Vector clocks”/);
     assert.match(await course.read("people"), /Vector clocks: failed, 0 of 100.*deleted their/s);
     assert.match(await course.read("exports/grades?format=table"), /Ada King,[^,]*,,0\r\n/);
-    assert.match(await course.read("exports"), /deleted their accounts.*<bdi[^>]*>Ada King</);
 
     await course.pass((await course.join("Bob", ADA)).id, on(10));
     assert.deepEqual(await course.grades(), [["Bob", 0, on(10)]]);
     assert.doesNotMatch(await course.read("people"), /deleted their/);
-    assert.doesNotMatch(await course.read("exports"), /deleted their/);
 
     await course.send(`people/${entryId}`, { action: "separate" });
     assert.deepEqual(await course.grades(), [["Bob", 100, on(10)], ["Ada King", 0, on(10)]]);

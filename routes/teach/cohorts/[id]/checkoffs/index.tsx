@@ -112,13 +112,14 @@ function Group({ title, students = [], cohort, slug, section = "" }: {
         {students.map((student) => (
           <li key={student.id} class="grid gap-x-6 border-b border-line py-2.5 sm:grid-cols-2">
             <span class="min-w-0 break-words">
-              <a
-                href={createListUrl(`${path}/${encodeURIComponent(student.id)}`, { section })}
-                class="touch mr-2 font-medium text-accent hover:underline"
-              >
-                <bdi>{student.name}</bdi>
-              </a>{" "}
-              <span class="text-sm text-muted">{findIdentifier(student)}</span>
+              {student.member === null ? <bdi class="mr-2 font-medium">{student.name}</bdi> : (
+                <a
+                  href={createListUrl(`${path}/${encodeURIComponent(student.id)}`, { section })}
+                  class="touch mr-2 font-medium text-accent hover:underline"
+                >
+                  <bdi>{student.name}</bdi>
+                </a>
+              )} <span class="text-sm text-muted">{findIdentifier(student)}</span>
             </span>
             {student.checkoff && <Mark checkoff={student.checkoff} timeZone={cohort.time_zone} />}
           </li>

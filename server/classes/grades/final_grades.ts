@@ -1,0 +1,138 @@
+/**
+ * Keeps the grades of archived cohorts as they are. `selectBrokenRule` leaves out later submissions.
+ * Earlier ones can change in only two ways, by a regrade or a merge of accounts, and both come here
+ * first. All functions are part of a transaction.
+ */
+import { sql } from "kysely";
+import { formatCount } from "@/lib/format_count.ts";
+import type { Outcome } from "@/lib/verdict_change.ts";
+import { isAmong } from "@/server/db/is_among.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import { leaveRecordToEntry, releaseHoldings } from "../roster/entry_holdings.ts";
+import { listMembers, type MemberKey } from "../roster/members.ts";
+import { excludeEarlierWork } from "./earlier_work.ts";
+import { keepAttempts } from "./kept_attempts.ts";
+import { listPendingWork } from "./pending_work.ts";
+import { markSubmissions, selectBrokenRule } from "./uncounted_submissions.ts";
+
+/**
+ * Refuses to archive a cohort while work that counts there waits for a verdict, which would change a
+ * final grade without reaching the platform.
+ *
+ * @throws RequestError 409 if there is such work.
+ */
+export async function assertGradesFinal(transaction: Database, cohortId: string): Promise<void> {
+  const learnerIds = (await listMembers(transaction, cohortId)).map(({ id }) => id);
+  const slugs = transaction.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
+    .select("slug");
+  // Unlike an export, archiving also waits for work that a manual grade or an excuse hides.
+  const queued = await transaction.selectFrom("submissions").where("state", "<>", sql.lit("done"))
+    .where(isAmong(transaction, "learner_id", learnerIds)).where("slug", "in", slugs)
+    .where(selectBrokenRule(cohortId), "is", null).select(["id", "slug"]).execute();
+  const assigned = new Set((await slugs.execute()).map(({ slug }) => slug));
+  const pending = (await listPendingWork(transaction, { cohortId, learnerIds }))
+    .filter(({ slug }) => assigned.has(slug));
+  const count = new Set([...queued, ...pending].map(({ id }) => id)).size;
+  if (count === 0) return;
+  const advice = pending.some(({ kind }) => kind === "grader error")
+    ? "The grader had an error: “Grades” says what to do."
+    : "Try again in a moment.";
+  const message = "The class was not archived, because its grades are not final: " +
+    `${formatCount(count, "submission")} must still be graded. ${advice}`;
+  throw new RequestError(409, "still-grading", message);
+}
+
+/**
+ * Keeps a submission's verdict in its learner's archived cohorts, before a regrade replaces it. Only
+ * the cohort for which the regrade was started gets the new outcome.
+ */
+export async function keepFinalVerdict(
+  transaction: Database,
+  { submissionId, regradeId, verdict, score }:
+    & Outcome
+    & Readonly<Record<"submissionId" | "regradeId", string>>,
+): Promise<void> {
+  const regrade = await transaction.selectFrom("regrades").where("id", "=", regradeId)
+    .select("cohort_id").executeTakeFirst();
+  const cohortId = regrade?.cohort_id ?? null;
+  const { learner_id } = await transaction.selectFrom("submissions").where("id", "=", submissionId)
+    .select("learner_id").executeTakeFirstOrThrow();
+  for (const member of await listMemberships(transaction, [learner_id])) {
+    if (member.archivedAt === null || member.cohortId === cohortId) continue;
+    await keepAttempts(transaction, member, submissionId);
+  }
+  await transaction.updateTable("kept_attempts").set({ verdict, score })
+    .where("cohort_id", "=", cohortId).where("id", "=", submissionId).execute();
+}
+
+/**
+ * Prepares two accounts for becoming one. Neither brings anything into an archived cohort of the
+ * other, nor work from an earlier cohort into a later one. If an archived cohort has both, it keeps
+ * two rows, which its staff can merge. Calling it again changes nothing.
+ */
+export async function keepGradesApart(
+  transaction: Database,
+  learnerIds: readonly [string, string],
+): Promise<void> {
+  const memberships = await listMemberships(transaction, learnerIds);
+  const cohorts = [...Map.groupBy(memberships, ({ cohortId }) => cohortId).values()];
+  const toOther = ({ cohortId, learnerId }: MemberKey): MemberKey => (
+    { cohortId, learnerId: learnerIds[learnerId === learnerIds[0] ? 1 : 0] }
+  );
+  for (const [member, second] of cohorts) {
+    if (!second) await excludeEarlierWork(transaction, toOther(member), member.joinedAt);
+  }
+  for (const [member, second] of cohorts.filter(([{ archivedAt }]) => archivedAt !== null)) {
+    const other = toOther(member);
+    if (second) await leaveRecordToEntry(transaction, other);
+    await releaseHoldings(transaction, other);
+    // The other account may have opened a solution.
+    await keepAttempts(transaction, member);
+    const work = transaction.selectFrom("submissions").where("learner_id", "=", other.learnerId);
+    await markSubmissions(transaction, work, { cohortId: member.cohortId, status: "merged later" });
+  }
+}
+
+/** Lists the members of an archived cohort from whom it keeps a regrade or a merge. */
+export async function listMembersWithLaterChanges(
+  db: Database,
+  cohortId: string,
+): Promise<string[]> {
+  const merged = db.selectFrom("class_submissions").where("cohort_id", "=", cohortId)
+    .where("status", "=", "merged later").select("submission_id as id");
+  const changed = db.selectFrom("kept_attempts").where("cohort_id", "=", cohortId).select("id");
+  const rows = await db.selectFrom("submissions").where("id", "in", merged.union(changed))
+    .where(
+      "learner_id",
+      "in",
+      db.selectFrom("memberships").where("cohort_id", "=", cohortId).select("learner_id"),
+    )
+    .select("learner_id").distinct().execute();
+  return rows.map(({ learner_id }) => learner_id);
+}
+
+/** Lets later regrades and merges count in a restored cohort. The caller refreshes the standings. */
+export async function releaseFinalGrades(transaction: Database, cohortId: string): Promise<void> {
+  await transaction.deleteFrom("class_submissions").where("cohort_id", "=", cohortId)
+    .where("status", "=", "merged later").execute();
+  await transaction.deleteFrom("kept_attempts").where("cohort_id", "=", cohortId)
+    .where(({ exists, selectFrom }) =>
+      exists(selectFrom("submissions").whereRef("id", "=", "kept_attempts.id").select("id"))
+    )
+    .execute();
+}
+
+/** Lists memberships with a roster entry first, and otherwise the earliest first. */
+function listMemberships(db: Database, learnerIds: readonly string[]) {
+  return db.selectFrom("memberships")
+    .innerJoin("cohorts", "cohorts.id", "memberships.cohort_id")
+    .leftJoin("roster", (join) =>
+      join.onRef("roster.cohort_id", "=", "cohorts.id")
+        .onRef("roster.learner_id", "=", "memberships.learner_id"))
+    .where("memberships.learner_id", "in", learnerIds)
+    .orderBy((each) => each("roster.id", "is", null)).orderBy("joined_at")
+    .select(["cohorts.id as cohortId", "memberships.learner_id as learnerId"])
+    .select(["joined_at as joinedAt", "archived_at as archivedAt"])
+    .execute();
+}

@@ -1,0 +1,314 @@
+/** A class keeps its record through deletions, archiving, merges and a student's later classes. */
+import assert from "node:assert/strict";
+import { connectAccounts } from "@/server/accounts/connect/connect_accounts.ts";
+import { deleteLearner } from "@/server/accounts/learner_record.ts";
+import { mergeLearners } from "@/server/accounts/merge_learners.ts";
+import { markCheckoff } from "@/server/classes/checkoffs/checkoffs.ts";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
+import { archiveCohort } from "@/server/classes/cohorts.ts";
+import { giveExtension } from "@/server/classes/due_times/extensions.ts";
+import { listGrades } from "@/server/classes/grades/grades.ts";
+import { readCohortScores } from "@/server/classes/grades/lowered_scores.ts";
+import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
+import { addMember, removeMember } from "@/server/classes/roster/members.ts";
+import { listRoster } from "@/server/classes/roster/roster.ts";
+import { mergePeople, separateAccount } from "@/server/classes/roster/roster_entries.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { newId } from "@/server/new_id.ts";
+import { readStopNotes } from "@/server/path/stop_notes.ts";
+import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
+import {
+  enqueueSubmission,
+  leaseSubmission,
+  storeVerdict,
+} from "@/server/submissions/queue/queue.ts";
+import {
+  applyNextVerdicts,
+  approveRegrade,
+  beginRegrade,
+} from "@/server/submissions/regrades/regrade.ts";
+import { REGRADE_QUEUE } from "@/server/submissions/queue/queues.ts";
+import { FAKE_EXERCISE } from "@/tests/server/with_fake_site.ts";
+import { type Clock, stopClock } from "@/tests/support/stop_clock.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { inClass } from "./in_class.ts";
+
+const { slug } = FAKE_EXERCISE;
+const ACTOR = { actorId: "owner" };
+
+type Class = Parameters<Parameters<typeof inClass>[0]>[0];
+
+/** Starts on 10 January 2020. The exercise is due on the 20th, and a late day costs 10%. */
+function test(name: string, body: (cohort: Class, clock: Clock) => Promise<void>): void {
+  Deno.test(name, async () => {
+    using clock = stopClock(Date.parse("2020-01-10T09:00Z"));
+    await inClass(async (cohort) => {
+      await cohort.db.updateTable("cohorts").set({ late_rule: "percent", late_percent: 10 })
+        .execute();
+      await body(cohort, clock);
+    });
+  });
+}
+
+function toVerdict(score: number) {
+  const verdict = score === 100 ? "passed" : "failed";
+  const json = JSON.stringify({ checks: [], hashes: { grader: "new", engine: "new" } });
+  return { verdict, score, json, createdAt: new Date().toISOString() } as const;
+}
+
+/** Submits now, and lets a second pass. Without a score, the submission stays in the queue. */
+async function submit(db: Database, clock: Clock, learnerId: string, score?: number) {
+  const [id, createdAt] = [newId(), new Date(clock.nowMs += 1_000).toISOString()];
+  const source = "// A secret";
+  await enqueueSubmission(db, { id, learnerId, learnerName: learnerId, slug, source, createdAt });
+  clock.nowMs += 1_000;
+  if (score === undefined) return;
+  await leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
+  await storeVerdict(db, id, "w", toVerdict(score));
+}
+
+async function enroll(db: Database, cohortId: string, learnerId: string): Promise<void> {
+  await insertLearnerIfMissing(db, { id: learnerId, name: learnerId, createdAt: "" });
+  await inTransaction(db, (each) => addMember(each, { cohortId, learnerId }, async () => {}));
+}
+
+async function regrade(db: Database, cohortId: string | null, score: number): Promise<void> {
+  const grader = { slug, graderHash: newId(), engineHash: "" };
+  const learners = { cohortId, instructorId: null };
+  const id = await beginRegrade(db, { grader, scope: "all", learners, ...ACTOR });
+  const lease = { workerId: "w", nowMs: 0, untilMs: 1 };
+  for (let job; (job = await REGRADE_QUEUE.claim(db, lease)) !== undefined;) {
+    await REGRADE_QUEUE.finish(db, job.id, "w", toVerdict(score));
+  }
+  await approveRegrade(db, id, {
+    policy: "take passes",
+    reason: "Bug",
+    instructorId: null,
+    ...ACTOR,
+  });
+  while (await applyNextVerdicts(db, "w"));
+}
+
+async function listScores(db: Database, cohortId: string): Promise<string> {
+  return (await listGrades(db, cohortId)).map((each) => `${each.learnerName} ${each.score}`).join();
+}
+
+async function findEntryId(db: Database, cohortId: string): Promise<string> {
+  return (await listRoster(db, cohortId)).find(({ name }) => name === "ada")!.id;
+}
+
+async function readNotes(db: Database, learnerId: string): Promise<string> {
+  const { notes } = await readCohortNotes(db, learnerId, slug);
+  const listed = (await readStopNotes(db, learnerId, true))[`exercise/${slug}`];
+  return [listed, ...notes.flatMap(({ sentences }) => sentences)].join("\n");
+}
+
+test(
+  "a deletion erases the programs, and leaves scores and marks on every page and in every file",
+  async ({ db, id, ask }, clock) => {
+    await submit(db, clock, "ada", 100);
+    const mark = { cohort_id: id, learner_id: "ada", slug, note: "Unsure", author_id: "owner" };
+    await markCheckoff(db, { ...mark, mark: "partly" }, "");
+    const [before] = await listGrades(db, id);
+    await submit(db, clock, "ada");
+
+    await deleteLearner(db, "ada");
+
+    assert.deepEqual(await db.selectFrom("submissions").selectAll().execute(), []);
+    const learnerId = await findEntryId(db, id);
+    assert.deepEqual(await listGrades(db, id), [{ ...before, learnerId, rosterName: "ada" }]);
+    const table = await ask("/exports/grades?format=table&missing=0&checkoffs=on");
+    assert.match(table.html, /^ada,,,100,50\r$/m);
+    assert.match((await ask("/exports/checkoffs")).html, /,ada,[\w-]+,partly,Unsure,/);
+    const { rows } = JSON.parse((await ask("/matrix?sort=points&order=desc&progress=passed")).html);
+    assert.partialDeepStrictEqual(rows, [
+      { name: "ada", totalScore: 100, checkoffs: { [slug]: { text: "checkoff: Partly" } } },
+    ]);
+  },
+);
+
+test("a kept score keeps its extension, and follows a later one", async ({ db, id }, clock) => {
+  const extension = { slug, days: 1, percent: null, due_at: null, reason: "Ill" };
+  await giveExtension(db, id, { ...extension, learnerIds: ["ada"] }, ACTOR);
+  clock.nowMs = Date.parse("2020-01-23T10:00Z");
+  await submit(db, clock, "ada", 100);
+
+  await deleteLearner(db, "ada");
+
+  assert.equal(await listScores(db, id), "ada 80");
+  assert.partialDeepStrictEqual([...(await readCohortScores(db, id)).values()], [{ score: 80 }]);
+  await giveExtension(db, id, { ...extension, learnerIds: [await findEntryId(db, id)] }, ACTOR);
+  assert.equal(await listScores(db, id), "ada 90");
+});
+
+test(
+  "the account that gets the entry gets its score and its penalty, until they are separated",
+  async ({ db, id }, clock) => {
+    await submit(db, clock, "ada", 40);
+    await storeSolutionOpening(db, "ada", slug);
+    await deleteLearner(db, "ada");
+    clock.nowMs += 1_000;
+    await enroll(db, id, "back");
+    await submit(db, clock, "back", 100);
+    const entryId = await findEntryId(db, id);
+
+    const rows = [{ entryId, learnerId: null }, { entryId: null, learnerId: "back" }] as const;
+    await mergePeople(db, id, rows, "owner");
+
+    assert.equal(await listScores(db, id), "back 40");
+    assert.match(await readNotes(db, "back"), /counts 40 of 100.*You opened the solution/s);
+    await separateAccount(db, id, entryId, ACTOR);
+    assert.equal(await listScores(db, id), "back 100,ada 40");
+  },
+);
+
+test(
+  "a new entry does not take an address that the roster has for somebody else",
+  async ({ db, id }, clock) => {
+    await db.updateTable("memberships").set({ email: "pia@uni.example" }).execute();
+    await submit(db, clock, "ada", 20);
+    await deleteLearner(db, "ada");
+    const emails = (await listRoster(db, id)).map(({ email }) => email);
+    assert.deepEqual(emails.sort(), [null, "pia@uni.example"]);
+  },
+);
+
+test("archiving waits for the grader", async ({ db, ask }, clock) => {
+  await submit(db, clock, "ada");
+  const { status, html } = await ask("/settings", { deed: "archive" });
+  assert.equal(status, 409);
+  assert.match(html, /not final: 1 submission must still be graded/);
+  assert.match((await ask("/settings")).html, /value="archive"/);
+});
+
+test(
+  "an archived class takes only its own regrades, until it is restored",
+  async ({ db, id, ask }, clock) => {
+    await submit(db, clock, "ada", 100);
+    await ask("/settings", { deed: "archive" });
+    const later = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+
+    await regrade(db, later, 30);
+    await regrade(db, null, 20);
+    assert.equal(await listScores(db, id), "ada 100");
+    assert.match(await readNotes(db, "ada"), /counts 100 of 100.*final grade is 100 of 100/s);
+    await regrade(db, id, 70);
+    await regrade(db, null, 10);
+    assert.equal(await listScores(db, id), "ada 70");
+
+    assert.match(
+      (await ask("/settings")).html,
+      /Restoring can change the grades of <bdi[^>]*>ada</,
+    );
+    await ask("/settings", { deed: "unarchive" });
+    assert.equal(await listScores(db, id), "ada 10");
+  },
+);
+
+test(
+  "a guest's earlier work and opened solution stay out of an archived class",
+  async ({ db, id }, clock) => {
+    await submit(db, clock, "guest", 100);
+    await storeSolutionOpening(db, "guest", slug);
+    await submit(db, clock, "ada", 60);
+    await archiveCohort(db, id, { isArchived: true, ...ACTOR });
+
+    await mergeLearners(db, "guest", "ada");
+
+    assert.equal(await listScores(db, id), "ada 60");
+    await archiveCohort(db, id, { isArchived: false, ...ACTOR });
+    assert.equal(await listScores(db, id), "ada 100");
+  },
+);
+
+test(
+  "an archived class keeps both rows of a student who connects two accounts",
+  async ({ db, id }, clock) => {
+    await submit(db, clock, "ada", 60);
+    await enroll(db, id, "second");
+    await submit(db, clock, "second", 100);
+    await archiveCohort(db, id, { isArchived: true, ...ACTOR });
+
+    await connectAccounts(db, { platformAccountId: "ada", passwordAccountId: "second" });
+
+    assert.equal(await listScores(db, id), "ada 60,second 100");
+    assert.equal(
+      await db.selectFrom("learners").where("id", "=", "second").select("id").executeTakeFirst(),
+      undefined,
+    );
+  },
+);
+
+test("an archived class gains no student when an assistant loses the role", async ({ db, id }) => {
+  await storeAssistant(db, id, "ada");
+  await archiveCohort(db, id, { isArchived: true, ...ACTOR });
+  await db.deleteFrom("cohort_assistants").execute();
+  assert.equal(await listScores(db, id), "");
+});
+
+test(
+  "students of an archived class see its late deductions and excuses",
+  async ({ db, id }, clock) => {
+    clock.nowMs = Date.parse("2020-01-22T10:00Z");
+    await enroll(db, id, "bo");
+    await submit(db, clock, "ada", 100);
+    await submit(db, clock, "bo", 77);
+    const excuse = { slug, days: null, percent: null, due_at: null, is_excuse: 1, reason: "Ill" };
+    await giveExtension(db, id, { ...excuse, learnerIds: ["bo"] }, ACTOR);
+
+    await archiveCohort(db, id, { isArchived: true, ...ACTOR });
+
+    assert.match(
+      await readNotes(db, "ada"),
+      /counts 80 of 100.*final grade is 80 of 100 \(late\)/s,
+    );
+    assert.match(await readNotes(db, "bo"), /Excused in .*You were excused/s);
+    assert.doesNotMatch(await readNotes(db, "bo"), /77/);
+  },
+);
+
+for (const end of ["is archived", "is just over", "has removed her"] as const) {
+  test(
+    `work does not count in a later class if the earlier one ${end}`,
+    async ({ db, id }, clock) => {
+      await submit(db, clock, "ada", 100);
+      if (end === "is archived") await archiveCohort(db, id, { isArchived: true, ...ACTOR });
+      if (end === "has removed her") {
+        await removeMember(db, { cohortId: id, learnerId: "ada" }, "owner");
+      }
+
+      const later = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+
+      assert.equal(await listScores(db, later), "ada 0");
+      assert.match(await readNotes(db, "ada"), /counted in an earlier class\.\nYou can submit/);
+      await submit(db, clock, "ada", 90);
+      assert.equal(await listScores(db, later), "ada 90");
+      await enroll(db, id, "ada");
+      assert.equal(await listScores(db, id), "ada 100");
+    },
+  );
+}
+
+test(
+  "new work counts in two classes at once, and again after a readmission",
+  async ({ db, id }, clock) => {
+    const other = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+    await submit(db, clock, "ada", 90);
+    await removeMember(db, { cohortId: other, learnerId: "ada" }, "owner");
+    await enroll(db, other, "ada");
+    assert.deepEqual([await listScores(db, id), await listScores(db, other)], ["ada 90", "ada 90"]);
+  },
+);
+
+test(
+  "connecting accounts brings no work of an earlier class into a later one",
+  async ({ db, id }, clock) => {
+    await submit(db, clock, "ada", 100);
+    const later = await joinClass(db, "platform", { slug, solutionsOpen: "never", dueAt: null });
+    await connectAccounts(db, { platformAccountId: "platform", passwordAccountId: "ada" });
+    assert.match(await listScores(db, later), / 0$/);
+    assert.match(await listScores(db, id), / 100$/);
+  },
+);
