@@ -13,6 +13,7 @@ import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
 import { formatCount } from "@/lib/format_count.ts";
 import { formatBrowserNote } from "@/lib/browser_note.ts";
 import { NOBODY } from "@/lib/page_owner.ts";
+import { notifyOfUnsentScores } from "@/server/lti/gradebook_report.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
@@ -42,6 +43,7 @@ export const handler = define.handlers({
       return page<PageData>({ step: "mistyped", remains }, { status: 422 });
     }
     const { db, sessions, log } = ctx.state.services;
+    await notifyOfUnsentScores(db, learner.id);
     await deleteLearner(db, learner.id);
     log({ level: "info", event: "learner-deleted" });
     const { pageOwnerId } = ctx.state;

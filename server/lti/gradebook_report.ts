@@ -1,10 +1,13 @@
 /** What staff should know about a course's gradebook. */
+import { formatCount } from "@/lib/format_count.ts";
 import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
+import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { RefusalCause } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { notifyLearners, withdrawNotifications } from "@/server/notifications/notifications.ts";
+import { findRosterName } from "@/server/people/roster_names.ts";
 import { countUnlinkedScores } from "./cells.ts";
 import { type Course, listCourses } from "./courses.ts";
 import { isUnreadable, listLineItems, selectLineItemIds } from "./line_items.ts";
@@ -110,6 +113,28 @@ export async function notifyStaff(db: Database, course: Course, notices: string 
       await notifyLearners(transaction, [id], { ...topic, cohortId, slug: null, text });
     }
   });
+}
+
+/**
+ * Tells instructors of a student's scores that a gradebook lacks, before the student's account is
+ * deleted. The site then no longer knows who they are on the platform, and cannot send them.
+ */
+export async function notifyOfUnsentScores(db: Database, learnerId: string): Promise<void> {
+  for (const { id: cohortId } of await listCohortsOfLearner(db, learnerId)) {
+    for (const course of await listCourses(db, cohortId)) {
+      const unsent = (await planCourse(db, course)).cells.filter((cell) =>
+        cell.learnerId === learnerId && cell.score !== null &&
+        !["nothing", "kept"].includes(cell.plan)
+      );
+      if (unsent.length === 0 || course.archivedAt !== null) continue;
+      const name = await findRosterName(db, learnerId, cohortId);
+      const text = `${name} deleted their account, and ${course.title} lacks ` +
+        `${formatCount(unsent.length, "score")} of theirs. Enter them there by hand`;
+      const path = `/teach/cohorts/${cohortId}/people`;
+      const ids = (await listRecipients(db, cohortId)).map(({ id }) => id);
+      await notifyLearners(db, ids, { kind: "gradebook", cohortId, slug: null, path, text });
+    }
+  }
 }
 
 async function listRecipients(db: Database, cohortId: string): Promise<{ id: string }[]> {

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { archiveCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
-import { countWaitingScores } from "@/server/lti/gradebook_report.ts";
+import { countWaitingScores, notifyOfUnsentScores } from "@/server/lti/gradebook_report.ts";
 import { findMailAddress } from "@/server/notifications/mail_queue.ts";
+import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
 import { addExerciseLink, LINKED_SLUG } from "@/tests/support/storage/open_school_course.ts";
 import { testInCourse as test } from "@/tests/support/storage/test_in_course.ts";
@@ -85,3 +86,23 @@ test(["canvas"], "an archived class keeps next term's assistant", async ({ db },
   await course.post("/people", { deed: "course" });
   assert.deepEqual(await listGrades(db, course.cohortId), grades);
 });
+
+test(
+  ["moodle"],
+  "staff hear of a score that a deletion keeps from arriving",
+  async (school, course) => {
+    const [adaId, eveId] = [await course.idOf(course.ada), await course.idOf(course.eve)];
+    const listTexts = async () => {
+      await notifyOfUnsentScores(school.db, adaId);
+      return (await listUnreadNotifications(school.db, eveId)).map(({ text }) => text).join();
+    };
+    await course.submit(course.ada, 40);
+    await school.sendScores();
+    assert.equal(await listTexts(), "");
+    await course.submit(course.ada, 90);
+    assert.match(
+      await listTexts(),
+      /^Ada .* deleted their account, and .* lacks 1 score of theirs/,
+    );
+  },
+);
