@@ -1,6 +1,7 @@
 import { Fragment } from "preact";
 import { type Context, page } from "fresh";
-import { type AuthError, INVALID_JOIN_CODE_ERROR } from "@/server/accounts/accounts.ts";
+import { canSignIn } from "@/server/accounts/account_queries.ts";
+import type { AuthError } from "@/server/accounts/accounts.ts";
 import {
   checkLearnerName,
   LEARNER_NAME_LENGTH_MAX,
@@ -16,7 +17,7 @@ import { describeBrowser } from "@/server/accounts/describe_browser.ts";
 import type { UnusedResetLink } from "@/server/accounts/reset_links.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { Button, ButtonLink } from "@/components/Button.tsx";
-import { SelectField, TextField } from "@/components/Field.tsx";
+import { TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import { countIdentities, findPasswordOfLearner } from "@/server/accounts/credentials.ts";
@@ -28,15 +29,12 @@ import {
 } from "@/server/accounts/OtherDraftList.tsx";
 import { renameLearner } from "@/server/learners/learners.ts";
 import {
-  claimRosterEntriesByEmail,
+  findCohortByCode,
   joinCohort,
   listCohortsOfLearner,
 } from "@/server/classes/roster/members.ts";
-import {
-  pickRosterName,
-  readRosterSearch,
-  type RosterSearch,
-} from "@/server/classes/roster/pick_roster_name.ts";
+import { claimAddress, listOwnClaims, type OwnClaim } from "@/server/classes/roster/own_claims.ts";
+import { OwnClaims } from "@/server/classes/roster/OwnClaims.tsx";
 import { listPasskeys } from "@/server/accounts/passkeys.ts";
 import type { PasskeyTable } from "@/server/db/schema.ts";
 import { listSessions } from "@/server/accounts/session_queries.ts";
@@ -50,8 +48,6 @@ import {
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import type { State } from "@/server/site/state.ts";
 import { errorOfField } from "@/server/accounts/PasswordFields.tsx";
-import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
-import { listCohortsWithFirstAccount } from "@/server/classes/roster/match_members.ts";
 import { describeWaysIn } from "@/server/accounts/refuse_stranger.ts";
 
 interface PageData {
@@ -70,11 +66,11 @@ interface PageData {
   readonly authError?: AuthError;
   /** The learner's cohorts. */
   readonly cohorts: readonly { readonly id: string; readonly name: string }[];
-  /** Names of the cohorts in which an earlier member has the learner's address. */
-  readonly cohortsWithFirstAccount: readonly string[];
-  readonly rosterSearch: RosterSearch;
+  readonly claims: readonly OwnClaim[];
   /** A join code from the URL or the form. */
   readonly code: string;
+  /** The person for whom that code is meant, if it is an unused personal one. */
+  readonly invitedName?: string;
 }
 
 interface Session {
@@ -112,7 +108,7 @@ export const handler = define.handlers({
   },
 
   /**
-   * Changes the name, joins a cohort, links the learner to their roster entry, revokes a reset
+   * Changes the name, joins a cohort, claims a roster entry by its address, revokes a reset
    * link, or deletes a draft's other version.
    */
   async POST(ctx) {
@@ -120,10 +116,6 @@ export const handler = define.handlers({
     const { learner, services: { db } } = ctx.state;
     if (form.has("discard")) {
       await deleteOtherDraft(db, learner!.id, decodeUtf8(form.get("discard")));
-      return ctx.redirect("/account", 303);
-    }
-    if (form.has("roster")) {
-      await pickRosterName(db, learner!.id, decodeUtf8(form.get("roster")));
       return ctx.redirect("/account", 303);
     }
     if (form.has("roster-email")) {
@@ -139,7 +131,7 @@ export const handler = define.handlers({
     if (form.has("code")) {
       const authError = await joinCohortByCode(ctx, decodeUtf8(form.get("code")));
       return authError === undefined
-        ? ctx.redirect(await findPathAfterJoining(db, learner!.id), 303)
+        ? ctx.redirect("/exercises", 303)
         : await renderWithError(ctx, authError);
     }
     const name = normalizeName(decodeUtf8(form.get("name")));
@@ -158,10 +150,7 @@ async function renderWithError(ctx: Context<State>, authError: AuthError) {
   });
 }
 
-/**
- * Links the learner to the roster entry with this e-mail address in one of their cohorts. Returns
- * an error message if there is none.
- */
+/** Returns an error message if no roster of the learner's cohorts has this address. */
 async function claimRosterEntry(
   ctx: Context<State>,
   email: string,
@@ -171,25 +160,19 @@ async function claimRosterEntry(
     "The class list does not have this address. Try another one, or ask your instructor.";
   const authError = await limitAttempt<undefined>(
     ctx,
-    async () => await claimRosterEntriesByEmail(db, learner!.id, email) ? undefined : { message },
+    async () => await claimAddress(db, learner!.id, email) ? undefined : { message },
   );
   return authError && { ...authError, field: "email" };
 }
 
 async function joinCohortByCode(ctx: Context<State>, code: string): Promise<AuthError | undefined> {
   const { learner, services: { db } } = ctx.state;
+  if (learner!.means !== "token" && !await canSignIn(db, learner!.id)) {
+    return { message: "To join a class, first choose a password or add a passkey.", field: "code" };
+  }
   const email = (await findPasswordOfLearner(db, learner!.id))?.email;
-  const cohort = await limitAttempt(
-    ctx,
-    async () => await joinCohort(db, code.trim(), learner!.id, email) ?? INVALID_JOIN_CODE_ERROR,
-  );
-  if ("message" in cohort) return { ...cohort, field: "code" };
-  return cohort.isStaff && {
-    message:
-      `You are staff of ${cohort.name}, so you were not added to its students. To see what ` +
-      'they see, open the class and choose "View as student".',
-    field: "code",
-  };
+  const cohort = await limitAttempt(ctx, () => joinCohort(db, code, learner!.id, email));
+  return "message" in cohort ? { ...cohort, field: "code" } : undefined;
 }
 
 /**
@@ -210,12 +193,14 @@ async function loadAccountPage({ state, url }: Context<State>): Promise<PageData
       resetLinks.find(learner.id),
       listCohortsOfLearner(db, learner.id),
     ]);
+  const code = url.searchParams.get("code") ?? "";
+  const { entry } = await findCohortByCode(db, code) ?? {};
   return {
     learner,
     cohorts,
-    cohortsWithFirstAccount: await listCohortsWithFirstAccount(db, learner.id),
-    rosterSearch: await readRosterSearch(db, learner.id),
-    code: url.searchParams.get("code") ?? "",
+    claims: await listOwnClaims(db, learner.id),
+    code,
+    invitedName: entry?.learnerId === null ? entry.name : undefined,
     email: password?.email,
     passkeys,
     // A stranger's identities come from providers that the site no longer uses.
@@ -258,17 +243,13 @@ export default define.page<typeof handler>(({ data, state }) => {
           <Button kind="secondary">Sign out</Button>
         </form>
       </div>
-      {data.connection.hasLikelySecondAccount
-        ? <ConnectAccountsNote />
-        : data.cohortsWithFirstAccount.map((name) => (
-          <SecondAccountNote key={name} cohort={name} />
-        ))}
+      {data.connection.hasLikelySecondAccount && <ConnectAccountsNote />}
       {needsSignInMethod(data)
         ? <SignedInByLinkNote />
         : !canSignInAgain && <NoSignInMethodNote {...learner} />}
       {resetLink !== undefined && <UnusedResetLinkNote {...resetLink} />}
       {state.isStranger && <p class="mt-8 font-medium">{describeWaysIn(state)}</p>}
-      <RosterSearchForms {...data} />
+      <OwnClaims claims={data.claims} error={errorOfField(data.authError, "email")} />
       <NameAndClassForms {...data} />
       <SignInMethods {...data} />
       <SessionList sessions={sessions} />
@@ -283,49 +264,7 @@ export default define.page<typeof handler>(({ data, state }) => {
   );
 });
 
-/** Asks new members which roster entry is theirs, so that staff see their work under that name. */
-function RosterSearchForms({ rosterSearch: { names, hasEmails }, authError }: PageData) {
-  if (names.length === 0 && !hasEmails) return null;
-  const formClass = "flex flex-wrap items-start gap-3";
-  const buttonClass = "sm:mt-[1.625rem] sm:w-40";
-  return (
-    <section class="mt-8 space-y-4 rounded-lg border-l-4 border-accent bg-panel px-4 py-4">
-      <h2 class="font-semibold">Find your name on the class list</h2>
-      {hasEmails && (
-        <form method="post" class={formClass}>
-          <div class="min-w-[14rem] flex-1">
-            <TextField
-              label="Your university e-mail address"
-              name="roster-email"
-              type="email"
-              required
-              autocomplete="email"
-              error={errorOfField(authError, "email")}
-            />
-          </div>
-          <Button kind="secondary" class={buttonClass}>Find me</Button>
-        </form>
-      )}
-      {names.length > 0 && (
-        <form method="post" class={formClass}>
-          <div class="min-w-[14rem] flex-1">
-            <SelectField
-              label={hasEmails ? "Or your name on the list" : "Your name on the list"}
-              name="roster"
-              required
-            >
-              <option value="">Choose your name</option>
-              {names.map(({ id, name }) => <option key={id} value={id}>{name}</option>)}
-            </SelectField>
-          </div>
-          <Button kind="secondary" class={buttonClass}>This is me</Button>
-        </form>
-      )}
-    </section>
-  );
-}
-
-function NameAndClassForms({ learner, cohorts, code, authError }: PageData) {
+function NameAndClassForms({ learner, cohorts, code, invitedName, authError }: PageData) {
   return (
     <>
       {cohorts.length > 0 && (
@@ -367,6 +306,8 @@ function NameAndClassForms({ learner, cohorts, code, authError }: PageData) {
             spellcheck={false}
             value={code}
             autofocus={code !== ""}
+            hint={invitedName &&
+              `This is the personal link of ${invitedName}. Use it only if that is you.`}
             error={errorOfField(authError, "code")}
           />
         </div>
@@ -445,20 +386,6 @@ function describeRole({ role }: Learner): string {
 function needsSignInMethod({ learner, sessions, passkeys }: PageData): boolean {
   const signedInAt = sessions.find(({ isCurrent }) => isCurrent)?.createdAt ?? "";
   return learner.means === "link" && passkeys.every(({ created_at }) => created_at < signedInAt);
-}
-
-function SecondAccountNote({ cohort }: { cohort: string }) {
-  return (
-    <p
-      role="alert"
-      class="mt-8 rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]"
-    >
-      Somebody has already joined <bdi class="break-words font-semibold">{cohort}</bdi>{" "}
-      with your e-mail address. If that was you, this is a second account, without your earlier
-      work. Ask your instructor to merge the two on the roster, so that all your work counts. If it
-      was not you, tell your instructor.
-    </p>
-  );
 }
 
 function SignedInByLinkNote() {

@@ -1,5 +1,8 @@
 import { type Context, page } from "fresh";
-import type { AuthError } from "@/server/accounts/accounts.ts";
+import { type AuthError, normalizeEmail, type SignUpForm } from "@/server/accounts/accounts.ts";
+import { listAccountsByEmail } from "@/server/accounts/credentials.ts";
+import { KnownAddressHelp } from "@/server/accounts/KnownAddressHelp.tsx";
+import { isAuthError } from "@/server/accounts/sign_in_limiter.ts";
 import { LEARNER_NAME_LENGTH_MAX } from "@/server/learners/learner_name.ts";
 import { FormError } from "@/components/Alert.tsx";
 import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
@@ -8,6 +11,7 @@ import { TextField } from "@/components/Field.tsx";
 import PasskeyButton from "@/islands/PasskeyButton.tsx";
 import {
   headersOfAuthError,
+  limitAttempt,
   readClientAddress,
   statusOfAuthError,
 } from "@/server/accounts/auth_errors.ts";
@@ -21,7 +25,11 @@ import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
-import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
+import {
+  findCohortByCode,
+  joinCohort,
+  USED_LINK_MESSAGE,
+} from "@/server/classes/roster/members.ts";
 import { refuseStranger } from "@/server/accounts/refuse_stranger.ts";
 
 interface PageData extends SignInPageProps {
@@ -32,20 +40,32 @@ interface PageData extends SignInPageProps {
 }
 
 export const handler = define.handlers({
-  /** Shows the form. A link can fill in its join code: `/account/sign-up?code=ABCD`. */
-  GET(ctx) {
+  /**
+   * Shows the form. A link can fill in its join code: `/account/sign-up?code=ABCD`. A personal link
+   * also fills in the name and address.
+   */
+  async GET(ctx) {
     const joinCode = ctx.url.searchParams.get("code") ?? "";
     if (ctx.state.learner?.hasAccount) {
       return ctx.redirect(joinCode === "" ? readReturnPath(ctx) : createJoinPath(joinCode), 303);
     }
-    return page<PageData>({ ...readSignInPageProps(ctx), name: "", joinCode, email: "" });
+    const { entry } = await findCohortByCode(ctx.state.services.db, joinCode) ?? {};
+    const data: PageData = { ...readSignInPageProps(ctx), name: "", joinCode, email: "" };
+    if (entry === undefined) return page(data);
+    return entry.learnerId === null
+      ? page({ ...data, name: entry.name, email: entry.email ?? "" })
+      : page<PageData>({ ...data, authError: { message: USED_LINK_MESSAGE } });
   },
 
   async POST(ctx) {
     if (ctx.state.learner?.hasAccount) return ctx.redirect(readReturnPath(ctx), 303);
     const form = await readFields(ctx);
     if (form.code === "") refuseStranger(ctx);
-    const { accounts, db, sessions } = ctx.state.services;
+    const { accounts, sessions } = ctx.state.services;
+    const isGoingToClass = form.code !== "" && !ctx.url.searchParams.has("from");
+    const redirectPath = isGoingToClass ? "/exercises" : readReturnPath(ctx);
+    const signedIn = await signInIfKnown(ctx, form, redirectPath);
+    if (signedIn !== undefined) return signedIn;
     const learner = ctx.state.learner ?? (await sessions.newLearner(ctx.req)).learner;
     const result = await accounts.signUp(learner, form, readClientAddress(ctx));
     if ("message" in result) {
@@ -59,22 +79,38 @@ export const handler = define.handlers({
       };
       return page(data, { status: statusOfAuthError(result), headers: headersOfAuthError(result) });
     }
-    const means = form.password === "" ? "code" : "password";
-    const returnPath = ctx.url.searchParams.has("from") ? readReturnPath(ctx) : undefined;
-    const redirectPath = form.code === ""
-      ? readReturnPath(ctx)
-      : await findPathAfterJoining(db, result.id, returnPath);
     ctx.state.learner = learner;
-    return await signInAndRedirect(ctx, result, { means, redirectPath });
+    return await signInAndRedirect(ctx, result, { means: "password", redirectPath });
   },
 });
+
+/**
+ * Signs in a student who has filled in the form a second time, for example on another device.
+ * Undefined if address and password are not those of an account.
+ */
+async function signInIfKnown(
+  ctx: Context<State>,
+  { email, password, code }: SignUpForm,
+  redirectPath: string,
+): Promise<Response | undefined> {
+  const { accounts, db } = ctx.state.services;
+  if ((await listAccountsByEmail(db, normalizeEmail(email))).length === 0) return undefined;
+  const account = await accounts.signIn(email, password, readClientAddress(ctx));
+  if ("message" in account) return undefined;
+  const isRefused = code !== "" &&
+    isAuthError(await limitAttempt(ctx, () => joinCohort(db, code, account.id, email)));
+  return await signInAndRedirect(ctx, account, {
+    means: "password",
+    redirectPath: isRefused ? createJoinPath(code) : redirectPath,
+  });
+}
 
 /** Returns the path of the account page with a join code filled in. */
 function createJoinPath(code: string): string {
   return `/account?code=${encodeURIComponent(code)}`;
 }
 
-async function readFields(ctx: Context<State>) {
+async function readFields(ctx: Context<State>): Promise<SignUpForm> {
   const form = await readForm(ctx.req);
   const read = (name: string) => decodeUtf8(form.get(name));
   return {
@@ -82,6 +118,7 @@ async function readFields(ctx: Context<State>) {
     code: read("code").trim(),
     email: read("email").trim(),
     password: read("password"),
+    disownsKnownAccount: form.has("disown"),
   };
 }
 
@@ -105,9 +142,14 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
         <EmailField
           value={email}
           authError={authError}
-          required={false}
           hint="In a class, use your university address, so that it matches the class list."
         />
+        {authError?.knownAddress !== undefined && (
+          <KnownAddressHelp
+            {...authError.knownAddress}
+            signInUrl={`/account/sign-in${returnQuery}`}
+          />
+        )}
         <TextField
           label="Your name"
           name="name"
@@ -128,12 +170,7 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
           hint={`From your instructor${isStranger ? "" : ", if you are in a class"}.`}
           error={errorOfField(authError, "code")}
         />
-        <NewPasswordField
-          label="Password"
-          authError={authError}
-          required={false}
-          hint="Optional with a join code, but needed to sign in again or on other devices."
-        />
+        <NewPasswordField label="Password" authError={authError} />
         <Button class="w-full">Create account</Button>
         <PasskeyButton purpose="add" label="Use a passkey instead" nextUrl={returnPath} />
       </form>

@@ -1,9 +1,8 @@
 import type { ComponentChildren } from "preact";
-import { countIdentities, findPasswordOfLearner } from "./credentials.ts";
-import { listPasskeys } from "./passkeys.ts";
+import { canSignIn } from "./account_queries.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
-import { readRosterSearch } from "@/server/classes/roster/pick_roster_name.ts";
+import { listOwnClaims } from "@/server/classes/roster/own_claims.ts";
 
 /** Things that a member still has to do on their account page. */
 export interface Reminders {
@@ -12,11 +11,9 @@ export interface Reminders {
 }
 
 export async function readReminders(db: Database, { id, means }: Learner): Promise<Reminders> {
-  const { names, hasEmails } = await readRosterSearch(db, id);
   return {
-    needsRosterEntry: names.length > 0 || hasEmails,
-    needsSignInMethod: means === "code" && await findPasswordOfLearner(db, id) === undefined &&
-      (await listPasskeys(db, id)).length === 0 && await countIdentities(db, id) === 0,
+    needsRosterEntry: (await listOwnClaims(db, id)).some(({ needsAddress }) => needsAddress),
+    needsSignInMethod: means !== undefined && !await canSignIn(db, id),
   };
 }
 
@@ -24,8 +21,8 @@ export function AccountReminders({ needsRosterEntry, needsSignInMethod }: Remind
   return (
     <>
       {needsRosterEntry && (
-        <Reminder href="/account" action="Find your name">
-          Your account is not matched with the class list yet.
+        <Reminder href="/account" action="Enter your university address">
+          The class list does not have the address that you gave.
         </Reminder>
       )}
       {needsSignInMethod && (

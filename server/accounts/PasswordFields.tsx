@@ -4,11 +4,10 @@ import { TextField } from "@/components/Field.tsx";
 interface FieldProps {
   readonly authError: AuthError | undefined;
   readonly label?: string;
-  readonly required?: boolean;
 }
 
 /** Input for the e-mail address used to sign in. */
-export function EmailField({ authError, hint, value, required = true }: FieldProps & {
+export function EmailField({ authError, hint, value }: FieldProps & {
   /** Additional hint. */
   readonly hint?: string;
   readonly value: string;
@@ -18,7 +17,7 @@ export function EmailField({ authError, hint, value, required = true }: FieldPro
       label="E-mail address"
       name="email"
       type="email"
-      required={required}
+      required
       autocomplete="username"
       value={value}
       hint={hint}
@@ -29,20 +28,16 @@ export function EmailField({ authError, hint, value, required = true }: FieldPro
 
 /** Input for a new password. */
 export function NewPasswordField(
-  { authError, hint = "", label = "New password", required = true }: FieldProps & {
-    /** Additional hint. */
-    readonly hint?: string;
-  },
+  { authError, label = "New password" }: FieldProps,
 ) {
   return (
     <TextField
       label={label}
       name="password"
       type="password"
-      required={required}
+      required
       autocomplete="new-password"
-      hint={`${hint} ${PASSWORD_LENGTH_MIN} characters or more. Several random words make a good password.`
-        .trim()}
+      hint={`${PASSWORD_LENGTH_MIN} characters or more. Several random words make a good password.`}
       error={errorOfField(authError, "password")}
     />
   );

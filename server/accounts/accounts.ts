@@ -1,9 +1,11 @@
-import { enroll, findCohortByCode } from "@/server/classes/roster/members.ts";
+import { linkVerifiedMembers } from "@/server/classes/roster/link_entries.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { checkNewAccount, type NewAccount } from "./check_new_account.ts";
 import {
-  findAccountByEmail,
   findAccountByIdentity,
   findPasswordOfLearner,
   insertIdentity,
+  listAccountsByEmail,
   replacePasswordHash,
   setPassword,
 } from "./credentials.ts";
@@ -30,19 +32,15 @@ export interface AuthError {
   readonly message: string;
   readonly field?: "name" | "code" | "email" | "password" | "current";
   readonly retryAfterSeconds?: number;
+  /** Set if the address has an account, with whether the visitor may create another all the same. */
+  readonly knownAddress?: { readonly mayDisown: boolean };
 }
 
 /** The learner who signed in. */
 export type SignedInLearner = Pick<StoredLearner, "id" | "role">;
 
-/**
- * Fields of the sign-up form. A learner needs a join code, an e-mail address with a password, or
- * both. Without a password, the address finds the learner on the roster, and gets their e-mail.
- */
-export interface SignUpForm {
+export interface SignUpForm extends Omit<NewAccount, "id"> {
   readonly name: string;
-  readonly code: string;
-  readonly email: string;
   readonly password: string;
 }
 
@@ -99,10 +97,10 @@ export function createAccountService(
     async signUp({ id, role }, form, ipAddress) {
       const email = normalizeEmail(form.email);
       const name = normalizeName(form.name);
-      return checkSignUp({ ...form, name, email }) ??
+      return checkLearnerName(name) ?? checkNewPassword(form) ??
         await limitAttempt({ ipAddress }, async () => {
-          const hash = form.password === "" ? undefined : await hashPassword(form.password);
-          const account = { id, name, email, hash, code: form.code, createdAt: nowIso() };
+          const hash = await hashPassword(form.password);
+          const account = { ...form, id, name, email, hash, createdAt: nowIso() };
           return await createAccount(db, account) ?? { id, role };
         });
     },
@@ -120,7 +118,12 @@ export function createAccountService(
 
     limitAttempt,
 
-    signInWithProvider: (learner, identity) => signInWithProvider(db, learner, identity, nowIso()),
+    signInWithProvider: (learner, identity) =>
+      inTransaction(db, async (transaction) => {
+        const account = await signInWithProvider(transaction, learner, identity, nowIso());
+        if (!("message" in account)) await storeVerifiedAddress(transaction, account.id, identity);
+        return account;
+      }),
   };
 }
 
@@ -129,15 +132,17 @@ async function signIn(
   email: string,
   password: string,
 ): Promise<SignedInLearner | AuthError> {
-  const account = await findAccountByEmail(db, email);
-  const { isCorrect, isStale } = await verifyPassword(password, account?.hash);
-  // Use one message for unknown addresses and wrong passwords, so that it does not reveal which
-  // addresses have an account.
-  if (account === undefined || !isCorrect) {
-    return { message: WRONG_PASSWORD_MESSAGE, field: "password" };
+  const accounts = await listAccountsByEmail(db, email);
+  // An unknown address gets the message and the delay of a wrong password, so that signing in does
+  // not reveal which addresses have an account.
+  if (accounts.length === 0) await verifyPassword(password, undefined);
+  for (const account of accounts) {
+    const { isCorrect, isStale } = await verifyPassword(password, account.hash);
+    if (!isCorrect) continue;
+    if (isStale) await replacePasswordHash(db, account.id, await hashPassword(password));
+    return account;
   }
-  if (isStale) await replacePasswordHash(db, account.id, await hashPassword(password));
-  return account;
+  return { message: WRONG_PASSWORD_MESSAGE, field: "password" };
 }
 
 async function changePassword(
@@ -167,85 +172,74 @@ export function checkNewPassword(
   return checkEmail(normalizeEmail(email)) ?? checkPassword(password);
 }
 
-interface NewAccount {
-  readonly id: string;
-  readonly name: string;
-  readonly email: string;
-  readonly hash: string | undefined;
-  /** Join code of a cohort, or an empty string. */
-  readonly code: string;
-  readonly createdAt: string;
-}
-
 /**
- * Creates an account for a learner, and adds them to the cohort with the join code.
+ * Creates an account for a learner, and adds them to the cohort with the code.
  *
- * @returns an error if the code is wrong or the e-mail address belongs to another account. Then
- * nothing is stored.
+ * @returns the error of `checkNewAccount`. Then nothing is stored.
  */
 async function createAccount(
   db: Database,
-  { id, name, email, hash, code, createdAt }: NewAccount,
+  account: NewAccount & Record<"name" | "hash" | "createdAt", string>,
 ): Promise<AuthError | undefined> {
+  const { id, name, email, hash, code, createdAt } = account;
   return await inTransaction(db, async (transaction) => {
-    const cohort = code === "" ? undefined : await findCohortByCode(transaction, code);
-    if (code !== "" && cohort === undefined) return INVALID_JOIN_CODE_ERROR;
-    if (hash !== undefined && await findAccountByEmail(transaction, email) !== undefined) {
-      return EMAIL_TAKEN_ERROR;
-    }
+    const error = await checkNewAccount(transaction, account);
+    if (error !== undefined) return error;
     await insertLearnerIfMissing(transaction, { id, name, createdAt });
-    if (hash !== undefined) {
-      await setPassword(transaction, { learner_id: id, email, hash, changed_at: createdAt });
-    }
     await promoteToAccount(transaction, id, { since: createdAt, name });
-    const detail = { means: hash === undefined ? "code" : "password" };
+    const detail = { means: "password" };
     await recordAudit(transaction, { actorId: id, action: "account.create", subject: id, detail });
-    if (cohort !== undefined) {
-      const member = { cohortId: cohort.id, learnerId: id, email: email || undefined };
-      await enroll(transaction, member);
-    }
+    // Join first, since a member may share an address that is on the roster.
+    if (code !== "") await joinCohort(transaction, code, id, email);
+    await setPassword(transaction, { learner_id: id, email, hash, changed_at: createdAt });
   });
 }
 
 async function signInWithProvider(
-  db: Database,
+  transaction: Database,
   learner: Learner,
   { issuer, subject, name }: ProviderIdentity,
   since: string,
 ): Promise<SignedInLearner | AuthError> {
-  return await inTransaction(db, async (transaction) => {
-    const existingAccount = await findAccountByIdentity(transaction, issuer, subject);
-    if (existingAccount !== undefined) {
-      // Return an error instead of merging two accounts: the signed-in person asked to add a
-      // sign-in method to theirs.
-      return learner.hasAccount && learner.id !== existingAccount.id
-        ? IDENTITY_TAKEN_ERROR
-        : existingAccount;
-    }
-    const { id, role, hasAccount } = learner;
-    await insertLearnerIfMissing(transaction, { id, name: learner.name, createdAt: since });
-    await insertIdentity(transaction, { issuer, subject, learner_id: id, created_at: since });
-    if (hasAccount) return { id, role };
-    const providedName = normalizeName(name ?? "");
-    const isValidName = checkLearnerName(providedName) === undefined;
-    await promoteToAccount(transaction, id, {
-      since,
-      name: isValidName ? providedName : learner.name,
-    });
-    const entry = { actorId: id, action: "account.create", subject: id } as const;
-    await recordAudit(transaction, { ...entry, detail: { means: "provider" } });
-    return { id, role };
+  const existingAccount = await findAccountByIdentity(transaction, issuer, subject);
+  if (existingAccount !== undefined) {
+    // Return an error instead of merging two accounts: the signed-in person asked to add a
+    // sign-in method to theirs.
+    return learner.hasAccount && learner.id !== existingAccount.id
+      ? IDENTITY_TAKEN_ERROR
+      : existingAccount;
+  }
+  const { id, role, hasAccount } = learner;
+  await insertLearnerIfMissing(transaction, { id, name: learner.name, createdAt: since });
+  await insertIdentity(transaction, { issuer, subject, learner_id: id, created_at: since });
+  if (hasAccount) return { id, role };
+  const providedName = normalizeName(name ?? "");
+  const isValidName = checkLearnerName(providedName) === undefined;
+  await promoteToAccount(transaction, id, {
+    since,
+    name: isValidName ? providedName : learner.name,
   });
+  const entry = { actorId: id, action: "account.create", subject: id } as const;
+  await recordAudit(transaction, { ...entry, detail: { means: "provider" } });
+  return { id, role };
+}
+
+/** Stores the address that the provider vouches for, and gives the learner the entries that have it. */
+async function storeVerifiedAddress(
+  transaction: Database,
+  learnerId: string,
+  { issuer, subject, verifiedEmail }: ProviderIdentity,
+): Promise<void> {
+  await transaction.updateTable("identities")
+    .set({ verified_email: verifiedEmail === undefined ? null : normalizeEmail(verifiedEmail) })
+    .where("issuer", "=", issuer).where("subject", "=", subject).execute();
+  await linkVerifiedMembers(transaction, { learnerId });
 }
 
 const IDENTITY_TAKEN_ERROR: AuthError = {
   message: "That sign-in belongs to another Truthlab account. To use that account, sign out first.",
 };
 const WRONG_PASSWORD_MESSAGE = "Wrong e-mail address or password.";
-export const INVALID_JOIN_CODE_ERROR: AuthError = {
-  message: "No class has this join code. Ask your instructor for the current one.",
-  field: "code",
-};
 /**
  * Error for an e-mail address that belongs to another account. Without sending e-mail, sign-up
  * cannot hide that the account exists. Rate limits slow down anyone who tries many addresses.
@@ -255,17 +249,7 @@ export const EMAIL_TAKEN_ERROR: AuthError = {
   field: "email",
 };
 
-function checkSignUp({ name, code, email, password }: SignUpForm): AuthError | undefined {
-  if (code === "" && email === "") {
-    return { message: "Enter a join code, or an e-mail address and a password.", field: "email" };
-  }
-  const usesPassword = code === "" || password !== "";
-  return checkLearnerName(name) ??
-    (usesPassword || email !== "" ? checkEmail(email) : undefined) ??
-    (usesPassword ? checkPassword(password) : undefined);
-}
-
-function checkEmail(email: string): AuthError | undefined {
+export function checkEmail(email: string): AuthError | undefined {
   if (isEmailAddress(email)) return undefined;
   return { message: "Enter a valid e-mail address, such as ada@example.org.", field: "email" };
 }

@@ -75,7 +75,10 @@ export async function leaveRemainsToClasses(
 ): Promise<void> {
   for (const { cohortId, leftEntryId } of await listClassRemains(transaction, learnerId)) {
     const id = leftEntryId ?? await leaveRecordToEntry(transaction, { cohortId, learnerId });
-    await transaction.updateTable("roster").set({ account_deleted_at: new Date().toISOString() })
+    await transaction.updateTable("roster").set({
+      account_deleted_at: new Date().toISOString(),
+      personal_code: null,
+    })
       .where("id", "=", id).execute();
   }
   for (const { id: cohortId } of await listCohortsWithData(transaction, learnerId)) {

@@ -1,4 +1,4 @@
-import { claimRosterEntriesByEmail } from "@/server/classes/roster/members.ts";
+import { sql } from "kysely";
 import type { Database, IdentityTable, PasswordTable } from "@/server/db/schema.ts";
 import type { StoredLearner } from "@/server/learners/learners.ts";
 
@@ -9,16 +9,20 @@ const ACCOUNT_COLUMNS = [
   "learners.account_since",
 ] as const;
 
-/** Finds an account and its password hash by e-mail address. */
-export async function findAccountByEmail(
+/** Each account that shares an address costs a password check at every sign-in. */
+export const ACCOUNTS_PER_ADDRESS_MAX = 5;
+
+/** Lists the accounts that sign in with an address, with the newest password first. */
+export async function listAccountsByEmail(
   db: Database,
   email: string,
-): Promise<StoredLearner & Pick<PasswordTable, "hash"> | undefined> {
+): Promise<(StoredLearner & Pick<PasswordTable, "hash">)[]> {
   return await db.selectFrom("passwords")
     .innerJoin("learners", "learners.id", "passwords.learner_id")
     .where("passwords.email", "=", email)
+    .orderBy("passwords.changed_at", "desc")
     .select([...ACCOUNT_COLUMNS, "passwords.hash"])
-    .executeTakeFirst();
+    .execute();
 }
 
 export async function findPasswordOfLearner(
@@ -30,24 +34,39 @@ export async function findPasswordOfLearner(
 }
 
 /**
- * Sets a learner's e-mail address and password. The learner then claims roster entries with that
- * address.
+ * Returns whether a student of these cohorts may sign in with an address. Addresses are not
+ * verified, so somebody else may have typed theirs first. That must not lock them out: accounts can
+ * share an address that is on the roster, and the password tells them apart.
+ */
+export async function mayUseAddress(
+  db: Database,
+  email: string,
+  cohortIds: readonly string[],
+): Promise<boolean> {
+  const accounts = await listAccountsByEmail(db, email);
+  if (accounts.length === 0) return true;
+  if (accounts.length >= ACCOUNTS_PER_ADDRESS_MAX || cohortIds.length === 0) return false;
+  const entry = await db.selectFrom("roster").where("cohort_id", "in", cohortIds)
+    .where(sql`lower(email)`, "=", email).select("id").executeTakeFirst();
+  return entry !== undefined;
+}
+
+/**
+ * Sets a learner's e-mail address and password.
  *
- * @returns false if the address belongs to another account.
+ * @returns false if the address is taken: see `mayUseAddress`.
  */
 export async function setPassword(db: Database, password: PasswordTable): Promise<boolean> {
   const { learner_id, ...rest } = password;
-  const otherAccount = await db.selectFrom("passwords")
-    .where("email", "=", rest.email)
-    .where("learner_id", "<>", learner_id)
-    .select("learner_id")
-    .executeTakeFirst();
-  if (otherAccount !== undefined) return false;
+  const cohorts = await db.selectFrom("memberships").where("learner_id", "=", learner_id)
+    .select("cohort_id").execute();
+  const isAllowed = (await findPasswordOfLearner(db, learner_id))?.email === rest.email ||
+    await mayUseAddress(db, rest.email, cohorts.map(({ cohort_id }) => cohort_id));
+  if (!isAllowed) return false;
   await db.insertInto("passwords")
     .values(password)
     .onConflict((conflict) => conflict.column("learner_id").doUpdateSet(rest))
     .execute();
-  await claimRosterEntriesByEmail(db, learner_id, rest.email);
   return true;
 }
 

@@ -2,7 +2,6 @@ import { isLessonDraft } from "@/lib/draft_name.ts";
 import { type LearnerRows, readLearnerRecord } from "./learner_record.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findHiddenNamesRule } from "@/server/classes/cohort_rules.ts";
-import { hidePrivateDetails } from "@/server/classes/roster/private_details.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import {
   type PublicSubmission,
@@ -36,7 +35,7 @@ export async function writeLearnerExport(
   reader: "learner" | "staff" = "learner",
 ): Promise<AsyncIterable<string>> {
   const record = await readLearnerRecord(sources.db, learnerId);
-  const tables = reader === "learner" ? hidePrivateDetails(record) : selectForStaff(record);
+  const tables = reader === "learner" ? record : selectForStaff(record);
   const exportedAt = new Date().toISOString();
   const head = JSON.stringify({ version: 1, exportedAt, tables }, null, 2);
   return (async function* () {

@@ -83,7 +83,6 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
       "reason",
       "created_at",
       "withdrawn_at",
-      "hides_reason",
     ],
   },
   checkoffs: {
@@ -101,7 +100,6 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
       "reason",
       "created_at",
       "is_excuse",
-      "hides_reason",
     ],
   },
   notifications: {
@@ -128,6 +126,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["cohort_id", "joined_at", "email", "section"],
   },
+  removals: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "removed_at", "email", "entry"] },
   // The roster belongs to the instructor: deleting a learner only frees the entry.
   roster: {
     by: "learner_id",
@@ -159,7 +158,10 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   tokens: { ...ROWS_OF_LEARNER, exportedColumns: ["name", "created_at", "used_at"] },
   passwords: { ...ROWS_OF_LEARNER, exportedColumns: ["email", "changed_at"] },
   passkeys: { ...ROWS_OF_LEARNER, exportedColumns: ["name", "created_at", "used_at"] },
-  identities: { ...ROWS_OF_LEARNER, exportedColumns: ["issuer", "subject", "created_at"] },
+  identities: {
+    ...ROWS_OF_LEARNER,
+    exportedColumns: ["issuer", "subject", "created_at", "verified_email"],
+  },
   reset_links: { ...ROWS_OF_LEARNER, exportedColumns: ["created_at", "expires_at"] },
   sessions: {
     ...ROWS_OF_LEARNER,

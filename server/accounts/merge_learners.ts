@@ -34,13 +34,8 @@ const MOVED_TABLES = [
   "request_keys",
 ] as const satisfies readonly (keyof Schema)[];
 
-/**
- * Tables in which both learners may have the same row, with the column that identifies it. The
- * account's row wins.
- */
-const MOVED_UNLESS_DUPLICATE = { memberships: "cohort_id" } as const satisfies Partial<
-  Record<keyof Schema, string>
->;
+/** Tables in which both learners may have a row for the same cohort. The account's row wins. */
+const MOVED_UNLESS_DUPLICATE = ["memberships", "removals"] as const;
 
 /**
  * Tables whose rows are deleted: data that only accounts have, data computed from other tables, and
@@ -65,7 +60,7 @@ const DELETED_TABLES = [
 /** All tables that a merge handles. A test compares them with the schema. */
 export const MERGED_TABLES: readonly string[] = [
   ...MOVED_TABLES,
-  ...Object.keys(MOVED_UNLESS_DUPLICATE),
+  ...MOVED_UNLESS_DUPLICATE,
   ...DELETED_TABLES,
   "drafts",
   // Only `connectAccounts` moves these.
@@ -148,16 +143,15 @@ async function mergeMemberships(db: Database, fromId: string, intoId: string): P
 }
 
 async function moveUnlessDuplicate(db: Database, fromId: string, intoId: string): Promise<void> {
-  const { memberships } = MOVED_UNLESS_DUPLICATE;
-  await db.deleteFrom("memberships").where("learner_id", "=", fromId)
-    .where(
-      memberships,
-      "in",
-      db.selectFrom("memberships").where("learner_id", "=", intoId).select(memberships),
-    )
-    .execute();
-  await db.updateTable("memberships").set({ learner_id: intoId }).where("learner_id", "=", fromId)
-    .execute();
+  const selectCohorts = (table: "memberships" | "removals") =>
+    db.selectFrom(table).where("learner_id", "=", intoId).select("cohort_id");
+  for (const table of MOVED_UNLESS_DUPLICATE) {
+    await db.deleteFrom(table).where("learner_id", "=", fromId)
+      .where("cohort_id", "in", selectCohorts("memberships").union(selectCohorts("removals")))
+      .execute();
+    await db.updateTable(table).set({ learner_id: intoId }).where("learner_id", "=", fromId)
+      .execute();
+  }
 }
 
 async function moveDrafts(db: Database, { fromId, intoId, first }: {

@@ -30,6 +30,8 @@ export interface ProviderIdentity {
   readonly subject: string;
   /** The user's name, if the provider sends one. */
   readonly name: string | undefined;
+  /** The user's address, if the provider says that it has verified it. */
+  readonly verifiedEmail?: string;
 }
 
 /**
@@ -81,7 +83,7 @@ export function createSignInProvider(
         };
         const url = client.buildAuthorizationUrl(config, {
           redirect_uri: redirectUri,
-          scope: "openid profile",
+          scope: supportsEmail(config) ? "openid profile email" : "openid profile",
           state: checks.state,
           nonce: checks.nonce,
           code_challenge: await client.calculatePKCECodeChallenge(checks.verifier),
@@ -100,9 +102,12 @@ export function createSignInProvider(
         });
         const claims = tokens.claims()!;
         const { iss: issuer, sub: subject } = claims;
-        if (isNonEmptyText(claims.name)) return { issuer, subject, name: claims.name };
+        const verifiedEmail = readVerifiedEmail(claims);
+        if (isNonEmptyText(claims.name) && (claims.email || !supportsEmail(config))) {
+          return { issuer, subject, name: claims.name, verifiedEmail };
+        }
         const profile = await readProfile(config, tokens.access_token, subject).catch((error) => {
-          // Sign in without a name if the request for it fails.
+          // Sign in without these claims if the request for them fails.
           log({
             level: "warn",
             event: "provider",
@@ -110,8 +115,14 @@ export function createSignInProvider(
           });
           return undefined;
         });
-        const names = [profile?.name, profile?.preferred_username, claims.preferred_username];
-        return { issuer, subject, name: names.find(isNonEmptyText) };
+        const names = [claims.name, profile?.name, profile?.preferred_username];
+        const name = [...names, claims.preferred_username].find(isNonEmptyText);
+        return {
+          issuer,
+          subject,
+          name,
+          verifiedEmail: verifiedEmail ?? readVerifiedEmail(profile),
+        };
       }),
   };
 }
@@ -164,8 +175,17 @@ function isNonEmptyText(claim: unknown): claim is string {
   return typeof claim === "string" && claim !== "";
 }
 
+function supportsEmail(config: client.Configuration): boolean {
+  return config.serverMetadata().scopes_supported?.includes("email") ?? false;
+}
+
+/** Some providers let users enter any address, so one without `email_verified` proves nothing. */
+function readVerifiedEmail(claims: Record<string, unknown> = {}): string | undefined {
+  return claims.email_verified === true && isNonEmptyText(claims.email) ? claims.email : undefined;
+}
+
 /**
- * Requests the claims of the scope `profile`. In the code flow, a provider may leave them out of
+ * Requests the claims of the scopes. In the code flow, a provider may leave them out of
  * the ID token (OpenID Connect Core 1.0, section 5.4).
  */
 async function readProfile(

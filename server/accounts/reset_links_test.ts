@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
 import { type Role, ROLES } from "../roles.ts";
-import { findAccountByEmail } from "./credentials.ts";
+import { listAccountsByEmail } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { insertSession } from "./session_queries.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -71,7 +71,7 @@ Deno.test("a reset link works once, sets the password and ends all sessions of t
     assert.equal(await useLink(context, NEW_CREDENTIALS), "ada");
     assert.equal(await useLink(context, NEW_CREDENTIALS), "no");
 
-    assert.equal((await findAccountByEmail(db, "ada@example.org"))?.id, "ada");
+    assert.equal((await listAccountsByEmail(db, "ada@example.org"))[0].id, "ada");
     const sessions = await db.selectFrom("sessions").select("id_hash").execute();
     assert.deepEqual(sessions.map(({ id_hash }) => id_hash), ["3"]);
     assert.deepEqual(await auditOf(db), [
@@ -88,7 +88,7 @@ Deno.test("a reset link without a new password keeps the old one", () =>
 
     assert.equal(await useLink(context), "ada");
 
-    assert.equal((await findAccountByEmail(db, "ada@example.org"))?.hash, "old");
+    assert.equal((await listAccountsByEmail(db, "ada@example.org"))[0].hash, "old");
     assert.match((await auditOf(db))[1], /"password":"kept"/);
   }));
 

@@ -87,6 +87,7 @@ export interface MemberLine {
   /** Address that the member gave when joining. */
   readonly email?: string | null;
   readonly section?: string;
+  readonly claimRejectedAt?: string;
 }
 
 export interface RosterLine {
@@ -390,7 +391,11 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     archived: objectSchema({ at: TIME_SCHEMA, countsUntil: TIME_SCHEMA }),
   },
   exercise: { closedSince: nullableSchema(TIME_SCHEMA) },
-  member: { email: nullableSchema(EMAIL_SCHEMA), section: SECTION_SCHEMA },
+  member: {
+    email: nullableSchema(EMAIL_SCHEMA),
+    section: SECTION_SCHEMA,
+    claimRejectedAt: TIME_SCHEMA,
+  },
   place: {
     id: ID_SCHEMA,
     studentNumber: nullableSchema(textSchema(200)),

@@ -172,12 +172,13 @@ export class ArchiveRows {
     return this.#memberIds.get(member)!;
   }
 
-  #addMember({ id: member, name, joinedAt, email = null, section }: MemberLine): void {
+  #addMember(line: MemberLine): void {
+    const { id: member, name, joinedAt, email = null, section, claimRejectedAt } = line;
     const id = newId();
     this.#memberIds.set(member, id);
     this.#addRow("learners", { id, name, created_at: joinedAt });
     const membership = { cohort_id: this.#cohortId, learner_id: id, joined_at: joinedAt, email };
-    this.#addRow("memberships", { ...membership, section });
+    this.#addRow("memberships", { ...membership, section, claim_rejected_at: claimRejectedAt });
   }
 
   #addRosterEntry(line: RosterLine): void {

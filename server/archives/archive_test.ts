@@ -10,7 +10,9 @@ import { listCheckoffs, markCheckoff } from "@/server/classes/checkoffs/checkoff
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { setSection } from "@/server/classes/sections/change_sections.ts";
 import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
-import { joinCohort, removeMember } from "@/server/classes/roster/members.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { setManualGrade } from "@/server/classes/grades/manual_grades.ts";
 import {
@@ -243,6 +245,7 @@ Deno.test("an archive keeps who is who, and leaves out staff and removed members
       await insertLearnerIfMissing(db, { id: name, name, createdAt: AT });
       await joinCohort(db, join_code, name, `${name}@example.org`);
     }
+    await confirmClaims(db, id);
     const dueAt = "2126-01-01T00:00:00.000Z";
     const extension = { slug: "", days: null, percent: null, due_at: dueAt, reason: "Ill" };
     for (const name of names) {
@@ -257,7 +260,7 @@ Deno.test("an archive keeps who is who, and leaves out staff and removed members
 
     const copy = await importFile(await openImports(db, scratch), await archive(db, id));
 
-    const owners = [["dan", "DAN"], [null, "IDA"], [null, "REX"]];
+    const owners = [["dan", "DAN"], [null, "IDA"]];
     assert.deepEqual(await listExtensionOwners(db, copy), owners);
     const members = await db.selectFrom("memberships")
       .innerJoin("learners", "learners.id", "memberships.learner_id")

@@ -198,12 +198,13 @@ async function listMemberships(db: Database, cohortId: string) {
     .orderBy("joined_at")
     .orderBy("learners.name")
     .select(["learners.id", "learners.name", "joined_at as joinedAt", "memberships.email"])
-    .select(["separated_from as separatedFrom", "section"])
+    .select(["separated_from as separatedFrom", "section", "claim_rejected_at as claimRejectedAt"])
     .execute();
   return rows.map((row) => ({
     kind: "member" as const,
     ...row,
     section: row.section ?? undefined,
+    claimRejectedAt: row.claimRejectedAt ?? undefined,
   }));
 }
 

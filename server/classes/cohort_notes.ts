@@ -10,7 +10,6 @@ import {
   type UncountedSubmission,
 } from "./grades/uncounted_submissions.ts";
 import { type ClassScore, listClassScores } from "./grades/class_scores.ts";
-import { toShownReason } from "./roster/private_details.ts";
 
 /**
  * Describes when an exercise opens and is due in each of the learner's cohorts, and how late work
@@ -58,9 +57,7 @@ export async function readCohortNotes(
       sentences.length > 0 || checkoff !== undefined
     ),
     grades: manualGrades.filter((grade) => grade.slug === slug)
-      .map(({ cohort, state, score, ...grade }) => (
-        { cohort, state, score, reason: toShownReason(grade) }
-      )),
+      .map(({ cohort, state, score, reason }) => ({ cohort, state, score, reason })),
   };
 }
 

@@ -12,7 +12,6 @@ import { isLate } from "./due_times/due_time.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { readSchedule } from "./due_times/schedule.ts";
-import { toShownReason } from "./roster/private_details.ts";
 
 /**
  * Describes when an exercise opens and is due in one of the learner's cohorts, and how late work
@@ -81,8 +80,7 @@ export async function listCohortRules(
   for (const [cohortId, exercises] of Map.groupBy(rows, (row) => row.cohortId)) {
     const schedule = await readSchedule(db, cohortId, [learnerId]);
     const section = schedule.sectionOf(learnerId);
-    const extensions = (await listExtensions(db, { cohortId, learnerId }))
-      .map((each) => ({ ...each, reason: toShownReason(each) }));
+    const extensions = await listExtensions(db, { cohortId, learnerId });
     for (const rule of exercises) {
       const own = extensions.filter(({ slug }) => slug === "" || slug === rule.slug);
       const dueAt = schedule.dueTimeOf(learnerId, rule.slug);

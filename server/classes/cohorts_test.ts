@@ -14,7 +14,7 @@ import {
 } from "./cohorts.ts";
 import { listCohortRules } from "./cohort_rules.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { joinCohort, removeMember } from "./roster/members.ts";
+import { joinCohort, WRONG_CODE_MESSAGE } from "./roster/members.ts";
 import {
   enqueueSubmission,
   leaseSubmission,
@@ -74,7 +74,7 @@ Deno.test("createCohort() creates a cohort with a join code, and logs it", () =>
     assert.deepEqual({ ...joined }, { id, name: "Autumn" });
     assert.match(code, /^[A-Z2-9]{4}-[A-Z2-9]{4}$/);
     assert.equal((await findCohort(db, id))!.members, 1);
-    assert.equal(await joinCohort(db, "AAAA-AAAA", "ada"), undefined);
+    assert.deepEqual(await joinCohort(db, "AAAA-AAAA", "ada"), { message: WRONG_CODE_MESSAGE });
     const actions = (await listAudit(db, { limit: 9 })).map(({ action }) => action);
     assert.deepEqual(actions, ["member.add", "cohort.create"]);
   }));
@@ -91,11 +91,11 @@ Deno.test("joinCohort() twice changes nothing", () =>
 Deno.test("renewJoinCode() and archiveCohort() invalidate the join code", () =>
   inCohort(async (db, id, code) => {
     await renewJoinCode(db, id, "teacher");
-    assert.equal(await joinCohort(db, code, "ada"), undefined);
+    assert.deepEqual(await joinCohort(db, code, "ada"), { message: WRONG_CODE_MESSAGE });
 
     const { join_code } = (await findCohort(db, id))!;
     await archiveCohort(db, id, { isArchived: true, actorId: "teacher" });
-    assert.equal(await joinCohort(db, join_code, "ada"), undefined);
+    assert.deepEqual(await joinCohort(db, join_code, "ada"), { message: WRONG_CODE_MESSAGE });
 
     await archiveCohort(db, id, { isArchived: false, actorId: "teacher" });
     assert.equal((await joinCohort(db, join_code, "ada"))?.id, id);
@@ -109,7 +109,7 @@ Deno.test("listCohorts() returns the newest first and the archived last", () =>
     assert.deepEqual((await listCohorts(db)).map((cohort) => cohort.id), [id, otherCohort]);
   }));
 
-Deno.test("joinCohort() takes the roster entry with the learner's e-mail address, or with only their name", () =>
+Deno.test("joinCohort() takes no roster entry for a typed address or name", () =>
   inCohort(async (db, id, code) => {
     const people = [
       { name: "Somebody", email: "Ada@Example.org" },
@@ -123,9 +123,7 @@ Deno.test("joinCohort() takes the roster entry with the learner's e-mail address
     await joinCohort(db, code, "bob");
 
     const entries = (await listRoster(db, id)).map(({ name, learner_id }) => [name, learner_id]);
-    assert.deepEqual(entries, [[" bob ", "bob"], ["Bob", null], ["Somebody", "ada"]]);
-    await removeMember(db, { cohortId: id, learnerId: "ada" }, "teacher");
-    assert.equal((await listRoster(db, id)).at(-1)!.learner_id, null);
+    assert.deepEqual(entries, [[" bob ", null], ["Bob", null], ["Somebody", null]]);
   }));
 
 Deno.test("standings include submissions and verdicts from before the learner joined", () =>

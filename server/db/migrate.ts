@@ -58,6 +58,7 @@ import * as requestKeys from "./migrations/0055_request_keys.ts";
 import * as draftVersions from "./migrations/0056_draft_versions.ts";
 import * as exportsAndClockTimes from "./migrations/0058_exports_and_clock_times.ts";
 import * as classRecords from "./migrations/0059_class_records.ts";
+import * as rosterProof from "./migrations/0060_roster_proof.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -124,6 +125,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0056_draft_versions": draftVersions,
   "0058_exports_and_clock_times": exportsAndClockTimes,
   "0059_class_records": classRecords,
+  "0060_roster_proof": rosterProof,
 };
 
 /**

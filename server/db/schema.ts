@@ -40,6 +40,7 @@ export interface Schema extends PlatformTables {
   staff_invitations: { cohort_id: string; code: string; expires_at: string };
   memberships: MembershipTable;
   roster: RosterTable;
+  removals: RemovalTable;
   standings: StandingTable;
   /** Manual grades. */
   overrides: ManualGradeTable;
@@ -99,7 +100,7 @@ export interface SessionTable {
 /** E-mail address and password hash of an account. */
 export interface PasswordTable {
   learner_id: string;
-  /** E-mail address in lower case, unique among all accounts. Nobody verifies it. */
+  /** E-mail address in lower case. It is not verified, and rarely shared: see `mayUseAddress`. */
   email: string;
   /** Format: see `hashPassword`. */
   hash: string;
@@ -130,6 +131,8 @@ export interface IdentityTable {
   subject: string;
   learner_id: string;
   created_at: string;
+  /** Address that the provider vouched for at the last sign-in, in lower case. */
+  verified_email?: string | null;
 }
 
 /** A reset link. Each learner has at most one. */
@@ -396,8 +399,6 @@ export interface ExtensionTable {
   /** 1 if the person is excused from the exercise. An excuse always has a slug. */
   is_excuse?: number;
   reason: string;
-  /** 1 if the member got it by claiming a roster entry: see `toShownReason`. */
-  hides_reason?: number;
   author_id: string;
   created_at: string;
 }
@@ -472,10 +473,23 @@ export interface MembershipTable {
   email: string | null;
   /** Roster entry from which an instructor separated them. Only an instructor matches them again. */
   separated_from: string | null;
+  /** Time at which staff decided that none of the roster's entries until then is theirs. */
+  claim_rejected_at?: string | null;
   /** The same as on their roster entry, if they have one: see `syncSections`. */
   section?: string | null;
   /** While the cohort is archived: 1 if they were its student until then, -1 if its staff. */
   stays_student?: number;
+}
+
+/** A former member who can return only if an instructor readmits them. */
+export interface RemovalTable {
+  cohort_id: string;
+  learner_id: string;
+  removed_at: string;
+  /** Address that they gave when joining. */
+  email: string | null;
+  /** JSON of their `RosterEntry`; null if they had none. */
+  entry: string | null;
 }
 
 /** A person on a cohort's roster. */
@@ -487,8 +501,12 @@ export interface RosterTable {
   /** The university's number for this person. */
   student_number: string | null;
   section?: string | null;
-  /** Id of the member who claimed this entry; null if nobody has. */
+  /** Id of the member who has proved that this entry is theirs; null until then. */
   learner_id: string | null;
+  /** Secret of the entry's personal link. Null until the link is needed. */
+  personal_code?: string | null;
+  /** Earliest time for the e-mail with that link; null if none is waiting. */
+  mail_after?: string | null;
   added_at: string;
   /** Time at which its last member deleted their data; null once somebody has claimed it again. */
   account_deleted_at?: string | null;
@@ -548,8 +566,6 @@ export interface ManualGradeTable {
   /** Has at most two decimals. */
   score: number;
   reason: string;
-  /** 1 if the member got it by claiming a roster entry: see `toShownReason`. */
-  hides_reason?: number;
   author_id: string;
   created_at: string;
   withdrawn_at: string | null;

@@ -1,6 +1,8 @@
+import { HttpError } from "fresh";
 import { raiseCohortRole } from "@/server/accounts/account_queries.ts";
 import { type CohortSettings, findCohort, storeCohort } from "@/server/classes/cohorts.ts";
-import { addMember } from "@/server/classes/roster/members.ts";
+import { selectUnlistedMembers } from "@/server/classes/roster/link_entries.ts";
+import { addMember, isRemoved, REMOVED_MESSAGE } from "@/server/classes/roster/members.ts";
 import { placeOnRoster } from "@/server/classes/roster/roster.ts";
 import { isStaffOfCohort } from "@/server/classes/roster/staff_members.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -49,6 +51,7 @@ export interface Enrollment {
  * comes first creates the cohort.
  *
  * @returns undefined if the cohort does not exist yet.
+ * @throws HttpError 403 if the person is a student whom an instructor has removed.
  */
 export async function enterCourse(
   db: Database,
@@ -94,10 +97,13 @@ async function enrollStudent(
   if ((await findCohort(transaction, cohortId))?.archived_at !== null) return;
   if (await isStaffOfCohort(transaction, cohortId, person.learnerId)) return;
   const member = { cohortId, learnerId: person.learnerId };
+  if (await isRemoved(transaction, member)) throw new HttpError(403, REMOVED_MESSAGE);
   await completeRosterEntries(transaction, cohortId, [person]);
-  await addMember(
-    transaction,
-    member,
-    () => placeOnRoster(transaction, member, toRosterEntry(person)),
-  );
+  const place = () => placeOnRoster(transaction, member, toRosterEntry(person));
+  // The platform also vouches for a member who came by the join code, unless staff have objected.
+  const waitingMember = await selectUnlistedMembers(transaction)
+    .where("cohort_id", "=", cohortId).where("learner_id", "=", person.learnerId)
+    .where("separated_from", "is", null).select("joined_at").executeTakeFirst();
+  if (waitingMember !== undefined) await place();
+  await addMember(transaction, member, place);
 }

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { setCohortExercise } from "@/server/classes/cohorts.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
-import { removeMember } from "@/server/classes/roster/members.ts";
 import {
   enqueueSubmission,
   leaseSubmission,
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { addUnknownStudents } from "@/tests/support/storage/add_unknown_students.ts";
 import {
   addExerciseLink,

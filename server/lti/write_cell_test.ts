@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { changeCohortExercises, setCohortExercise } from "@/server/classes/cohorts.ts";
 import { giveExtension, removeExtension } from "@/server/classes/due_times/extensions.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
-import { removeMember } from "@/server/classes/roster/members.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { SCOPES } from "@/tests/platform/lti_names.ts";
 import {
   addExerciseLink,

@@ -1,5 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Mail } from "./mailer.ts";
 import type { StoredNotification } from "./notifications.ts";
 import { isEmailAddress } from "@/server/learners/email_address.ts";
 
@@ -12,6 +13,20 @@ export interface PendingMail {
   readonly notifications: readonly (StoredNotification & { readonly cohortNames: string[] })[];
   /** End of the lease, as it is stored in `mail_after`. */
   readonly leasedUntil: string;
+}
+
+/** An e-mail that this process has leased from one of the queues. */
+export interface LeasedMail {
+  /** Undefined if it has no recipient. */
+  readonly mail: Mail | undefined;
+  /** Identifies the recipient in the log, which has no addresses. */
+  readonly logFields: Readonly<Record<string, string>>;
+  /** Takes it out of the queue. Returns false if the lease was lost. */
+  claim(): Promise<boolean>;
+  /** Records that it will never be sent. */
+  finish(): Promise<void>;
+  /** Puts a claimed e-mail back into the queue. */
+  requeue(atMs: number): Promise<void>;
 }
 
 /** The current time, and time limits for the e-mail queue. */

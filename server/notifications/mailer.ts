@@ -9,8 +9,8 @@ export interface Mail {
   readonly to: { readonly name: string; readonly address: string };
   readonly subject: string;
   readonly text: string;
-  /** A POST to this URL stops all e-mail to the recipient. */
-  readonly unsubscribeUrl: string;
+  /** A POST to this URL stops all e-mail to the recipient. Omitted if they have no account. */
+  readonly unsubscribeUrl?: string;
 }
 
 /** Why the mail server did not confirm an e-mail. */
@@ -69,6 +69,12 @@ function compileMail(
   { id, to, subject, text, unsubscribeUrl }: Mail,
   { from, siteUrl }: MailSettings,
 ) {
+  // RFC 8058. "Prepared" keeps the header on one line.
+  const unsubscribeHeaders: Record<string, string | { prepared: true; value: string }> =
+    unsubscribeUrl === undefined ? {} : {
+      "List-Unsubscribe": { prepared: true, value: `<${unsubscribeUrl}>` },
+      "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
+    };
   return new MailComposer({
     from,
     to,
@@ -78,9 +84,7 @@ function compileMail(
     headers: {
       // RFC 3834: automatic replies should not answer.
       "Auto-Submitted": "auto-generated",
-      // RFC 8058. "Prepared" keeps the header on one line.
-      "List-Unsubscribe": { prepared: true, value: `<${unsubscribeUrl}>` },
-      "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
+      ...unsubscribeHeaders,
     },
     disableFileAccess: true,
     disableUrlAccess: true,

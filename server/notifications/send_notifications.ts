@@ -1,13 +1,16 @@
 import {
   claimMail,
   finishMail,
+  type LeasedMail,
   leaseNextMail,
+  type MailTimes,
   type PendingMail,
   requeueMail,
 } from "./mail_queue.ts";
 import type { ExerciseCatalog } from "@/server/exercises/exercises.ts";
 import type { CommonServices } from "@/server/learners/request_context.ts";
 import { composeMail } from "./compose_mail.ts";
+import { leaseLinkMail } from "./lease_link_mail.ts";
 import type { MailSettings } from "./mail_settings.ts";
 import { createMailer, type Mail, type MailFailure, type SendMail } from "./mailer.ts";
 import { createUnsubscribeLink } from "./unsubscribe_link.ts";
@@ -40,7 +43,7 @@ const NOTIFICATION_AGE_MS_MAX = 24 * 60 * 60_000;
 /** Time that the current e-mail gets when the site stops. Docker kills the site after 10 seconds. */
 const CLOSE_GRACE_MS = 5_000;
 
-/** Sends notifications by e-mail until it is closed. */
+/** Sends notifications and personal links by e-mail until it is closed. */
 export interface MailSender {
   close(graceMs?: number): Promise<void>;
 }
@@ -86,17 +89,32 @@ export function startMailSender(
 
 /** Sends all e-mail that is due. Returns the time to wait before the next round, in ms. */
 export async function sendDueMail(options: NotificationMailOptions): Promise<number> {
-  const { db, now, stopSignal } = options;
-  const times = { retryMs: MAIL_RETRY_MS, ageMsMax: NOTIFICATION_AGE_MS_MAX };
+  const { db, now, siteUrl, stopSignal } = options;
   while (!stopSignal?.aborted) {
-    const pendingMail = await leaseNextMail(db, { nowMs: now(), ...times });
-    if (pendingMail === undefined) break;
-    const mail = await prepareMail(pendingMail, options);
-    if (mail === undefined) await finishMail(db, pendingMail);
+    const times = { nowMs: now(), retryMs: MAIL_RETRY_MS, ageMsMax: NOTIFICATION_AGE_MS_MAX };
+    const leased = await leaseNotificationMail(times, options) ??
+      await leaseLinkMail(db, times, siteUrl);
+    if (leased === undefined) break;
+    if (leased.mail === undefined) await leased.finish();
     // Stop at once, since providers lock an account after many failed logins.
-    else if (await sendMail(mail, pendingMail, options) === "unavailable") return MAIL_RETRY_MS;
+    else if (await sendMail(leased.mail, leased, options) === "unavailable") return MAIL_RETRY_MS;
   }
   return POLL_MS;
+}
+
+async function leaseNotificationMail(
+  times: MailTimes,
+  options: NotificationMailOptions,
+): Promise<LeasedMail | undefined> {
+  const { db } = options;
+  const pendingMail = await leaseNextMail(db, times);
+  return pendingMail && {
+    mail: await prepareMail(pendingMail, options),
+    logFields: { learner: pendingMail.learnerId },
+    claim: () => claimMail(db, pendingMail),
+    finish: () => finishMail(db, pendingMail),
+    requeue: (atMs) => requeueMail(db, pendingMail, atMs),
+  };
 }
 
 async function prepareMail(
@@ -116,23 +134,23 @@ async function prepareMail(
  */
 async function sendMail(
   mail: Mail,
-  pendingMail: PendingMail,
-  { db, send, log, now, abortSignal }: NotificationMailOptions,
+  leased: LeasedMail,
+  { send, log, now, abortSignal }: NotificationMailOptions,
 ): Promise<MailFailure["outcome"] | undefined> {
   let isClaimed: boolean | undefined;
   const failure = await send(mail, {
     signal: abortSignal,
     async beforeMessage() {
-      isClaimed = await claimMail(db, pendingMail);
+      isClaimed = await leased.claim();
       if (!isClaimed) throw new Error("The e-mail is out of date");
     },
   });
   if (failure === undefined || isClaimed === false) return undefined;
   const { outcome } = failure;
-  log({ level: "error", event: "mail-failed", learner: pendingMail.learnerId, ...failure });
-  if (outcome === "refused") await finishMail(db, pendingMail);
+  log({ level: "error", event: "mail-failed", ...leased.logFields, ...failure });
+  if (outcome === "refused") await leased.finish();
   else if (isClaimed && outcome !== "unconfirmed") {
-    await requeueMail(db, pendingMail, now() + MAIL_RETRY_MS);
+    await leased.requeue(now() + MAIL_RETRY_MS);
   }
   return outcome;
 }

@@ -149,6 +149,8 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/cohorts/:id/people": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/people/:person": "instructor",
   "/teach/cohorts/:id/people/actions": "class staff",
+  "/teach/cohorts/:id/people/claims": "class staff",
+  "/teach/cohorts/:id/people/links": "instructor",
   "/teach/cohorts/:id/people/export": "instructor",
   "/teach/cohorts/:id/people/import": "instructor",
   "/teach/cohorts/:id/settings": "instructor",

@@ -57,6 +57,10 @@ const WORDINGS: Readonly<Record<string, Wording>> = {
       Object.entries(REGRADE_POLICY_TEXTS).map(([key, { name }]) => [key, name]),
     ),
   },
+  proof: {
+    label: "Proof",
+    choices: { link: "the personal link", provider: "single sign-on", staff: "confirmed by staff" },
+  },
   scope: { label: "Which submissions", choices: REGRADE_SCOPE_TEXTS },
   to: {
     label: "To",

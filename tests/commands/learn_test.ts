@@ -230,7 +230,12 @@ Deno.test("a refusal gives its reason and the learner's name, and keeps the sign
     await post(`${cohortPath}/exercises`, toTimeFields("vector-clock", times), owner);
     const people = await fetch(`${site.url}${cohortPath}/people`, { headers: { cookie: owner } });
     const [, code] = (await people.text()).match(/sign-up\?code=([\w-]+)/)!;
-    const { cookie } = await post("/account/sign-up", { code, name: "Ada" });
+    const { cookie } = await post("/account/sign-up", {
+      code,
+      name: "Ada",
+      email: "ada@uni.example",
+      password: "correct horse battery",
+    });
 
     for (const options of [{ cookie }, {}]) {
       const refused = await run(home, ["submit", "vector-clock", SOLUTION], options);

@@ -131,48 +131,30 @@ async function openClass({ db }: FakeSite): Promise<{ id: string; code: string }
   return { id, code: (await findCohort(db, id))!.join_code };
 }
 
-Deno.test("a join code and a name are enough to sign up", () =>
-  withFakeSite(async (site) => {
-    const { code } = await openClass(site);
-    const browser = browse(site);
-
-    const rejected = await browser.post("/account/sign-up", { name: "Ada", code: "none" });
-    const accepted = await browser.post("/account/sign-up", { name: "Ada", code });
-
-    assert.equal(rejected.status, 422);
-    assert.match(await rejected.text(), /No class has this join code/);
-    assert.equal(accepted.status, 303);
-    const { name } = await site.db.selectFrom("memberships")
-      .innerJoin("learners", "learners.id", "memberships.learner_id")
-      .select("learners.name").executeTakeFirstOrThrow();
-    assert.equal(name, "Ada");
-    const account = await (await browser.get("/account")).text();
-    assert.match(account, /You can only use this account in this browser/);
-    assert.match(account, /You are in .*Autumn/);
-  }));
-
 Deno.test("every way to join leads to the assigned exercises", () =>
   withFakeSite(async (site) => {
     const { code } = await openClass(site);
-    const [byCode, byPassword, signedIn, byPasskey] = [1, 2, 3, 4].map(() => browse(site));
+    const [byPassword, signedIn, byPasskey] = [1, 2, 3].map(() => browse(site));
     await signedIn.post("/account/sign-up", { ...ADA, email: "cyd@example.org" });
-    const ask = { purpose: "add", name: "Dan", code };
+    const ask = { purpose: "add", name: "Dan", code, email: "dan@example.org" };
     const options = await (await byPasskey.postJson("/api/passkeys/options", ask)).json();
     const passkey = await (await makeAuthenticator("http://localhost:8000")).create(options);
 
     const paths = [
-      await byCode.post("/account/sign-up", { name: "Bob", code }),
       await byPassword.post("/account/sign-up", { ...ADA, code }),
       await signedIn.post("/account", { code }),
     ].map(({ headers }) => headers.get("location"));
     paths.push((await (await byPasskey.postJson("/api/passkeys", passkey)).json()).next);
 
-    assert.deepEqual(paths, Array(4).fill("/exercises"));
-    for (const browser of [byCode, byPassword, signedIn, byPasskey]) {
+    assert.deepEqual(paths, Array(3).fill("/exercises"));
+    for (const browser of [byPassword, signedIn, byPasskey]) {
       const html = await (await browser.get("/exercises")).text();
       assert.match(html, /You are in <bdi[^>]*>Autumn/);
-      assert.equal(html.includes("Choose a password"), browser === byCode);
+      assert.doesNotMatch(html, /Choose a password/);
     }
+    const removal = await byPasskey.post("/account/passkeys", { remove: passkey.id });
+    assert.match(await removal.text(), /it is your only way to sign in/);
+    assert.match(await (await byPasskey.get("/account")).text(), /Passkey from/);
   }));
 
 Deno.test("nobody gets an account with a password and a join code that no longer works", () =>
@@ -192,7 +174,7 @@ Deno.test("a new account with a passkey learns that its class has closed in the 
     const { id, code } = await openClass(site);
     const device = await makeAuthenticator("http://localhost:8000");
     const browser = browse(site);
-    const ask = { purpose: "add", name: "Ada", code };
+    const ask = { purpose: "add", name: "Ada", code, email: ADA.email };
     const options = await (await browser.postJson("/api/passkeys/options", ask)).json();
     await renewJoinCode(site.db, id, "teacher");
 
@@ -233,7 +215,7 @@ Deno.test("errors are shown next to their fields, and no account is created", ()
       [{ ...ADA, name: "a\u0000b" }, /contains a control character/],
       [{ ...ADA, email: "ada" }, /a valid e-mail address/],
       [{ ...ADA, password: "short" }, /at least 10 characters\. This password has 5/],
-      [{ name: "Ada" }, /Enter a join code, or an e-mail address/],
+      [{ name: "Ada" }, /a valid e-mail address/],
     ];
     for (const [fields, words] of cases) {
       const response = await browser.post("/account/sign-up", fields);
@@ -335,7 +317,7 @@ Deno.test("an address with too many attempts gets the same retry time from every
     for (let attempt = 0; !("retryAfterSeconds" in await fail()); attempt++) {
       assert.ok(attempt < 1_000, "there is no limit");
     }
-    const json = { "content-type": "application/json", ...browser.copy() };
+    const json = { "content-type": "application/json" };
     const guess = JSON.stringify({ purpose: "add", name: "Bob", code: "AAAA-AAAA" });
     const email = "bob@example.org";
     const form = { name: "Bob", email, password: PASSWORD };

@@ -1,6 +1,6 @@
 /** The guards of connecting accounts. `tests/terms` checks the work and grades that result. */
 import assert from "node:assert/strict";
-import { mergeMembers } from "@/server/accounts/merge_members.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { listAudit } from "@/server/audit/audit.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { listPeople } from "@/server/classes/roster/list_people.ts";
@@ -10,6 +10,7 @@ import { LAUNCH_TICKET_PURPOSE } from "@/server/lti/OpenInWindowPage.tsx";
 import { type Browser, createBrowser, type Page } from "@/tests/platform/create_browser.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { enterTestCourse } from "@/tests/support/storage/enter_test_course.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 const SITE = "http://localhost:8000";
 const COURSE = { title: "Autumn", slug: FAKE_EXERCISE.slug };
@@ -163,6 +164,7 @@ Deno.test("an account connects with one student of a platform, and takes nobody'
     const { db, browser, cohortId } = scene;
     const offer = await scene.arrive(browser, "Ada");
     await importRoster(db, cohortId, [{ name: "Cyd", email: SIGN_IN.email }], "eve");
+    await confirmClaims(db, cohortId);
     const ada = db.updateTable("roster").where("learner_id", "=", "Ada");
     await ada.set({ email: "ada@uni.example" }).execute();
     assert.match((await enterPassword(browser, offer)).text, /two different people: Ada and Cyd/);
@@ -176,15 +178,13 @@ Deno.test("an account connects with one student of a platform, and takes nobody'
     assert.deepEqual(await listNames(scene), ["Ada", "Bob"]);
   }));
 
-Deno.test("the roster's refused merge says how the learner connects the accounts", () =>
+Deno.test("a removed student returns neither by a launch nor by connecting another account", () =>
   inScene(async (scene) => {
-    await scene.arrive(scene.browser, "Ada");
-    const [ada, dragon] = ["Ada", scene.dragonId].map((learnerId) => ({
-      entryId: null,
-      learnerId,
-    }));
+    const offer = await scene.arrive(scene.browser, "Ada");
+    await removeMember(scene.db, { cohortId: scene.cohortId, learnerId: "Ada" }, "eve");
 
-    const result = await mergeMembers(scene.db, scene.cohortId, [ada, dragon], { actorId: "eve" });
+    await assert.rejects(scene.arrive(scene.newBrowser(), "Ada"), /ask its instructor to readmit/);
+    assert.match((await enterPassword(scene.browser, offer)).text, /was removed from a class/);
 
-    assert.match(JSON.stringify(result), /open Truthlab from Moodle.*Connect another account/);
+    assert.deepEqual(await listNames(scene), ["dragon"]);
   }));

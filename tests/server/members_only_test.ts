@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { insertIdentity } from "@/server/accounts/credentials.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
-import { removeMember } from "@/server/classes/roster/members.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { createInvitation, findInvitation } from "@/server/classes/staff_invitations.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";
 import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";

@@ -3,7 +3,8 @@ import { createTicketService } from "@/server/http/tickets.ts";
 import { sendAnnouncement } from "@/server/classes/announcements.ts";
 import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
-import { importRoster } from "@/server/classes/roster/roster.ts";
+import { listAudit } from "@/server/audit/audit.ts";
+import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { readMailPreference, storeMailPreference } from "@/server/notifications/mail_queue.ts";
 import { markNotificationsRead } from "@/server/notifications/notifications.ts";
@@ -15,10 +16,13 @@ import { type MailSettings, readMailSettings } from "@/server/notifications/mail
 import { createMailer } from "@/server/notifications/mailer.ts";
 import { sendDueMail, startMailSender } from "@/server/notifications/send_notifications.ts";
 import { SMTP_TIMEOUTS, type SmtpTimeouts } from "@/server/notifications/smtp_session.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { type MailServer, startMailServer } from "./start_mail_server.ts";
 import { startSite } from "./start_site.ts";
 import { type FakeSite, withFakeSite } from "./with_fake_site.ts";
+import { createVisitorHeaders } from "./visitors.ts";
+import { fillForm } from "@/tests/support/fill_form.ts";
 
 const MINUTE_MS = 60_000;
 const SITE_URL = "https://lab.uni.example";
@@ -42,6 +46,7 @@ async function makeClass(db: Database, cohortName = "Autumn"): Promise<string> {
     const email = entries.find((entry) => entry.name === name)?.email;
     await joinCohort(db, (await findCohort(db, id))!.join_code, name, email);
   }
+  await confirmClaims(db, id);
   return id;
 }
 
@@ -113,6 +118,34 @@ Deno.test("learners get one e-mail with all notifications that they have not rea
     assert.match(text, /^\[Autumn\] New room\nWe meet in 204\./m);
     assert.match(text, /^\[Autumn\] A counter: Now due 31 Jan 2027, 23:59 \(UTC\)/m);
     assert.match(text, /https:\/\/lab\.uni\.example\/exercises\/gcounter/);
+  }));
+
+Deno.test("an import mails each new person their link once, and staff can send it again", () =>
+  withMail(async (site) => {
+    const { db, cohortId, server, sendAll } = site;
+    Object.assign(site.services, { sendsMail: true });
+    const headers = await createVisitorHeaders(site, "owner");
+    const post = async (page: string, fields: Record<string, string>) => {
+      const path = `/teach/cohorts/${cohortId}/people/${page}`;
+      await site.post(path, { headers, body: await fillForm(site.get, path, fields, headers) });
+      await sendAll(0);
+    };
+    const text = "name,email\nAda,Ada@uni.example\nDan,dan@uni.example\nEl,el@uni.example\nFay,";
+
+    await post("import", { deed: "import", text });
+    await post("import", { deed: "import", text });
+    const [, code] = server.received.find(({ to }) => to === "dan@uni.example")!.text
+      .match(/lab\.uni\.example\/account\/sign-up\?code=([\w-]+)/)!;
+    await joinCohort(db, code, "Cyd");
+    await post("links", {});
+
+    const recipients = server.received.map(({ to }) => to).toSorted();
+    assert.deepEqual(recipients, ["dan@uni.example", "el@uni.example", "el@uni.example"]);
+    assert.equal(
+      (await listRoster(db, cohortId)).find(({ name }) => name === "Dan")!.learner_id,
+      "Cyd",
+    );
+    assert.equal((await listAudit(db, { action: "links.mail", limit: 9 })).length, 2);
   }));
 
 Deno.test("an e-mail names the right class of a learner who is in two", () =>

@@ -56,6 +56,19 @@ Deno.test("a learner from the provider gets an account, and finds it again later
   assert.equal(await nameOf(third), "Ada");
 });
 
+Deno.test("only an address that the provider has verified counts", async () => {
+  const client = createSignInProvider({ ...provider, name: "", hosts: [] });
+  const addresses = [];
+  for (const email_verified of [true, false, undefined]) {
+    provider.person = { sub: "3", name: "Ada", email: "ada@uni.example", email_verified };
+    const { url, checks } = await client.beginSignIn(`${site.url}/back`);
+    const answer = new URL(await follow(createBrowserClient(site.url), url));
+    addresses.push((await client.finishSignIn(answer, checks)).verifiedEmail);
+  }
+
+  assert.deepEqual(addresses, ["ada@uni.example", undefined, undefined]);
+});
+
 Deno.test("a forged response of the provider signs nobody in", async () => {
   for (const forgedPart of ["nonce", "signature", "audience", "issuer"] as const) {
     const visit = createBrowserClient(site.url);

@@ -6,7 +6,7 @@ export interface TestProvider {
   readonly clientId: string;
   readonly clientSecret: string;
   /** The person who signs in next. */
-  person: { sub: string; name: string };
+  person: { sub: string; name: string; email?: string; email_verified?: boolean };
   /** The part of the next response that is forged. */
   forgedPart: "nothing" | "nonce" | "signature" | "audience" | "issuer";
   stop(): Promise<void>;
@@ -18,6 +18,7 @@ const KEY = { ...SIGNING, modulusLength: 2048, publicExponent: new Uint8Array([1
 /** Data of a sign-in, stored by its code until the site redeems it. */
 interface Grant {
   readonly nonce: string;
+  readonly scope: string;
   readonly challenge: string;
   readonly redirectUri: string;
 }
@@ -37,6 +38,7 @@ export async function startProvider(options: ProviderOptions = {}): Promise<Test
   const keys = await crypto.subtle.generateKey(KEY, true, ["sign", "verify"]);
   const otherKeys = await crypto.subtle.generateKey(KEY, true, ["sign", "verify"]);
   const grants = new Map<string, Grant>();
+  const claimsByToken = new Map<string, TestProvider["person"]>();
   const routes: Record<string, (request: Request, url: URL) => Promise<Response> | Response> = {
     "/.well-known/openid-configuration": () =>
       Response.json({
@@ -45,8 +47,8 @@ export async function startProvider(options: ProviderOptions = {}): Promise<Test
         ...!namesInToken && { userinfo_endpoint: `${self.issuer}/userinfo` },
       }),
     "/userinfo": (request) => {
-      const isKnown = request.headers.get("authorization") === "Bearer a";
-      return isKnown ? Response.json(self.person) : new Response("", { status: 401 });
+      const claims = claimsByToken.get(request.headers.get("authorization") ?? "");
+      return claims ? Response.json(claims) : new Response("", { status: 401 });
     },
     "/keys": async () => {
       const key = await crypto.subtle.exportKey("jwk", keys.publicKey);
@@ -56,8 +58,12 @@ export async function startProvider(options: ProviderOptions = {}): Promise<Test
     "/token": async (request) => {
       const grant = await redeem(request, { provider: self, grants, takesFormOnly });
       if (grant instanceof Response) return grant;
+      // OpenID Connect Core 1.0, section 5.4: the address needs its own scope.
+      const { sub, name } = self.person;
+      const claims = grant.scope.split(" ").includes("email") ? self.person : { sub, name };
+      claimsByToken.set("Bearer a", claims);
       const idToken = await makeToken(self, {
-        ...namesInToken ? self.person : { sub: self.person.sub },
+        ...namesInToken ? claims : { sub: self.person.sub },
         nonce: self.forgedPart === "nonce" ? "another" : grant.nonce,
       }, { keys, others: otherKeys });
       return Response.json({ access_token: "a", token_type: "Bearer", id_token: idToken });
@@ -92,6 +98,7 @@ function authorize(
   const redirectUri = parameters.get("redirect_uri")!;
   grants.set(code, {
     nonce: parameters.get("nonce")!,
+    scope: parameters.get("scope")!,
     challenge: parameters.get("code_challenge")!,
     redirectUri,
   });
@@ -130,6 +137,7 @@ function describe(issuer: string) {
     authorization_endpoint: `${issuer}/authorize`,
     token_endpoint: `${issuer}/token`,
     jwks_uri: `${issuer}/keys`,
+    scopes_supported: ["openid", "profile", "email"],
     response_types_supported: ["code"],
     subject_types_supported: ["public"],
     id_token_signing_alg_values_supported: ["RS256"],
@@ -145,7 +153,7 @@ function readBasic(header: string): string[] {
 
 async function makeToken(
   { issuer, clientId, forgedPart }: TestProvider,
-  signInClaims: Record<string, string>,
+  signInClaims: Record<string, unknown>,
   { keys, others }: Record<"keys" | "others", CryptoKeyPair>,
 ): Promise<string> {
   const seconds = Math.floor(Date.now() / 1000);

@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { listRosterGrades } from "@/server/classes/grades/roster_grades.ts";
 import { archiveOnceGraded } from "./archive_step.ts";
+import { enterJoinCode } from "./claim_steps.ts";
 import { submitAs } from "./grade_steps.ts";
-import { type Account, findPerson, SLUGS } from "./model.ts";
-import { areTwoPeople, claimEntry, connectAccounts } from "./model_roster.ts";
-import { deleteData, enterJoinCode, isStaff, signOut } from "./people_steps.ts";
+import { type Account, SLUGS } from "./model.ts";
+import { areTwoPeople, connectAccounts } from "./model_roster.ts";
+import { deleteData, isStaff, signOut } from "./people_steps.ts";
 import { openLink } from "./platform_steps.ts";
 import {
   type Choose,
@@ -18,27 +19,6 @@ import {
   toText,
 } from "./term.ts";
 
-const PASSWORD = "correct horse battery";
-
-const choosePassword: Step = async (term, choose) => {
-  await setPassword(term, choose(term.students.filter(mayChoosePassword)));
-};
-
-function mayChoosePassword({ account, passwordAccount }: Student): boolean {
-  return account?.kind === "code" && passwordAccount === undefined;
-}
-
-async function setPassword(term: Term, student: Student): Promise<void> {
-  const account = student.passwordAccount = student.account!;
-  // A private address, which is on no imported list.
-  const email = account.signInEmail = `home${term.story.length}@mail.example`;
-  term.story.push(`${student.nickname} chooses a password for ${email}.`);
-  await post(student.browser, "/account/password", { email, password: PASSWORD });
-  for (const cohort of term.cohorts.filter(({ members }) => members.has(account))) {
-    if (!findPerson(cohort, account).entry) claimEntry(cohort, account, email);
-  }
-}
-
 const signInWithPassword: Step = async (term, choose) => {
   const student = choose(
     term.students.filter((each) => each.passwordAccount && !isStaff(term, each)),
@@ -46,7 +26,7 @@ const signInWithPassword: Step = async (term, choose) => {
   term.story.push(`${student.nickname} signs in with the password, in a new browser.`);
   signOut(student);
   student.account = student.passwordAccount!;
-  const fields = { email: student.account.signInEmail!, password: PASSWORD };
+  const fields = { email: student.account.signInEmail!, password: student.account.password! };
   await post(student.browser, "/account/sign-in", fields);
 };
 
@@ -56,6 +36,7 @@ function chooseVisit(term: Term, choose: Choose, isFit: (student: Student) => bo
     const link = linked.course.listLinks().find(({ isPublished }) => isPublished);
     return term.students
       .filter((each) => linked.roles.get(each) === "student" && !isStaff(term, each) && isFit(each))
+      .filter((each) => !each.platformAccount?.removals?.has(linked.cohort))
       .flatMap((student) => link ? [{ linked, student, link }] : []);
   });
   const { linked, student, link } = choose(visits);
@@ -66,15 +47,16 @@ const connect: Step = async (term, choose) => {
   const { student, visit } = chooseVisit(
     term,
     choose,
-    (each) => mayChoosePassword(each) || each.passwordAccount?.kind === "code",
+    (each) => each.passwordAccount?.kind === "code",
   );
-  if (mayChoosePassword(student)) await setPassword(term, student);
   await visit();
   const pair: [Account, Account] = [student.platformAccount!, student.passwordAccount!];
   term.story.push(`${student.nickname} connects the account of ${pair[1].signInEmail}.`);
-  const fields = { email: pair[1].signInEmail!, password: PASSWORD };
+  const fields = { email: pair[1].signInEmail!, password: pair[1].password! };
   const { status, text } = await send(student.browser, "/account/connect", fields);
-  const isRefused = term.cohorts.some((cohort) => areTwoPeople(cohort, pair));
+  const isRefused = term.cohorts.some((cohort) =>
+    areTwoPeople(cohort, pair) || (pair[0].removals?.has(cohort) && cohort.members.has(pair[1]))
+  );
   assert.equal(status, isRefused ? 422 : 200, toText(text));
   if (isRefused) return;
   const [, ticket] = text.match(/name="ticket" value="([^"]+)"/)!;
@@ -136,7 +118,6 @@ const withdrawKeptGrade: Step = async (term, choose) => {
 };
 
 export const ACCOUNT_STEPS = {
-  choosePassword,
   signInWithPassword,
   connect,
   deleteAndReturn,

@@ -35,6 +35,7 @@ import {
   SLUGS,
   standingOf,
 } from "./model.ts";
+import { listWaiting } from "./model_roster.ts";
 import { pathOf, send, type Student, type Term, toText } from "./term.ts";
 
 /** Compares lists whose order does not matter. */
@@ -72,6 +73,13 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
   const matrix = JSON.parse(await read(`matrix?section=${section}`));
   compareMatrix(cohort, section, matrix);
   compareDrafts(term, cohort, matrix);
+  const waiting = listWaiting(cohort);
+  const claims = await read("people/claims");
+  assert.equal(claims.match(/name="claim-/g)?.length ?? 0, waiting.length, "The number of claims");
+  if (waiting.length > 0) {
+    const { status } = await send(term.instructor, `${path}/exports/grades?format=table`);
+    return assert.equal(status, 409, "The export does not wait for open claims");
+  }
   const readExport = (format: string) => read(`exports/grades?format=${format}&missing=0`);
   compareDetails(cohort, JSON.parse(await readExport("json")).grades, await readExport("csv"));
   for (const format of ["table", "canvas", "moodle"] as const) {
@@ -254,8 +262,8 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   );
   assertSameRows(
     `The page of ${student.nickname} for ${slug}`,
-    (found ?? []).flatMap((each) => maskReason(account, each, "site") || []).map((each) => [each]),
-    [...expected, ...final, ...byHand].flatMap((each) => maskReason(account, each, "model") || [])
+    (found ?? []).map((each) => [each]),
+    [...expected, ...final, ...byHand]
       .map((each) => [each]),
   );
   const isStaff = account.kind === "platform" &&
@@ -289,13 +297,6 @@ async function compareOwnGrades(term: Term, student: Student): Promise<void> {
       );
     }
   }
-}
-
-/** Blanks a reason that the site must hide, and on both sides one that it may hide. */
-function maskReason(account: Account, text: string, side: "site" | "model"): string {
-  if (!text.startsWith("Reason")) return text;
-  const isAddressed = account.addressed?.some(({ reason }) => reason === text);
-  return (isAddressed ? account.wasRematched : side === "model") ? "" : text;
 }
 
 /** Lists the parts of the notes that an exercise's page has about a cohort. */
@@ -340,10 +341,10 @@ export async function compareOwnExport(term: Term, student: Student): Promise<vo
       what,
       rowsOf("extensions").map((
         { reason, is_excuse },
-      ) => [maskReason(account, reason, "site"), !!is_excuse]),
+      ) => [reason, !!is_excuse]),
       extensionsOf(cohort, person).map((
         { reason, excusedAtMs },
-      ) => [maskReason(account, reason, "model"), !!excusedAtMs]),
+      ) => [reason, !!excusedAtMs]),
     );
   }
 }

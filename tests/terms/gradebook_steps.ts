@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { addDays, timeOn } from "./calendar.ts";
 import { type Cell, isAmong, listCells, listStudents, readPage, touch } from "./cells.ts";
+import { readmitAccount } from "./claim_steps.ts";
 import { isUntouched, listWritableCells } from "./compare_gradebooks.ts";
 import { decide, restoreEntries } from "./decision_steps.ts";
 import { setGradeByHand, STEP_MS, submitAs, takeExtension } from "./grade_steps.ts";
@@ -45,6 +46,9 @@ async function chooseCell(term: Term, choose: Choose, kind = term.platform?.kind
 /** Makes sure that a student is a member, and signed in from the platform. */
 async function visit(term: Term, linked: LinkedCourse, student: Student): Promise<void> {
   if (student.account?.kind === "platform" && linked.cohort.members.has(student.account)) return;
+  if (student.platformAccount?.removals?.has(linked.cohort)) {
+    await readmitAccount(term, linked.cohort, student.platformAccount);
+  }
   await openLink(term, linked, student, linked.course.listLinks()[0]);
   await term.settle();
 }

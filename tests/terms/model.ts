@@ -52,10 +52,11 @@ export interface Account {
   readonly openings: Opening[];
   /** Set if it has a password. */
   signInEmail?: string;
+  password?: string;
+  /** The cohorts from which an instructor has removed it, with what they knew about it. */
+  removals?: Map<Cohort, { readonly email: string | null; readonly entry?: Entry }>;
   mergedInto?: Account;
-  /** The extensions that it was given as a member. It may read no other reason. */
-  addressed?: Extension[];
-  /** True if a merge or separation may have replaced some of these with a roster entry's copy. */
+  /** True after a merge or separation. */
   wasRematched?: boolean;
 }
 
@@ -81,6 +82,8 @@ export interface Entry extends Identity {
   siteId?: string;
   section?: string;
   account?: Account;
+  /** True from the deletion of its account until it gets another. */
+  isAbandoned?: boolean;
 }
 
 export interface Membership {
@@ -90,6 +93,8 @@ export interface Membership {
   /** Only for a member without an entry. */
   section?: string;
   separatedFrom?: Entry;
+  /** The entries of which staff have said that none is this member's. */
+  ruledOut?: readonly Entry[];
 }
 
 export interface ManualGrade {
@@ -178,7 +183,6 @@ export function addExtension({ extensions }: Cohort, people: readonly Person[], 
   for (const owner of people.map(({ entry, account }) => entry ?? account!)) {
     extensions.set(owner, [...extensions.get(owner) ?? [], added]);
   }
-  for (const { account } of people) if (account) (account.addressed ??= []).push(added);
 }
 
 /** A merge can leave several. The newest is first. */

@@ -8,34 +8,44 @@ import {
   extensionsOf,
   findPerson,
   type Identity,
-  listPeople,
-  type Membership,
   openingsOf,
   type Person,
-  type Slug,
-  SLUGS,
 } from "./model.ts";
 import { addMember, endMembership, excludeEarlierWork, keepRecord } from "./model_record.ts";
 
-/** A learner joins with the code, and takes the entry that is surely theirs. */
-export function joinByCode(cohort: Cohort, account: Account, email: string | null): void {
-  if (cohort.members.has(account)) return;
-  addMember(cohort, account, { email, joinedAtMs: Date.now() });
-  claimEntry(cohort, account, email);
+/** A learner joins with the join code, which proves nothing, or with an entry's personal link. */
+export function joinByCode(cohort: Cohort, account: Account, email: string | null, entry?: Entry) {
+  if (!cohort.members.has(account)) addMember(cohort, account, { email, joinedAtMs: Date.now() });
+  if (entry !== undefined) giveEntry(cohort, entry, account);
 }
 
-export function claimEntry(cohort: Cohort, account: Account, email: string | null): void {
-  const { separatedFrom } = cohort.members.get(account)!;
-  const free = cohort.entries.filter((each) => !each.account && each !== separatedFrom);
-  const byAddress = free.filter((entry) => email !== null && entry.email === email);
-  const byName = free.filter((entry) => entry.email === null && entry.name === account.name);
-  const [entry, other] = byAddress.length > 0 ? byAddress : byName;
-  if (entry !== undefined && other === undefined) giveEntry(cohort, entry, account);
+/** Lists the members who wait for staff: an entry fits them, or a free one could be theirs. */
+export function listWaiting(cohort: Cohort): Account[] {
+  return [...cohort.members].filter(([account, { email, separatedFrom, ruledOut }]) => {
+    if (findPerson(cohort, account).entry) return false;
+    const addresses = [email, account.signInEmail].filter(Boolean);
+    const byAddress = cohort.entries.filter((entry) => addresses.includes(entry.email));
+    const byName = cohort.entries.filter(({ name }) => name === account.name);
+    const fitting = byAddress.some((each) => byName.includes(each)) ? [] : byName;
+    const free = cohort.entries.filter((entry) => !entry.account && !entry.isAbandoned);
+    return [...byAddress, ...fitting, ...free]
+      .some((entry) => entry !== separatedFrom && !ruledOut?.includes(entry));
+  }).map(([account]) => account);
+}
+
+/** Staff give a waiting member an entry, even another account's, or say that none is theirs. */
+export function settleClaim(cohort: Cohort, account: Account, entry: Entry | undefined): void {
+  if (entry === undefined) {
+    return void (cohort.members.get(account)!.ruledOut = [...cohort.entries]);
+  }
+  if (entry.account !== undefined) separate(cohort, { entry, account: entry.account });
+  giveEntry(cohort, entry, account);
 }
 
 /** An account that gets an entry also gets its grades by hand, and its section if it has one. */
 function giveEntry(cohort: Cohort, entry: Entry, account: Account | undefined): void {
   entry.account = account;
+  if (account !== undefined) entry.isAbandoned = false;
   const membership = cohort.members.get(account!);
   entry.section ??= membership?.section;
   delete membership?.section;
@@ -60,11 +70,24 @@ function keepNewestGrades(cohort: Cohort): void {
 export function joinByLaunch(cohort: Cohort, account: Account, identity: Identity): void {
   const own = findEntryOf(cohort, identity, account);
   if (own !== undefined) fillIn(own, identity);
-  if (cohort.members.has(account)) return;
-  addMember(cohort, account, { email: null, joinedAtMs: Date.now() });
+  if (findPerson(cohort, account).entry || cohort.members.get(account)?.separatedFrom) return;
+  joinByCode(cohort, account, null);
+  placeOnRoster(cohort, account, identity);
+}
+
+function placeOnRoster(cohort: Cohort, account: Account, identity: Omit<Entry, "account">): void {
   const free = cohort.entries.filter((entry) => entry.account === undefined);
-  const known = match([identity], free, isOtherPerson).get(identity);
-  giveEntry(cohort, storeEntry(cohort, identity, known), account);
+  const entry = storeEntry(cohort, identity, match([identity], free, isOtherPerson).get(identity));
+  entry.section ??= identity.section;
+  giveEntry(cohort, entry, account);
+}
+
+/** The instructor lets a removed account back in, with a copy of the entry that it had. */
+export function readmit(cohort: Cohort, account: Account): void {
+  const { email, entry } = account.removals!.get(cohort)!;
+  account.removals!.delete(cohort);
+  joinByCode(cohort, account, email);
+  if (entry !== undefined) placeOnRoster(cohort, account, entry);
 }
 
 /** Finds a platform user's entry: their account's, or a free one with their number or address. */
@@ -95,7 +118,7 @@ function storeList(cohort: Cohort, list: readonly Omit<Entry, "account">[]): Ent
     (one, other) => one.email !== other.email,
   );
   const addresses = cohort.entries.map(({ email }) => email);
-  const imported = list.map((each): Entry => {
+  return list.map((each): Entry => {
     const entry = known.get(each);
     // A known person gets the list's address, unless somebody on the roster has it.
     if (entry !== undefined && !addresses.includes(each.email)) {
@@ -104,31 +127,6 @@ function storeList(cohort: Cohort, list: readonly Omit<Entry, "account">[]): Ent
     const stored = storeEntry(cohort, entry ? { ...each, email: null } : each, entry);
     return Object.assign(stored, { section: each.section ?? stored.section });
   });
-  const unlisted = listPeople(cohort).filter(({ entry }) => entry === undefined)
-    .map(({ account }) => ({
-      account: account!,
-      name: account!.name,
-      number: null,
-      ...cohort.members.get(account!)!,
-    }));
-  const free = cohort.entries.filter((entry) => entry.account === undefined);
-  for (const [entry, { account }] of matchUnlessSeparated(free, unlisted)) {
-    if (imported.includes(entry)) giveEntry(cohort, entry, account);
-  }
-  return imported;
-}
-
-/** A member who would get back the entry that was taken from them chooses after all others. */
-function matchUnlessSeparated<Member extends Identity & Membership>(
-  entries: readonly Entry[],
-  members: readonly Member[],
-): Map<Entry, Member> {
-  const pairs = match(entries, members, () => false);
-  const [, last] = [...pairs].find(([entry, member]) => member.separatedFrom === entry) ?? [];
-  if (last === undefined) return pairs;
-  const others = matchUnlessSeparated(entries, members.filter((each) => each !== last));
-  const left = entries.filter((each) => !others.has(each) && each !== last.separatedFrom);
-  return new Map([...others, ...match(left, [last], () => false)]);
 }
 
 function storeEntry(cohort: Cohort, { name, email, number }: Identity, known?: Entry): Entry {
@@ -175,27 +173,9 @@ function isOtherPerson(one: Identity, other: Identity): boolean {
   );
 }
 
-/** Returns the account that a merge of two members gives up; undefined if both must stay. */
-export function chooseDissolved(
-  cohorts: readonly Cohort[],
-  cohort: Cohort,
-  accounts: readonly Account[],
-): Account | undefined {
-  return [...cohort.members.keys()].find((account) =>
-    accounts.includes(account) && account.kind === "code" && !account.signInEmail &&
-    cohorts.every((each) => each === cohort || !each.members.has(account))
-  );
-}
-
-/** Makes one person of two rows. The first one's data wins. */
-export function mergePeople(cohorts: readonly Cohort[], cohort: Cohort, people: readonly Person[]) {
-  const accounts = people.flatMap((each) => each.account ?? []);
-  const dissolved = accounts.length === 2 ? chooseDissolved(cohorts, cohort, accounts) : undefined;
-  const account = accounts.find((each) => each !== dissolved);
-  if (dissolved !== undefined) {
-    for (const slug of SLUGS) withdrawLowerGrade(cohort, people, slug);
-    mergeAccounts(cohorts, dissolved, account!);
-  }
+/** Makes one person of two rows, of which at most one has an account. The first one's data wins. */
+export function mergePeople(cohort: Cohort, people: readonly Person[]): void {
+  const account = people[0].account ?? people[1].account;
   mergeEntries(cohort, people.flatMap((each) => each.entry ?? []), account);
 }
 
@@ -215,19 +195,10 @@ function mergeEntries(cohort: Cohort, [entry, otherEntry]: readonly Entry[], acc
   if (membership && membership.separatedFrom === entry) membership.separatedFrom = undefined;
 }
 
-/** If both accounts have a grade by hand, the instructor's merge keeps the higher one. */
-function withdrawLowerGrade(cohort: Cohort, people: readonly Person[], slug: Slug): void {
-  const [lower, higher] = cohort.grades
-    .filter((grade) => grade.slug === slug && people.some((each) => each.account === grade.account))
-    .sort((one, other) => one.score - other.score);
-  if (higher !== undefined) cohort.grades = cohort.grades.filter((each) => each !== lower);
-}
-
 export function mergeAccounts(cohorts: readonly Cohort[], from: Account, into: Account): void {
   keepGradesApart(cohorts, [from, into]);
   from.mergedInto = into;
   into.wasRematched = true;
-  (into.addressed ??= []).push(...from.addressed ?? []);
   into.submissions.push(...from.submissions);
   into.drafts.push(...from.drafts);
   into.openings.push(...from.openings);
@@ -288,9 +259,15 @@ export function areTwoPeople(cohort: Cohort, accounts: readonly Account[]): bool
 export function connectAccounts(cohorts: readonly Cohort[], pair: readonly [Account, Account]) {
   const [kept, dissolved] = pair;
   kept.signInEmail = dissolved.signInEmail;
+  kept.password = dissolved.password;
   mergeAccounts(cohorts, dissolved, kept);
   for (const cohort of cohorts) {
     const entries = pair.flatMap((account) => findPerson(cohort, account).entry ?? []);
+    if (cohort.members.has(kept)) kept.removals?.delete(cohort);
+    else if (dissolved.removals?.has(cohort) && !kept.removals?.has(cohort)) {
+      (kept.removals ??= new Map()).set(cohort, dissolved.removals.get(cohort)!);
+    }
+    dissolved.removals?.delete(cohort);
     mergeEntries(cohort, entries[0]?.email === null ? entries.toReversed() : entries, kept);
   }
 }
@@ -316,6 +293,7 @@ export function deleteAccount(cohort: Cohort, account: Account): void {
     keepRecord(cohort, account, entry);
     moveExtensions(cohort, account, entry);
     giveEntry(cohort, entry, undefined);
+    entry.isAbandoned = true;
   }
   cohort.grades = cohort.grades.filter((each) => each.account !== account);
   cohort.records = cohort.records.filter((each) => each.account !== account);

@@ -1,7 +1,6 @@
 /** Steps that change who is who. */
 import assert from "node:assert/strict";
 import { readFormFields } from "@/tests/support/read_forms.ts";
-import { findCohort } from "@/server/classes/cohorts.ts";
 import { forgetCells } from "./cells.ts";
 import { compareOwnExport } from "./compare_pages.ts";
 import {
@@ -60,29 +59,6 @@ const importRoster: Step = async (term, choose) => {
   return consent;
 };
 
-const joinWithCode: Step = async (term, choose) => {
-  const cohort = choose(term.cohorts.filter(({ isArchived }) => !isArchived));
-  const student = choose(term.students.filter(({ account }) => !cohort.members.has(account!)));
-  const name = choose([student.name, student.nickname]);
-  const email = choose([student.email, null, student.email, term.students[0].email]);
-  const { join_code: code } = (await findCohort(term.site.services.db, cohort.siteId))!;
-  if (student.account === undefined || student.account.kind === "anonymous") {
-    term.story.push(`${student.nickname} joins ${cohort.name} as ${name}, with address ${email}.`);
-    await post(student.browser, "/account/sign-up", { code, name, email: email ?? "" });
-    student.account = Object.assign(await findAccount(term, student), { name, kind: "code" });
-    return roster.joinByCode(cohort, student.account, email);
-  }
-  await enterJoinCode(term, cohort, student);
-};
-
-export async function enterJoinCode(term: Term, cohort: Cohort, student: Student): Promise<void> {
-  const { join_code: code } = (await findCohort(term.site.services.db, cohort.siteId))!;
-  term.story.push(`${student.nickname}, signed in, enters the join code of ${cohort.name}.`);
-  await send(student.browser, "/account", { code });
-  if (isStaffOf(term, cohort, student)) return;
-  roster.joinByCode(cohort, student.account!, student.account!.signInEmail ?? null);
-}
-
 /** Returns whether the account in a student's browser is on the staff of a cohort. */
 export function isStaffOf({ courses }: Term, cohort: Cohort, student: Student): boolean {
   return student.account?.kind === "platform" &&
@@ -109,16 +85,6 @@ const loseCookie: Step = (term, choose) => {
   term.story.push(`${student.nickname} loses the cookie.`);
   signOut(student);
   return Promise.resolve();
-};
-
-const giveAddress: Step = async (term, choose) => {
-  const listUnlisted = ({ account }: Student) =>
-    term.cohorts.filter((each) => each.members.has(account!) && !findPerson(each, account!).entry);
-  const student = choose(term.students.filter((each) => listUnlisted(each).length > 0));
-  const { email } = choose([student, student, term.students[0]]);
-  term.story.push(`${student.nickname} looks for ${email} on the roster.`);
-  await send(student.browser, "/account", { "roster-email": email! });
-  for (const cohort of listUnlisted(student)) roster.claimEntry(cohort, student.account!, email);
 };
 
 const deleteOwnData: Step = async (term, choose) => {
@@ -177,7 +143,10 @@ export function signOut(student: Student): void {
 const merge: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const person = choose(listPeople(cohort));
-  const other = choose(listPeople(cohort).filter((each) => keyOf(each) !== keyOf(person)));
+  const other = choose(
+    listPeople(cohort)
+      .filter((each) => keyOf(each) !== keyOf(person) && !(each.account && person.account)),
+  );
   const agrees = choose([true, false]);
   term.story.push(
     `The instructor merges ${describePerson(person)} and ${
@@ -185,15 +154,9 @@ const merge: Step = async (term, choose) => {
     } in ${cohort.name}.`,
   );
   const fields = { action: "merge", other: keyOf(other) };
-  const accounts = [person, other].flatMap(({ account }) => account ?? []);
-  if (accounts.length === 2 && !roster.chooseDissolved(term.cohorts, cohort, accounts)) {
-    const { status } = await send(term.instructor, pageOf(cohort, person), fields);
-    return assert(status === 409 || status === 422, `Both accounts must stay, but got ${status}`);
-  }
   const consent = await postAndDecide(term, pageOf(cohort, person), fields, agrees);
   if (consent === undefined) return;
-  roster.mergePeople(term.cohorts, cohort, [person, other]);
-  for (const student of term.students) if (student.account?.mergedInto) signOut(student);
+  roster.mergePeople(cohort, [person, other]);
   return consent;
 };
 
@@ -213,6 +176,11 @@ const remove: Step = async (term, choose) => {
   const person = choose(listPeople(cohort));
   term.story.push(`The instructor removes ${describePerson(person)} from ${cohort.name}.`);
   await post(term.instructor, pageOf(cohort, person), { action: "remove" });
+  const { account, entry } = person;
+  if (account !== undefined) {
+    const { email } = cohort.members.get(account)!;
+    (account.removals ??= new Map()).set(cohort, { email, entry: entry && { ...entry } });
+  }
   roster.removePerson(cohort, person);
 };
 
@@ -226,8 +194,6 @@ export function pageOf(cohort: Cohort, person: Person): string {
 
 export const PEOPLE_STEPS = {
   importRoster,
-  joinWithCode,
-  giveAddress,
   loseCookie,
   deleteOwnData,
   merge,

@@ -40,7 +40,10 @@ export async function openLink(term: Term, linked: LinkedCourse, student: Studen
   const { course, cohort, roles, staff } = linked;
   term.story.push(`${student.nickname} opens "${link.title}" in course ${course.title}.`);
   const page = await student.browser.visit(course.launchUrl(student.platformUser!, link));
-  assert.equal(page.status, 200);
+  const isRefused = roles.get(student) === "student" && !cohort.isArchived &&
+    student.platformAccount?.removals?.has(cohort);
+  assert.equal(page.status, isRefused ? 403 : 200);
+  if (isRefused) return;
   const earlier = student.account;
   student.account = student.platformAccount;
   const account = await findAccount(term, student);
@@ -73,6 +76,7 @@ function takeOffRoster(cohort: Cohort, student: Student): void {
 const changeRole: Step = async (term, choose) => {
   const linked = choose(term.courses.slice(0, 1).filter(({ cohort }) => !cohort.isArchived));
   const student = choose(term.isPlatformDown ? [] : term.students.slice(-1));
+  choose(student.platformAccount?.removals?.has(linked.cohort) ? [] : [student]);
   const role = linked.roles.get(student) === "student" ? "assistant" : "student";
   term.story.push(`${student.nickname} is now ${role} of course ${linked.course.title}.`);
   linked.roles.set(student, role);

@@ -7,6 +7,7 @@ import type { Clock } from "@/tests/support/stop_clock.ts";
 import { HOUR_MS, MINUTE_MS } from "./calendar.ts";
 import { ACCOUNT_STEPS } from "./account_steps.ts";
 import { archive, copyByArchive } from "./archive_step.ts";
+import { CLAIM_STEPS, closeClaims } from "./claim_steps.ts";
 import { compareGradebooks } from "./compare_gradebooks.ts";
 import { comparePages } from "./compare_pages.ts";
 import { closeGradebooks, review } from "./decision_steps.ts";
@@ -26,6 +27,7 @@ import { watchWrites } from "./watch_writes.ts";
 
 const STEPS = {
   ...PEOPLE_STEPS,
+  ...CLAIM_STEPS,
   ...ACCOUNT_STEPS,
   ...GRADE_STEPS,
   ...RULE_STEPS,
@@ -44,7 +46,10 @@ const WEIGHTS: Partial<Record<StepName, number>> = {
   launch: 6,
   submit: 6,
   keepDraft: 6,
-  joinWithCode: 4,
+  joinWithCode: 5,
+  settleClaim: 8,
+  useLink: 2,
+  readmit: 3,
   extend: 3,
   wait: 5,
   connect: 5,
@@ -140,6 +145,7 @@ export async function playTerm(
     }
     await settle();
     await closeGradebooks(term);
+    await closeClaims(term);
     await comparePages(term, SLUGS);
   } catch (error) {
     const problem = error instanceof assert.AssertionError ? error.message : (error as Error).stack;

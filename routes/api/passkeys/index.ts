@@ -1,7 +1,6 @@
 import { HttpError } from "fresh";
 import { describeBrowser } from "@/server/accounts/describe_browser.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
-import { findPathAfterJoining } from "@/server/classes/roster/find_path_after_joining.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
@@ -41,9 +40,8 @@ export const handler = define.handlers({
     headers.append("Set-Cookie", tickets.discard(ctx.req, "add"));
     const { code, email } = ticket;
     if (code === "") return ctx.json({}, { status: 201, headers });
-    const nextUrl = await joinCohort(db, code, newPasskey.id, email || undefined) === undefined
-      ? `/account?closed=${encodeURIComponent(code)}`
-      : await findPathAfterJoining(db, newPasskey.id);
+    const isRefused = "message" in await joinCohort(db, code, newPasskey.id, email);
+    const nextUrl = isRefused ? `/account?closed=${encodeURIComponent(code)}` : "/exercises";
     return ctx.json({ next: nextUrl }, { status: 201, headers });
   },
 });

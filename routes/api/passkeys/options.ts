@@ -1,8 +1,8 @@
 import { type Context, HttpError } from "fresh";
-import { EMAIL_LENGTH_MAX, INVALID_JOIN_CODE_ERROR } from "@/server/accounts/accounts.ts";
+import { checkEmail, normalizeEmail } from "@/server/accounts/accounts.ts";
+import { checkNewAccount, type NewAccount } from "@/server/accounts/check_new_account.ts";
 import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
-import { findCohortByCode } from "@/server/classes/roster/members.ts";
 import { limitAttemptOrThrow, toRequestError } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import type { State } from "@/server/site/state.ts";
@@ -14,7 +14,7 @@ export const handler = define.handlers({
   /**
    * Returns WebAuthn options, and a cookie with a ticket for the next request. Body: `{ purpose:
    * "enter" }` to sign in, or `{ purpose: "add", name, code, email }` to add a passkey. The last
-   * three are only for signing up; `email` finds the learner on the roster.
+   * three are only for signing up. Joining a class needs `email`.
    */
   async POST(ctx) {
     const { purpose, name, code, email } = await readJsonBody(ctx.req);
@@ -30,27 +30,32 @@ export const handler = define.handlers({
     }
     if (purpose !== "add") throw new HttpError(400, 'The purpose must be "enter" or "add".');
     const learner = await createLearnerIfAnonymous(ctx, typeof name === "string" ? name : "");
-    const joinCode = typeof code === "string" ? code.trim() : "";
-    if (joinCode === "" && !learner.hasAccount) refuseStranger(ctx);
-    // Limit the attempts at guessing a join code, as on the sign-up page.
-    if (joinCode !== "") {
-      await limitAttemptOrThrow(
-        ctx,
-        async () =>
-          await findCohortByCode(ctx.state.services.db, joinCode) ?? INVALID_JOIN_CODE_ERROR,
-      );
-    }
-    const options = await passkeys.createRegistrationOptions(learner, site);
-    const fields = {
-      ...readChallenge(options),
+    const signUp = learner.hasAccount ? { code: "", email: "" } : await checkSignUp(ctx, {
       id: learner.id,
-      name: learner.name,
-      code: joinCode,
-      email: typeof email === "string" ? email.trim().slice(0, EMAIL_LENGTH_MAX) : "",
-    };
+      code: typeof code === "string" ? code.trim() : "",
+      email: typeof email === "string" ? normalizeEmail(email) : "",
+    });
+    const options = await passkeys.createRegistrationOptions(learner, site);
+    const fields = { ...readChallenge(options), ...signUp, id: learner.id, name: learner.name };
     return await respondWithTicket(ctx, options, tickets.issue(ctx.req, "add", fields));
   },
 });
+
+/** @throws RequestError if the account cannot be created. */
+async function checkSignUp(
+  ctx: Context<State>,
+  account: NewAccount,
+): Promise<Pick<NewAccount, "code" | "email">> {
+  const { code, email } = account;
+  if (code === "") refuseStranger(ctx);
+  if (code === "" && email === "") return { code, email };
+  // Limit the attempts at guessing a join code, as on the sign-up page.
+  await limitAttemptOrThrow(
+    ctx,
+    async () => checkEmail(email) ?? await checkNewAccount(ctx.state.services.db, account),
+  );
+  return { code, email };
+}
 
 async function createLearnerIfAnonymous(ctx: Context<State>, typedName: string): Promise<Learner> {
   const { learner, services: { sessions } } = ctx.state;

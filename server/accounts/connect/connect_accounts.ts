@@ -7,12 +7,12 @@ import { removeRepeatedExtensions } from "@/server/classes/due_times/transfer_ro
 import { keepGradesApart } from "@/server/classes/grades/final_grades.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { transferEntryHoldings } from "@/server/classes/roster/entry_holdings.ts";
-import { toRosterRow } from "@/server/classes/roster/match_members.ts";
+import { toRosterRow } from "@/server/classes/roster/roster.ts";
 import {
   differInNameAndAddress,
   haveDifferentStudentNumbers,
 } from "@/server/classes/roster/match_people.ts";
-import { updateMembership } from "@/server/classes/roster/members.ts";
+import { isRemoved, updateMembership } from "@/server/classes/roster/members.ts";
 import { mergeRosterEntries } from "@/server/classes/roster/roster_entries.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database, MembershipTable, RosterTable } from "@/server/db/schema.ts";
@@ -78,8 +78,15 @@ export async function findConnectionRefusal(
     return `That account is already connected with another sign-in from ${platform}. ` +
       "If both are yours, ask your instructor which one to use.";
   }
-  // Anybody can claim a free entry by typing its address. That must not take it off the roster.
-  const conflict = (await listPlaces(db, pair)).find(({ entries }) => areTwoPeople(entries));
+  const places = await listPlaces(db, pair);
+  for (const { cohortId, memberships } of places) {
+    if (memberships.length > 0 && await isRemoved(db, { cohortId, learnerId: platformAccountId })) {
+      return "One of the two accounts was removed from a class that the other is in. " +
+        "Ask your instructor to readmit it, then try again.";
+    }
+  }
+  // Connecting merges the two entries, which must not take a classmate off the roster.
+  const conflict = places.find(({ entries }) => areTwoPeople(entries));
   return conflict && "The class list has these accounts as two different people: " +
       `${conflict.entries.map(({ name }) => name).join(" and ")}. ` +
       "Ask your instructor to correct the list, then try again.";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { parse } from "csv-parse/sync";
 import { deleteLearner, readLearnerRecord } from "@/server/accounts/learner_record.ts";
-import { mergeMembers } from "@/server/accounts/merge_members.ts";
+import { dissolveLearner } from "@/server/accounts/merge_learners.ts";
 import { listAudit } from "@/server/audit/audit.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
@@ -16,10 +16,13 @@ import { readCohortNotes } from "../cohort_notes.ts";
 import { findCohort } from "../cohorts.ts";
 import { listGrades } from "../grades/grades.ts";
 import { setManualGrade } from "../grades/manual_grades.ts";
-import { joinCohort, removeMember } from "../roster/members.ts";
+import { joinCohort } from "../roster/members.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { importRoster } from "../roster/roster.ts";
 import { findPassingSubmissionId, listCheckoffs, markCheckoff } from "./checkoffs.ts";
 import { listCheckoffStudents, writeCheckoffsCsv } from "./students.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
+import { readmit } from "../roster/removals.ts";
 
 const slug = "sets";
 const AT = "2026-11-25T10:00:00.000Z";
@@ -103,7 +106,7 @@ Deno.test("a checkoff is about the newest passing program, and a grade by hand i
 
 Deno.test("a mark holds in one cohort, rests while its learner is out, and outlasts their account", () =>
   withDatabase(async (db) => {
-    const { cohortId, code, ada } = await makeCohort(db);
+    const { cohortId, ada } = await makeCohort(db);
     await markCheckoff(db, { ...ada, ...BY_TOM }, "");
     assert.deepEqual(await listMarks(db, await joinClass(db, "ada", EXERCISE)), [[
       "ada",
@@ -115,7 +118,7 @@ Deno.test("a mark holds in one cohort, rests while its learner is out, and outla
     assert.deepEqual((await readCohortNotes(db, "ada", slug)).notes, []);
     assert.equal((await readLearnerRecord(db, "ada")).checkoffs[0].note, BY_TOM.note);
 
-    await joinCohort(db, code, "ada");
+    await readmit(db, { cohortId, learnerId: "ada" }, "eve");
     await deleteLearner(db, "tom");
     assert.deepEqual((await readCohortNotes(db, "ada", slug)).notes, [
       {
@@ -140,11 +143,7 @@ Deno.test("merged accounts keep all marks, and the newest counts", () =>
     await markCheckoff(db, { ...bob, ...BY_TOM }, "");
     await markCheckoff(db, { ...ada, ...BY_EVE }, "");
 
-    const people = [{ entryId: null, learnerId: "ada" }, {
-      entryId: null,
-      learnerId: "bob",
-    }] as const;
-    await mergeMembers(db, cohortId, people, { actorId: "eve" });
+    await dissolveLearner(db, "ada", "bob");
 
     assert.deepEqual(await listMarks(db, cohortId), [["bob", "explained"]]);
     assert.equal((await listCheckoffs(db, bob)).length, 2);
@@ -159,6 +158,7 @@ Deno.test("the CSV has a row for each mark that counts, and no formula", () =>
       [{ name: "Ada", email: "a@example.org", studentNumber: "7" }],
       "eve",
     );
+    await confirmClaims(db, cohortId);
     await markCheckoff(db, { ...ada, ...BY_TOM }, "");
     const [first] = await listCheckoffs(db, ada);
     await markCheckoff(db, { ...ada, ...BY_EVE, note: '=1+1;=2, "ok"\n@x' }, first.id);

@@ -17,6 +17,7 @@ import { LoweredScoresError } from "../grades/lowered_scores.ts";
 import { joinCohort } from "../roster/members.ts";
 import { importRoster, listRoster } from "../roster/roster.ts";
 import { mergePeople } from "../roster/roster_entries.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 const SLUG = "gcounter";
 const SETTINGS = {
@@ -131,13 +132,14 @@ Deno.test("an extension for people who have not joined holds once they do", () =
 
     await join("cyd", "Cyd");
     await join("dan", "Danny");
+    await confirmClaims(db, id);
     assert.deepEqual([await scoreOf("cyd"), await scoreOf("dan")], [100, 0]);
     assert.equal((await listCohortRules(db, "cyd", SLUG))[0].dueAt, on(22));
 
-    // Danny's name differs from the roster's, so an instructor confirms that he is Dan Reed.
+    // Danny's name differs from the roster's, so an instructor merges him with Dan Reed.
     const [entryId] = entryIds.filter((_, index) => names[index] === "Dan Reed");
     const people = [{ entryId, learnerId: null }, { entryId: null, learnerId: "dan" }] as const;
-    await mergePeople(db, id, people, "eve");
+    await mergePeople(db, id, people, { actorId: "eve" });
     assert.equal(await scoreOf("dan"), 100);
   }));
 
@@ -150,7 +152,7 @@ Deno.test("the extensions of an entry add to those that its member already has",
     await giveExtension(db, id, shorter, BY_EVE);
 
     const people = [{ entryId: entry.id, learnerId: null }, { entryId: null, learnerId: "ada" }];
-    await mergePeople(db, id, [people[0], people[1]], "eve");
+    await mergePeople(db, id, [people[0], people[1]], { actorId: "eve" });
 
     const extensions = await listExtensions(db, { cohortId: id });
     assert.deepEqual(extensions.map(({ learner_id, days }) => [learner_id, days]), [["ada", 2], [

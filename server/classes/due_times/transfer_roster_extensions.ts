@@ -44,7 +44,7 @@ export async function transferRosterExtensions(
   if (transfers.size === 0) return;
   await notifyOfNewDueTimes(transaction, cohortId, async () => {
     for (const [learnerId, ids] of transfers) {
-      await transaction.updateTable("extensions").set({ learner_id: learnerId, hides_reason: 1 })
+      await transaction.updateTable("extensions").set({ learner_id: learnerId })
         .where("id", "in", ids).execute();
       await refreshStandings(transaction, { cohortId, learnerId });
     }
@@ -72,8 +72,7 @@ export async function leaveExtensionsToAccount(
     const heir = ownActions.has(identifyAction(extension)) ? null : learnerId;
     const learner_id = extension.learner_id ?? heir;
     if (learner_id === null) continue;
-    const hides_reason = extension.learner_id === null ? 1 : extension.hides_reason;
-    await transaction.updateTable("extensions").set({ entry_id: null, learner_id, hides_reason })
+    await transaction.updateTable("extensions").set({ entry_id: null, learner_id })
       .where("id", "=", extension.id).execute();
   }
 }

@@ -45,6 +45,7 @@ export function MatrixPage({ data, state, platform, children }: {
   state: {
     learner?: { role: Role };
     isInstructor: boolean;
+    services: { sendsMail: boolean };
     mayAssist: boolean;
     otherInstructorNames?: readonly string[];
   };
@@ -59,6 +60,8 @@ export function MatrixPage({ data, state, platform, children }: {
       cohort={cohort}
       isEmpty={isEmpty}
       hasMembers={view.members > 0}
+      isAwaitingPeople={view.notJoined > 0}
+      sendsMail={state.services.sendsMail}
       mayChange={isInstructor}
       platform={platform}
     />

@@ -4,6 +4,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { abridgeNames } from "@/server/people/abridge_names.ts";
 import type { Person } from "../roster/list_people.ts";
+import { describeWaiting, listOpenClaims } from "../roster/open_claims.ts";
 import { listPendingWork, type PendingWork } from "./pending_work.ts";
 
 /** The part of a cohort that an export covers. */
@@ -14,7 +15,7 @@ export interface ExportedWork {
 }
 
 export interface ExportObstacle {
-  readonly kind: PendingWork["kind"];
+  readonly kind: PendingWork["kind"] | "open claims";
   /** Says what is not final, with a count, and what to do about it. */
   readonly text: string;
   /** The page on which staff can remove the obstacle, if they have to act. */
@@ -27,8 +28,25 @@ export async function listExportObstacles(
   exported: ExportedWork,
 ): Promise<ExportObstacle[]> {
   return [
+    ...await listClaimObstacles(db, exported.cohort.id),
     ...await listGradingObstacles(db, exported),
   ];
+}
+
+/** An open claim holds back every file with people in it, since it may concern any section. */
+export async function listClaimObstacles(
+  db: Database,
+  cohortId: string,
+): Promise<ExportObstacle[]> {
+  const { length } = await listOpenClaims(db, cohortId);
+  if (length === 0) return [];
+  return [{
+    kind: "open claims",
+    text: `${
+      describeWaiting(length)
+    }. Until staff decide on "People", these scores are on no row of the roster.`,
+    link: { text: "Confirm students", href: `/teach/cohorts/${cohortId}/people/claims` },
+  }];
 }
 
 /**

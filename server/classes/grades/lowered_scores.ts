@@ -1,7 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { listMembers, listNamedMembers } from "../roster/members.ts";
-import { rosterName } from "@/server/people/roster_names.ts";
 import { listEntryStandings } from "./standings.ts";
 
 /**
@@ -79,26 +78,6 @@ export async function listDroppedExercises(
     grades: grades.filter((row) => row.slug === slug).length,
     checkoffs: checkoffs.filter((row) => row.slug === slug).length,
   })).filter(({ grades, checkoffs }) => grades + checkoffs > 0);
-}
-
-/** Returns the best score that one of some members has in each exercise of a cohort, by slug. */
-export async function readBestScores(
-  db: Database,
-  cohortId: string,
-  learnerIds: readonly string[],
-): Promise<ScoresByExercise> {
-  if (learnerIds.length === 0) return new Map();
-  const slugs = db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId).select("slug");
-  const rows = await db.selectFrom("standings")
-    .innerJoin("learners", "learners.id", "standings.learner_id")
-    .where("standings.cohort_id", "=", cohortId)
-    .where("standings.learner_id", "in", learnerIds)
-    .where("slug", "in", slugs)
-    .orderBy("slug")
-    .orderBy("score")
-    .select([rosterName(cohortId).as("learner"), "slug", "score"])
-    .execute();
-  return new Map(rows.map((row) => [row.slug, row]));
 }
 
 /** Number of members whose scores are read at once. Other requests wait for one such batch. */

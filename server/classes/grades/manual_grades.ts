@@ -77,32 +77,6 @@ export async function withdrawManualGrade(
 }
 
 /**
- * Prepares an instructor's merge of two members, as part of a transaction. If both have a manual
- * grade in an exercise, withdraws the lower one.
- */
-export async function withdrawLowerManualGrades(
-  transaction: Database,
-  cohortId: string,
-  learnerIds: readonly [string, string],
-  actorId: string,
-): Promise<void> {
-  const standings = await transaction.selectFrom("standings")
-    .where("cohort_id", "=", cohortId)
-    .where("learner_id", "in", learnerIds)
-    .where("override_id", "is not", null)
-    .orderBy("score")
-    // Of two equal scores, a pass stays, and otherwise the newer manual grade.
-    .orderBy((each) => each("state", "=", "passed"))
-    .orderBy("override_id")
-    .select(["learner_id", "slug"])
-    .execute();
-  for (const [slug, [lower, higher]] of Map.groupBy(standings, (each) => each.slug)) {
-    if (higher === undefined) continue;
-    await storeWithdrawal(transaction, { cohortId, learnerId: lower.learner_id, slug }, actorId);
-  }
-}
-
-/**
  * Leaves a learner one manual grade for each exercise, the newest, as part of a transaction. Call it
  * after they got the grades of another account or of a roster entry.
  */

@@ -10,6 +10,7 @@ import { setSection } from "../sections/change_sections.ts";
 import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
 import { joinCohort } from "../roster/members.ts";
 import { importRoster } from "../roster/roster.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 const SLUGS = ["gcounter", "lamport"];
 const EXTENSION = { slug: "gcounter", days: null, percent: null, due_at: null, reason: "Ill" };
@@ -184,6 +185,7 @@ Deno.test("members count as not on the roster only if the cohort has more than a
     await db.updateTable("roster").set({ learner_id: "bob" }).execute();
     assert.equal(await countUnlistedMembers(db, id), 0);
     await importRoster(db, id, [{ name: "Ada", email: null }], "t");
+    await confirmClaims(db, id);
     assert.equal(await countUnlistedMembers(db, id), 1);
     assert.equal(await read({ progress: "not on roster" }), "Cyd 0 of 1");
   }));

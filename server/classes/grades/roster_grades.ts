@@ -107,7 +107,7 @@ export async function transferRosterGrades(transaction: Database, cohortId: stri
     .select(["overrides.id", "overrides.learner_id as holderId", "roster.learner_id as memberId"])
     .execute();
   for (const { id, memberId } of grades) {
-    await transaction.updateTable("overrides").set({ learner_id: memberId, hides_reason: 1 })
+    await transaction.updateTable("overrides").set({ learner_id: memberId })
       .where("id", "=", id).execute();
   }
   const learnerIds = grades.flatMap(({ holderId, memberId }) => [holderId ?? memberId!, memberId!]);

@@ -1,5 +1,4 @@
 import type { ComponentChildren } from "preact";
-import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import type { RosterEntry } from "./roster.ts";
@@ -66,7 +65,7 @@ export function RosterEntryForm({ cohortId, person, sections, draft, children }:
 
 /** Form to merge this person with another entry for the same person. */
 export function MergePeopleForm(
-  { person, others, error }: { person: Person; others: readonly Person[]; error?: string },
+  { person, others }: { person: Person; others: readonly Person[] },
 ) {
   return (
     <form method="post">
@@ -74,12 +73,8 @@ export function MergePeopleForm(
       <h2 class="text-xl font-semibold tracking-tight">Listed twice?</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         Merge this person with another row. What this row has stays, and the other row fills in what
-        is missing. If both have joined, one account gets the work of both and the other is deleted.
-        That cannot be undone.
+        is missing.
       </p>
-      {error !== undefined && (
-        <FormError class="mt-3 max-w-[60ch] text-[0.9375rem]">{error}</FormError>
-      )}
       <div class="mt-4 flex flex-wrap items-end gap-3">
         <div class="min-w-0 flex-1 basis-64">
           <SelectField label="The same person" name="other" required>
@@ -129,9 +124,9 @@ export function RemovePersonForm({ person }: { person: Person }) {
       <h2 class="text-xl font-semibold tracking-tight">Remove</h2>
       <p class="mt-2 max-w-[60ch] text-[0.9375rem] text-muted">
         {isMember
-          ? "This person leaves the class and keeps everything they submitted. They can join again " +
-            "with the code."
-          : "This person can still join with the code. Extensions and grades that only this row has " +
+          ? "This person leaves the class and keeps everything they submitted. They can return only " +
+            'if you readmit them, under "Removed" on "People".'
+          : "This person's personal link stops working. Extensions and grades that only this row has " +
             "are deleted."}
       </p>
       <div class="mt-4">

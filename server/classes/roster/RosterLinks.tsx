@@ -6,14 +6,19 @@ import type { StoredCohort } from "../cohorts.ts";
 const LINK_CLASS = "touch w-fit font-medium text-accent hover:underline";
 
 /** The line above the list of people. While that is empty, it says what to do first. */
-export function RosterLinks({ cohort, isEmpty, hasMembers, mayChange, platform }: {
-  cohort: StoredCohort;
-  isEmpty: boolean;
-  hasMembers: boolean;
-  mayChange: boolean;
-  /** Name of the learning platform that can list the cohort's participants. */
-  platform: string | undefined;
-}) {
+export function RosterLinks(
+  { cohort, isEmpty, hasMembers, isAwaitingPeople, mayChange, platform, sendsMail }: {
+    cohort: StoredCohort;
+    isEmpty: boolean;
+    hasMembers: boolean;
+    /** True if somebody on the roster has no account. */
+    isAwaitingPeople: boolean;
+    mayChange: boolean;
+    sendsMail: boolean;
+    /** Name of the learning platform that can list the cohort's participants. */
+    platform: string | undefined;
+  },
+) {
   const path = `/teach/cohorts/${cohort.id}`;
   const updateForm = mayChange && platform !== undefined && (
     <form method="post">
@@ -49,10 +54,31 @@ export function RosterLinks({ cohort, isEmpty, hasMembers, mayChange, platform }
       {mayChange && <a href={`${path}/people/export`} class={LINK_CLASS}>Export as CSV</a>}
       {extensionsLink}
       <details open={!hasMembers} class="[&:not([open])>section]:hidden [&[open]]:w-full">
-        <summary class={LINK_CLASS}>{`Join code ${cohort.join_code}`}</summary>
+        <summary class={LINK_CLASS}>{`Join code ${cohort.join_code} and links`}</summary>
         <JoinCode cohort={cohort} mayChange={mayChange} />
+        {mayChange && isAwaitingPeople && cohort.archived_at === null && (
+          <PersonalLinks url={`${path}/people/links`} sendsMail={sendsMail} />
+        )}
       </details>
     </div>
+  );
+}
+
+function PersonalLinks({ url, sendsMail }: { url: string; sendsMail: boolean }) {
+  return (
+    <section class="mt-2 flex flex-wrap items-center justify-between gap-x-10 gap-y-4 rounded-xl border border-line bg-panel px-6 py-4">
+      <div class="min-w-0 flex-1 basis-64">
+        <h2 class="text-sm font-semibold">Personal links</h2>
+        <p class="mt-1 text-[0.9375rem] text-muted">
+          Each person on the roster has a link that works once. Students who use it need no
+          confirmation.
+        </p>
+      </div>
+      <form method="post" action={url} class="flex flex-wrap gap-3">
+        {sendsMail && <Button kind="secondary">E-mail the unused links</Button>}
+        <ButtonLink href={url} kind="secondary">Download the links</ButtonLink>
+      </form>
+    </section>
   );
 }
 
@@ -67,7 +93,8 @@ function JoinCode({ cohort, mayChange }: { cohort: StoredCohort; mayChange: bool
       </div>
       <div class="w-full max-w-[64ch] space-y-2 sm:w-auto sm:flex-1">
         <p class="text-[0.9375rem] text-muted">
-          Anyone with this code can join. Read it out, or send the link, which fills it in.
+          Anyone with this code can join and start working. Read it out, or show the link. If you
+          have a roster, you then confirm who is who.
         </p>
         <CopyAddress path={`/account/sign-up?code=${cohort.join_code}`} />
       </div>

@@ -1,9 +1,8 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import { deliverAnnouncements } from "../announcements.ts";
 import { notifyOfNewDueTimes } from "../due_times/notify_due_times.ts";
-import { transferEntryHoldings } from "./entry_holdings.ts";
 import { normalizeJoinCode } from "./join_code.ts";
-import { nameKey } from "./match_people.ts";
+import { findEntryOfMember, linkEntries, linkVerifiedMembers } from "./link_entries.ts";
 import type { Database, MembershipTable } from "@/server/db/schema.ts";
 import { excludeEarlierWork, noteCountedWork } from "../grades/earlier_work.ts";
 import { leaveGradesToEntry } from "../grades/roster_grades.ts";
@@ -14,70 +13,109 @@ import { IS_STAFF_MEMBER, isStaffOfCohort } from "./staff_members.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
 
-/** Finds the cohort with this join code. Undefined if the code is wrong or the cohort archived. */
+/** The cohort that a code admits to. */
+export interface CodeTarget {
+  readonly id: string;
+  readonly name: string;
+  /** The roster entry, if the code is from its personal link. */
+  readonly entry?: {
+    readonly id: string;
+    readonly name: string;
+    readonly email: string | null;
+    readonly learnerId: string | null;
+  };
+}
+
+/** Looks up a join code or a personal code. Undefined if it is wrong, or the cohort is archived. */
 export async function findCohortByCode(
   db: Database,
-  code: string,
-): Promise<{ id: string; name: string } | undefined> {
-  return await db.selectFrom("cohorts")
-    .where("join_code", "=", normalizeJoinCode(code))
+  typedCode: string,
+): Promise<CodeTarget | undefined> {
+  const code = normalizeJoinCode(typedCode);
+  const entry = await db.selectFrom("roster").where("personal_code", "=", code)
+    .select(["id", "name", "email", "learner_id as learnerId", "cohort_id as cohortId"])
+    .executeTakeFirst();
+  const cohort = await db.selectFrom("cohorts")
+    .where((each) => each("join_code", "=", code).or("id", "=", entry?.cohortId ?? null))
     .where("archived_at", "is", null)
     .select(["id", "name"])
     .executeTakeFirst();
+  return cohort !== undefined && entry !== undefined ? { ...cohort, entry } : cohort;
 }
 
-/** The cohort of a join code. */
-export interface JoinedCohort {
-  readonly id: string;
-  readonly name: string;
-  /** Set if the person is staff of the cohort or an owner, and therefore did not join. */
-  readonly isStaff?: true;
+export const WRONG_CODE_MESSAGE =
+  "No class has this join code. Ask your instructor for the current one.";
+export const USED_LINK_MESSAGE = "This personal link is no longer needed: it already belongs to " +
+  "an account. Sign in to that account. If you have none, tell your instructor.";
+export const REMOVED_MESSAGE =
+  "You were removed from this class. To return, ask its instructor to readmit you.";
+
+/** Explains why a learner cannot use a code; undefined if they can. */
+export async function findJoinRefusal(
+  db: Database,
+  { id: cohortId, name, entry }: CodeTarget,
+  learnerId: string,
+): Promise<string | undefined> {
+  if (await isStaffOfCohort(db, cohortId, learnerId)) {
+    return `You are staff of ${name}, so you were not added to its students. To see what they ` +
+      'see, open the class and choose "View as student".';
+  }
+  if (await isRemoved(db, { cohortId, learnerId })) return REMOVED_MESSAGE;
+  if (entry === undefined || entry.learnerId === learnerId) return undefined;
+  if (entry.learnerId !== null) return USED_LINK_MESSAGE;
+  const ownEntry = await findEntryOfMember(db, { cohortId, learnerId });
+  return ownEntry && `This link is for ${entry.name}, but this account is on the class list as ` +
+      `${ownEntry.name}. If the account is not yours, sign out and open the link again.`;
 }
 
 /**
- * Adds a learner to the cohort with this join code. Joining twice changes nothing. Earlier
- * submissions count. The learner claims the roster entry with the same e-mail address, or otherwise
- * with the same name. The learner must exist: see `insertLearnerIfMissing`.
+ * Adds a learner to the cohort with this code. Joining twice changes nothing. They get a roster
+ * entry only with proof: a personal code, or an address that single sign-on has verified. The
+ * learner must exist: see `insertLearnerIfMissing`.
  *
- * @returns the cohort, or undefined if the code is wrong.
+ * @param typedEmail suggests a roster entry to staff: see `listOpenClaims`.
+ * @returns the cohort, or the reason why the learner has not joined.
  */
 export async function joinCohort(
   db: Database,
   code: string,
   learnerId: string,
-  email?: string,
-): Promise<JoinedCohort | undefined> {
+  typedEmail = "",
+): Promise<CodeTarget | { readonly message: string }> {
   return await inTransaction(db, async (transaction) => {
     const cohort = await findCohortByCode(transaction, code);
-    if (cohort === undefined) return undefined;
-    if (await isStaffOfCohort(transaction, cohort.id, learnerId)) {
-      return { ...cohort, isStaff: true };
+    if (cohort === undefined) return { message: WRONG_CODE_MESSAGE };
+    const message = await findJoinRefusal(transaction, cohort, learnerId);
+    if (message !== undefined) return { message };
+    const member = { cohortId: cohort.id, learnerId };
+    const email = normalizeEmail(typedEmail);
+    const takeEntry = async (): Promise<void> => {
+      if (cohort.entry === undefined) return await linkVerifiedMembers(transaction, member);
+      const link = { entryId: cohort.entry.id, learnerId };
+      await linkEntries(transaction, cohort.id, [link], { proof: "link" });
+    };
+    if (await isMember(transaction, cohort.id, learnerId)) {
+      await notifyOfNewDueTimes(transaction, cohort.id, takeEntry, [learnerId]);
     }
-    await enroll(transaction, { cohortId: cohort.id, learnerId, email });
+    await addMember(transaction, member, async () => {
+      if (isEmailAddress(email)) await updateMembership(transaction, member, { email });
+      await takeEntry();
+    });
     return cohort;
   });
 }
 
-/**
- * Adds a learner who has the join code to a cohort, as part of a transaction. Keeps the address
- * that they gave, so that a later import finds them.
- */
-export async function enroll(
-  transaction: Database,
-  member: MemberKey & { readonly email?: string },
-): Promise<void> {
-  const email = normalizeEmail(member.email ?? "");
-  await addMember(transaction, member, async () => {
-    if (isEmailAddress(email)) await updateMembership(transaction, member, { email });
-    await claimRosterEntry(transaction, member);
-  });
+export async function isRemoved(db: Database, member: MemberKey): Promise<boolean> {
+  const removal = await db.selectFrom("removals").where("cohort_id", "=", member.cohortId)
+    .where("learner_id", "=", member.learnerId).select("removed_at").executeTakeFirst();
+  return removal !== undefined;
 }
 
 /** Changes what is known about a member, as part of a transaction. */
 export async function updateMembership(
   transaction: Database,
   { cohortId, learnerId }: MemberKey,
-  values: Partial<Pick<MembershipTable, "email" | "separated_from">>,
+  values: Partial<Pick<MembershipTable, "email" | "separated_from" | "claim_rejected_at">>,
 ): Promise<void> {
   await transaction.updateTable("memberships").set(values)
     .where("cohort_id", "=", cohortId)
@@ -114,97 +152,12 @@ export async function addMember(
   await deliverAnnouncements(transaction, cohortId, learnerId);
 }
 
-/**
- * Links a learner to the roster entries with their e-mail address, in cohorts where they have no
- * entry yet.
- *
- * @returns whether the learner was linked to any entry.
- */
-export async function claimRosterEntriesByEmail(
-  db: Database,
-  learnerId: string,
-  email: string,
-): Promise<boolean> {
-  const cohorts = await db.selectFrom("memberships")
-    .where("learner_id", "=", learnerId)
-    .where(({ not }) => not(IS_STAFF_MEMBER))
-    .where(
-      "cohort_id",
-      "not in",
-      db.selectFrom("roster").where("learner_id", "=", learnerId).select("cohort_id"),
-    )
-    .select("cohort_id")
-    .execute();
-  let hasClaimed = false;
-  for (const { cohort_id: cohortId } of cohorts) {
-    await inTransaction(
-      db,
-      (transaction) =>
-        notifyOfNewDueTimes(transaction, cohortId, async () => {
-          if (await claimRosterEntry(transaction, { cohortId, learnerId, email })) {
-            hasClaimed = true;
-          }
-        }, [learnerId]),
-    );
-  }
-  return hasClaimed;
-}
-
-/**
- * Links a learner to their entry on a cohort's roster. Requires exactly one match, so that no
- * learner gets another person's entry. Skips an entry from which they were separated.
- *
- * @returns whether the learner was linked to an entry.
- */
-export async function claimRosterEntry(
-  db: Database,
-  { cohortId, learnerId, email }: { cohortId: string; learnerId: string; email?: string },
-): Promise<boolean> {
-  const entries = await db.selectFrom("roster")
-    .where("cohort_id", "=", cohortId)
-    .where("learner_id", "is", null)
-    .where(
-      "id",
-      "is distinct from",
-      db.selectFrom("memberships").where("cohort_id", "=", cohortId)
-        .where("learner_id", "=", learnerId).select("separated_from"),
-    )
-    .select(["id", "name", "email"])
-    .execute();
-  const learner = await db.selectFrom("learners").where("id", "=", learnerId).select("name")
-    .executeTakeFirstOrThrow();
-  const entriesByEmail = email === undefined
-    ? []
-    : entries.filter((entry) =>
-      entry.email !== null && normalizeEmail(entry.email) === normalizeEmail(email)
-    );
-  // Compare names only with entries without an e-mail address, since anybody can type a name.
-  const entriesByName = entries.filter((entry) =>
-    entry.email === null && nameKey(entry.name) === nameKey(learner.name)
-  );
-  const matchingEntries = entriesByEmail.length > 0 ? entriesByEmail : entriesByName;
-  if (matchingEntries.length !== 1) return false;
-  const [{ id }] = matchingEntries;
-  await db.updateTable("roster").set({ learner_id: learnerId }).where("id", "=", id).execute();
-  await transferEntryHoldings(db, cohortId);
-  return true;
-}
-
-/** Removes a member from a cohort. Keeps their work, grades, extensions and roster entry. */
-export async function removeMember(
-  db: Database,
-  member: MemberKey,
-  actorId: string,
-): Promise<void> {
-  await inTransaction(db, (transaction) => endMembership(transaction, member, actorId));
-}
-
 export interface MemberKey {
   readonly cohortId: string;
   readonly learnerId: string;
 }
 
-/** Like `removeMember`, but as part of a transaction. */
+/** Ends a membership, as part of a transaction. Keeps work, grades, extensions and roster entry. */
 export async function endMembership(
   transaction: Database,
   { cohortId, learnerId }: MemberKey,

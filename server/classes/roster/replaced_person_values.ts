@@ -97,7 +97,7 @@ function searchChanges(cohortId: string, { entryId }: Person): AuditSearch {
 
 /** The audit log's actions for each action of the form after which a row is gone. */
 const ROW_ENDING_ACTIONS = new Map<string, AuditSearch["actions"]>([
-  ["merge", ["roster.merge", "account.merge"]],
+  ["merge", ["roster.merge"]],
   ["remove", ["roster.remove", "member.remove"]],
 ]);
 

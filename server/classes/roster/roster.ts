@@ -9,12 +9,12 @@ import {
   haveOnlyNumberInCommon,
   matchPeople,
   nameKey,
-  type PersonMatch,
   shareWord,
   stripNumberSign,
   studentNumberKey,
 } from "./match_people.ts";
-import { matchMembers, type RosterRow, toRosterRow, type UnlistedMember } from "./match_members.ts";
+import { linkVerifiedMembers } from "./link_entries.ts";
+import { revokePersonalLink } from "./personal_links.ts";
 import { assertSectionCount } from "../sections/change_sections.ts";
 import {
   carrySectionTimes,
@@ -23,7 +23,7 @@ import {
 } from "../sections/renamed_sections.ts";
 import { memoize } from "../due_times/memoize.ts";
 import { respellSection } from "../sections/section_name.ts";
-import { listSections, readSectionsOfPeople, readSectionTimes } from "../sections/sections.ts";
+import { listSections, readSectionTimes } from "../sections/sections.ts";
 import type { MemberKey } from "./members.ts";
 
 /** A person as listed on a roster. */
@@ -32,6 +32,17 @@ export interface RosterEntry {
   readonly email: string | null;
   readonly studentNumber?: string | null;
   readonly section?: string | null;
+}
+
+/** A stored entry, as needed for matching. */
+export interface RosterRow extends RosterEntry {
+  readonly id: string;
+  readonly learnerId: string | null;
+}
+
+export function toRosterRow(row: RosterTable): RosterRow {
+  const { id, name, email, student_number: studentNumber, learner_id: learnerId } = row;
+  return { id, name, email, studentNumber, learnerId, section: row.section };
 }
 
 /** Planned change of the roster for one person in an imported file. */
@@ -52,8 +63,6 @@ export interface PlannedRosterEntry {
   readonly conflict?: string;
   /** Name of the person on the roster, if the file has another name. */
   readonly knownName?: string;
-  /** The member who claimed this entry, if any. */
-  readonly joined?: { readonly name: string; readonly by: PersonMatch<unknown>["matchedBy"] };
 }
 
 interface ImportPlan {
@@ -62,8 +71,6 @@ interface ImportPlan {
   readonly added: readonly RosterRow[];
   /** Existing entries that the file changes, with their new data. */
   readonly updated: readonly RosterRow[];
-  /** Members who are probably a person on the roster, by the id of the roster entry. */
-  readonly joined: ReadonlyMap<string, PersonMatch<UnlistedMember>>;
 }
 
 /** Returns what an import would change, without changing anything. */
@@ -80,7 +87,6 @@ const ROWS_PER_INSERT = 500;
 
 /**
  * Adds people to the roster. Existing entries get missing data, newer addresses and newer sections.
- * Matches existing members to their entries to avoid duplicates.
  *
  * @returns the number of new entries.
  */
@@ -92,7 +98,7 @@ export async function importRoster(
 ): Promise<number> {
   return await inTransaction(db, async (transaction) => {
     const plan = await createImportPlan(transaction, cohortId, entries);
-    const { added, updated, joined } = plan;
+    const { added, updated } = plan;
     const sectionChanges = plan.entries.flatMap(({ sectionChange }) => sectionChange ?? []);
     const renames = await findSectionRenames(transaction, cohortId, sectionChanges);
     const addedAt = new Date().toISOString();
@@ -103,7 +109,7 @@ export async function importRoster(
       email,
       student_number: studentNumber ?? null,
       section: section ?? null,
-      learner_id: joined.get(id)?.known.id ?? null,
+      learner_id: null,
       added_at: addedAt,
     }));
     for (let start = 0; start < rows.length; start += ROWS_PER_INSERT) {
@@ -111,17 +117,13 @@ export async function importRoster(
         .execute();
     }
     for (const { id, name, email, studentNumber, section } of updated) {
+      await revokePersonalLink(transaction, id, email);
       await transaction.updateTable("roster").where("id", "=", id)
         .set({ name, email, student_number: studentNumber, section }).execute();
     }
-    const newIds = new Set(rows.map(({ id }) => id));
-    for (const [id, { known }] of joined) {
-      if (newIds.has(id)) continue;
-      await transaction.updateTable("roster").where("id", "=", id)
-        .set({ learner_id: known.id }).execute();
-    }
     await transferEntryHoldings(transaction, cohortId);
     await carrySectionTimes(transaction, cohortId, renames, actorId);
+    await linkVerifiedMembers(transaction, { cohortId });
     if (entries.some(({ section }) => section)) await assertSectionCount(transaction, cohortId);
     const moved = plan.entries.filter(({ oldSection }) => oldSection !== undefined).length;
     const detail = { people: rows.length, ...moved > 0 && { moved } };
@@ -141,8 +143,8 @@ export async function listRoster(db: Database, cohortId: string): Promise<Roster
 }
 
 /**
- * Links a member to the roster entry that matches their data at a learning platform, and adds
- * missing data to it. Adds an entry if there is none. Part of a transaction.
+ * Links a member to the roster entry that matches trusted data, such as a learning platform's, and
+ * adds missing data to it. Adds an entry if there is none. Part of a transaction.
  */
 export async function placeOnRoster(
   transaction: Database,
@@ -157,6 +159,7 @@ export async function placeOnRoster(
     name: existingEntry?.name ?? entry.name,
     email: existingEntry?.email ?? entry.email,
     student_number: existingEntry?.studentNumber ?? entry.studentNumber ?? null,
+    section: existingEntry?.section ?? entry.section ?? null,
     learner_id: learnerId,
   };
   if (existingEntry !== undefined) {
@@ -186,34 +189,22 @@ async function createImportPlan(
     const row = matches.get(entry)?.known;
     return row === undefined ? planNewEntry(entry, index) : planKnownEntry(entry, row, index);
   });
-  const importedRows = new Map(plannedEntries.map(({ row }) => [row.id, row]));
-  const allRows = new Map<string, RosterRow>([
-    ...rows.map((row) => [row.id, row] as const),
-    ...importedRows,
-  ]);
-  const joined = await matchMembers(db, cohortId, [...allRows.values()]);
-  const sections = await readSectionsOfPeople(db, cohortId);
+  const sections = new Map(rows.map(({ id, section }) => [id, section]));
   return {
     entries: plannedEntries.map(({ row, ...planned }) => {
-      const match = joined.get(row.id);
-      const oldSection = sections.get(row.learnerId ?? row.id) ??
-        sections.get(match?.known.id ?? "");
-      const isKnown = planned.change !== "new" || match !== undefined;
+      const oldSection = sections.get(row.id);
       const to = planned.entry.section;
       return {
         ...planned,
-        ...isKnown && to && { sectionChange: { from: oldSection ?? null, to } },
+        ...planned.change !== "new" && to && { sectionChange: { from: oldSection ?? null, to } },
         ...oldSection && row.section && oldSection !== row.section && { oldSection },
         ...nameKey(row.name) !== nameKey(planned.entry.name) && { knownName: row.name },
-        joined: match && { name: match.known.name, by: match.matchedBy },
       };
     }),
     added: plannedEntries.filter(({ change }) => change === "new").map(({ row }) => row),
     updated: plannedEntries.filter(({ change }) => change !== "new" && change !== "unchanged").map((
       { row },
     ) => row),
-    // Leave out people who are not in the file.
-    joined: new Map([...joined].filter(([id]) => importedRows.has(id))),
   };
 }
 

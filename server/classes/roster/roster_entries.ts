@@ -5,8 +5,10 @@ import { newId } from "../../new_id.ts";
 import { notifyOfNewDueTimes } from "../due_times/notify_due_times.ts";
 import { removeRepeatedExtensions } from "../due_times/transfer_roster_extensions.ts";
 import { removeReplacedRosterGrades } from "../grades/roster_grades.ts";
-import { HOLDING_TABLES, leaveHoldingsToAccount, transferEntryHoldings } from "./entry_holdings.ts";
-import { endMembership, updateMembership } from "./members.ts";
+import { HOLDING_TABLES, transferEntryHoldings } from "./entry_holdings.ts";
+import { linkVerifiedMembers } from "./link_entries.ts";
+import { updateMembership } from "./members.ts";
+import { revokePersonalLink } from "./personal_links.ts";
 import type { RosterEntry } from "./roster.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
 import { refreshStandings } from "../grades/standings.ts";
@@ -34,7 +36,9 @@ export async function changeRosterEntry(
 ): Promise<string> {
   const { entry, ...key } = person;
   return await inTransaction(db, async (transaction) => {
+    if (key.entryId !== null) await revokePersonalLink(transaction, key.entryId, entry.email);
     const id = await storeRosterEntry(transaction, cohortId, key, entry);
+    await linkVerifiedMembers(transaction, { cohortId });
     const detail = { entry: id };
     await recordAudit(transaction, { actorId, action: "roster.change", subject: cohortId, detail });
     return id;
@@ -45,30 +49,32 @@ export async function changeRosterEntry(
  * Merges two rows of the same person, of whom at most one has joined. The first one's data wins,
  * and the second one adds missing fields.
  *
- * @returns the id of the entry; undefined, with nothing changed, if both people have accounts.
+ * @throws LoweredScoresError if the merge lowers a score but must not. Then nothing changes.
  */
 export async function mergePeople(
   db: Database,
   cohortId: string,
   [first, second]: readonly [PersonKey, PersonKey],
-  actorId: string,
-): Promise<string | undefined> {
-  if (first.learnerId !== null && second.learnerId !== null) return undefined;
+  options: CohortChangeOptions,
+): Promise<void> {
+  if (first.learnerId !== null && second.learnerId !== null) {
+    throw new RangeError("Cannot merge two people who both have an account");
+  }
   const person = {
     entryIds: [first.entryId, second.entryId],
     learnerId: first.learnerId ?? second.learnerId,
   };
-  return await inTransaction(
+  await runCohortChange(
     db,
-    (transaction) => mergeRosterEntries(transaction, cohortId, person, actorId),
+    cohortId,
+    options,
+    (transaction) => mergeRosterEntries(transaction, cohortId, person, options.actorId),
   );
 }
 
 /**
  * Makes one roster entry of a person's entries, and links it to their account, as part of a
  * transaction. The first entry's data wins.
- *
- * @returns the id of the entry; undefined if the person has none.
  */
 export async function mergeRosterEntries(
   transaction: Database,
@@ -78,7 +84,7 @@ export async function mergeRosterEntries(
     readonly learnerId: string | null;
   },
   actorId: string,
-): Promise<string | undefined> {
+): Promise<void> {
   const rows = await transaction.selectFrom("roster")
     .where("cohort_id", "=", cohortId)
     .where("id", "in", entryIds)
@@ -91,7 +97,7 @@ export async function mergeRosterEntries(
   }
   const person = { entryId: keptEntry?.id ?? null, learnerId };
   await removeRepeatedExtensions(transaction, cohortId, person);
-  if (keptEntry === undefined) return undefined;
+  if (keptEntry === undefined) return;
   const entry = {
     name: keptEntry.name,
     email: keptEntry.email ?? other?.email ?? null,
@@ -107,7 +113,6 @@ export async function mergeRosterEntries(
     .execute();
   const detail = { entry: keptEntry.id, merged: other?.id };
   await recordAudit(transaction, { actorId, action: "roster.merge", subject: cohortId, detail });
-  return keptEntry.id;
 }
 
 /** Deletes a roster entry. Everything that refers to it then refers to another one. */
@@ -124,7 +129,7 @@ async function replaceEntry(db: Database, entry: RosterTable, otherId: string): 
 
 /**
  * Separates a roster entry from the account that claimed it. Both are kept. The entry takes its
- * holdings and its address along, and only an instructor can match the two again.
+ * holdings and its address along, and gets a new personal link.
  *
  * @throws LoweredScoresError if the account has fewer points without the holdings, and scores must
  * not fall.
@@ -143,7 +148,7 @@ export async function separateAccount(
       .executeTakeFirst();
     if (entry === undefined || entry.learner_id === null) return;
     const member = { cohortId, learnerId: entry.learner_id };
-    await transaction.updateTable("roster").set({ learner_id: null })
+    await transaction.updateTable("roster").set({ learner_id: null, personal_code: null })
       .where("id", "=", entryId).execute();
     for (const table of HOLDING_TABLES) {
       await transaction.updateTable(table).set({ learner_id: null })
@@ -159,31 +164,6 @@ export async function separateAccount(
     await refreshStandings(transaction, member);
     const detail = { entry: entryId, joined: false };
     await recordAudit(transaction, { actorId, action: "roster.change", subject: cohortId, detail });
-  });
-}
-
-/**
- * Removes a person from the roster and from the cohort. Their account keeps its work, grades and
- * extensions, which count again if it returns.
- */
-export async function removePerson(
-  db: Database,
-  cohortId: string,
-  { entryId, learnerId }: PersonKey,
-  actorId: string,
-): Promise<void> {
-  await inTransaction(db, async (transaction) => {
-    if (learnerId !== null) await endMembership(transaction, { cohortId, learnerId }, actorId);
-    if (entryId === null) return;
-    await leaveHoldingsToAccount(transaction, cohortId, { entryId, learnerId });
-    const removedEntry = await transaction.deleteFrom("roster")
-      .where("cohort_id", "=", cohortId)
-      .where("id", "=", entryId)
-      .returning("id")
-      .executeTakeFirst();
-    if (removedEntry === undefined) return;
-    const detail = { entry: entryId, account: learnerId ?? undefined };
-    await recordAudit(transaction, { actorId, action: "roster.remove", subject: cohortId, detail });
   });
 }
 

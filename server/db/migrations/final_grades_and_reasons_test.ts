@@ -7,8 +7,6 @@ import { up } from "./0050_final_grades_and_reasons.ts";
 
 const RELEASED_STATE = [
   "alter table cohorts drop column counts_until",
-  "alter table extensions drop column hides_reason",
-  "alter table overrides drop column hides_reason",
   "insert into learners (id, name, created_at) values ('ada', '', '')",
   `insert into cohorts (id, name, time_zone, join_code, created_at, late_rule, late_percent,
     hidden_names, solutions_open, archived_at)
@@ -33,6 +31,6 @@ Deno.test("the migration keeps the work that counted, and hides reasons that cam
 
     const standing = await db.selectFrom("standings").selectAll().executeTakeFirstOrThrow();
     assert.deepEqual([standing.attempts, standing.last_at], [1, "2029"]);
-    const extensions = await db.selectFrom("extensions").orderBy("id").selectAll().execute();
-    assert.deepEqual(extensions.map(({ hides_reason }) => hides_reason), [0, 1]);
+    const { rows } = await sql`select hides_reason from extensions order by id`.execute(db);
+    assert.deepEqual(rows.map((row) => row.hides_reason), [0, 1]);
   }));

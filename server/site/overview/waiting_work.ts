@@ -1,6 +1,6 @@
 import { formatCount } from "@/lib/format_count.ts";
 import type { CohortExerciseEntry } from "@/server/classes/load_cohort.ts";
-import { countUnlistedMembers } from "@/server/classes/roster/count_unlisted_members.ts";
+import { describeWaiting, listOpenClaims } from "@/server/classes/roster/open_claims.ts";
 import { matrixUrl } from "@/lib/matrix_view.ts";
 import { needsCheckoff, readCheckoffStates } from "@/server/classes/checkoffs/checkoff_states.ts";
 import type { Schedule } from "@/server/classes/due_times/schedule.ts";
@@ -29,7 +29,7 @@ export interface OverviewScope {
 
 /**
  * Lists what waits for staff, the urgent first. Assistants only get what they can do. Gradebooks,
- * regrades, findings and unlisted members concern the whole cohort, whatever the section.
+ * regrades, findings and open claims concern the whole cohort, whatever the section.
  */
 export async function listWaitingWork(
   db: Database,
@@ -38,10 +38,11 @@ export async function listWaitingWork(
 ): Promise<WaitingWork[]> {
   const { cohortId, exercises } = scope;
   const checkoffs = await listWaitingCheckoffs(db, scope);
-  if (!isInstructor) return checkoffs;
+  const claims = await listWaitingMembers(db, cohortId);
+  if (!isInstructor) return [...claims, ...checkoffs];
   return [
     ...await listGradebookWork(db, cohortId),
-    ...await listUnlistedMembers(db, cohortId),
+    ...claims,
     ...await listFinishedDryRuns(db, cohortId, exercises),
     ...await listFindings(db, cohortId, exercises),
     ...checkoffs,
@@ -112,11 +113,10 @@ async function listWaitingCheckoffs(db: Database, scope: OverviewScope): Promise
   }];
 }
 
-async function listUnlistedMembers(db: Database, cohortId: string): Promise<WaitingWork[]> {
-  const count = await countUnlistedMembers(db, cohortId);
-  if (count === 0) return [];
-  const text = `${formatCount(count, "member")} ${count === 1 ? "is" : "are"} not on the roster`;
-  return [{ text, href: matrixUrl(cohortId, { progress: "not on roster" }) }];
+async function listWaitingMembers(db: Database, cohortId: string): Promise<WaitingWork[]> {
+  const { length } = await listOpenClaims(db, cohortId);
+  if (length === 0) return [];
+  return [{ text: describeWaiting(length), href: `/teach/cohorts/${cohortId}/people/claims` }];
 }
 
 async function listMissingPeople(

@@ -14,8 +14,12 @@ const WRITABLE_ROUTES = [
   "/teach/cohorts/:id/people/actions",
   "/teach/submissions/:id",
 ];
-/** An imported archive would be a real class. */
-const CLOSED_ROUTES = ["/teach/cohorts/:id/exports/archive", "/teach/regrade"];
+/** An imported archive would be a real class, and a personal link would admit a real student. */
+const CLOSED_ROUTES = [
+  "/teach/cohorts/:id/exports/archive",
+  "/teach/cohorts/:id/people/links",
+  "/teach/regrade",
+];
 
 const REFUSAL =
   "The sample class is made up, so it has no accounts, regrades or archive, and its " +

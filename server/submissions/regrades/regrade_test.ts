@@ -7,7 +7,8 @@ import {
 import { listAudit } from "@/server/audit/audit.ts";
 import { type CohortSettings, createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { joinCohort, removeMember } from "@/server/classes/roster/members.ts";
+import { joinCohort } from "@/server/classes/roster/members.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
 import { enqueueSubmission, leaseSubmission, storeVerdict } from "../queue/queue.ts";

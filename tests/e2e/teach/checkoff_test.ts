@@ -20,6 +20,8 @@ Deno.test("an instructor opens a checkoff from the list, and saves a mark", asyn
     const code = await page.getByText(/^[A-Z2-9]{4}-[A-Z2-9]{4}$/).textContent();
     await learner.page.goto(`${site.url}/account/sign-up?code=${code}`);
     await learner.page.getByLabel("Your name").fill("Ada Lovelace");
+    await learner.page.getByLabel("E-mail address").fill(`${crypto.randomUUID()}@uni.example`);
+    await learner.page.getByLabel("Password").fill("correct horse battery");
     await learner.page.getByRole("button", { name: "Create account" }).click();
     await learner.page.waitForURL((url) => !url.pathname.includes("sign-up"));
     await passExercise(learner.page, "vector-clock");

@@ -37,6 +37,8 @@ async function makeCohort(page: Page): Promise<{ home: string; code: string }> {
 async function join(page: Page, code: string): Promise<void> {
   await page.goto(`${site.url}/account/sign-up?code=${code}`);
   await page.getByLabel("Your name").fill("Ada Lovelace");
+  await page.getByLabel("E-mail address").fill(`${crypto.randomUUID()}@uni.example`);
+  await page.getByLabel("Password").fill("correct horse battery");
   await page.getByRole("button", { name: "Create account" }).click();
   await page.waitForURL((url) => !url.pathname.includes("sign-up"));
 }

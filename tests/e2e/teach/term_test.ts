@@ -155,7 +155,12 @@ async function joinAndSubmit(code: string): Promise<Map<string, string>> {
   }
   for (const [index, name] of joiningStudents.entries()) {
     const student = createBrowserClient(site.url);
-    const body = new URLSearchParams({ name, code, email: "", password: "" });
+    const body = new URLSearchParams({
+      name,
+      code,
+      email: `${index}@home.example`,
+      password: "correct horse battery",
+    });
     const headers = { origin: site.url };
     const joined = await student(`${site.url}/account/sign-up`, { method: "POST", headers, body });
     assert.equal(joined.status, 303, await joined.text());

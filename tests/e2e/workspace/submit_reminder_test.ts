@@ -18,7 +18,12 @@ Deno.test("the reminder to submit appears with the first draft and goes away aft
     const created = await post("/teach/cohorts/new", { name: "A", timeZone: "UTC", preset: "all" });
     const code = (await created.text()).match(/sign-up\?code=([\w-]+)/)![1];
     await page.context().clearCookies();
-    await post("/account/sign-up", { code, name: "Ada", email: "", password: "" });
+    await post("/account/sign-up", {
+      code,
+      name: "Ada",
+      email: "reminded@uni.example",
+      password: "correct horse battery",
+    });
     const reminder = page.getByText(/Run doesn't count/);
     const urgent = page.getByText("You've passed the public checks, but Run doesn't count").first();
 

@@ -151,7 +151,7 @@ Deno.test("a refused form can be sent again once the cause is gone", () =>
   inScene(async ({ guest, ada, db }) => {
     const oldPage = await guest.browser.visit(`${SITE}/account/sign-up`);
     const signUp = () => guest.press(oldPage, "Create account", { ...BOB, email: ADA.email });
-    assert.match((await signUp()).text, /cannot be used/);
+    assert.match((await signUp()).text, /already has an account/);
     await db.deleteFrom("passwords").where("learner_id", "=", ada.id).execute();
 
     await signUp();

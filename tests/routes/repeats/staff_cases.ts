@@ -10,6 +10,7 @@ import { createToken } from "./account_cases.ts";
 import { shareRun, storeAttempt } from "./learner_cases.ts";
 import { type RepeatCase, type RepeatCases, type Scene, slug } from "./scene.ts";
 import type { Fields } from "./visitor.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 
 /** A button on a page of the class, and what the owner types before pressing it. */
 type Step = readonly [path: string, button: string, fields?: Fields];
@@ -110,6 +111,24 @@ export const STAFF_CASES: RepeatCases = {
   "POST /teach/cohorts/:id/people/:person, remove": editPia("Remove from the roster"),
   "POST /teach/cohorts/:id/people/:person, merge": (scene) =>
     editPia("Merge", { other: scene.ada.id })(scene),
+  "POST /teach/cohorts/:id/people/claims": async (scene) => {
+    await importRoster(scene.db, scene.cohortId, [{ name: "Ada", email: null }], "owner");
+    return await inClass(["/people/claims", "Confirm"])(scene);
+  },
+  "POST /teach/cohorts/:id/people/links": async (scene) => {
+    Object.assign(scene.services, { sendsMail: true });
+    await importRoster(
+      scene.db,
+      scene.cohortId,
+      [{ name: "Pia", email: "p@uni.example" }],
+      "owner",
+    );
+    return await inClass(["/people", "E-mail the unused links"])(scene);
+  },
+  "POST /teach/cohorts/:id/people, readmit": async (scene) => {
+    await removeMember(scene.db, { cohortId: scene.cohortId, learnerId: scene.ada.id }, "owner");
+    return await inClass(["/people", "button[value=readmit]"])(scene);
+  },
   "POST /student-view, start": inClass(["", "View as student"]),
   "POST /student-view, end": async ({ owner, cohort }) => {
     await owner.press(cohort, "View as student");

@@ -69,10 +69,12 @@ const REQUESTS: readonly AuditedRequest[] = [
   }, "excuse.give"],
   ["/teach/cohorts/:id/extensions", { remove: ":extension" }, "excuse.remove"],
   ["/teach/cohorts/:id/people/import", { text: "Cyd", deed: "import" }, "roster.import"],
+  ["/teach/cohorts/:id/people/claims", { "claim-ada": "none" }, "claim.reject"],
   ["/teach/cohorts/:id/people/:person", { action: "change", name: "Cyd Ray" }, "roster.change"],
   ["/teach/cohorts/:id/people/:person", { action: "merge", other: "ada" }, "roster.merge"],
   ["/teach/cohorts/:id/people/:person", { action: "remove" }, "roster.remove"],
   ["/teach/cohorts/:id/clock-times", { typed: "current" }, "cohort.change"],
+  ["/teach/cohorts/:id/people", { deed: "readmit", learner: "ada" }, "member.readmit"],
   ["/teach/cohorts/:id/people", { deed: "code" }, "cohort.code"],
   ["/teach/cohorts/:id/learners/:learner", GRADE, "grade.override"],
   [
@@ -92,15 +94,16 @@ const REQUESTS: readonly AuditedRequest[] = [
   ["/teach/regrade/:id", { action: "cancel" }, "regrade.cancel"],
   ["/teach/regrade/:id", { action: "resume" }, "regrade.resume"],
   ["/teach/regrade/:id", { action: "apply", policy: "never lower" }, "regrade.apply"],
-  ["/teach/cohorts/:id/people", { deed: "remove", learner: "ada" }, "member.remove"],
+  ["/teach/cohorts/:id/people/:person", { action: "remove" }, "member.remove"],
 ];
 
-/** Routes with their own tests, since they need a token, a file or a course, or change nothing real. */
+/** Routes with their own tests, since they need a token, a file, a course or e-mail, or change nothing real. */
 const TESTED_ELSEWHERE = [
   "/teach",
   "/teach/open",
   "/teach/sample",
   "/teach/cohorts/import",
+  "/teach/cohorts/:id/people/links",
   "/teach/platforms",
   "/teach/cohorts/:id/exports",
 ];

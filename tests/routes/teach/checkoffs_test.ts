@@ -17,6 +17,7 @@ import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 const { slug } = FAKE_EXERCISE;
 const AT = "2026-11-25T10:00:00.000Z";
@@ -86,7 +87,7 @@ Deno.test("an assistant's marks move learners through the list", () =>
 
 Deno.test("People and the gradebook files follow the newest mark, unless a student is excused", () =>
   withFakeSite(async (site) => {
-    const { home, pathOf } = await makeCohort(site);
+    const { id, home, pathOf } = await makeCohort(site);
     const { read, send } = await signIn(site, "owner");
     const readView = async (query = ""): Promise<MatrixView> =>
       JSON.parse(await read(`${home}/matrix?progress=needs+checkoff&${query}`));
@@ -97,6 +98,7 @@ Deno.test("People and the gradebook files follow the newest mark, unless a stude
         .map((row) => row["Vector clocks (checkoff)"]);
     const text = "Name,Email,Section\nBob,b@x.org,A\nCyd,c@x.org,B\nlearner,l@x.org,A";
     await send(`${home}/people/import`, { deed: "import", text });
+    await confirmClaims(site.db, id);
     const [unmarkedFile, { revision }] = [await readFile("table&checkoffs=on"), await readView()];
     assert.deepEqual(await listNeeding(), []);
     assert.deepEqual(await listNeeding(`exercise=${slug}`), ["Bob", "learner"]);

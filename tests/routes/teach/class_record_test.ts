@@ -10,7 +10,8 @@ import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
 import { readCohortScores } from "@/server/classes/grades/lowered_scores.ts";
 import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
-import { addMember, removeMember } from "@/server/classes/roster/members.ts";
+import { addMember } from "@/server/classes/roster/members.ts";
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
 import { listRoster } from "@/server/classes/roster/roster.ts";
 import { mergePeople, separateAccount } from "@/server/classes/roster/roster_entries.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
@@ -155,7 +156,7 @@ test(
     const entryId = await findEntryId(db, id);
 
     const rows = [{ entryId, learnerId: null }, { entryId: null, learnerId: "back" }] as const;
-    await mergePeople(db, id, rows, "owner");
+    await mergePeople(db, id, rows, ACTOR);
 
     assert.equal(await listScores(db, id), "back 40");
     assert.match(await readNotes(db, "back"), /counts 40 of 100.*You opened the solution/s);

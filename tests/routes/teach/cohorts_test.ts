@@ -210,7 +210,7 @@ Deno.test("every change of a cohort is logged with its author", () =>
     await send(`${home}/settings`, { ...SETTINGS, deed: "change", lateRule: "refuse" });
     await send(`${home}/settings`, { deed: "archive" });
     await send(`${home}/people`, { deed: "code" });
-    await send(`${home}/people`, { deed: "remove", learner: "ada" });
+    await send(`${home}/people/ada`, { action: "remove" });
     await send(`${home}/exercises`, { [`use-${FAKE_EXERCISE.slug}`]: "" });
 
     const lines = await listAudit(db, { limit: 9 });

@@ -7,6 +7,7 @@ import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { listAudit } from "@/server/audit/audit.ts";
 import { setManualGrade } from "@/server/classes/grades/manual_grades.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 /** Creates a cohort with one member, whose name looks like a formula. */
 async function makeCohort({ db }: FakeSite, slugs = [FAKE_EXERCISE.slug]): Promise<string> {
@@ -186,6 +187,7 @@ Deno.test("missing work counts as 0 in a gradebook once it is due, if the instru
     const { read } = await openTeaching(site);
     const columns = { cohort_id: id, added_at: "" };
     await site.db.insertInto("roster").values({ id: "1", name: "Nobody", ...columns }).execute();
+    await confirmClaims(site.db, id);
     const scoreOfNobody = async (dueAt: string | null, query: string) => {
       await site.db.updateTable("cohort_exercises").set({ due_at: dueAt }).execute();
       const path = `/teach/cohorts/${id}/exports/grades?format=table&${query}`;

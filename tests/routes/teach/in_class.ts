@@ -12,6 +12,7 @@ import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 const { slug } = FAKE_EXERCISE;
 
@@ -24,6 +25,7 @@ async function open(site: FakeSite) {
     dueAt: "2020-01-20T12:00:00.000Z",
   });
   await importRoster(db, id, [{ name: "Müller, Pia", email: "pia@uni.example" }], "owner");
+  await confirmClaims(db, id);
   const signIn = async (role: "owner" | "assistant") => {
     const headers = await createVisitorHeaders(site, role);
     return async (path: string, fields?: Record<string, string>) => {
@@ -41,6 +43,7 @@ async function open(site: FakeSite) {
   const join = async (name: string) => {
     await insertLearnerIfMissing(db, { id: name, name, createdAt: "" });
     await joinCohort(db, (await findCohort(db, id))!.join_code, name);
+    await confirmClaims(db, id);
   };
   const passOn = async (day: number) => {
     const [id, createdAt] = [`s${day}`, `2020-01-${day}T10:00:00.000Z`];

@@ -64,9 +64,10 @@ Deno.test("a student of another class needs a password, and keeps the class with
   withFakeSite(async (site) => {
     const { other, pat, settings, link, mayWrite } = await invite(site);
     await pat("/account/sign-up", {
-      name: "Pat",
+      ...PAT,
       code: (await findCohort(site.db, other))!.join_code,
     });
+    await site.db.deleteFrom("passwords").execute();
     assert.match((await pat(link, {})).html, /Choose a password/);
     await pat("/account/password", PAT);
     assert.match((await pat(link)).html, /Join as <bdi[^>]*>Pat/);
@@ -83,7 +84,7 @@ Deno.test("a link refuses students, also by their address, and ends when revoked
   withFakeSite(async (site) => {
     const { id, pat, settings, createLink, link } = await invite(site);
     const [stranger, code] = [openBrowser(site), (await findCohort(site.db, id))!.join_code];
-    await pat("/account/sign-up", { ...PAT, password: "", code });
+    await pat("/account/sign-up", { ...PAT, code });
     assert.equal((await pat(link, {})).status, 403);
     assert.equal((await stranger(link, { ...PAT, email: " PAT@uni.example" })).status, 403);
 

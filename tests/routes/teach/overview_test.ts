@@ -113,9 +113,9 @@ Deno.test("every count leads to a list of that many people, also within a sectio
     await act(["Ada", "Cyd", "Dan"], { action: "section", "new-section": "A" });
     await act(["Cyd"], { action: "excuse", [`excuse-${slug}`]: "on", reason: "Ill" });
 
-    // Passed, not passed yet, not begun (if any), excused, mistakes, not on the roster, not joined.
+    // Passed, not passed yet, not begun (if any), excused, mistakes, not joined.
     for (
-      const [query, counts] of [["", [2, 2, 1, 1, 1, 1, 6, 2]], ["?section=A", [1, 1, 1, 1, 6, 1]]]
+      const [query, counts] of [["", [2, 2, 1, 1, 1, 1, 2]], ["?section=A", [1, 1, 1, 1, 1]]]
     ) {
       const links = [
         ...(await read(home + query)).matchAll(/href="([^"]*people\?[^"]*)"[^>]*>(\d+) /g),

@@ -3,7 +3,6 @@ import { leaveRemainsToClasses } from "@/server/accounts/class_remains.ts";
 import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
-import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { mergePeople } from "@/server/classes/roster/roster_entries.ts";
 import { FAKE_EXERCISE } from "@/tests/server/with_fake_site.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
@@ -48,7 +47,7 @@ Deno.test("an excuse is stored once, and removing it ends it even after a merge"
     await mergePeople(db, id, [{ entryId: pia.id, learnerId: null }, {
       entryId: null,
       learnerId: "ada",
-    }], "owner");
+    }], { actorId: "owner" });
     const rows = await listExtensions(db, { learnerId: "ada" });
     assert.deepEqual(rows.map(({ reason }) => reason), ["Ill", "Away"]);
     assert.equal(await unread("ada"), "You are excused");
@@ -58,16 +57,6 @@ Deno.test("an excuse is stored once, and removing it ends it even after a merge"
 
     assert.deepEqual(await listExtensions(db, {}), []);
     assert.match(await unread("ada"), /^You are no longer excused. Now due 20 Jan/);
-  }));
-
-Deno.test("an excuse from before the roster's import stays on the roster when the member leaves", () =>
-  inClass(async ({ db, id, ask }) => {
-    await ask(ACTIONS, EXCUSE);
-    await importRoster(db, id, [{ name: "ada", email: null }], "owner");
-
-    await ask("/people", { deed: "remove", learner: "ada" });
-
-    assert.match((await ask("/exports/grades?format=canvas")).html, /^ada,+EX/m);
   }));
 
 Deno.test("deleting an account does not uncover the manual grade below an excuse", () =>

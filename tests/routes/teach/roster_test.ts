@@ -1,14 +1,13 @@
 import assert from "node:assert/strict";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
-import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
+import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
-import { setPassword } from "@/server/accounts/credentials.ts";
-import { inTransaction } from "@/server/db/in_transaction.ts";
 import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 /** The roster pages of a cohort, with functions that send requests as its instructor. */
 interface RosterPages extends FakeSite {
@@ -92,6 +91,7 @@ Deno.test("learners who joined before the roster was imported are recognized, an
         'Name,Email,Student number\n"Weiß, Jörg",,s1\n"O\'Neill, Siobhán",,s2\nBob Ray,,s3\n',
       ]),
     );
+    await confirmClaims(pages.db, pages.people.split("/")[3]);
 
     assert.deepEqual(await exportRoster(pages), [
       "Ada Byron,,Ada Byron,joined,",
@@ -224,6 +224,7 @@ Deno.test("an instructor can remove every person of a roster, and learners keep 
     };
     await enqueueSubmission(db, { id: "s1", learnerId: "Ann", learnerName: "Ann", ...work });
     await importFile(pages, new Blob(["name\nAnn\nCyd\n"]));
+    await confirmClaims(db, pages.people.split("/")[3]);
 
     for (const name of ["Ann", "Bob", "Cyd"]) {
       const address = await findPerson(pages, name);
@@ -234,115 +235,4 @@ Deno.test("an instructor can remove every person of a roster, and learners keep 
     assert.deepEqual(await exportRoster(pages), []);
     const submissions = await db.selectFrom("submissions").select("learner_id").execute();
     assert.deepEqual(submissions.map(({ learner_id }) => learner_id), ["Ann"]);
-  }));
-
-Deno.test("the roster offers to merge learners whose names it expects", () =>
-  inCohort(async (pages) => {
-    const { send, read, people } = pages;
-    await importFile(
-      pages,
-      new Blob(["name,email\nAnn Lee,ann@uni.example\nBob,bob@uni.example\n"]),
-    );
-    // Anyone can choose any name, so a name alone does not claim a roster entry.
-    await pages.join("Ann Lee", "Bob");
-
-    const html = await read(people);
-    assert.match(html, /2 people seem to be listed twice/);
-    const [, name, value] = /name="(same-[^"]+)" value="(Ann Lee)"/.exec(html)!;
-    await send(people, { deed: "merge", [name]: value });
-
-    assert.match(await read(people), /1 person seems to be listed twice/);
-    assert.deepEqual(await exportRoster(pages), [
-      "Ann Lee,ann@uni.example,Ann Lee,joined,",
-      "Bob,bob@uni.example,,,",
-      "Bob,,Bob,joined,",
-    ]);
-  }));
-
-Deno.test("a learner who adds the roster's address later gets their roster entry", () =>
-  inCohort(async (pages) => {
-    const { db } = pages;
-    await importFile(pages, new Blob(["name,email\nJörg Weiß,jweiss@uni.example\n"]));
-    await pages.join("joe");
-
-    const password = { email: "jweiss@uni.example", hash: "", changed_at: "2026" };
-    await inTransaction(
-      db,
-      (transaction) => setPassword(transaction, { learner_id: "joe", ...password }),
-    );
-
-    assert.deepEqual(await exportRoster(pages), ["Jörg Weiß,jweiss@uni.example,joe,joined,"]);
-  }));
-
-Deno.test("a learner picks their name from the roster, and is listed once", () =>
-  inCohort(async (pages) => {
-    const { db, people, sessions, get, post } = pages;
-    await importFile(pages, new Blob(["name,email\nJörg Weiß,\nEve Stone,eve@uni.example\n"]));
-    await pages.join("max", "eve2");
-    const asLearner = async (learnerId: string) => {
-      await promoteToAccount(db, learnerId, { since: "2026" });
-      const request = new Request("http://localhost:8000/");
-      const session = await sessions.signIn(request, {
-        ...{ learnerId, role: "learner", means: "code" },
-      });
-      const headers = { cookie: session.split(";")[0] };
-      const pick = async (name: string) => {
-        const html = await (await get("/account", { headers })).text();
-        const roster = new RegExp(`<option value="([^"]+)">${name}<`).exec(html)?.[1];
-        if (roster !== undefined) {
-          await post("/account", { headers, body: new URLSearchParams({ roster }) });
-        }
-        return roster !== undefined;
-      };
-      return pick;
-    };
-
-    const max = await asLearner("max");
-    assert.equal(await max("Jörg Weiß"), true);
-    assert.equal(await max("Eve Stone"), false);
-    // The address would prove that this is Eve. Without it, an instructor has to confirm it.
-    assert.equal(await (await asLearner("eve2"))("Eve Stone"), true);
-
-    assert.deepEqual(await exportRoster(pages), [
-      "Eve Stone,eve@uni.example,,,",
-      "Eve Stone,,Eve Stone,joined,",
-      "Jörg Weiß,,Jörg Weiß,joined,",
-    ]);
-    assert.match(await pages.read(people), /1 person seems to be listed twice/);
-  }));
-
-Deno.test("a student who joins under another name is found by the university's address, and listed once", () =>
-  inCohort(async (pages) => {
-    const { db, people, post, get } = pages;
-    await importFile(
-      pages,
-      new Blob(["name,email\nJörg Weiß,jweiss@uni.example\nEve Stone,eve@uni.example\n"]),
-    );
-    const { join_code: code } = (await findCohort(db, people.split("/")[3]))!;
-    const signUp = async (fields: Record<string, string>) => {
-      const joined = await post("/account/sign-up", { body: new URLSearchParams(fields) });
-      assert.equal(joined.status, 303);
-      return { cookie: joined.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ") };
-    };
-
-    await signUp({ name: "Joe", code, email: "JWeiss@uni.example", password: "" });
-    const headers = await signUp({ name: "Eve Stone", code });
-    const send = (email: string) =>
-      post("/account", { headers, body: new URLSearchParams({ "roster-email": email }) });
-    assert.match(
-      await (await get("/account", { headers })).text(),
-      /Find your name on the class list/,
-    );
-    assert.match(await (await get("/exercises", { headers })).text(), /Find your name/);
-    assert.equal((await send("jweiss@uni.example")).status, 422);
-    assert.equal((await send("eve@uni.example")).status, 303);
-
-    assert.deepEqual(await exportRoster(pages), [
-      "Eve Stone,eve@uni.example,Eve Stone,joined,",
-      "Jörg Weiß,jweiss@uni.example,Joe,joined,",
-    ]);
-    assert.doesNotMatch(
-      await (await get("/account", { headers })).text(),
-      /Find your name on the class list/,
-    );
   }));

@@ -9,6 +9,7 @@ import { agreeToLosses, fillForm } from "@/tests/support/fill_form.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 type Fields = Readonly<Record<string, string>>;
 
@@ -95,6 +96,8 @@ for (
 ) {
   testInClass(`${page} asks before a new section lowers a score`, async (pages) => {
     const { db, id, read, send, saveTimes, readScore } = pages;
+    await send("people/import", { deed: "import", text: "name\nada" });
+    await confirmClaims(db, id);
     await saveTimes({ "section-0": "Early", [LAB_TIME]: PAST });
     assert.match(await read("exercises"), /Empty sections with due times: &quot;Early&quot;/);
     const question = await send(page, move);
@@ -114,6 +117,8 @@ for (
 
 testInClass("the roster's export reads back, and its preview shows moves", async (pages) => {
   const text = await pages.read("people/export");
+  await pages.send("people/import", { text, deed: "import" });
+  await confirmClaims(pages.db, pages.id);
   await pages.send("people/ada", { action: "change", name: "ada", section: "B" });
   assert.match(await pages.send("people/import", { text }), /moves from B to Lab T/);
 });

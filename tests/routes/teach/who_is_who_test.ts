@@ -1,129 +1,25 @@
 import assert from "node:assert/strict";
-import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { createCohort, findCohort, setCohortExercise } from "@/server/classes/cohorts.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
-import { listGrades } from "@/server/classes/grades/grades.ts";
 import { listActiveManualGrades, setManualGrade } from "@/server/classes/grades/manual_grades.ts";
-import { refreshStandings } from "@/server/classes/grades/standings.ts";
-import { listPeople } from "@/server/classes/roster/list_people.ts";
-import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { insertIdentity } from "@/server/accounts/credentials.ts";
 import { findMailAddress } from "@/server/notifications/mail_queue.ts";
-import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_fake_site.ts";
-import { agreeToLosses, fillForm } from "@/tests/support/fill_form.ts";
-import { stopClock } from "@/tests/support/stop_clock.ts";
+import { agreeToLosses } from "@/tests/support/fill_form.ts";
 import { assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
-import { toTimeFields } from "@/tests/support/to_time_fields.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
+import { ADA, type Course, EXTEND, inCourse, on, PASSWORD, SETTINGS, SLUG } from "./course.ts";
 
-const SLUG = FAKE_EXERCISE.slug;
-const ADA = "ada@uni.example";
-const PASSWORD = "correct horse battery";
-const SETTINGS = {
-  name: "Autumn",
-  timeZone: "UTC",
-  lateRule: "percent",
-  latePercent: 10,
-  hiddenNames: "all",
-  solutionsOpen: "due",
-} as const;
-const EXTEND = { action: "extend", deed: "save", reason: "Ill" };
 const COPIED = { state: "failed", score: 0, reason: "Copied", actorId: "eve" } as const;
 
-/** Returns noon of a day in January 2020. The exercise is due on the tenth. */
-const on = (day: number) => `2020-01-${day}T12:00:00.000Z`;
-
-function readCookies(response: Response): string {
-  return response.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
-}
-
-/** A cohort, with what its instructor and its learners can do. */
-class Course {
-  constructor(
-    readonly site: FakeSite,
-    readonly id: string,
-    readonly code: string,
-    readonly cookie: string,
-  ) {}
-
-  async read(path: string, cookie = this.cookie): Promise<string> {
-    return await (await this.site.get(this.#resolve(path), { headers: { cookie } })).text();
-  }
-
-  async send(path: string, fields: Record<string, string>, cookie = this.cookie) {
-    const [url, headers] = [this.#resolve(path), { cookie }];
-    const body = await fillForm(this.site.get, url, fields, headers);
-    const response = await this.site.post(url, { headers, body });
-    return { status: response.status, html: await response.text(), cookie: readCookies(response) };
-  }
-
-  #resolve(path: string): string {
-    return path.startsWith("/") ? path : `/teach/cohorts/${this.id}/${path}`;
-  }
-
-  async join(name: string, email = "", password = "") {
-    const fields = { code: this.code, name, email, password };
-    const { cookie } = await this.send("/account/sign-up", fields, "");
-    const { id } = await this.site.db.selectFrom("learners").where("name", "=", name).select("id")
-      .executeTakeFirstOrThrow();
-    return { id, cookie };
-  }
-
-  /** Imports a person, and returns the id of their entry. */
-  async list(name: string, email: string | null): Promise<string> {
-    await importRoster(this.site.db, this.id, [{ name, email }], "eve");
-    return (await listRoster(this.site.db, this.id)).find((entry) => entry.name === name)!.id;
-  }
-
-  async extend(days: number, ...ids: string[]): Promise<void> {
-    const people = Object.fromEntries(ids.map((id) => [`learner-${id}`, "on"]));
-    const { status } = await this.send("people/actions", { ...people, ...EXTEND, days: `${days}` });
-    assert.equal(status, 303);
-  }
-
-  async pass(learnerId: string, created_at: string): Promise<void> {
-    const { db } = this.site;
-    const id = `${created_at} ${learnerId}`;
-    const submission = { id, learner_id: learnerId, slug: SLUG, source: "", created_at };
-    await db.insertInto("submissions").values({ ...submission, state: "done", turn: 0, deaths: 0 })
-      .execute();
-    await db.insertInto("verdicts")
-      .values({ submission_id: id, verdict: "passed", score: 100, json: "{}", created_at })
-      .execute();
-    await refreshStandings(db, { learnerId });
-  }
-
-  /** Returns each member's own name, score and due time. */
-  async grades() {
-    return (await listGrades(this.site.db, this.id))
-      .map(({ learnerName, score, dueAt }) => [learnerName, score, dueAt]);
-  }
-
-  /** Returns each person's name on the roster, and that of their account. */
-  async people() {
-    return (await listPeople(this.site.db, this.id))
-      .map(({ name, member }) => [name, member?.name]);
-  }
-}
-
-async function inCourse(body: (course: Course) => Promise<void>): Promise<void> {
-  await withFakeSite(async (site) => {
-    const token = await createInstructorToken(site.dataDir);
-    const signedIn = await site.post("/teach/open", { body: new URLSearchParams({ token }) });
-    const id = await createCohort(site.db, SETTINGS, { actorId: "eve", slugs: [] });
-    const exercise = { cohort_id: id, slug: SLUG, opens_at: null, due_at: on(10) };
-    await setCohortExercise(site.db, exercise, "eve");
-    const { join_code } = (await findCohort(site.db, id))!;
-    await body(new Course(site, id, join_code, readCookies(signedIn)));
-  });
-}
-
-Deno.test("the address given at joining gets e-mail, and a later import matches by it", () =>
+Deno.test("the address given at joining gets e-mail, and suggests an entry of a later import", () =>
   inCourse(async (course) => {
     const { id } = await course.join("dragon", "Ada@Uni.example");
     assert.equal(await findMailAddress(course.site.db, id), ADA);
 
     await course.list("Ada King", ADA);
+    assert.deepEqual(await course.people(), [["Ada King", undefined], ["dragon", "dragon"]]);
+    await confirmClaims(course.site.db, course.id);
 
     assert.deepEqual(await course.people(), [["Ada King", "dragon"]]);
     const details = await course.read("exports/grades?format=csv");
@@ -132,7 +28,7 @@ Deno.test("the address given at joining gets e-mail, and a later import matches 
 
 Deno.test("a refused sign-up stores nothing", () =>
   inCourse(async (course) => {
-    await course.join("Ada", ADA, PASSWORD);
+    await course.join("Ada", ADA);
     for (const email of [ADA, "comma@uni,example", "<bob@uni.example>"]) {
       const fields = { code: course.code, name: "Bob", email, password: PASSWORD };
       assert.match((await course.send("/account/sign-up", fields, "")).html, /role="alert"/);
@@ -141,98 +37,39 @@ Deno.test("a refused sign-up stores nothing", () =>
     assert.deepEqual(await bobs.execute(), []);
   }));
 
-Deno.test("a learner who joins again sees a warning, and a merge moves all their work", () =>
+Deno.test("a merge asks before a grade of the entry lowers a score", () =>
   inCourse(async (course) => {
-    await course.list("Ada King", ADA);
-    const first = await course.join("Ada", ADA);
-    await course.pass(first.id, on(13));
-    const second = await course.join("Ada again", ADA);
-    await course.extend(2, first.id, second.id);
-    await course.extend(1, second.id);
-    assert.match(await course.read("/account", second.cookie), /this is a second account/);
-    assert.doesNotMatch(await course.read("/account", first.cookie), /second account/);
-    assert.match(
-      await course.read("people"),
-      /Ada King<\/bdi>, who joined again as <bdi[^>]*>Ada again/,
-    );
+    const entryId = await course.list("Ada King", ADA);
+    await deleteAfterGrade(course, "Ada");
+    const { id } = await course.claim("dragon");
+    await course.pass(id, on(10));
 
-    await course.send("people", { deed: "merge", [`second-${second.id}`]: second.id });
-
-    assert.deepEqual(await course.people(), [["Ada King", "Ada again"]]);
-    assert.deepEqual(await course.grades(), [["Ada again", 100, on(13)]]);
-    assert.doesNotMatch(await course.read("/account", second.cookie), /second account/);
-  }));
-
-Deno.test("a merge keeps the account with a password, and asks before a grade lowers a score", () =>
-  inCourse(async (course) => {
-    const first = await course.join("Ada", ADA, PASSWORD);
-    const second = await course.join("Ada again");
-    await course.pass(second.id, on(10));
-    const key = { cohortId: course.id, learnerId: first.id, slug: SLUG };
-    const grade = { state: "failed", score: 30, reason: "On paper", actorId: "eve" } as const;
-    await setManualGrade(course.site.db, key, grade);
-
-    const path = `people/${second.id}`;
-    const { html } = await course.send(path, { action: "merge", other: first.id });
-    assert.match(html, /30 instead of 100/);
+    const { html } = await course.send(`people/${id}`, { action: "merge", other: entryId });
+    assert.match(html, /0 instead of 100/);
     assert.equal((await course.people()).length, 2);
-    await course.send(path, agreeToLosses(html));
+    await course.send(`people/${id}`, agreeToLosses(html));
 
-    assert.deepEqual(await course.grades(), [["Ada", 30, on(10)]]);
+    assert.deepEqual(await course.grades(), [["dragon", 0, on(10)]]);
   }));
 
-Deno.test("the list of duplicates merges nobody whose score would fall", () =>
+Deno.test("staff cannot merge two accounts", () =>
   inCourse(async (course) => {
-    await course.list("Ada King", ADA);
-    const [first, second] = [await course.join("Ada", ADA), await course.join("Ada again", ADA)];
-    await course.pass(second.id, on(10));
-    const key = { cohortId: course.id, learnerId: first.id, slug: SLUG };
-    await setManualGrade(course.site.db, key, COPIED);
+    const [ada, bob] = [await course.join("Ada"), await course.join("Bob")];
 
-    const { html } = await course.send("people", {
-      deed: "merge",
-      [`second-${second.id}`]: second.id,
-    });
-
-    assert.match(html, /Ada King was not merged, since that would lower a score/);
-    assert.deepEqual(await course.grades(), [["Ada", 0, on(10)], ["Ada again", 100, on(10)]]);
-  }));
-
-Deno.test("work from before the opening time does not count through a second account", () =>
-  inCourse(async (course) => {
-    using clock = stopClock(Date.now());
-    await course.send("exercises", toTimeFields(SLUG, { opens: "2999-01-01T12:00" }));
-    const first = await course.join("Ada");
-    await course.pass(first.id, new Date(clock.nowMs += 1_000).toISOString());
-    clock.nowMs += 1_000;
-    const second = await course.join("Ada again");
-
-    await course.send(`people/${first.id}`, { action: "merge", other: second.id });
-    assert.deepEqual(await course.grades(), [["Ada again", 0, null]]);
-
-    await course.send("exercises", toTimeFields(SLUG, {}));
-    assert.deepEqual(await course.grades(), [["Ada again", 100, null]]);
-  }));
-
-Deno.test("a merge is refused with the reason if neither account can be dissolved", () =>
-  inCourse(async (course) => {
-    const [ada, bob] = [await course.join("Ada", ADA, PASSWORD), await course.join("Bob")];
-    const { db } = course.site;
-    const other = await createCohort(db, SETTINGS, { actorId: "eve", slugs: [] });
-    await course.send("/account", { code: (await findCohort(db, other))!.join_code }, bob.cookie);
+    await course.list("Cyd", null);
 
     const refusal = await course.send(`people/${ada.id}`, { action: "merge", other: bob.id });
 
     assert.equal(refusal.status, 422);
-    assert.match(refusal.html, /Ada has a password, and Bob is also in another class/);
-    assert.equal((await course.people()).length, 2);
+    assert.doesNotMatch(await course.read(`people/${ada.id}`), /Bob/);
+    assert.equal((await course.people()).length, 3);
   }));
 
 Deno.test("separating asks before it lowers a score, and the entry takes its extensions along", () =>
   inCourse(async (course) => {
     const entryId = await course.list("Ada King", ADA);
     await course.extend(2, entryId);
-    const bob = await course.join("Bob", ADA, PASSWORD);
+    const bob = await course.join("Bob", ADA);
     await course.extend(1, bob.id);
     await course.pass(bob.id, on(13));
 
@@ -269,20 +106,6 @@ Deno.test("an extension for both an entry and an account counts once, and both k
     assert.deepEqual(await course.grades(), [["Bob", 0, on(10)]]);
   }));
 
-Deno.test("a removed learner who returns has their extension again", () =>
-  inCourse(async (course) => {
-    const entryId = await course.list("Ada King", ADA);
-    const ada = await course.join("Ada", ADA);
-    await course.extend(2, ada.id);
-    await course.pass(ada.id, on(12));
-
-    await course.send(`people/${entryId}`, { action: "remove" });
-    assert.deepEqual(await course.people(), []);
-    await course.send("/account", { code: course.code }, ada.cookie);
-
-    assert.deepEqual(await course.grades(), [["Ada", 100, on(12)]]);
-  }));
-
 Deno.test("a gradebook has no 0 for a person who has not joined and still has time", () =>
   inCourse(async (course) => {
     const entryId = await course.list("Ada King", ADA);
@@ -312,6 +135,7 @@ Deno.test("staff do not join by code, and members who become staff leave all lis
 Deno.test("a learner from a learning platform is not told that they cannot sign in again", () =>
   inCourse(async (course) => {
     const { id, cookie } = await course.join("Ada");
+    await course.site.db.deleteFrom("passwords").execute();
     assert.match(await course.read("/account", cookie), /cannot sign in again/);
 
     const identity = { issuer: "https://moodle.example", subject: "7", created_at: on(10) };
@@ -419,30 +243,13 @@ Deno.test("a member without an entry gets one for a grade by hand, which staff c
     assert.deepEqual(await course.grades(), [["Ada", 100, on(10)]]);
   }));
 
-Deno.test("a removed member's grade by hand counts for the next account with their entry", () =>
-  inCourse(async (course) => {
-    await course.list("Ada King", ADA);
-    const { id } = await course.join("Ada", ADA);
-    await setManualGrade(
-      course.site.db,
-      { cohortId: course.id, learnerId: id, slug: SLUG },
-      COPIED,
-    );
-    await course.send("people", { deed: "remove", learner: id });
-
-    await course.pass((await course.join("Ada again", ADA)).id, on(10));
-
-    assert.deepEqual(await course.grades(), [["Ada again", 0, on(10)]]);
-  }));
-
 Deno.test("the audit log names nobody who has deleted their data", () =>
   inCourse(async (course) => {
     const entryId = await course.list("Mira Holm", "mira@uni.example");
     await course.extend(1, entryId);
     const double = await course.list("Mira Double", null);
     const spare = await course.list("Mira Spare", null);
-    await course.join("Mira first", "mira@uni.example");
-    const { id, cookie } = await course.join("Mira second", "mira@uni.example");
+    const { id, cookie } = await course.claim("Mira second", "mira@uni.example");
     const entry = { name: "Mira H.", email: "mira@uni.example", studentNumber: "mira-7" };
     await course.send(`people/${entryId}`, { action: "change", ...entry });
     for (const other of [double, id]) {
@@ -461,7 +268,7 @@ Deno.test("the audit log names nobody who has deleted their data", () =>
     const csv = await course.read("/teach/audit?format=csv");
     assert.match(
       csv,
-      /token\.revoke.*roster\.remove.*account\.merge.*roster\.merge.*roster\.change/s,
+      /token\.revoke.*roster\.remove.*roster\.merge.*roster\.change/s,
     );
     assert.doesNotMatch(csv + await course.read("/teach/audit"), /mira/i);
   }));

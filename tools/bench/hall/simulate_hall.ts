@@ -49,7 +49,7 @@ async function visit(
     await finished(response.resume());
     return response;
   };
-  const password = number % 2 === 0 ? "" : `the password of ${number}`;
+  const password = `the password of ${number}`;
   const email = `learner${number}@example.org`;
   const form = new URLSearchParams({ name: `Learner ${number}`, code: joinCode, email, password });
   await send("POST", "/account/sign-up", form);

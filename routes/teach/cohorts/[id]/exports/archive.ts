@@ -16,8 +16,8 @@ export const handler = define.handlers({
     const people = await listPeople(db, cohort.id);
     const exercises = await listCohortExerciseEntries(ctx, cohort.id);
     const obstacles = await listExportObstacles(db, { cohort, people, exercises });
-    // The archive contains the submissions with grader errors, so its copy can regrade them.
-    refuseExport(obstacles.filter(({ kind }) => kind !== "grader error"));
+    // The archive contains grader errors and open claims, so its copy can deal with them.
+    refuseExport(obstacles.filter(({ kind }) => kind !== "grader error" && kind !== "open claims"));
     const subject = cohort.id;
     await recordAudit(db, { actorId: actorIdOf(ctx), action: "cohort.export", subject });
     return createDownloadResponse(

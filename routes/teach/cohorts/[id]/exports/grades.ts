@@ -1,7 +1,11 @@
 import { HttpError } from "fresh";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { readCheckoffStates } from "@/server/classes/checkoffs/checkoff_states.ts";
-import { listExportObstacles, refuseExport } from "@/server/classes/grades/export_obstacles.ts";
+import {
+  listClaimObstacles,
+  listExportObstacles,
+  refuseExport,
+} from "@/server/classes/grades/export_obstacles.ts";
 import {
   type Grade,
   listGradePages,
@@ -33,7 +37,12 @@ export const handler = define.handlers({
     if (gradebook === undefined && format !== "csv" && format !== "json") {
       throw new HttpError(400, `Grades come as ${GRADEBOOK_FORMATS.join(", ")}, csv or json.`);
     }
-    if (gradebook !== undefined) refuseExport(await listExportObstacles(db, scope));
+    // Detailed grades leave out the scores that are pending, and need not wait for them.
+    refuseExport(
+      gradebook === undefined
+        ? await listClaimObstacles(db, cohort.id)
+        : await listExportObstacles(db, scope),
+    );
     const includesMarks = gradebook !== undefined && ctx.url.searchParams.get("checkoffs") === "on";
     await recordAudit(db, {
       actorId: actorIdOf(ctx),

@@ -1,11 +1,12 @@
 import { type Context, HttpError, page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
-import { fold } from "@/server/people/search_text.ts";
+import { createSimilaritySort } from "@/server/classes/roster/similarity_sort.ts";
+import { removePerson } from "@/server/classes/roster/removals.ts";
 import {
   changeRosterEntry,
+  mergePeople,
   type PersonKey,
-  removePerson,
   separateAccount,
 } from "@/server/classes/roster/roster_entries.ts";
 import { listPeople, type Person, personKey } from "@/server/classes/roster/list_people.ts";
@@ -25,7 +26,6 @@ import {
   RosterEntryForm,
   SeparateAccountForm,
 } from "@/server/classes/roster/PersonForms.tsx";
-import { mergeMembers, type MergeResult } from "@/server/accounts/merge_members.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import type { ScoreLoss } from "@/server/classes/grades/lowered_scores.ts";
 import {
@@ -49,11 +49,10 @@ import { SeenField } from "@/server/forms/SeenField.tsx";
 interface PageData {
   readonly cohort: StoredCohort;
   readonly person: Person;
-  /** People with whom this one could be merged. */
+  /** The other people of the cohort, those with a similar name first. */
   readonly others: readonly Person[];
   readonly sections: readonly string[];
   readonly draft?: RosterEntryDraft;
-  readonly mergeError?: string;
   /** Scores that the action would lower, and the titles of exercises by slug. */
   readonly lowered?: {
     readonly scores: readonly ScoreLoss[];
@@ -99,6 +98,9 @@ export const handler = define.handlers({
   },
 });
 
+const CANNOT_MERGE_MESSAGE = "Nothing was merged: the other person has left the list, or both " +
+  "have an account. Go back and reload the page.";
+
 /** Does the form's action. Returns the key of the person's row, or why nothing was saved. */
 async function changePerson(
   db: Database,
@@ -130,15 +132,13 @@ async function changePerson(
       return await changeRosterEntry(db, cohort.id, { ...toPersonKey(person), entry }, actorId);
     }
     case "merge": {
-      const other = others.find((each) => personKey(each) === readField("other"));
-      if (other === undefined) throw new HttpError(422, "Choose a person who is still there.");
+      const other = listMergeable(person, others)
+        .find((each) => personKey(each) === readField("other"));
+      if (other === undefined) throw new HttpError(422, CANNOT_MERGE_MESSAGE);
       const people = [toPersonKey(person), toPersonKey(other)] as const;
-      let result: MergeResult;
-      const scores = await tryCohortChange(async () => {
-        result = await mergeMembers(db, cohort.id, people, options);
-      });
+      const scores = await tryCohortChange(() => mergePeople(db, cohort.id, people, options));
       if (scores !== undefined) return { lowered: { scores, titles, otherKey: personKey(other) } };
-      return "error" in result! ? { mergeError: result.error } : result!.key;
+      return person.entryId ?? other.entryId!;
     }
     case "separate": {
       const { entryId } = person;
@@ -168,22 +168,19 @@ async function loadPersonPage(ctx: Context<State>, db: Database): Promise<PageDa
   if (person === undefined) throw new HttpError(404, "This person is not on the roster any more.");
   const others = people.filter((other) => other !== person);
   const sections = await listSections(db, cohort.id);
-  return { cohort, person, sections, others: sortBySimilarity(others, person) };
+  const namesOf = ({ name, member }: Person) => `${name} ${member?.name ?? ""}`;
+  const sortOthers = createSimilaritySort(others, namesOf);
+  return { cohort, person, sections, others: sortOthers(namesOf(person)) };
 }
 
-/** Sorts people by how similar their name is to this person's, most similar first. */
-function sortBySimilarity(others: readonly Person[], person: Person): Person[] {
-  const nameWordsOf = ({ name, member }: Person) =>
-    new Set(fold(`${name} ${member?.name ?? ""}`).match(/[\p{L}\p{N}]+/gu));
-  const words = nameWordsOf(person);
-  const sharedWordCounts = new Map(
-    others.map((each) => [each, words.intersection(nameWordsOf(each)).size]),
-  );
-  return others.toSorted((one, other) => sharedWordCounts.get(other)! - sharedWordCounts.get(one)!);
+/** Staff cannot merge two accounts, since one person would get the other's work. */
+function listMergeable(person: Person, others: readonly Person[]): readonly Person[] {
+  return person.member === null ? others : others.filter(({ member }) => member === null);
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, person, others, draft, mergeError, lowered } = data;
+  const { cohort, person, others, draft, lowered } = data;
+  const mergeable = listMergeable(person, others);
   const question = lowered && (
     <ConfirmLoweredScores
       scores={lowered.scores}
@@ -217,9 +214,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         >
           {draft && question}
         </RosterEntryForm>
-        {others.length > 0 && (
-          <MergePeopleForm person={person} others={others} error={mergeError} />
-        )}
+        {mergeable.length > 0 && <MergePeopleForm person={person} others={mergeable} />}
         {person.entryId !== null && person.member !== null && (
           <SeparateAccountForm person={person} />
         )}

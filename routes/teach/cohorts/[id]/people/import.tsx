@@ -1,4 +1,8 @@
-import { HttpError, page } from "fresh";
+import { type Context, HttpError, page } from "fresh";
+import type { StoredCohort } from "@/server/classes/cohorts.ts";
+import { mailPersonalLinks } from "@/server/classes/roster/personal_links.ts";
+import { listCourses } from "@/server/lti/courses.ts";
+import type { State } from "@/server/site/state.ts";
 import { Alert, FormError } from "@/components/Alert.tsx";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -67,12 +71,16 @@ export const handler = define.handlers({
       throw error;
     }
     const readField = toFieldReader(form);
+    const mailsLinks = await shouldMailLinks(ctx, cohort);
     let lowered: Preview["lowered"];
     if (readField("deed") === "import") {
       const pageUrl = `/teach/cohorts/${cohort.id}/people`;
-      let addedCount = 0;
+      let query = "";
       const change = async (transaction: Database): Promise<void> => {
-        addedCount = await importRoster(transaction, cohort.id, roster.entries, actorIdOf(ctx));
+        const actorId = actorIdOf(ctx);
+        query = `added=${await importRoster(transaction, cohort.id, roster.entries, actorId)}`;
+        const scope = { cohortId: cohort.id, recipients: "new" } as const;
+        if (mailsLinks) query += `&mailed=${await mailPersonalLinks(transaction, scope, actorId)}`;
       };
       const scores = await saveForm(db, {
         readField,
@@ -82,7 +90,7 @@ export const handler = define.handlers({
         save: (db) =>
           tryCohortChange(() => runCohortChange(db, cohort.id, readConsent(readField), change)),
       });
-      if (scores === undefined) return ctx.redirect(`${pageUrl}?added=${addedCount}`, 303);
+      if (scores === undefined) return ctx.redirect(`${pageUrl}?${query}`, 303);
       const exercises = await listCohortExerciseEntries(ctx, cohort.id);
       lowered = { scores, titles: new Map(exercises.map(({ slug, title }) => [slug, title])) };
     }
@@ -96,11 +104,19 @@ export const handler = define.handlers({
       planned,
       dueTimeNotes,
       lowered,
+      mailsLinks,
       packed: await encodeFileAsText(bytes),
     };
     return page<PageData>({ cohort, preview });
   },
 });
+
+/** The students of a connected course come through its platform, and need no link. */
+async function shouldMailLinks({ state }: Context<State>, cohort: StoredCohort): Promise<boolean> {
+  const { db, sendsMail } = state.services;
+  if (!sendsMail || cohort.archived_at !== null) return false;
+  return (await listCourses(db, cohort.id)).length === 0;
+}
 
 async function readUploadedFile(form: Awaited<ReturnType<typeof readForm>>) {
   const packedFile = decodeUtf8(form.get("packed"));
@@ -121,6 +137,7 @@ interface Preview {
   readonly roster: RosterFile;
   readonly planned: readonly PlannedRosterEntry[];
   readonly dueTimeNotes: readonly string[];
+  readonly mailsLinks: boolean;
   /** Scores that the import would lower, and the titles of exercises by slug. */
   readonly lowered?: { scores: readonly ScoreLoss[]; titles: ReadonlyMap<string, string> };
   /**
@@ -199,7 +216,7 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
   const newCount = planned.filter(({ change }) => change === "new").length;
   const alreadyListedCount = planned.length - newCount;
   const movedCount = planned.filter(({ oldSection }) => oldSection !== undefined).length;
-  const hasChanges = planned.some(({ change, joined }) => change !== "unchanged" || joined);
+  const hasChanges = planned.some(({ change }) => change !== "unchanged");
   // The question about scores comes later in the form, and must get the focus.
   const Summary = preview.lowered ? "div" : Alert;
   return (
@@ -222,6 +239,7 @@ function ImportPreview({ preview, id }: { preview: Preview; id: string }) {
               alreadyListedCount === 1 ? "is" : "are"
             } on the roster already. `}
           Nothing is stored yet.
+          {preview.mailsLinks && " When you import, new people get their personal link by e-mail."}
         </p>
       </Summary>
       {movedCount > 0 && (
@@ -341,7 +359,7 @@ function PlannedEntries({ planned }: { planned: Preview["planned"] }) {
 }
 
 function describeChange(planned: PlannedRosterEntry): string {
-  const { entry, change, knownName, oldEmail, oldSection, joined } = planned;
+  const { entry, change, knownName, oldEmail, oldSection } = planned;
   const existsText = knownName === undefined ? "exists" : `exists as ${knownName}`;
   const changeTexts = {
     new: "new",
@@ -353,7 +371,6 @@ function describeChange(planned: PlannedRosterEntry): string {
   return [
     changeTexts[change],
     oldSection && `moves from ${oldSection} to ${entry.section}`,
-    joined && `joined as ${joined.name} (same ${joined.by})`,
   ].filter(Boolean).join("; ");
 }
 

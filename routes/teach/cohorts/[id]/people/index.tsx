@@ -1,21 +1,19 @@
 import { type Context, HttpError, page } from "fresh";
 import type { ComponentChildren } from "preact";
-import { toFilterParams } from "@/lib/matrix_view.ts";
+import { formatCount } from "@/lib/format_count.ts";
 import { ActionResult } from "@/server/classes/actions/ActionResult.tsx";
 import { renewJoinCode } from "@/server/classes/cohorts.ts";
 import { MatrixPage, readMatrixPage } from "@/server/classes/grades/MatrixPage.tsx";
-import { findDuplicatePeople } from "@/server/classes/roster/match_members.ts";
-import { removeMember } from "@/server/classes/roster/members.ts";
-import { mergeMembers } from "@/server/accounts/merge_members.ts";
+import { describeWaiting, listOpenClaims } from "@/server/classes/roster/open_claims.ts";
+import { listRemovedPeople, readmit } from "@/server/classes/roster/removals.ts";
+import { RemovedPeople } from "@/server/classes/roster/RemovedPeople.tsx";
 import { listCourses } from "@/server/lti/courses.ts";
 import { readRosterUpdateNotes, RosterUpdateNotes } from "@/server/lti/RosterUpdateNotes.tsx";
 import { actorIdOf, createFieldReader, loadCohort } from "@/server/classes/load_cohort.ts";
 import { define } from "@/server/site/define.ts";
 import { importParticipants } from "@/server/lti/import_participants.ts";
-import { DuplicatesForm, nameDuplicateField } from "@/server/classes/roster/DuplicatesForm.tsx";
 import type { State } from "@/server/site/state.ts";
 import { listRosterGrades, withdrawRosterGrade } from "@/server/classes/grades/roster_grades.ts";
-import { tryCohortChange } from "@/server/classes/grades/LoweredScores.tsx";
 import { RosterGrades } from "@/server/classes/grades/RosterGrades.tsx";
 import { findNewestAudit } from "@/server/audit/audit.ts";
 import { type FieldReader, readSeenValues } from "@/server/forms/posted_form.ts";
@@ -23,6 +21,7 @@ import { saveForm } from "@/server/forms/save_form.ts";
 
 const GRADE_GONE_MESSAGE = "Nothing was changed: this grade was already withdrawn, or its " +
   "learner has returned. Reload the list, and look at the learner's page.";
+const ARCHIVED_MESSAGE = "This class is archived. To readmit somebody, restore it first.";
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -32,11 +31,10 @@ export const handler = define.handlers({
     const rosterGrades = await listRosterGrades(db, cohort.id);
     const exercises = rosterGrades.length > 0 ? await ctx.state.services.grading.exercises() : [];
     const list = await readMatrixPage(ctx, cohort);
-    // Finding duplicates is slow in a large cohort, so filtering and sorting do not repeat it.
-    const suggestsMerges = ctx.state.isInstructor && toFilterParams(list.view.asked).size === 0;
     return page({
       list,
-      duplicates: suggestsMerges ? await findDuplicatePeople(db, cohort.id) : [],
+      claimCount: (await listOpenClaims(db, cohort.id)).length,
+      removed: ctx.state.isInstructor ? await listRemovedPeople(db, cohort.id) : [],
       rosterGrades,
       titles: new Map(exercises.map(({ slug, title }) => [slug, title])),
       platform: courses.find(({ members_url }) => members_url !== null)?.platform,
@@ -56,14 +54,12 @@ export const handler = define.handlers({
         const addedCount = await importParticipants(ctx, cohort.id);
         return ctx.redirect(`/teach/cohorts/${cohort.id}/people?added=${addedCount}`, 303);
       }
-      case "remove": {
+      case "readmit": {
+        if (cohort.archived_at !== null) throw new HttpError(409, ARCHIVED_MESSAGE);
         const member = { cohortId: cohort.id, learnerId: readField("learner") };
-        await removeMember(db, member, actorIdOf(ctx));
+        await readmit(db, member, actorIdOf(ctx));
         break;
       }
-      case "merge":
-        await mergeConfirmedDuplicates(ctx, cohort.id, readField);
-        break;
       case "withdraw": {
         const grade = { cohortId: cohort.id, gradeId: readField("grade") };
         if (await withdrawRosterGrade(db, grade, actorIdOf(ctx))) break;
@@ -98,45 +94,11 @@ async function saveJoinCodeForm(
   });
 }
 
-/**
- * Merges the rows that the instructor has ticked.
- *
- * @throws HttpError 422 with the reasons, after all other merges, if some are refused.
- */
-async function mergeConfirmedDuplicates(
-  ctx: Context<State>,
-  cohortId: string,
-  readField: (name: string) => string,
-): Promise<void> {
-  const { db } = ctx.state.services;
-  const options = { actorId: actorIdOf(ctx), mayLowerScores: false };
-  const errors: string[] = [];
-  // A merge changes the rows of a person who is listed three times, so look again after each one.
-  const handledFields = new Set<string>();
-  for (;;) {
-    const duplicate = (await findDuplicatePeople(db, cohortId)).find((each) => {
-      const field = nameDuplicateField(each);
-      return !handledFields.has(field) && readField(field) === each.second.learnerId;
-    });
-    if (duplicate === undefined) break;
-    handledFields.add(nameDuplicateField(duplicate));
-    const { first, second } = duplicate;
-    const lowered = await tryCohortChange(async () => {
-      const result = await mergeMembers(db, cohortId, [first, second], options);
-      if ("error" in result) errors.push(result.error);
-    });
-    if (lowered === undefined) continue;
-    errors.push(
-      `${first.name} was not merged, since that would lower a score. To see which, choose ` +
-        '"Edit" on their row, and merge there.',
-    );
-  }
-  if (errors.length > 0) throw new HttpError(422, errors.join(" "));
-}
+const NOTICE_CLASS = "w-fit text-[0.9375rem] font-medium text-warn underline underline-offset-4";
 
 export default define.page<typeof handler>(({ data, state, url }) => {
-  const { duplicates, rosterGrades, titles, updateNotes } = data;
-  const added = url.searchParams.get("added") ?? "";
+  const { claimCount, removed, rosterGrades, titles, updateNotes } = data;
+  const [added, mailed] = ["added", "mailed"].map((name) => url.searchParams.get(name) ?? "");
   return (
     <MatrixPage data={data.list} state={state} platform={data.platform}>
       {/^\d{1,5}$/.test(added) && (
@@ -144,15 +106,30 @@ export default define.page<typeof handler>(({ data, state, url }) => {
           {added === "1" ? "1 person was added." : `${added} people were added.`}
         </p>
       )}
+      {/^\d{1,5}$/.test(mailed) && (
+        <p role="status" class="mt-4 font-medium text-good">
+          {`Sending ${formatCount(Number(mailed), "personal link")} by e-mail.`}
+        </p>
+      )}
       {url.searchParams.has("saved") && (
         <p role="status" class="mt-4 font-medium text-good">Saved.</p>
       )}
       <ActionResult params={url.searchParams} />
+      {claimCount > 0 && (
+        <p class="mt-2">
+          <a
+            href={`/teach/cohorts/${data.list.cohort.id}/people/claims`}
+            class={`touch ${NOTICE_CLASS}`}
+          >
+            {describeWaiting(claimCount)}
+          </a>
+        </p>
+      )}
       <Notice title="Notes from the course" count={updateNotes.length} isOpen={added !== ""}>
         <RosterUpdateNotes notes={updateNotes} />
       </Notice>
-      <Notice title="Suggested merges" count={duplicates.length} isOpen={added !== ""}>
-        <DuplicatesForm duplicates={duplicates} />
+      <Notice title="Removed" count={removed.length}>
+        <RemovedPeople people={removed} />
       </Notice>
       <Notice title="Kept grades" count={rosterGrades.length}>
         <RosterGrades grades={rosterGrades} titles={titles} mayWithdraw={state.isInstructor} />
@@ -171,7 +148,7 @@ function Notice({ title, count, isOpen, children }: {
   if (count === 0) return null;
   return (
     <details open={isOpen} class="mt-2">
-      <summary class="w-fit text-[0.9375rem] font-medium text-warn underline underline-offset-4">
+      <summary class={NOTICE_CLASS}>
         <h2 class="touch">{`${title} (${count})`}</h2>
       </summary>
       {children}

@@ -1,0 +1,34 @@
+import { Button } from "@/components/Button.tsx";
+import { TextField } from "@/components/Field.tsx";
+import type { OwnClaim } from "./own_claims.ts";
+
+/** Tells a member that staff have yet to confirm them, and lets them give the roster's address. */
+export function OwnClaims({ claims, error }: { claims: readonly OwnClaim[]; error?: string }) {
+  if (claims.length === 0) return null;
+  return (
+    <section class="mt-8 space-y-3 rounded-lg border-l-4 border-accent bg-panel px-4 py-4">
+      <h2 class="font-semibold">Waiting for confirmation</h2>
+      <p class="break-words text-[0.9375rem]">
+        The staff of <bdi>{claims.map(({ cohortName }) => cohortName).join(" and ")}</bdi>{" "}
+        will match your account with the class list. You can work in the meantime, and your work
+        will count. If you have a personal link, open it to skip the wait.
+      </p>
+      {claims.some(({ needsAddress }) => needsAddress) && (
+        <form method="post" class="flex flex-wrap items-start gap-3">
+          <div class="min-w-[14rem] flex-1">
+            <TextField
+              label="Your university e-mail address"
+              name="roster-email"
+              type="email"
+              required
+              autocomplete="email"
+              hint="The class list does not have the address that you gave."
+              error={error}
+            />
+          </div>
+          <Button kind="secondary" class="sm:mt-[1.625rem] sm:w-40">Find me</Button>
+        </form>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,99 @@
+/**
+ * The members who wait for a roster entry. Anybody can type a name or an address, so these only
+ * suggest an entry, and staff decide: see `settleClaims`.
+ */
+import { formatCount } from "@/lib/format_count.ts";
+import type { Database, RosterTable } from "@/server/db/schema.ts";
+import { normalizeEmail } from "@/server/learners/email_address.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
+import { selectUnlistedMembers } from "./link_entries.ts";
+import { nameKey, splitName } from "./match_people.ts";
+import { listRoster } from "./roster.ts";
+
+/** A member without a roster entry, with the name and addresses that they gave. */
+export interface Claimant {
+  readonly id: string;
+  readonly name: string;
+  readonly addresses: readonly string[];
+  readonly joinedAt: string;
+}
+
+export interface OpenClaim {
+  readonly member: Claimant;
+  /** Entries with the member's address, then those with their name. May have an account, or be none. */
+  readonly entries: readonly RosterTable[];
+  /** True if one free entry fits, no other member claims it, and nothing contradicts it. */
+  readonly isClear: boolean;
+}
+
+/**
+ * Lists the open claims of a cohort, sorted by name. A member who fits no entry also waits, as long
+ * as the roster has a free one that could be theirs.
+ */
+export async function listOpenClaims(db: Database, cohortId: string): Promise<OpenClaim[]> {
+  const members = await listClaimants(db, cohortId);
+  if (members.length === 0) return [];
+  const roster = await listRoster(db, cohortId);
+  const byAddress = Map.groupBy(roster, ({ email }) => normalizeEmail(email ?? ""));
+  const byName = Map.groupBy(roster, ({ name }) => toWordKey(name));
+  const awaited = roster.filter((entry) => entry.learner_id === null && !entry.account_deleted_at);
+  const claims = members.flatMap(({ separatedFrom, rejectedAt, ...member }) => {
+    const isPossible = ({ id, added_at }: RosterTable): boolean =>
+      id !== separatedFrom && (rejectedAt === null || added_at > rejectedAt);
+    const withAddress = member.addresses.flatMap((address) => byAddress.get(address) ?? []);
+    const withName = byName.get(toWordKey(member.name)) ?? [];
+    // The address tells namesakes apart.
+    const withBoth = withAddress.filter((entry) => withName.includes(entry));
+    const fitting = withBoth.length > 0 ? withAddress : [...withAddress, ...withName];
+    const entries = fitting.filter(isPossible);
+    return entries.length > 0 || awaited.some(isPossible) ? [{ member, entries }] : [];
+  });
+  const claimsByEntry = Map.groupBy(claims.flatMap(({ entries }) => entries), ({ id }) => id);
+  return claims.map(({ member, entries }) => ({
+    member,
+    entries,
+    isClear: entries.length === 1 && entries[0].learner_id === null &&
+      claimsByEntry.get(entries[0].id)!.length === 1 && agreesWithEntry(member, entries[0]),
+  }));
+}
+
+export function describeWaiting(claimCount: number): string {
+  const verb = claimCount === 1 ? "is" : "are";
+  return `${formatCount(claimCount, "student")} ${verb} waiting for confirmation`;
+}
+
+/** Returns a key that ignores accents, punctuation and the order of a name's words. */
+function toWordKey(name: string): string {
+  return splitName(name).toSorted().join(" ") || nameKey(name);
+}
+
+/** Returns whether the address is the entry's, and one name has all the words of the other. */
+function agreesWithEntry({ name, addresses }: Claimant, entry: RosterTable): boolean {
+  if (entry.email !== null && !addresses.includes(normalizeEmail(entry.email))) return false;
+  // An address stands in for the name of a person from a list without names.
+  if (entry.name === entry.email) return true;
+  const [typed, listed] = [name, entry.name].map((each) => new Set(splitName(each)));
+  return typed.size > 0 && (typed.isSubsetOf(listed) || typed.isSupersetOf(listed));
+}
+
+async function listClaimants(db: Database, cohortId: string) {
+  const rows = await selectUnlistedMembers(db)
+    .innerJoin("learners", "learners.id", "memberships.learner_id")
+    .leftJoin("passwords", "passwords.learner_id", "learners.id")
+    .where("memberships.cohort_id", "=", cohortId)
+    .orderBy("memberships.joined_at")
+    .orderBy("learners.id")
+    .select(["learners.id", "learners.name", "joined_at as joinedAt"])
+    .select(["separated_from as separatedFrom", "claim_rejected_at as rejectedAt"])
+    .select(["memberships.email as joinEmail", "passwords.email as signInEmail"])
+    .select(({ selectFrom }) =>
+      selectFrom("identities").whereRef("identities.learner_id", "=", "learners.id")
+        .select(({ fn }) => fn.max("verified_email").as("email")).as("verifiedEmail")
+    )
+    .execute();
+  return sortByName(rows).map(({ joinEmail, signInEmail, verifiedEmail, ...member }) => ({
+    ...member,
+    rejectedAt: member.rejectedAt ?? null,
+    addresses: [...new Set([verifiedEmail, joinEmail, signInEmail].flatMap((each) => each ?? []))],
+  }));
+}

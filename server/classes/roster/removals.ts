@@ -1,0 +1,101 @@
+/** Removes people from a cohort, and readmits them. */
+import { recordAudit } from "@/server/audit/audit.ts";
+import { inTransaction } from "@/server/db/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
+import { leaveHoldingsToAccount } from "./entry_holdings.ts";
+import { findEntryOfMember } from "./link_entries.ts";
+import { addMember, endMembership, type MemberKey, updateMembership } from "./members.ts";
+import { placeOnRoster, type RosterEntry } from "./roster.ts";
+import type { PersonKey } from "./roster_entries.ts";
+
+/**
+ * Removes a person from the roster and from the cohort. Their account keeps its work, grades and
+ * extensions, which count again if an instructor readmits it.
+ */
+export async function removePerson(
+  db: Database,
+  cohortId: string,
+  { entryId, learnerId }: PersonKey,
+  actorId: string,
+): Promise<void> {
+  await inTransaction(db, async (transaction) => {
+    if (learnerId !== null) {
+      await storeRemoval(transaction, { cohortId, learnerId });
+      await endMembership(transaction, { cohortId, learnerId }, actorId);
+    }
+    if (entryId === null) return;
+    await leaveHoldingsToAccount(transaction, cohortId, { entryId, learnerId });
+    const removedEntry = await transaction.deleteFrom("roster")
+      .where("cohort_id", "=", cohortId)
+      .where("id", "=", entryId)
+      .returning("id")
+      .executeTakeFirst();
+    if (removedEntry === undefined) return;
+    const detail = { entry: entryId, account: learnerId ?? undefined };
+    await recordAudit(transaction, { actorId, action: "roster.remove", subject: cohortId, detail });
+  });
+}
+
+async function storeRemoval(transaction: Database, member: MemberKey): Promise<void> {
+  const membership = await transaction.selectFrom("memberships")
+    .where("cohort_id", "=", member.cohortId).where("learner_id", "=", member.learnerId)
+    .select(["cohort_id", "learner_id", "email"]).executeTakeFirst();
+  if (membership === undefined) return;
+  const row = await findEntryOfMember(transaction, member);
+  const entry: RosterEntry | undefined = row &&
+    { name: row.name, email: row.email, studentNumber: row.student_number, section: row.section };
+  await transaction.insertInto("removals").values({
+    ...membership,
+    removed_at: new Date().toISOString(),
+    entry: entry === undefined ? null : JSON.stringify(entry),
+  }).execute();
+}
+
+/** A former member who can be readmitted. */
+export interface RemovedPerson {
+  readonly learnerId: string;
+  readonly name: string;
+  readonly email: string | null;
+  readonly removedAt: string;
+}
+
+/** Lists the removed members of a cohort, sorted by name. */
+export async function listRemovedPeople(db: Database, cohortId: string): Promise<RemovedPerson[]> {
+  const rows = await db.selectFrom("removals")
+    .innerJoin("learners", "learners.id", "removals.learner_id")
+    .where("cohort_id", "=", cohortId)
+    .select(["learner_id as learnerId", "name", "email", "entry", "removed_at as removedAt"])
+    .execute();
+  return sortByName(rows.map(({ entry, ...person }) => {
+    const { name, email } = parseEntry(entry) ?? person;
+    return { ...person, name, email };
+  }));
+}
+
+/** Makes a removed person a member again, with their roster entry. Ignores anybody else. */
+export async function readmit(db: Database, member: MemberKey, actorId: string): Promise<void> {
+  const { cohortId, learnerId } = member;
+  await inTransaction(db, async (transaction) => {
+    const removal = await transaction.deleteFrom("removals")
+      .where("cohort_id", "=", cohortId).where("learner_id", "=", learnerId)
+      .returning(["email", "entry"]).executeTakeFirst();
+    if (removal === undefined) return;
+    await addMember(transaction, member, async () => {
+      await updateMembership(transaction, member, { email: removal.email });
+      const entry = parseEntry(removal.entry);
+      if (entry !== undefined) await placeOnRoster(transaction, member, entry);
+    });
+    const detail = { cohort: cohortId };
+    await recordAudit(transaction, {
+      actorId,
+      action: "member.readmit",
+      subject: learnerId,
+      detail,
+    });
+  });
+}
+
+function parseEntry(json: string | null): RosterEntry | undefined {
+  return json === null ? undefined : JSON.parse(json);
+}
