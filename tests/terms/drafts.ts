@@ -57,10 +57,13 @@ export function compareDrafts(term: Term, cohort: Cohort, { rows }: MatrixView):
 /** Checks that an exercise's page reminds the student to submit when it should, and only then. */
 export function compareReminder(term: Term, account: Account, slug: Slug, text: string): void {
   const isOwn = (each: { slug: Slug }) => each.slug === slug;
+  const hasKeptPass = (cohort: Cohort) =>
+    !standingOf(cohort, { account }, slug).isByHand &&
+    countedSubmissionsOf(cohort, { account }, slug).some(({ result }) => result === 100);
   const isExpected = account.drafts.some(isOwn) && !account.submissions.some(isOwn) &&
     activeCohortsOf(term.cohorts, account).some((cohort) =>
       maySubmit([cohort], account, slug) && !hasOpenedSolution(cohort, account, slug) &&
-      !standingOf(cohort, findPerson(cohort, account), slug).isExcused
+      !standingOf(cohort, findPerson(cohort, account), slug).isExcused && !hasKeptPass(cohort)
     );
   assert.equal(text.includes("Not submitted yet."), isExpected, `${account.name}'s reminder`);
   if (isExpected) term.count("a member is reminded");

@@ -49,7 +49,10 @@ export async function openLink(term: Term, linked: LinkedCourse, student: Studen
   const account = await findAccount(term, student);
   student.account = student.platformAccount = account;
   Object.assign(account, { name: student.name, kind: "platform" });
-  if (earlier?.kind === "anonymous") mergeAccounts(term.cohorts, earlier, account);
+  if (earlier?.kind === "anonymous") {
+    await post(student.browser, "/account/guest-work", { whose: "mine" });
+    mergeAccounts(term.cohorts, earlier, account);
+  }
   const isAssistant = roles.get(student) === "assistant";
   if (isAssistant) staff.add(student);
   else staff.delete(student);
