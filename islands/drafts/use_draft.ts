@@ -18,6 +18,8 @@ export interface DraftState {
 export interface LearnerDraft extends DraftState {
   /** Must be called when the learner has changed the text. */
   edit(text: string): void;
+  /** Saves an unchanged text, but only if the server has said that no device has a draft. */
+  begin(text: string): void;
   /** Keeps the shown text or the other one, and deletes the second. */
   choose(choice: "shown" | "other"): void;
 }
@@ -76,6 +78,13 @@ export function useDraft(
       const replaced = [editor.text];
       editor.text = text;
       getPageDraft(name).edit(text, replaced);
+    },
+    begin(text) {
+      if (name === undefined) return;
+      const pageDraft = getPageDraft(name);
+      if (pageDraft.read().versions.length > 0 || !pageDraft.isOnServer) return;
+      editor.text = text;
+      pageDraft.edit(text, []);
     },
     choose(choice) {
       if (name === undefined || state.other === undefined) return;

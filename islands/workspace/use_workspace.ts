@@ -65,7 +65,12 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     layout.open("result");
     operation();
   };
-  const run = (): void => start(result.run);
+  const run = (): void =>
+    start(() => {
+      // Running the unchanged starter is work too, and staff know of work only by its draft.
+      if (exercise.needsSubmission) program.draft.begin(program.read());
+      result.run();
+    });
   const send = (): void => start(result.send);
   const openProgram = () => {
     layout.open("code");

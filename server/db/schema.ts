@@ -532,8 +532,9 @@ export interface StandingTable {
   /** Time of the submission that counts, or would without the manual grade; null if none does. */
   counted_at: string | null;
   attempts: number;
-  first_at: string;
-  last_at: string;
+  /** Times of the first and the last submission; null if there is only a manual grade. */
+  first_at: string | null;
+  last_at: string | null;
   passed_at: string | null;
   /** Number of submissions up to and including the first that passed. */
   attempts_to_pass: number | null;
@@ -648,6 +649,8 @@ export interface MistakeTable {
   is_starter: Generated<number>;
   /** The first stage that it fails, from 1, or one more than the last. Null if unknown. */
   stage: number | null;
+  /** Time of the last analysis before which it had no name. */
+  analyzed_ms: Generated<number | null>;
   /** Version of the families that it was compared with; null before that. */
   version: string | null;
   state: "queued" | "running" | "done";

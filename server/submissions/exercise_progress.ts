@@ -1,6 +1,7 @@
 import { isLessonDraft } from "@/lib/draft_name.ts";
 import { formatCount } from "@/lib/format_count.ts";
 import type { Database, ManualGradeTable } from "@/server/db/schema.ts";
+import { hasExcuse } from "@/server/classes/due_times/excuses.ts";
 import {
   type GradedAttempt,
   summarizeAttempts,
@@ -23,7 +24,7 @@ export interface ExerciseProgress {
 
 type Attempt = GradedAttempt & { readonly slug: string; readonly language: string };
 type Draft = { readonly slug: string; readonly begun_at: string | null };
-type Grade = Pick<ManualGradeTable, "id" | "slug" | "state" | "score" | "created_at">;
+type Grade = Pick<ManualGradeTable, "id" | "slug" | "state" | "score">;
 
 /**
  * Returns a learner's progress by exercise. Exercises without a draft, submission or grade are left
@@ -45,8 +46,9 @@ export async function listExerciseProgress(
   const drafts = allDrafts.filter(({ slug }) => !isLessonDraft(slug));
   const grades = await db.selectFrom("overrides").where("learner_id", "=", learnerId)
     .where("withdrawn_at", "is", null)
+    .where(({ not }) => not(hasExcuse("overrides")))
     .orderBy("id")
-    .select(["id", "slug", "state", "score", "created_at"]).execute();
+    .select(["id", "slug", "state", "score"]).execute();
   const learnerRows = { attempts: attempts as unknown as Attempt[], drafts, grades };
   const slugs = new Set([...attempts, ...drafts, ...grades].map(({ slug }) => slug));
   return new Map([...slugs].map((slug) => [slug, computeExerciseProgress(slug, learnerRows)]));
@@ -66,16 +68,15 @@ export function computeExerciseProgress(slug: string, rows: {
   if (attempts.length === 0 && grade === undefined) {
     return { state: "draft", attempts: 0, best: null, toPassMs: null };
   }
-  const manualGrade = grade && { ...grade, createdAt: grade.created_at };
-  const summary = summarizeAttempts(attempts, TERMS_WITHOUT_COHORT, manualGrade);
+  const summary = summarizeAttempts(attempts, TERMS_WITHOUT_COHORT, grade);
   const { state, score, first_at, passed_at } = summary;
-  const begunAt = [...drafts.map(({ begun_at }) => begun_at ?? first_at), first_at].sort()[0];
+  const begunAt = [...drafts.flatMap(({ begun_at }) => begun_at ?? []), first_at].sort()[0];
   const passes = attempts.filter(({ verdict }) => verdict === "passed");
   return {
     state: state === "passed" ? "passed" : state === "queued" ? "waiting" : "failed",
     attempts: attempts.length,
     best: state === "queued" ? null : score,
-    toPassMs: passed_at === null ? null : Date.parse(passed_at) - Date.parse(begunAt),
+    toPassMs: passed_at === null ? null : Date.parse(passed_at) - Date.parse(begunAt!),
     ...passed_at !== null && { passedAt: passed_at },
     ...passes.length > 0 && { passedIn: [...new Set(passes.map(({ language }) => language))] },
   };

@@ -92,6 +92,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "studying_staff.ts",
     "due_times/clock_times.ts",
     "due_times/due_time.ts",
+    "due_times/excuses.ts",
     "due_times/follow_time_zone_rules.ts",
     "due_times/late_score.ts",
     "due_times/learner_due_time.ts",

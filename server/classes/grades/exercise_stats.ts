@@ -84,7 +84,7 @@ const DAY_MS = 24 * HOUR_MS;
 export function countLearnersByTime(standings: readonly ExerciseStanding[]): Bars {
   return countByGroup(
     standings.flatMap(({ first_at, passed_at }) =>
-      passed_at === null ? [] : Date.parse(passed_at) - Date.parse(first_at)
+      passed_at === null ? [] : Date.parse(passed_at) - Date.parse(first_at!)
     ),
     [
       ["First attempt", 0],

@@ -118,12 +118,14 @@ async function readRosterResults(
         return schedule.isExcused(entryId!, slug) ? [{ ...key, ...NO_ATTEMPTS, ...EXCUSED }] : [];
       }
       const { state, score, attempts, override_id, counted_at: countedAt } = standing;
-      const times = { firstAt: standing.first_at, lastAt: standing.last_at };
       const counted = attemptsByEntry.get(entryId!)
         ?.findLast((each) => each.slug === slug && each.createdAt === countedAt);
       return [{
         ...key,
-        ...attempts === 0 ? NO_ATTEMPTS : { ...times, attempts, passedAt: standing.passed_at },
+        attempts,
+        firstAt: standing.first_at,
+        lastAt: standing.last_at,
+        passedAt: standing.passed_at,
         state,
         score,
         countedAt,

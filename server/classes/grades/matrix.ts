@@ -6,6 +6,7 @@ import { selectSectionMemberIds } from "../sections/sections.ts";
 import { findHelpNeeds } from "../needs_help/find_help_needs.ts";
 import { IS_STAFF_MEMBER, selectStaffMemberIds } from "../roster/staff_members.ts";
 import type { Standing } from "./standings.ts";
+import { roundScore } from "./round_score.ts";
 
 /** The standings of a cohort in some of its exercises. */
 export interface MatrixScope {
@@ -34,7 +35,7 @@ const SUMS = {
 
 /** What one standing adds to each of these sums. */
 const SUMMANDS: Readonly<Record<keyof typeof SUMS, (standing: Standing) => number>> = {
-  points: ({ score }) => Math.round(score * 100),
+  points: ({ score }) => roundScore(score * 100, 0),
   begun: () => 1,
   passed: ({ state }) => Number(state === "passed"),
   attempts: ({ attempts }) => attempts,
@@ -55,7 +56,8 @@ export async function readSums(
     .select(["learner_id", SUMS[kind].as("sum")])
     .execute();
   const toNumber = kind === "activity" ? Date.parse : Number;
-  const sums = new Map(rows.map(({ learner_id, sum }) => [learner_id, toNumber(String(sum))]));
+  const knownRows = rows.filter(({ sum }) => sum !== null);
+  const sums = new Map(knownRows.map(({ learner_id, sum }) => [learner_id, toNumber(String(sum))]));
   for (const standing of entryStandings.filter(({ slug }) => slugs.includes(slug))) {
     const [sum, summand] = [sums.get(standing.learner_id) ?? 0, SUMMANDS[kind](standing)];
     sums.set(standing.learner_id, kind === "activity" ? Math.max(sum, summand) : sum + summand);

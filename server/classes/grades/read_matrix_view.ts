@@ -124,7 +124,7 @@ async function readRows(
       totalScore: roundScore(cells.reduce((sum, { score }) => sum + score, 0), 2),
       passed: cells.filter(({ state }) => state === "passed").length,
       attempts: cells.reduce((sum, { attempts }) => sum + attempts, 0),
-      lastText: formatTime(standings.map(({ last_at }) => last_at).sort().at(-1) ?? null),
+      lastText: formatTime(standings.flatMap(({ last_at }) => last_at ?? []).sort().at(-1) ?? null),
       needsHelp,
       overdue: describeReasons("behind", Object.keys(draftTexts)),
       draftTexts,

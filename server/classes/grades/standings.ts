@@ -238,7 +238,7 @@ async function computeStandings(
 function summarizeWork(
   { cohortId, lateTermsOf }: Pick<MemberBatch, "cohortId" | "lateTermsOf">,
   allAttempts: readonly Attempt[],
-  grades: readonly (StandingKey & ManualGrade & { readonly createdAt: string })[],
+  grades: readonly (StandingKey & ManualGrade)[],
 ): Standing[] {
   const attemptsByKey = Map.groupBy(allAttempts, formatKey);
   const gradesByKey = Map.groupBy(grades, formatKey);
@@ -299,7 +299,7 @@ function selectManualGrades(db: Database, cohortId: string) {
     .where("cohort_id", "=", cohortId)
     .where("withdrawn_at", "is", null)
     .orderBy("id")
-    .select(["id", "slug", "state", "score", "created_at as createdAt"]);
+    .select(["id", "slug", "state", "score"]);
 }
 
 /** Replaces the stored standings of a batch. Writes only those that differ. */

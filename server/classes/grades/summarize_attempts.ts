@@ -28,7 +28,7 @@ export type AttemptsSummary = Omit<
 export function summarizeAttempts(
   attempts: readonly GradedAttempt[],
   terms: LateWorkTerms,
-  grade?: ManualGrade & { readonly createdAt: string },
+  grade?: ManualGrade,
 ): AttemptsSummary {
   const gradedAttempts = attempts.filter(({ verdict }) => verdict !== null);
   const firstPassed = gradedAttempts.find(({ verdict }) => verdict === "passed");
@@ -42,8 +42,8 @@ export function summarizeAttempts(
     is_late: bestResult.isLate ? 1 : 0,
     counted_at: bestResult.createdAt,
     attempts: attempts.length,
-    first_at: attempts[0]?.createdAt ?? grade!.createdAt,
-    last_at: attempts.at(-1)?.createdAt ?? grade!.createdAt,
+    first_at: attempts[0]?.createdAt ?? null,
+    last_at: attempts.at(-1)?.createdAt ?? null,
     passed_at: firstPassed?.createdAt ?? null,
     attempts_to_pass: firstPassed ? attempts.indexOf(firstPassed) + 1 : null,
     ...findFailingCheck(firstPassed ? [] : gradedAttempts),

@@ -24,7 +24,7 @@ Deno.test("summarizeAttempts() counts the latest attempts that failed the same c
 });
 
 Deno.test("summarizeAttempts() uses a manual grade, even if there are no attempts", () => {
-  const grade = { id: "o1", state: "passed", score: 70, createdAt: DUE } as const;
+  const grade = { id: "o1", state: "passed", score: 70 } as const;
 
   const { state, score, attempts, override_id } = summarizeAttempts([], PERCENT, grade);
 

@@ -12,7 +12,7 @@ import { type ExerciseScope, selectUnpassed } from "./select_unpassed.ts";
 
 /** Identifies a mistake of a class. */
 interface MistakeId extends ExerciseScope {
-  /** See `MISTAKE_KEY` and `JOINED_KEY`. */
+  /** See `MISTAKE_KEY`, `JOINED_KEY` and `DATED_KEY_PATTERN`. */
   readonly key: string;
 }
 
@@ -56,9 +56,20 @@ const JOINED_PREFIX = "any.";
 const JOINED_KEY = sql<string>`coalesce(${NAME_KEY}, ${sql.lit(JOINED_PREFIX)} || ${SYMPTOM_KEY})`;
 /** Key in bookmarks with `?mistake=unnamed`, for all programs that load and have no name. */
 const UNNAMED_KEY = "unnamed";
+/**
+ * The key of a group with waiting programs ends in the time at which it was listed. Programs that
+ * have been analyzed since then stay in that group, so a page's links lead to the people that it shows.
+ */
+const DATED_KEY_PATTERN = /^(any\.|waiting\.).+~(\d{13})$/;
 
 /** Returns the SQL that gives rows keys of the same kind as this one. */
 function selectKeyLike(key: string): RawBuilder<string> {
+  const [, prefix, listedMs] = DATED_KEY_PATTERN.exec(key) ?? [];
+  if (prefix !== undefined) {
+    return sql`(case when mistakes.analyzed_ms >= ${sql.lit(Number(listedMs))}
+      then ${sql.lit(prefix)} || ${SYMPTOM_KEY}
+      else ${selectKeyLike(prefix)} end || ${sql.lit(`~${listedMs}`)})`;
+  }
   if (key !== UNNAMED_KEY) return key.startsWith(JOINED_PREFIX) ? JOINED_KEY : MISTAKE_KEY;
   return sql`coalesce(${NAME_KEY}, case mistakes.verdict when 'not gradable' then mistakes.verdict
     else ${sql.lit(UNNAMED_KEY)} end)`;
@@ -75,6 +86,7 @@ export async function listClassMistakes(
   { slugs, section, key, joinsWaiting = false, limit, namesMax }: MistakeQuery,
 ): Promise<ClassMistake[]> {
   if (slugs.length === 0) return [];
+  const listedMs = Date.now();
   const groupKey = joinsWaiting ? JOINED_KEY : selectKeyLike(key ?? "");
   const groups = await selectMistakes(db, cohortId, section)
     .where("standings.slug", "in", slugs)
@@ -95,12 +107,20 @@ export async function listClassMistakes(
     .execute();
   const mistakes = await Promise.all(groups.map(async ({ namedCount, waitingCount, ...group }) => {
     const count = Number(group.count);
-    const isNamed = Number(namedCount) > 0;
+    const isDated = DATED_KEY_PATTERN.test(group.key);
+    const isNamed = Number(namedCount) > 0 && !isDated;
     const waiting = isNamed ? 0 : Number(waitingCount);
-    const mistake = { ...group, section, count, isSymptom: !isNamed && waiting === 0 };
+    const linkKey = waiting > 0 && key === undefined ? `${group.key}~${listedMs}` : group.key;
+    const mistake = {
+      ...group,
+      key: linkKey,
+      section,
+      count,
+      isSymptom: !isNamed && waiting === 0,
+    };
     const predicate = group.key === UNNAMED_KEY
       ? `${count === 1 ? "fails" : "fail"} for reasons that Truthlab has not identified`
-      : await describeMistakeOf(db, group.exampleId, count);
+      : await describeMistakeOf(db, group.exampleId, count, { usesName: !isDated });
     const learners = (await listLearnersWithMistake(db, cohortId, mistake)).slice(0, namesMax);
     // The example's learner may have submitted again since the first query.
     if (predicate === undefined) return [];
@@ -184,15 +204,20 @@ export async function describeMistakeOf(
   db: Database,
   id: string,
   count: number,
+  { usesName = true }: { readonly usesName?: boolean } = {},
 ): Promise<string | undefined> {
   const mistake = await db.selectFrom("mistakes").where("submission_id", "=", id)
     .select(["slug", "is_starter", "does", "check_name", "verdict"]).executeTakeFirst();
   if (mistake === undefined) return undefined;
-  const { does, check_name: name } = mistake;
+  const { check_name: name } = mistake;
+  const does = usesName ? mistake.does : null;
   const check = does === null && name !== null ? await findCheck(db, id, name) : undefined;
-  const isStarter = mistake.is_starter === 1;
+  const isStarter = usesName && mistake.is_starter === 1;
   const exercise = isStarter ? await readExercise(ROOT, mistake.slug) : undefined;
-  return describeMistake({ ...mistake, isStarter, continues: exercise?.continues, check }, count);
+  return describeMistake(
+    { ...mistake, does, isStarter, continues: exercise?.continues, check },
+    count,
+  );
 }
 
 /** Reads a check from the verdict, since today's suite may have other checks or other words. */

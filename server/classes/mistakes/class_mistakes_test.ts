@@ -6,6 +6,8 @@ import * as migration from "@/server/db/migrations/0037_mistakes.ts";
 import * as stagesMigration from "@/server/db/migrations/0046_stages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { type NamingJob, storeNaming } from "@/server/submissions/mistakes/naming_queue.ts";
+import { stopClock } from "@/tests/support/stop_clock.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { type GradedProgram, storeGraded } from "@/tests/support/storage/store_graded.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
@@ -96,6 +98,29 @@ Deno.test("the largest group comes first, named or not, and a name only breaks a
     assert.match((await read({ joinsWaiting: true })).join(), /could not be loaded or run: dan/);
   }));
 
+for (const joinsWaiting of [true, false]) {
+  Deno.test(`a group keeps its people once they are analyzed (joinsWaiting: ${joinsWaiting})`, () =>
+    inClass(async ({ db, cohortId, submit, read }) => {
+      using clock = stopClock(Date.now());
+      const analyze = async (id: string, family: string | null) => {
+        await db.updateTable("mistakes").set({ program_hash: id }).where("learner_id", "=", id)
+          .execute();
+        const naming = { family, does: family, stage: null, is_starter: 0, version: "1" };
+        await storeNaming(db, { slug, program_hash: id } as NamingJob, naming);
+      };
+      for (const id of ["ada", "bob", "cyd", "dan"]) await submit(id, { failed: ["order"] });
+      await analyze("ada", "forgets");
+      clock.nowMs += 1_000;
+      const [{ key }] = await listClassMistakes(db, cohortId, { slugs: [slug], joinsWaiting });
+
+      await analyze("bob", null);
+      await analyze("cyd", "rushes");
+      await analyze("dan", "forgets");
+
+      assert.deepEqual(await read({ key }), ["3 break the promise “It keeps order.”: bob,cyd,dan"]);
+    }));
+}
+
 Deno.test("everybody who has not passed yet is at one stage", () =>
   inClass(async ({ db, cohortId, submit }) => {
     for (const [id, stage] of Object.entries({ ada: 2, bob: 6, cyd: null })) {
@@ -167,6 +192,7 @@ Deno.test("the migration finds the same mistakes in earlier submissions", () =>
     await sql`alter table announcements drop column mistake`.execute(db);
 
     for (const { up } of [migration, stagesMigration]) await up(db as unknown as Kysely<never>);
+    await sql`alter table mistakes add column analyzed_ms bigint`.execute(db);
 
     assert.equal(rows.length, 2);
     assert.deepEqual(await readRows(), rows);

@@ -47,7 +47,7 @@ export function findHelpReason(
     return isOverdue ? { kind: "not begun", days: countDaysSince(dueAt) } : undefined;
   }
   // The grader has not judged any of these submissions yet.
-  if (work.counted_at === null) return undefined;
+  if (work.counted_at === null || work.last_at === null) return undefined;
   const days = countDaysSince(work.last_at);
   const hasTime = dueAt !== null && Date.parse(dueAt) - nowMs > STOPPED_AFTER_DAYS * DAY_MS;
   const hasStopped = days >= STOPPED_AFTER_DAYS && !hasTime;

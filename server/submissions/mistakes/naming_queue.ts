@@ -1,4 +1,5 @@
 /** The queue of failed programs that wait for the name of their mistake. */
+import { sql } from "kysely";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Database, MistakeTable } from "@/server/db/schema.ts";
 import { leaseBackgroundJob } from "../queue/background_jobs.ts";
@@ -61,6 +62,10 @@ export async function storeNaming(
 ): Promise<void> {
   await db.updateTable("mistakes")
     .set({ ...naming, state: "done", lease_owner: null, lease_until_ms: null })
+    .set({
+      analyzed_ms: sql`case when family is null and is_starter = 0
+        then ${Date.now()} else analyzed_ms end`,
+    })
     .where("slug", "=", slug)
     .where("program_hash", "=", program_hash)
     .where("state", "<>", "done")

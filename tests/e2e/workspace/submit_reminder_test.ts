@@ -4,6 +4,7 @@ import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
+import { waitForSavedDraft } from "../wait_for_draft.ts";
 
 const browser = await openSharedBrowser();
 const site = await startSite();
@@ -27,11 +28,19 @@ Deno.test("the reminder to submit appears with the first draft and goes away aft
     const reminder = page.getByText(/Run doesn't count/);
     const urgent = page.getByText("You've passed the public checks, but Run doesn't count").first();
 
-    await page.goto(`${site.url}/exercises/raft-election`);
+    await Promise.all([
+      page.waitForResponse(`${site.url}/api/drafts`),
+      page.goto(`${site.url}/exercises/raft-election`),
+    ]);
     await page.locator(".cm-content").waitFor();
     assert.equal(await reminder.count(), 0);
-    await pasteProgram(page, writeUpToStage(5));
+    // Running the unchanged starter creates a draft, so staff see that the student is working.
+    await Promise.all([
+      waitForSavedDraft(page, "export"),
+      page.getByRole("button", { name: "Run", exact: true }).click(),
+    ]);
     await page.getByText("Not submitted yet.").waitFor();
+    await pasteProgram(page, writeUpToStage(5));
     await page.getByRole("button", { name: "Run", exact: true }).click();
     const { y, height } = (await urgent.boundingBox())!;
     assert.ok(y + height <= 650, `The reminder ends at ${y + height}`);

@@ -4,6 +4,7 @@ import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
 import { mergePeople } from "@/server/classes/roster/roster_entries.ts";
+import { readStopNotes } from "@/server/path/stop_notes.ts";
 import { FAKE_EXERCISE } from "@/tests/server/with_fake_site.ts";
 import { readFormFields } from "@/tests/support/read_forms.ts";
 import { inClass } from "./in_class.ts";
@@ -57,6 +58,28 @@ Deno.test("an excuse is stored once, and removing it ends it even after a merge"
 
     assert.deepEqual(await listExtensions(db, {}), []);
     assert.match(await unread("ada"), /^You are no longer excused. Now due 20 Jan/);
+  }));
+
+Deno.test("an excused student's list of exercises shows no score, not even a manual one", () =>
+  inClass(async ({ db, ask, passOn }) => {
+    const readNote = async () => (await readStopNotes(db, "ada", true))[`exercise/${slug}`];
+    await ask("/learners/ada", { exercise: slug, state: "passed", score: "77", reason: "Oral" });
+    assert.match((await readNote())!, /77 of 100/);
+
+    await ask(ACTIONS, EXCUSE);
+    assert.equal(await readNote(), undefined);
+    await passOn(19);
+    assert.doesNotMatch((await readNote())!, /of 100/);
+  }));
+
+Deno.test("a manual grade without a submission has no submission times", () =>
+  inClass(async ({ ask }) => {
+    await ask("/learners/ada", { exercise: slug, state: "passed", score: "77", reason: "Oral" });
+
+    const { grades } = JSON.parse((await ask("/exports/grades?format=json")).html);
+    assert.partialDeepStrictEqual(grades, [{ score: 77, firstAt: null, lastAt: null }]);
+    const { rows } = JSON.parse((await ask("/matrix?sort=activity")).html);
+    assert.equal(rows[0].lastText, rows[1].lastText);
   }));
 
 Deno.test("deleting an account does not uncover the manual grade below an excuse", () =>

@@ -156,13 +156,13 @@ async function loadLearnerPage(
  */
 function chooseExercise(
   exercises: readonly CohortExerciseEntry[],
-  work: readonly { slug: string; last_at: string }[],
+  work: readonly { slug: string; last_at: string | null }[],
   requestedSlug: string | null,
 ): CohortExerciseEntry | undefined {
   const findExercise = (slug: string | undefined | null) =>
     exercises.find((each) => each.slug === slug);
   const latest = work.filter(({ slug }) => findExercise(slug))
-    .toSorted((one, other) => one.last_at < other.last_at ? 1 : -1)[0];
+    .toSorted((one, other) => (one.last_at ?? "") < (other.last_at ?? "") ? 1 : -1)[0];
   return findExercise(requestedSlug) ?? findExercise(latest?.slug) ?? exercises[0];
 }
 
