@@ -1,4 +1,4 @@
-import { createJoinUrl } from "@/server/classes/roster/join_code.ts";
+import { createJoinUrl } from "@/server/learners/join_url.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { newId } from "../new_id.ts";

@@ -11,7 +11,6 @@ import {
   listCohortExerciseEntries,
   loadCohort,
 } from "../load_cohort.ts";
-import { countUnlistedMembers } from "../roster/count_unlisted_members.ts";
 import { findDoubles, findIdentifier, type Person } from "../roster/list_people.ts";
 import { readSectionFilter, SectionField } from "../sections/SectionField.tsx";
 import { type ExportObstacle, listExportObstacles } from "./export_obstacles.ts";
@@ -39,9 +38,6 @@ export async function readDownloads(ctx: CohortContext) {
     })).filter(({ people }) => people.length > 0),
     moodle: chooseMoodleIdentifier(people),
     nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
-    unlistedNames: await countUnlistedMembers(db, cohort.id) === 0
-      ? []
-      : people.filter(({ entryId }) => entryId === null).map(({ name }) => name),
     doubleNames: findDoubles(people).map(({ name }) => name),
   };
 }
@@ -49,6 +45,7 @@ export async function readDownloads(ctx: CohortContext) {
 /** The forms that download a cohort's grades, checkoffs, programs and archive. */
 export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
   const { cohort, exercises, doubleNames } = data;
+  const hasOpenClaims = data.obstacles.some(({ kind }) => kind === "open claims");
   const hasDueTimes = exercises.some(({ due_at }) => due_at !== null);
   const cohortPath = `/teach/cohorts/${cohort.id}`;
   const renderFields = (isForGradebook: boolean) => (
@@ -70,7 +67,7 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
         <h2 class="text-2xl font-semibold tracking-tight">Grades for a gradebook</h2>
         <div class="min-w-0 lg:col-start-2 lg:row-span-2 lg:row-start-1">
           <Obstacles obstacles={data.obstacles} />
-          <GradebookNotes {...data} cohortId={cohort.id} />
+          {!hasOpenClaims && <GradebookNotes {...data} cohortId={cohort.id} />}
           <ExcusesNote excuses={data.excuses} />
           <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
         </div>
@@ -195,12 +192,10 @@ function ExcusesNote({ excuses }: { excuses: readonly { title: string; people: P
   );
 }
 
-function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
+function GradebookNotes({ moodle, nameOnlyCount, cohortId }: {
   moodle: ReturnType<typeof chooseMoodleIdentifier>;
   /** Number of people who have neither an e-mail address nor a student number. */
   nameOnlyCount: number;
-  /** Members who are not on the roster. They are among those who have neither. */
-  unlistedNames: readonly string[];
   cohortId: string;
 }) {
   const { identifier, peopleWithoutIt } = moodle;
@@ -217,8 +212,7 @@ function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
           Moodle&#8217;s file leaves out{" "}
           {peopleWithoutIt.length === 1 ? "1 person" : `${peopleWithoutIt.length} people`} without
           {" "}
-          {identifier === "email" ? "an" : "a"} {identifierText}.
-          {peopleWithoutIt.length > unlistedNames.length && <>{" "}Add it under {peopleLink}.</>}
+          {identifier === "email" ? "an" : "a"} {identifierText}. Add it under {peopleLink}.
         </p>
       )}
       {nameOnlyCount > 0 && (
@@ -226,22 +220,7 @@ function GradebookNotes({ moodle, nameOnlyCount, unlistedNames, cohortId }: {
           {`Canvas can find ${
             nameOnlyCount === 1 ? "1 person" : `${nameOnlyCount} people`
           } only by name, and may give the scores to a namesake. `}
-          {nameOnlyCount > unlistedNames.length && (
-            <>Add a student number or an address under {peopleLink}.</>
-          )}
-        </p>
-      )}
-      {unlistedNames.length > 0 && (
-        <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
-          Joined, but not on the roster:{" "}
-          <bdi>{abridgeNames(unlistedNames)}</bdi>. If it lists them under another name, that row is
-          exported without their work.{" "}
-          <a
-            href={matrixUrl(cohortId, { progress: "not on roster" })}
-            class="underline underline-offset-4"
-          >
-            Merge them first
-          </a>.
+          Add a student number or an address under {peopleLink}.
         </p>
       )}
     </>

@@ -42,9 +42,7 @@ export async function listClaimObstacles(
   if (length === 0) return [];
   return [{
     kind: "open claims",
-    text: `${
-      describeWaiting(length)
-    }. Until staff decide on "People", these scores are on no row of the roster.`,
+    text: `${describeWaiting(length)}, so the roster lacks their scores.`,
     link: { text: "Confirm students", href: `/teach/cohorts/${cohortId}/people/claims` },
   }];
 }

@@ -94,7 +94,10 @@ function JoinCode({ cohort, mayChange }: { cohort: StoredCohort; mayChange: bool
       <div class="w-full max-w-[64ch] space-y-2 sm:w-auto sm:flex-1">
         <p class="text-[0.9375rem] text-muted">
           Anyone with this code can join and start working. Read it out, or show the link. If you
-          have a roster, you then confirm who is who.
+          have a roster, then{" "}
+          <a href={`/teach/cohorts/${cohort.id}/people/claims`} class="text-accent underline">
+            confirm who is who
+          </a>.
         </p>
         <CopyAddress path={`/account/sign-up?code=${cohort.join_code}`} />
       </div>

@@ -31,8 +31,3 @@ export function normalizeJoinCode(text: string): string {
   const letters = text.toUpperCase().replace(/[^A-Z0-9]/g, "");
   return letters.match(new RegExp(`.{1,${GROUP_LENGTH}}`, "g"))?.join("-") ?? "";
 }
-
-/** Returns the link with which learners join a cohort, for either kind of code. */
-export function createJoinUrl(origin: string, joinCode: string): string {
-  return `${origin}/account/sign-up?code=${joinCode}`;
-}

@@ -6,7 +6,8 @@ import { isAmong } from "@/server/db/is_among.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { writeCsv } from "@/server/http/csv.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
-import { createJoinUrl, createPersonalCode } from "./join_code.ts";
+import { createJoinUrl } from "@/server/learners/join_url.ts";
+import { createPersonalCode } from "./join_code.ts";
 
 /** Writes the links of all entries without an account as CSV, for a mail merge. */
 export async function exportPersonalLinks(

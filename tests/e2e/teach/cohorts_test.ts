@@ -181,3 +181,45 @@ Deno.test("a roster is imported after a preview, and exercises get due times", a
     await close();
   }
 });
+
+Deno.test("an instructor admits students by keyboard, and one gets past a taken address", async () => {
+  const [teacher, mel, ada] = [
+    await visit(browser, IN_BERLIN),
+    await visit(browser),
+    await visit(browser),
+  ];
+  try {
+    const { home, code } = await makeCohort(teacher.page);
+    await teacher.page.goto(`${home}/people/import`);
+    await teacher.page.locator("textarea").fill("Name,Email\nAda King,king@uni.example");
+    await teacher.page.getByRole("button", { name: "Preview" }).click();
+    await teacher.page.getByRole("button", { name: "Add 1 person" }).click();
+    await teacher.page.getByRole("link", { name: "Download the links" }).waitFor();
+    for (const [{ page }, name] of [[mel, "Mel Stone"], [ada, "Ada King"]] as const) {
+      await page.goto(`${site.url}/account/sign-up?code=${code}`);
+      await page.getByLabel("E-mail address").fill("king@uni.example");
+      await page.getByLabel("Your name").fill(name);
+      await page.getByLabel("Password").fill(`the words of ${name}`);
+      await page.keyboard.press("Enter");
+      await page.getByText(/You are in|already has an account/).first().waitFor();
+    }
+    await ada.page.getByLabel("That account is not mine").press("Space");
+    await assertAccessible(ada.page);
+    await ada.page.getByLabel("Password").fill("the words of Ada King");
+    await ada.page.keyboard.press("Enter");
+    await ada.page.waitForURL(/\/exercises$/);
+
+    const { page } = teacher;
+    await page.getByRole("link", { name: "confirm who is who" }).press("Enter");
+    await page.getByLabel("Who is “Ada King”?").press("ArrowDown");
+    await page.getByLabel("Who is “Mel Stone”?").press("End");
+    await assertAccessible(page);
+    await page.getByRole("button", { name: "Confirm" }).press("Enter");
+
+    await page.getByText("No student is waiting").waitFor();
+    const roster = await (await page.request.get(`${home}/people/export`)).text();
+    assert.match(roster, /Ada King,king@uni\.example,Ada King,/);
+  } finally {
+    for (const each of [teacher, mel, ada]) await each.close();
+  }
+});

@@ -190,7 +190,7 @@ Deno.test("only instructors are offered what only they can do", () =>
     await owner.send(`${home}/people/import`, { deed: "import", text: "Gil Gray\nHal Hart" });
 
     assert.match(await owner.read(home), /2 people on the roster have not joined/);
-    assert.match(await owner.read(`${home}/exports`), /Ada; Bob; .*Merge them first/);
+    assert.match(await owner.read(`${home}/exports`), /6 students are waiting for confirmation/);
     await site.db.updateTable("roster").set({ account_deleted_at: "2026" }).where(
       "name",
       "=",

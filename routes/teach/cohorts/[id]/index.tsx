@@ -5,7 +5,7 @@ import { Page } from "@/components/Page.tsx";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { loadCohort } from "@/server/classes/load_cohort.ts";
-import { createJoinUrl } from "@/server/classes/roster/join_code.ts";
+import { createJoinUrl } from "@/server/learners/join_url.ts";
 import { define } from "@/server/site/define.ts";
 import { Overview } from "@/server/site/overview/Overview.tsx";
 import { readOverview } from "@/server/site/overview/read_overview.ts";
