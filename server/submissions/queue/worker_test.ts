@@ -127,7 +127,7 @@ function verdictOf(
     reason,
     score: 0,
     checks: [],
-    hashes: { submission: "", grader: "", engine: "" },
+    hashes: { submission: "", grader: "g", engine: "" },
     seeds: [1],
     stats: { schedules: 0, events: 0, states: 0, milliseconds: 0 },
   };
@@ -309,6 +309,8 @@ Deno.test("a verdict that the database rejects is replaced, and every process re
 
     assert.equal((await logged("verdict-not-stored")).submission, "s1");
     assert.equal(JSON.parse((await findSubmission(db, "s1"))!.json!).verdict, "our fault");
+    const row = await db.selectFrom("verdicts").select("grader_hash").executeTakeFirstOrThrow();
+    assert.equal(row.grader_hash, "", "no grader has this version, so a regrade takes it");
     assert.equal(gradingCount, 1);
     const { ok, warning } = await createReadinessCheck({ db, findChildFault: () => undefined })();
     assert.deepEqual([ok, warning], [true, "verdict-not-stored"]);

@@ -174,6 +174,16 @@ Deno.test("beginRegrade() takes all submissions, each learner's latest, or each 
   }
 });
 
+Deno.test("a regrade of each learner's best also takes their submissions with a grader error", () =>
+  withDatabase(async (db) => {
+    await grade(db, "s1", { verdict: "our fault", score: 0 });
+    await grade(db, "s2", { verdict: "failed", score: 60 });
+
+    await begin(db, "best");
+
+    assert.deepEqual(await finishDryRuns(db, () => ["failed", 0]), ["s1", "s2"]);
+  }));
+
 Deno.test("beginRegrade() skips learners whose latest submission is already being graded", () =>
   withDatabase(async (db) => {
     await grade(db, "s1", { verdict: "failed", score: 60 });

@@ -240,6 +240,8 @@ export function selectStaleSubmissions(
             .innerJoin("verdicts as better", "better.submission_id", "other.id")
             .whereRef("other.learner_id", "=", "submissions.learner_id")
             .whereRef("other.slug", "=", "submissions.slug")
+            // A submission with a grader error may be the best one.
+            .where("verdicts.verdict", "<>", "our fault")
             // A repeater's best submission may be one that their class does not count.
             .where(sql<boolean>`not exists (select 1 from class_submissions
               where submission_id = other.id and status = 'earlier class')`)

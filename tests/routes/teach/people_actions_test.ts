@@ -3,6 +3,7 @@ import { leaveRemainsToClasses } from "@/server/accounts/class_remains.ts";
 import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
+import { listRoster } from "@/server/classes/roster/roster.ts";
 import { mergePeople } from "@/server/classes/roster/roster_entries.ts";
 import { readStopNotes } from "@/server/path/stop_notes.ts";
 import { FAKE_EXERCISE } from "@/tests/server/with_fake_site.ts";
