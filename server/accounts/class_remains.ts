@@ -1,12 +1,8 @@
 /** The data that classes keep of a learner who deletes their own. */
 import { selectOpeningsInCohort } from "@/server/classes/grades/solution_openings.ts";
 import { selectCountedWork } from "@/server/classes/grades/uncounted_submissions.ts";
-import {
-  describeMember,
-  HOLDING_TABLES,
-  leaveRecordToEntry,
-  releaseHoldings,
-} from "@/server/classes/roster/entry_holdings.ts";
+import { HOLDING_TABLES, releaseHoldings } from "@/server/classes/roster/entry_holdings.ts";
+import { describeMember, leaveRecordToEntry } from "@/server/classes/roster/leave_record.ts";
 import { isMember, type MemberKey } from "@/server/classes/roster/members.ts";
 import type { RosterEntry } from "@/server/classes/roster/roster.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -75,11 +71,8 @@ export async function leaveRemainsToClasses(
 ): Promise<void> {
   for (const { cohortId, leftEntryId } of await listClassRemains(transaction, learnerId)) {
     const id = leftEntryId ?? await leaveRecordToEntry(transaction, { cohortId, learnerId });
-    await transaction.updateTable("roster").set({
-      account_deleted_at: new Date().toISOString(),
-      personal_code: null,
-    })
-      .where("id", "=", id).execute();
+    const values = { account_deleted_at: new Date().toISOString(), personal_code: null };
+    await transaction.updateTable("roster").set(values).where("id", "=", id).execute();
   }
   for (const { id: cohortId } of await listCohortsWithData(transaction, learnerId)) {
     await releaseHoldings(transaction, { cohortId, learnerId });

@@ -103,6 +103,8 @@ export interface RosterLine {
   readonly separatedMembers?: readonly string[];
   /** Missing unless the person has deleted their data. */
   readonly accountDeletedAt?: string;
+  /** Set if the person's claim was still open then. */
+  readonly isUnconfirmed?: true;
   readonly addedAt: string;
 }
 
@@ -401,6 +403,7 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     studentNumber: nullableSchema(textSchema(200)),
     separatedMembers: listSchema(ID_SCHEMA, 1_000),
     accountDeletedAt: TIME_SCHEMA,
+    isUnconfirmed: choiceSchema(true),
     section: SECTION_SCHEMA,
   },
   override: { entry: ID_SCHEMA, author: AUTHOR_SCHEMA },

@@ -198,6 +198,7 @@ export class ArchiveRows {
       learner_id: member === null ? null : this.#learnerIdOf(member),
       added_at: addedAt,
       account_deleted_at: line.accountDeletedAt ?? null,
+      is_unconfirmed: line.isUnconfirmed ? 1 : 0,
     });
     for (const separated of separatedMembers) {
       this.#batch.separations.push({ learnerId: this.#learnerIdOf(separated), entryId: id });

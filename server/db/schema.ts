@@ -510,6 +510,8 @@ export interface RosterTable {
   added_at: string;
   /** Time at which its last member deleted their data; null once somebody has claimed it again. */
   account_deleted_at?: string | null;
+  /** 1 if it keeps the record of a member whose claim was open, until staff merge or save it. */
+  is_unconfirmed?: number;
 }
 
 /**

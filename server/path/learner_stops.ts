@@ -67,14 +67,17 @@ function markAssigned(
   { track, isOptional }: Stop,
   assignments: readonly Assignment[],
   progress: ExerciseProgress | undefined,
-): Pick<LearnerStop, "isExcused" | "isClosed" | "needsSubmission" | "isOptional"> {
+): Partial<LearnerStop> {
   if (assignments.length === 0) return {};
   const required = assignments.filter(({ urgency }) => urgency !== "excused");
   if (required.length === 0) return { isExcused: true };
   const isClosed = required.every(({ urgency }) => urgency === "closed" || urgency === "not open");
   const isPending = required.some(({ urgency }) => ["due", "overdue", "open"].includes(urgency));
+  // A pass that a class does not count, such as last term's, leaves the work to be done.
+  const undone = isPending ? { isDone: false, doneAt: undefined } : {};
   // A class can require a track's practice. The core has the same steps for everybody.
   return {
+    ...undone,
     isClosed: isClosed || undefined,
     needsSubmission: isPending && !progress?.attempts || undefined,
     isOptional: track === CORE_ID ? isOptional : undefined,

@@ -76,7 +76,7 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
   const waiting = listWaiting(cohort);
   const claims = await read("people/claims");
   assert.equal(claims.match(/name="claim-/g)?.length ?? 0, waiting.length, "The number of claims");
-  if (waiting.length > 0) {
+  if (waiting.length > 0 || cohort.entries.some(({ isUnconfirmed }) => isUnconfirmed)) {
     const { status } = await send(term.instructor, `${path}/exports/grades?format=table`);
     return assert.equal(status, 409, "The export does not wait for open claims");
   }

@@ -79,6 +79,8 @@ export interface Identity {
 }
 
 export interface Entry extends Identity {
+  /** True if it keeps the record of a member whose claim was open. Exports wait for staff. */
+  isUnconfirmed?: boolean;
   siteId?: string;
   section?: string;
   account?: Account;

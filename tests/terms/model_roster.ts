@@ -45,6 +45,7 @@ export function settleClaim(cohort: Cohort, account: Account, entry: Entry | und
 /** An account that gets an entry also gets its grades by hand, and its section if it has one. */
 function giveEntry(cohort: Cohort, entry: Entry, account: Account | undefined): void {
   entry.account = account;
+  if (account !== undefined) entry.isUnconfirmed = false;
   if (account !== undefined) entry.isAbandoned = false;
   const membership = cohort.members.get(account!);
   entry.section ??= membership?.section;
@@ -182,6 +183,7 @@ export function mergePeople(cohort: Cohort, people: readonly Person[]): void {
 function mergeEntries(cohort: Cohort, [entry, otherEntry]: readonly Entry[], account?: Account) {
   if (otherEntry !== undefined) {
     storeEntry(cohort, otherEntry, entry);
+    entry.isUnconfirmed = false;
     entry.section ??= otherEntry.section;
     moveExtensions(cohort, otherEntry, entry);
     for (const held of listHeld(cohort)) if (held.entry === otherEntry) held.entry = entry;
@@ -287,7 +289,10 @@ export function deleteAccount(cohort: Cohort, account: Account): void {
   if (membership !== undefined && (entry || cohort.isArchived || hasRecord(cohort, account))) {
     const typed = membership.email ?? account.signInEmail ?? null;
     const email = cohort.entries.some((each) => each.email === typed) ? null : typed;
-    entry ??= storeEntry(cohort, { name: account.name, email, number: null });
+    const isUnconfirmed = listWaiting(cohort).includes(account);
+    entry ??= Object.assign(storeEntry(cohort, { name: account.name, email, number: null }), {
+      isUnconfirmed,
+    });
     entry.section ??= membership.section;
     for (const grade of cohort.grades) if (grade.account === account) grade.entry = entry;
     keepRecord(cohort, account, entry);

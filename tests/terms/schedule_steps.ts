@@ -51,6 +51,7 @@ const moveToSection: Step = async (term, choose) => {
   const consent = await postAndDecide(term, path, edited, agrees);
   if (consent === undefined) return;
   setSection(cohort, [person], section);
+  if (!usesList && person.entry) person.entry.isUnconfirmed = false;
   return consent;
 };
 

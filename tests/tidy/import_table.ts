@@ -118,6 +118,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "mistakes/refresh_mistakes.ts",
     "roster/entry_holdings.ts",
     "roster/join_code.ts",
+    "roster/leave_record.ts",
     "roster/list_people.ts",
     "roster/link_entries.ts",
     "roster/match_people.ts",

@@ -3,6 +3,7 @@ import { HttpError } from "fresh";
 import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { abridgeNames } from "@/server/people/abridge_names.ts";
+import { listUnconfirmedEntries } from "../roster/leave_record.ts";
 import type { Person } from "../roster/list_people.ts";
 import { describeWaiting, listOpenClaims } from "../roster/open_claims.ts";
 import { listPendingWork, type PendingWork } from "./pending_work.ts";
@@ -39,7 +40,7 @@ export async function listClaimObstacles(
   cohortId: string,
 ): Promise<ExportObstacle[]> {
   const { length } = await listOpenClaims(db, cohortId);
-  if (length === 0) return [];
+  if (length === 0) return await listUnconfirmedObstacles(db, cohortId);
   return [{
     kind: "open claims",
     text: `${describeWaiting(length)}, so the roster lacks their scores.`,
@@ -56,6 +57,18 @@ export function refuseExport(obstacles: readonly ExportObstacle[]): void {
   if (obstacles.length === 0) return;
   const reasons = obstacles.map(({ text }) => text).join(" ");
   throw new HttpError(409, `There is no file yet, because the grades are not final. ${reasons}`);
+}
+
+/** Deleting an account settles no claim: the person's real entry would be exported without scores. */
+async function listUnconfirmedObstacles(db: Database, cohortId: string): Promise<ExportObstacle[]> {
+  const names = await listUnconfirmedEntries(db, cohortId);
+  if (names.length === 0) return [];
+  return [{
+    kind: "open claims",
+    text: `The account of ${abridgeNames(names)} was deleted before you confirmed it. Choose ` +
+      '"Edit" on "People", and merge the row with the right one. If there is none, save it as it is.',
+    link: { text: "People", href: `/teach/cohorts/${cohortId}/people` },
+  }];
 }
 
 async function listGradingObstacles(

@@ -72,16 +72,20 @@ function readPageNumber(params: URLSearchParams, people: readonly ListedPerson[]
 }
 
 async function readColumns(
-  { db, cohortId, schedule, help }: PeopleList,
+  { db, cohortId, schedule, help, entryStandings }: PeopleList,
   exercises: MatrixQuery["exercises"],
   section: string | undefined,
 ): Promise<MatrixExercise[]> {
   const counts = await countStandings(db, cohortId, section);
   const needs = [...help.stuck].filter(([id]) => !section || schedule.sectionOf(id) === section);
+  const keptPasses = entryStandings.filter(({ learner_id, state }) =>
+    state === "passed" && (!section || schedule.sectionOf(learner_id) === section)
+  );
   return exercises.map(({ slug, title }) => ({
     slug,
     title,
-    passed: counts.find((each) => each.slug === slug)?.passed ?? 0,
+    passed: (counts.find((each) => each.slug === slug)?.passed ?? 0) +
+      keptPasses.filter((each) => each.slug === slug).length,
     stuck: needs.filter(([, reasons]) => reasons.has(slug)).length,
   }));
 }

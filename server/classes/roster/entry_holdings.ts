@@ -6,21 +6,17 @@
  */
 import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
-import { newId } from "../../new_id.ts";
 import {
   leaveExtensionsToAccount,
   transferRosterExtensions,
 } from "../due_times/transfer_roster_extensions.ts";
-import { keepAttempts } from "../grades/kept_attempts.ts";
-import { leaveGradesToEntry, transferRosterGrades } from "../grades/roster_grades.ts";
-import { selectOpeningsInCohort } from "../grades/solution_openings.ts";
+import { transferRosterGrades } from "../grades/roster_grades.ts";
 import { refreshStandingsOfMembers } from "../grades/standings.ts";
 import { syncSections } from "../sections/store_sections.ts";
 import type { MemberKey } from "./members.ts";
-import type { RosterEntry } from "./roster.ts";
 
 /** The tables with the record of a deleted account's work. */
-const RECORD_TABLES = ["kept_attempts", "checkoffs", "solution_openings"] as const;
+export const RECORD_TABLES = ["kept_attempts", "checkoffs", "solution_openings"] as const;
 
 /** All tables whose rows can belong to a roster entry. */
 export const HOLDING_TABLES = ["extensions", "overrides", ...RECORD_TABLES] as const;
@@ -37,10 +33,10 @@ export async function transferEntryHoldings(
   await transferRosterExtensions(transaction, cohortId);
   await transferRosterGrades(transaction, cohortId);
   await transferRecords(transaction, cohortId);
-  await transaction.updateTable("roster").set({ account_deleted_at: null })
+  await transaction.updateTable("roster").set({ account_deleted_at: null, is_unconfirmed: 0 })
     .where("cohort_id", "=", cohortId)
     .where("learner_id", "is not", null)
-    .where("account_deleted_at", "is not", null)
+    .where((each) => each("account_deleted_at", "is not", null).or("is_unconfirmed", "=", 1))
     .execute();
 }
 
@@ -81,39 +77,6 @@ export async function leaveHoldingsToAccount(
   }
 }
 
-/**
- * Ends the membership of an account that is about to go, as part of a transaction. Everything that
- * counts for it stays with its roster entry, which is added if there is none.
- *
- * @returns the id of the entry.
- */
-export async function leaveRecordToEntry(
-  transaction: Database,
-  member: MemberKey,
-): Promise<string> {
-  const key = { cohort_id: member.cohortId, learner_id: member.learnerId };
-  const { id: entry_id } = await transaction.selectFrom("roster").where((each) => each.and(key))
-    .select("id").executeTakeFirst() ?? await addEntry(transaction, member);
-  await leaveGradesToEntry(transaction, member);
-  await keepAttempts(transaction, member);
-  const openings = selectOpeningsInCohort(transaction, member.cohortId)
-    .where("opening.learner_id", "=", member.learnerId).where("opening.cohort_id", "is", null)
-    .select(["memberships.cohort_id", sql.val(entry_id).as("entry_id")]);
-  await transaction.insertInto("solution_openings")
-    .columns(["learner_id", "slug", "opened_at", "cohort_id", "entry_id"])
-    .expression(openings).execute();
-  for (const table of RECORD_TABLES) {
-    await transaction.updateTable(table).set({ entry_id }).where((each) => each.and(key))
-      .where("entry_id", "is", null).execute();
-  }
-  for (const table of ["standings", "memberships"] as const) {
-    await transaction.deleteFrom(table).where((each) => each.and(key)).execute();
-  }
-  await transaction.updateTable("roster").set({ learner_id: null }).where("id", "=", entry_id)
-    .execute();
-  return entry_id;
-}
-
 /** Takes from a former member all that they have in a cohort. Entries keep what is theirs. */
 export async function releaseHoldings(transaction: Database, member: MemberKey): Promise<void> {
   const key = { cohort_id: member.cohortId, learner_id: member.learnerId };
@@ -122,31 +85,4 @@ export async function releaseHoldings(transaction: Database, member: MemberKey):
       .where("entry_id", "is not", null).execute();
     await transaction.deleteFrom(table).where((each) => each.and(key)).execute();
   }
-}
-
-async function addEntry(transaction: Database, member: MemberKey): Promise<{ id: string }> {
-  const { name, email, section } = await describeMember(transaction, member);
-  const row = { id: newId(), cohort_id: member.cohortId, learner_id: member.learnerId };
-  await transaction.insertInto("roster")
-    .values({ ...row, name, email, section, added_at: new Date().toISOString() }).execute();
-  return row;
-}
-
-/**
- * Returns the entry that a member without one would get. Nobody has verified their address, so it is
- * left out if the roster already has it: a gradebook would give their scores to that person.
- */
-export async function describeMember(db: Database, member: MemberKey): Promise<RosterEntry> {
-  const { name, joinEmail, signInEmail, section } = await db.selectFrom("memberships")
-    .innerJoin("learners", "learners.id", "memberships.learner_id")
-    .leftJoin("passwords", "passwords.learner_id", "learners.id")
-    .where("memberships.cohort_id", "=", member.cohortId)
-    .where("memberships.learner_id", "=", member.learnerId)
-    .select(["learners.name", "memberships.email as joinEmail", "passwords.email as signInEmail"])
-    .select("memberships.section")
-    .executeTakeFirstOrThrow();
-  const email = joinEmail ?? signInEmail;
-  const listed = await db.selectFrom("roster").where("cohort_id", "=", member.cohortId)
-    .where(sql`lower(email)`, "=", email).select("id").executeTakeFirst();
-  return { name, email: listed === undefined ? email : null, section };
 }

@@ -177,7 +177,7 @@ async function storeRosterEntry(
   const id = entryId ?? newId();
   const row = { ...values, id, cohort_id: cohortId, added_at: new Date().toISOString() };
   await db.insertInto("roster").values(row)
-    .onConflict((conflict) => conflict.column("id").doUpdateSet(values))
+    .onConflict((conflict) => conflict.column("id").doUpdateSet({ ...values, is_unconfirmed: 0 }))
     .execute();
   await transferEntryHoldings(db, cohortId);
   return id;

@@ -41,6 +41,8 @@ export async function up(db: Kysely<never>): Promise<void> {
     await db.schema.alterTable(table).addColumn("entry_id", id, belongsTo("roster")).execute();
     await db.schema.createIndex(`${table}_of_entry`).on(table).column("entry_id").execute();
   }
+  await db.schema.alterTable("roster")
+    .addColumn("is_unconfirmed", "integer", (column) => column.notNull().defaultTo(0)).execute();
 
   await sql`update memberships set stays_student = -1
     where stays_student = 0

@@ -16,8 +16,9 @@ import { listRoster } from "@/server/classes/roster/roster.ts";
 import { mergePeople, separateAccount } from "@/server/classes/roster/roster_entries.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { findLearner, insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { newId } from "@/server/new_id.ts";
+import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { readStopNotes } from "@/server/path/stop_notes.ts";
 import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
 import {
@@ -123,7 +124,10 @@ test(
     const table = await ask("/exports/grades?format=table&missing=0&checkoffs=on");
     assert.match(table.html, /^ada,,,100,50\r$/m);
     assert.match((await ask("/exports/checkoffs")).html, /,ada,[\w-]+,partly,Unsure,/);
-    const { rows } = JSON.parse((await ask("/matrix?sort=points&order=desc&progress=passed")).html);
+    const { rows, exercises } = JSON.parse(
+      (await ask("/matrix?sort=points&order=desc&progress=passed")).html,
+    );
+    assert.equal(exercises[0].passed, 1);
     assert.partialDeepStrictEqual(rows, [
       { name: "ada", totalScore: 100, checkoffs: { [slug]: { text: "checkoff: Partly" } } },
     ]);
@@ -175,6 +179,42 @@ test(
     assert.deepEqual(emails.sort(), [null, "pia@uni.example"]);
   },
 );
+
+test(
+  "exports wait for staff if a student deletes an account that they have not confirmed",
+  async ({ db, id, ask }, clock) => {
+    await enroll(db, id, "Pia Müller");
+    await submit(db, clock, "Pia Müller", 100);
+    await deleteLearner(db, "Pia Müller");
+
+    const refusal = await ask("/exports/grades?format=table");
+    assert.equal(refusal.status, 409);
+    assert.match(refusal.html, /The account of Pia Müller was deleted before you confirmed it/);
+    const [listed, kept] = (await listRoster(db, id)).filter(({ name }) => name.includes("Pia"))
+      .toSorted((one, other) => one.is_unconfirmed! - other.is_unconfirmed!);
+    const path = `/people/${kept.id}`;
+    await ask(path, { action: "change" });
+    assert.equal((await ask("/exports/grades?format=table")).status, 200);
+
+    await ask(`/people/${listed.id}`, { action: "merge", other: kept.id });
+    assert.match((await ask("/exports/grades?format=table")).html, /pia@uni\.example,,100\r$/m);
+  },
+);
+
+test("a repeater's list does not show last term's pass as done", async ({ db, site }, clock) => {
+  const isDone = async () => {
+    const state = {
+      learner: await findLearner(db, "ada"),
+      services: { db, grading: site.grading },
+    };
+    const stops = await listLearnerStops(state as never);
+    return stops.find(({ id }) => id === `exercise/${slug}`)!.isDone;
+  };
+  await submit(db, clock, "ada", 100);
+  assert.equal(await isDone(), true);
+  await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+  assert.equal(await isDone(), false);
+});
 
 test("archiving waits for the grader", async ({ db, ask }, clock) => {
   await submit(db, clock, "ada");
