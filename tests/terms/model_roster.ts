@@ -10,6 +10,7 @@ import {
   type Identity,
   openingsOf,
   type Person,
+  SLUGS,
 } from "./model.ts";
 import { addMember, endMembership, excludeEarlierWork, keepRecord } from "./model_record.ts";
 

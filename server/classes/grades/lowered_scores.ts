@@ -53,7 +53,9 @@ export function listLoweredScores(
   before: ScoresByExercise,
   after: ScoresByExercise,
 ): LoweredScore[] {
-  return [...before].flatMap(([key, { learner, slug, score }]) => {
+  return [...before].flatMap(([key, { learner, slug, score, isOfEntry }]) => {
+    // A merge moves an entry's scores to another row.
+    if (isOfEntry && !after.has(key)) return [];
     const newScore = after.get(key)?.score ?? 0;
     return newScore < score ? [{ learner, slug, before: score, after: newScore }] : [];
   });
@@ -85,7 +87,10 @@ const MEMBERS_PER_BATCH = 100;
 
 /** Returns the scores of a cohort's members, sorted by name, and then those that entries hold. */
 export async function readCohortScores(db: Database, cohortId: string) {
-  const scores = new Map<string, { learner: string; slug: string; score: number }>();
+  const scores = new Map<
+    string,
+    { learner: string; slug: string; score: number; isOfEntry?: true }
+  >();
   for (const members of splitIntoBatches(await listNamedMembers(db, cohortId), MEMBERS_PER_BATCH)) {
     const rows = await db.selectFrom("standings")
       .where("cohort_id", "=", cohortId)
@@ -108,7 +113,7 @@ export async function readCohortScores(db: Database, cohortId: string) {
       .execute();
   const names = new Map(entries.map(({ id, name }) => [id, name]));
   for (const { learner_id: id, slug, score } of kept) {
-    scores.set(`${id} ${slug}`, { learner: names.get(id)!, slug, score });
+    scores.set(`${id} ${slug}`, { learner: names.get(id)!, slug, score, isOfEntry: true });
   }
   return scores;
 }

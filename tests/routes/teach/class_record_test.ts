@@ -296,7 +296,14 @@ test(
     await enroll(db, id, "bo");
     await submit(db, clock, "ada", 100);
     await submit(db, clock, "bo", 77);
-    const excuse = { slug, days: null, percent: null, due_at: null, is_excuse: 1, reason: "Ill" };
+    const excuse = {
+      slug,
+      days: null,
+      percent: null,
+      due_at: null,
+      is_excuse: 1 as const,
+      reason: "Ill",
+    };
     await giveExtension(db, id, { ...excuse, learnerIds: ["bo"] }, ACTOR);
 
     await archiveCohort(db, id, { isArchived: true, ...ACTOR });
