@@ -6,7 +6,7 @@ import { listenToEvents } from "./live/listen_to_events.ts";
  * those whose new verdict has been applied or rejected (`decided`).
  */
 interface Progress {
-  readonly state: "running" | "cancelled" | "applying" | "applied";
+  readonly state: "running" | "cancelled" | "applying" | "applied" | "undoing" | "undone";
   readonly all: number;
   readonly tried: number;
   readonly decided: number;
@@ -32,7 +32,7 @@ export default function LiveRegrade(
     return close;
   }, []);
   const { state, all, tried, decided } = progress;
-  const [count, label] = state === "applying" ? [decided, "decided"] : [tried, "tried"];
+  const [count, label] = state === "running" ? [tried, "tried"] : [decided, "decided"];
   return (
     <div class="mt-3 max-w-xl">
       <progress

@@ -10,9 +10,9 @@ const BESIDE_FILTER_CLASS =
 
 /** A cohort's list of people, with their results and live updates. */
 export default function Matrix(
-  props: { view: MatrixView; isInstructor: boolean; mayAssist: boolean },
+  props: { view: MatrixView; isInstructor: boolean },
 ) {
-  const { isInstructor, mayAssist } = props;
+  const { isInstructor } = props;
   const [view, setView] = useState(props.view);
   const [isLive, setLive] = useState(false);
   const ticks = useTicks(view.rows);
@@ -37,11 +37,9 @@ export default function Matrix(
       </p>
       {view.total === 0
         ? <p class="mt-6 text-muted">Nobody matches.</p>
-        : <MatrixTable view={view} ticks={mayAssist ? ticks : undefined} mayEdit={isInstructor} />}
+        : <MatrixTable view={view} ticks={ticks} mayEdit={isInstructor} />}
       {view.pages > 1 && <Pages {...view} />}
-      {mayAssist && view.total > 0 && (
-        <ActionBar view={view} ticks={ticks} isInstructor={isInstructor} />
-      )}
+      {view.total > 0 && <ActionBar view={view} ticks={ticks} isInstructor={isInstructor} />}
     </form>
   );
 }

@@ -15,7 +15,7 @@ import { TickBox, type Ticks } from "./Ticks.tsx";
 interface TableProps {
   readonly view: MatrixView;
   /** Undefined if the visitor may only look. */
-  readonly ticks: Ticks | undefined;
+  readonly ticks: Ticks;
   readonly mayEdit: boolean;
 }
 
@@ -80,7 +80,7 @@ function ColumnHeads({ view, ticks, mayEdit }: TableProps) {
           class={`${HEAD_CELL_CLASS} sticky left-0 z-10 bg-panel sm:w-72`}
         >
           <div class="flex">
-            {ticks && <TickBox ticks={ticks} rows={view.rows} label="Everybody on this page" />}
+            <TickBox ticks={ticks} rows={view.rows} label="Everybody on this page" />
             <div>
               {renderSortLink("name", "Name")}
               <span class="mt-1 block text-xs font-normal text-muted underline decoration-line underline-offset-4">
@@ -191,7 +191,7 @@ function Row({ row, view, ticks, mayEdit }: TableProps & { row: MatrixRow }) {
         class="sticky left-0 z-10 bg-panel px-3 py-1.5 font-normal lg:py-0.5 lg:leading-4"
       >
         <div class="flex">
-          {ticks && <TickBox ticks={ticks} rows={[row]} label={name} name={`learner-${id}`} />}
+          <TickBox ticks={ticks} rows={[row]} label={name} name={`learner-${id}`} />
           <div class="notranslate w-32 break-words sm:w-52 lg:w-64">
             {hasJoined
               ? (

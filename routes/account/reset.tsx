@@ -120,7 +120,7 @@ function NewPasswordForms(
       pageTitle="Reset link"
       isUnlisted
       title={`Reset the password of ${name}`}
-      introduction="Choose a new password. This signs you out in all other browsers, and the link stops working."
+      introduction="Choose a new password. This signs you out in all other browsers and terminals, and removes your passkeys."
     >
       {otherAccountName !== undefined && (
         <p class="mb-6 rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]">
@@ -136,8 +136,8 @@ function NewPasswordForms(
       <form method="post" class="mt-10 border-t border-line pt-6">
         <input type="hidden" name="code" value={code} />
         <p class="mb-4 text-[0.9375rem] text-muted">
-          Prefer a passkey? Sign in first, then add one in your account. Your password stays as it
-          is.
+          Prefer a passkey? Sign in first, then add one in your account. Your password and passkeys
+          stay as they are.
         </p>
         <Button kind="secondary" class="w-full" name="deed" value="enter">
           Sign in without changes

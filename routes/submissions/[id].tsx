@@ -12,6 +12,7 @@ import { readMistakeHint } from "@/server/submissions/mistakes/mistake_hints.ts"
 import { readExerciseHelp } from "@/server/submissions/read_exercise_help.ts";
 import { seesPoints } from "@/server/submissions/sees_points.ts";
 import ProgramButtons from "@/islands/ProgramButtons.tsx";
+import { findScopeOfWork } from "@/server/classes/cohort_staff.ts";
 import { define } from "@/server/site/define.ts";
 import { chooseDisplayedVerdict, SubmissionPage } from "@/server/submissions/Attempts.tsx";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
@@ -24,8 +25,9 @@ export const handler = define.handlers({
     const { db, grading } = ctx.state.services;
     if (ctx.state.learner) await markNotificationsRead(db, ctx.state.learner.id, ctx.url.pathname);
     const exercise = await grading.exercise(submission.slug);
-    const comments = await listComments(db, submission.id);
-    const past = await listPastVerdicts(db, submission.id);
+    const scope = await findScopeOfWork(ctx, stored.learnerId);
+    const comments = await listComments(db, submission.id, scope);
+    const past = await listPastVerdicts(db, submission.id, scope);
     const uncounted = ctx.state.learner
       ? await listUncountedSubmissions(db, ctx.state.learner.id, submission.slug)
       : [];

@@ -82,8 +82,8 @@ export default define.page<typeof handler>((
       ? (
         <p class="mt-8 max-w-[50ch] font-serif text-xl leading-relaxed text-muted">
           {state.isInstructor
-            ? "Create a class, and give its join code to your learners. Their " +
-              "submissions, including earlier ones, then appear here."
+            ? "Create a class, and give its join code to your learners. To see a colleague's " +
+              "class, ask them to add you in its settings."
             : "You are not assisting in any class yet. Ask an instructor for an invitation link."}
         </p>
       )

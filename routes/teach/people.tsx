@@ -102,9 +102,8 @@ export default define.page<typeof handler>((
     <StaffNav currentPath="/teach/people" user={state.learner!} />
     <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">People and roles</h1>
     <p class="mt-4 max-w-[64ch] font-serif text-lg leading-relaxed text-muted">
-      Roles given here apply to the whole site: to add an assistant to one class, use the invitation
-      link in its settings. Assistants see learners' work, except in a class where they study.
-      Instructors also change their classes and grades. Owners also give roles. A new role signs the
+      Instructors create classes. They and assistants see only the classes whose staff they are on:
+      add them in a class's settings. Owners see all classes, and give roles. A new role signs the
       person out. “Own courses”: the role came from an invitation or a learning platform. Click a
       name to create a reset link.
     </p>

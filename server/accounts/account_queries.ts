@@ -1,5 +1,6 @@
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
+import { revokeInvitationsKnownTo } from "@/server/classes/staff_invitations.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { StoredLearner } from "@/server/learners/learners.ts";
@@ -69,7 +70,10 @@ export async function changeRole(
       await transaction.deleteFrom("cohort_assistants").where("learner_id", "=", learnerId)
         .execute();
     }
-    await deleteSessionsOfLearner(transaction, learnerId);
+    if (!isAtLeast(role, "instructor")) {
+      await revokeInvitationsKnownTo(transaction, learnerId, actorId);
+    }
+    await endAccessOfOldRole(transaction, learnerId);
     const detail = { from: account.role, to: role };
     await recordAudit(transaction, { actorId, action: "role.change", subject: learnerId, detail });
     return undefined;
@@ -95,7 +99,7 @@ export async function raiseCohortRole(
   // The person may have been an instructor of cohorts before. The new role must not give them
   // access to those again.
   await transaction.deleteFrom("cohort_instructors").where("learner_id", "=", learnerId).execute();
-  await deleteSessionsOfLearner(transaction, learnerId);
+  await endAccessOfOldRole(transaction, learnerId);
   const detail = { from: account.role, to: role, reason };
   const entry = { actorId: learnerId, action: "role.change", subject: learnerId, detail } as const;
   await recordAudit(transaction, entry);
@@ -123,6 +127,12 @@ export async function lowerCohortRole(transaction: Database, learnerId: string):
     ? { role: siteRole, site_role: null }
     : { role: cohortRole } as const;
   await transaction.updateTable("learners").set(roles).where("id", "=", learnerId).execute();
+}
+
+/** Ends the sessions and the reset link of an account, so that their holders do not get its new role. */
+async function endAccessOfOldRole(transaction: Database, learnerId: string): Promise<void> {
+  await deleteSessionsOfLearner(transaction, learnerId);
+  await transaction.deleteFrom("reset_links").where("learner_id", "=", learnerId).execute();
 }
 
 async function countOwners(db: Database): Promise<number> {

@@ -67,6 +67,8 @@ export async function setPassword(db: Database, password: PasswordTable): Promis
     .values(password)
     .onConflict((conflict) => conflict.column("learner_id").doUpdateSet(rest))
     .execute();
+  // An open reset link would let its holder replace the new password.
+  await db.deleteFrom("reset_links").where("learner_id", "=", learner_id).execute();
   return true;
 }
 

@@ -49,7 +49,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
   },
   remarks: {
     ...ROWS_OF_SUBMISSION,
-    exportedColumns: ["submission_id", "line", "text", "created_at"],
+    exportedColumns: ["submission_id", "cohort_id", "line", "text", "created_at"],
   },
   // A class's rules may hide the name of a mistake.
   mistakes: { ...ROWS_OF_LEARNER, exportedColumns: ["submission_id", "slug", "shown_at"] },
@@ -122,6 +122,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["cohort_id", "added_at", "is_invited"],
   },
+  removed_staff: { ...ROWS_OF_LEARNER, exportedColumns: ["cohort_id", "role"] },
   memberships: {
     ...ROWS_OF_LEARNER,
     exportedColumns: ["cohort_id", "joined_at", "email", "section"],

@@ -35,7 +35,7 @@ const MOVED_TABLES = [
 ] as const satisfies readonly (keyof Schema)[];
 
 /** Tables in which both learners may have a row for the same cohort. The account's row wins. */
-const MOVED_UNLESS_DUPLICATE = ["memberships", "removals"] as const;
+const MOVED_UNLESS_DUPLICATE = ["memberships", "removals", "removed_staff"] as const;
 
 /**
  * Tables whose rows are deleted: data that only accounts have, data computed from other tables, and
@@ -143,11 +143,13 @@ async function mergeMemberships(db: Database, fromId: string, intoId: string): P
 }
 
 async function moveUnlessDuplicate(db: Database, fromId: string, intoId: string): Promise<void> {
-  const selectCohorts = (table: "memberships" | "removals") =>
+  const selectCohorts = (table: typeof MOVED_UNLESS_DUPLICATE[number]) =>
     db.selectFrom(table).where("learner_id", "=", intoId).select("cohort_id");
   for (const table of MOVED_UNLESS_DUPLICATE) {
-    await db.deleteFrom(table).where("learner_id", "=", fromId)
-      .where("cohort_id", "in", selectCohorts("memberships").union(selectCohorts("removals")))
+    const settled = table === "removed_staff"
+      ? selectCohorts(table)
+      : selectCohorts("memberships").union(selectCohorts("removals"));
+    await db.deleteFrom(table).where("learner_id", "=", fromId).where("cohort_id", "in", settled)
       .execute();
     await db.updateTable(table).set({ learner_id: intoId }).where("learner_id", "=", fromId)
       .execute();

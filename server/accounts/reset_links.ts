@@ -1,5 +1,7 @@
 import { sha256 } from "@/files/hash_files.ts";
 import { isAtLeast, type Role } from "../roles.ts";
+import { isOnlyInCohortsOf } from "@/server/classes/cohort_instructors.ts";
+import { revokeInvitationsKnownTo } from "@/server/classes/staff_invitations.ts";
 import { setPassword } from "./credentials.ts";
 import { findLearner, type StoredLearner } from "@/server/learners/learners.ts";
 import { deleteSessionsOfLearner } from "./session_queries.ts";
@@ -43,8 +45,8 @@ export interface ResetLinkService {
   /** Returns the account that a secret belongs to, without using the link up. */
   findAccount(secret: string): Promise<StoredLearner | AuthError>;
   /**
-   * Uses a link, which works only once: signs in the holder and ends all other sessions of the
-   * account. Without a new password, the old one stays valid.
+   * Uses a link, which works only once: signs in the holder, and ends the account's sessions and
+   * tokens. Without a new password, the old one and the passkeys stay valid.
    */
   use(secret: string, credentials?: NewCredentials): Promise<SignedInLearner | AuthError>;
 }
@@ -64,13 +66,28 @@ export function canManageAccount(staffRole: Role, accountRole: Role): boolean {
     (isAtLeast(staffRole, "instructor") && accountRole === "learner");
 }
 
+/**
+ * Like `canManageAccount`, for two people. An account shows the grades and messages of all its
+ * cohorts, so an instructor must teach them all.
+ */
+export async function managesAccount(
+  db: Database,
+  staff: StoredResetLink["author"],
+  person: StoredLearner,
+): Promise<boolean> {
+  if (!canManageAccount(staff.role, person.role)) return false;
+  return staff.role === "owner" || await isOnlyInCohortsOf(db, person.id, staff.id);
+}
+
 export function createResetLinkService(
   db: Database,
   now: () => number = Date.now,
 ): ResetLinkService {
   const findValidLink = async (store: Database, secret: string) => {
     const link = await findResetLink(store, await sha256(secret.trim()));
-    return link !== undefined && isValidLink(link, now()) ? link : undefined;
+    if (link === undefined || Date.parse(link.expiresAt) <= now()) return undefined;
+    // A link ends when its creator loses the permission to create it.
+    return await managesAccount(store, link.author, link.learner) ? link : undefined;
   };
   return {
     make: (learnerId, actorId) => createResetLink(db, { learnerId, actorId, nowMs: now() }),
@@ -105,9 +122,9 @@ export function createResetLinkService(
         if (hash !== undefined) {
           const row = { learner_id: id, email, hash, changed_at: new Date(now()).toISOString() };
           if (!await setPassword(transaction, row)) return EMAIL_TAKEN_ERROR;
+          await transaction.deleteFrom("passkeys").where("learner_id", "=", id).execute();
         }
-        await deleteResetLink(transaction, id);
-        await deleteSessionsOfLearner(transaction, id);
+        await endEarlierAccess(transaction, id);
         const detail = { "made by": author.id, password: hash === undefined ? "kept" : "new" };
         await recordAudit(transaction, { actorId: id, action: "reset.use", subject: id, detail });
         return { id, role };
@@ -116,18 +133,19 @@ export function createResetLinkService(
   };
 }
 
+/** Ends all that an intruder may hold: sessions, tokens, and the links that the account gave out. */
+async function endEarlierAccess(transaction: Database, id: string): Promise<void> {
+  await deleteSessionsOfLearner(transaction, id);
+  await transaction.deleteFrom("tokens").where("learner_id", "=", id).execute();
+  await transaction.deleteFrom("reset_links")
+    .where((each) => each("learner_id", "=", id).or("author_id", "=", id)).execute();
+  await revokeInvitationsKnownTo(transaction, id, id);
+}
+
 const INVALID_LINK_ERROR: AuthError = {
   message: "This link is incomplete or no longer valid. Ask for a new one. Each link works once, " +
     `within ${RESET_LINK_HOURS} hours.`,
 };
-
-/**
- * Returns whether a reset link can still be used. It also becomes invalid if its creator loses the
- * permission to create it.
- */
-function isValidLink({ learner, author, expiresAt }: StoredResetLink, nowMs: number): boolean {
-  return Date.parse(expiresAt) > nowMs && canManageAccount(author.role, learner.role);
-}
 
 async function createResetLink(
   db: Database,

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
 import { type Role, ROLES } from "../roles.ts";
-import { listAccountsByEmail } from "./credentials.ts";
+import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
+import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { changeRole } from "./account_queries.ts";
+import { listAccountsByEmail, setPassword } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { insertSession } from "./session_queries.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -13,6 +16,7 @@ import {
   type ResetLinkService,
 } from "./reset_links.ts";
 
+const EXERCISE = { slug: "x", solutionsOpen: "never", dueAt: null } as const;
 const START = "2026-11-25T00:00:00.000Z";
 const START_MS = Date.parse(START);
 const NEW_CREDENTIALS = { email: " Ada@example.org", password: "a few plain words" };
@@ -37,6 +41,7 @@ async function withLink(body: (context: LinkTest) => Promise<void>): Promise<voi
     const links = createResetLinkService(db, () => clock.ms);
     await createAccount(db, "ada");
     await createAccount(db, "ina", "instructor");
+    await storeInstructor(db, await joinClass(db, "ada", EXERCISE), "ina");
     const secret = await links.make("ada", "ina");
     await body({ db, links, clock, secret: secret! });
   });
@@ -52,7 +57,9 @@ async function useLink(
 }
 
 async function auditOf(db: Database): Promise<string[]> {
-  const lines = await db.selectFrom("audit").selectAll().orderBy("id").execute();
+  const lines = await db.selectFrom("audit").where("action", "like", "reset.%").selectAll().orderBy(
+    "id",
+  ).execute();
   return lines.map(({ actor_id, action, subject, detail }) =>
     [actor_id, action, subject, detail].join(" ")
   );
@@ -213,3 +220,58 @@ Deno.test("canManageAccount() lets owners manage everyone, and instructors only 
     ...ROLES.map((other) => ["owner", other] as const),
   ]);
 });
+
+const PASSWORD = { learner_id: "ada", email: "ada@example.org", hash: "", changed_at: START };
+
+const EVENTS_THAT_END_A_LINK: Record<string, (test: LinkTest) => Promise<unknown>> = {
+  "the password changes": ({ db }) => setPassword(db, PASSWORD),
+  "its creator leaves the class": ({ db }) => db.deleteFrom("cohort_instructors").execute(),
+  "the learner joins a class of somebody else": ({ db }) => joinClass(db, "ada", EXERCISE),
+  "its creator's account is reset": async ({ db, links }) => {
+    await createAccount(db, "oz", "owner");
+    await links.use((await links.make("ina", "oz"))!);
+  },
+};
+
+for (const [name, happen] of Object.entries(EVENTS_THAT_END_A_LINK)) {
+  Deno.test(`a reset link ends when ${name}`, () =>
+    withLink(async (test) => {
+      await happen(test);
+
+      assert.equal(await useLink(test), "no");
+    }));
+}
+
+Deno.test("an owner's reset link ends when the account gets a new role", () =>
+  withLink(async (test) => {
+    const { db, links } = test;
+    await createAccount(db, "oz", "owner");
+    await setPassword(db, PASSWORD);
+    const secret = (await links.make("ada", "oz"))!;
+
+    await changeRole(db, { learnerId: "ada", role: "owner", actorId: "oz" });
+
+    assert.equal(await useLink({ ...test, secret }), "no");
+  }));
+
+for (const credentials of [undefined, NEW_CREDENTIALS]) {
+  const name = credentials ? "with a new password ends tokens and passkeys" : "ends tokens";
+  Deno.test(`a reset ${name}, but only those of its account`, () =>
+    withLink(async (test) => {
+      const { db } = test;
+      for (const learner_id of ["ada", "ina"]) {
+        const row = { learner_id, name: "laptop", created_at: START };
+        await db.insertInto("tokens").values({ ...row, hash: learner_id }).execute();
+        await db.insertInto("passkeys")
+          .values({ ...row, id: learner_id, public_key: "", counter: 0 }).execute();
+      }
+      const listOwners = async (table: "tokens" | "passkeys") =>
+        (await db.selectFrom(table).select("learner_id").execute()).map((row) => row.learner_id)
+          .sort();
+
+      await useLink(test, credentials);
+
+      assert.deepEqual(await listOwners("tokens"), ["ina"]);
+      assert.deepEqual(await listOwners("passkeys"), credentials ? ["ina"] : ["ada", "ina"]);
+    }));
+}

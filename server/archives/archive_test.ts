@@ -25,7 +25,8 @@ import type { Database } from "@/server/db/schema.ts";
 import { listAudit } from "@/server/audit/audit.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
 import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
-import { replaceVerdict } from "@/server/submissions/regrades/regrades.ts";
+import { keepFinalVerdict } from "@/server/classes/grades/final_grades.ts";
+import { replaceVerdict } from "@/server/submissions/regrades/change_verdict.ts";
 import { listRosterGrades } from "@/server/classes/grades/roster_grades.ts";
 import { type TestStorage, withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
@@ -295,12 +296,10 @@ Deno.test("an archived class is imported with its state, authors, recipients and
     await storeSolutionOpening(db, "bob", "x");
     await archiveCohort(db, id, { isArchived: true, actorId: "eve" });
     // Another class's regrade changes a verdict, which this one keeps.
-    await replaceVerdict(db, {
-      ...verdict("x", 0),
-      submissionId: "s1",
-      regradeId: "r",
-      reason: "",
-    });
+    const { createdAt, json, ...outcome } = verdict("x", 0);
+    await keepFinalVerdict(db, { ...outcome, submissionId: "s1", regradeId: "r" });
+    const columns = { verdict: outcome.verdict, score: outcome.score, json, created_at: createdAt };
+    await replaceVerdict(db, { submission_id: "s1", ...columns });
     const describe = async (id: string) => ({
       archivedAt: (await findCohort(db, id))!.archived_at,
       scores: await listScores(db, id),

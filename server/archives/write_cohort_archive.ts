@@ -6,6 +6,8 @@ import { listClockTimes } from "@/server/classes/due_times/clock_times.ts";
 import { listMembers } from "@/server/classes/roster/members.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { isInScopeOrNone } from "@/server/people/roster_names.ts";
+import { selectRegradeReason } from "@/server/submissions/regrades/regrades.ts";
 import {
   type AnnouncementLine,
   type ArchiveLine,
@@ -327,7 +329,7 @@ async function listSubmissions(
       ...["verdicts.grader_hash as graderHash", "verdicts.engine_hash as engineHash"] as const,
     ])
     .execute();
-  const parts = await readSubmissionParts(db, rows.map(({ id }) => id));
+  const parts = await readSubmissionParts(db, cohortId, rows.map(({ id }) => id));
   return rows.map((
     { id, member, slug, language, missing, source, createdAt, judgedAt, ...verdict },
   ) => ({
@@ -346,15 +348,17 @@ async function listSubmissions(
 }
 
 /** Reads the failed checks, earlier verdicts and comments of some submissions. */
-async function readSubmissionParts(db: Database, ids: readonly string[]) {
+async function readSubmissionParts(db: Database, cohortId: string, ids: readonly string[]) {
   if (ids.length === 0) return { failures: new Map(), past: new Map(), remarks: new Map() };
   const [failures, pastVerdicts, remarks] = await Promise.all([
     db.selectFrom("failures").where("submission_id", "in", ids).orderBy("place")
       .select(["submission_id as of", "check_name as check", "shape"]).execute(),
     db.selectFrom("verdict_history").where("submission_id", "in", ids).orderBy("id")
-      .select(["submission_id as of", "verdict", "score", "json", "reason"])
+      .select(["submission_id as of", "verdict", "score", "json"])
+      .select(selectRegradeReason(cohortId).as("reason"))
       .select(["created_at as createdAt", "replaced_at as replacedAt"]).execute(),
     db.selectFrom("remarks").where("submission_id", "in", ids).orderBy("id")
+      .where(isInScopeOrNone("cohort_id", cohortId))
       .select(["submission_id as of", "line", "text", "created_at as createdAt", AUTHOR]).execute(),
   ]);
   return {

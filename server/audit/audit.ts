@@ -1,11 +1,12 @@
 import type { AuditTable, Database } from "@/server/db/schema.ts";
 import { newId } from "../new_id.ts";
 import type { AuditAction } from "./audit_actions.ts";
+import { type AuditReader, isReadableBy } from "./audit_reader.ts";
 import { hideNamesOfDeleted } from "./stored_names.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { findPeople } from "@/server/people/find_people.ts";
 import { isRealLearner } from "@/server/people/made_up_learners.ts";
-import { rosterName } from "@/server/people/roster_names.ts";
+import { isInScope, rosterName, type RosterScope } from "@/server/people/roster_names.ts";
 
 /** A new entry for the audit log. */
 export interface AuditEntry {
@@ -64,10 +65,10 @@ async function dropSampleEntries(
 ): Promise<AuditEntry[]> {
   const scopeOf = ({ subject, detail }: AuditEntry): string =>
     String(detail?.cohort ?? subject.split("/")[0]);
-  const isInScope = isAmong(db, "id", [...new Set(entries.map(scopeOf))]);
-  const madeUpWork = db.selectFrom("submissions").where(isInScope)
+  const isListed = isAmong(db, "id", [...new Set(entries.map(scopeOf))]);
+  const madeUpWork = db.selectFrom("submissions").where(isListed)
     .where(({ not }) => not(isRealLearner("learner_id"))).select("id");
-  const samples = await db.selectFrom("cohorts").where(isInScope).where("is_sample", "=", 1)
+  const samples = await db.selectFrom("cohorts").where(isListed).where("is_sample", "=", 1)
     .select("id").unionAll(madeUpWork).execute();
   return entries.filter((entry) => !samples.some(({ id }) => id === scopeOf(entry)));
 }
@@ -85,6 +86,8 @@ export interface StoredAuditEntry {
 }
 
 export interface AuditFilter {
+  /** Default: an owner, who reads all entries. */
+  readonly reader?: AuditReader;
   readonly action?: AuditAction;
   /**
    * Person to search for: the actor, the subject, or the author of the subject. An id, or a
@@ -102,14 +105,15 @@ export interface AuditFilter {
 
 /** Lists entries of the audit log, newest first. */
 export async function listAudit(db: Database, filter: AuditFilter): Promise<StoredAuditEntry[]> {
-  const { action, person, since, until, before, limit } = filter;
-  const nameOf = (table: string) => rosterName(undefined, table).$castTo<string | null>();
+  const { reader, action, person, since, until, before, limit } = filter;
+  const nameOf = (table: string) => rosterName(reader?.cohortIds, table).$castTo<string | null>();
   const personIds = person === undefined
     ? []
-    : [person, ...await findPeople(db, person, undefined)];
+    : [person, ...await findPeople(db, person, reader?.cohortIds, { includesOthers: true })];
   const rows = await db.selectFrom("audit")
     .leftJoin("learners as actor", "actor.id", "audit.actor_id")
     .leftJoin("learners as target", "target.id", "audit.subject")
+    .$if(reader !== undefined, (query) => query.where(isReadableBy(reader!)))
     .$if(action !== undefined, (query) => query.where("audit.action", "=", action!))
     .$if(since !== undefined, (query) => query.where("audit.created_at", ">=", since!))
     .$if(until !== undefined, (query) => query.where("audit.created_at", "<", until!))
@@ -201,10 +205,14 @@ export type AuditedObject =
 export async function resolveAuditNames(
   db: Database,
   ids: readonly string[],
+  scope?: RosterScope,
 ): Promise<ReadonlyMap<string, AuditedObject>> {
   if (ids.length === 0) return new Map();
   const [cohorts, accounts, entries, submissions, regrades] = await Promise.all([
-    db.selectFrom("cohorts").where("id", "in", ids).select(["id", "name"]).execute(),
+    db.selectFrom("cohorts").where("id", "in", ids).where(isInScope("id", scope)).select([
+      "id",
+      "name",
+    ]).execute(),
     db.selectFrom("learners").where("id", "in", ids).select(["id", "name"]).execute(),
     db.selectFrom("roster").where("id", "in", ids).where("account_deleted_at", "is", null).select([
       "id",
@@ -213,7 +221,7 @@ export async function resolveAuditNames(
     db.selectFrom("submissions")
       .innerJoin("learners", "learners.id", "submissions.learner_id")
       .where("submissions.id", "in", ids)
-      .select(["submissions.id", rosterName(undefined).as("name"), "submissions.slug"])
+      .select(["submissions.id", rosterName(scope).as("name"), "submissions.slug"])
       .execute(),
     db.selectFrom("regrades").where("id", "in", ids).select(["id", "slug"]).execute(),
   ]);

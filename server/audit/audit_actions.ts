@@ -28,7 +28,7 @@ export const AUDIT_ACTIONS = {
   "member.section": "Changed a person's section",
   "invitation.make": "Created an invitation link for assistants",
   "invitation.revoke": "Revoked an invitation link for assistants",
-  "assistant.add": "Joined a class as an assistant",
+  "assistant.add": "Added an assistant to a class",
   "assistant.remove": "Removed an assistant from a class",
   "roster.import": "Imported a roster",
   "roster.change": "Changed a roster entry",
@@ -64,6 +64,7 @@ export const AUDIT_ACTIONS = {
   "regrade.cancel": "Cancelled a regrade",
   "regrade.resume": "Resumed a regrade",
   "regrade.apply": "Applied a regrade",
+  "regrade.undo": "Undid a regrade",
   "verdict.change": "Changed a verdict by a regrade",
 } as const;
 

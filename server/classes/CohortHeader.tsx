@@ -25,11 +25,6 @@ export interface CohortHeaderProps {
     | "/settings";
   /** The visitor's role in this cohort. */
   readonly role: Role;
-  /**
-   * Names of the cohort's instructors. Only set if the visitor is an instructor, but not of this
-   * cohort.
-   */
-  readonly otherInstructorNames?: readonly string[];
   /** Shown beside the tabs. */
   readonly children?: ComponentChildren;
 }
@@ -46,7 +41,7 @@ export const COHORT_TABS: readonly PageTab[] = [
 
 /** Header of all pages of a cohort. */
 export function CohortHeader(
-  { cohort, title, currentTab, role, otherInstructorNames, children }: CohortHeaderProps,
+  { cohort, title, currentTab, role, children }: CohortHeaderProps,
 ) {
   const cohortUrl = `/teach/cohorts/${cohort.id}`;
   const { section, waitingScoreCount } = useContext(CohortVisit);
@@ -70,13 +65,6 @@ export function CohortHeader(
       {isSample && <SampleNotice cohortId={cohort.id} role={role} />}
       {cohort.archived_at !== null && (
         <p class="mt-2 font-medium text-warn">This class is archived and cannot be joined.</p>
-      )}
-      {otherInstructorNames !== undefined && (
-        <p class="mt-2 max-w-[70ch] break-words text-[0.9375rem] text-muted">
-          {`You can look and comment here. Instructors: ${
-            otherInstructorNames.length === 0 ? "only owners" : otherInstructorNames.join("; ")
-          }. They or an owner can add you.`}
-        </p>
       )}
       <div class="mt-2 flex min-h-[2.5rem] flex-wrap items-center justify-between gap-4">
         <PageTabs

@@ -6,12 +6,12 @@ import { sortByName } from "@/server/people/compare_names.ts";
 import { isAtLeast, siteRoleOf } from "../roles.ts";
 import {
   listCohortInstructors,
-  listPossibleInstructors,
-  type StaffMember,
+  listPossibleStaff,
+  type PossibleStaffMember,
 } from "./cohort_instructors.ts";
 import type { StoredCohort } from "./cohorts.ts";
 import { formatInTimeZone } from "./due_times/zoned_time.ts";
-import { findInvitation, type Invitation, INVITATION_DAYS } from "./staff_invitations.ts";
+import { type Invitation, INVITATION_DAYS, listInvitations } from "./staff_invitations.ts";
 
 interface StaffRow {
   readonly id: string;
@@ -22,11 +22,11 @@ interface StaffRow {
 
 interface CohortStaff {
   readonly rows: readonly StaffRow[];
-  readonly candidates: readonly StaffMember[];
-  readonly invitation?: Invitation;
+  readonly candidates: readonly PossibleStaffMember[];
+  readonly invitations: readonly Invitation[];
 }
 
-const PLATFORM_NOTE = "assistant on the learning platform: remove them there too";
+const PLATFORM_NOTE = "assistant on the learning platform";
 
 export async function readCohortStaff(ctx: RequestContext, cohortId: string): Promise<CohortStaff> {
   const { learner, services: { db } } = ctx.state;
@@ -49,13 +49,14 @@ export async function readCohortStaff(ctx: RequestContext, cohortId: string): Pr
     }),
   ];
   const seesColleagues = isAtLeast(siteRoleOf(learner!), "assistant");
-  const candidates = seesColleagues ? await listPossibleInstructors(db, cohortId) : [];
-  return { rows, candidates, invitation: await findInvitation(db, "cohort_id", cohortId) };
+  const candidates = (await listPossibleStaff(db, cohortId))
+    .filter(({ wasRemoved }) => seesColleagues || wasRemoved);
+  return { rows, candidates, invitations: await listInvitations(db, "cohort_id", cohortId) };
 }
 
 /** The part of a cohort's settings that lists, removes and invites staff. */
 export function StaffSection({ cohort, staff }: { cohort: StoredCohort; staff: CohortStaff }) {
-  const { rows, candidates, invitation } = staff;
+  const { rows, candidates, invitations } = staff;
   return (
     <section id="staff" class="scroll-mt-20">
       <h2 class="text-xl font-semibold tracking-tight">Staff</h2>
@@ -87,34 +88,48 @@ export function StaffSection({ cohort, staff }: { cohort: StoredCohort; staff: C
       {candidates.length > 0 && (
         <form method="post" class="mt-4 flex items-end gap-3">
           <div class="min-w-0 flex-1">
-            <SelectField label="Another instructor" name="instructor">
-              {candidates.map(({ id, name }) => <option key={id} value={id}>{name}</option>)}
+            <SelectField label="Add a colleague" name="instructor">
+              {candidates.map(({ id, name, kind, wasRemoved }) => (
+                <option key={id} value={id}>
+                  {`${name} (${wasRemoved ? "removed " : ""}${kind})`}
+                </option>
+              ))}
             </SelectField>
           </div>
           <Button kind="secondary" name="deed" value="add instructor">Add</Button>
         </form>
       )}
       {cohort.archived_at === null && (
-        <InvitationForm invitation={invitation} timeZone={cohort.time_zone} />
+        <Invitations invitations={invitations} timeZone={cohort.time_zone} />
       )}
     </section>
   );
 }
 
-function InvitationForm({ invitation, timeZone }: { invitation?: Invitation; timeZone: string }) {
-  const lifetime = invitation
-    ? `until ${formatInTimeZone(invitation.expiresAt, timeZone)}`
-    : `for ${INVITATION_DAYS} days`;
+function Invitations(
+  { invitations, timeZone }: { invitations: readonly Invitation[]; timeZone: string },
+) {
   return (
-    <form method="post" class="mt-6 space-y-3">
+    <div id="invitations" class="mt-6 scroll-mt-20 space-y-3">
       <h3 class="font-semibold">Invite assistants</h3>
-      {invitation && <CopyAddress path={`/account/invitation?code=${invitation.code}`} />}
       <p class="max-w-[52ch] text-sm text-muted">
-        {`Anybody with the link can become an assistant, so keep it from students. It works ${lifetime}, unless you revoke it or remove somebody from the staff.`}
+        {`Create a link for each assistant. It admits one person, within ${INVITATION_DAYS} days.`}
       </p>
-      <Button kind="secondary" name="deed" value={invitation ? "revoke invitation" : "invite"}>
-        {invitation ? "Revoke link" : "Create invitation link"}
-      </Button>
-    </form>
+      <form method="post">
+        <Button kind="secondary" name="deed" value="invite">Create invitation link</Button>
+      </form>
+      {invitations.toReversed().map(({ code, expiresAt }) => (
+        <form key={code} method="post" class="border-t border-line pt-3">
+          <CopyAddress path={`/account/invitation?code=${code}`} />
+          <input type="hidden" name="code" value={code} />
+          <p class="mt-2 flex items-center justify-between gap-4 text-sm text-muted">
+            {`Unused. Works until ${formatInTimeZone(expiresAt, timeZone)}.`}
+            <Button kind="secondary" class="shrink-0" name="deed" value="revoke invitation">
+              Revoke link
+            </Button>
+          </p>
+        </form>
+      ))}
+    </div>
   );
 }

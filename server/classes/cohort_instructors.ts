@@ -1,10 +1,10 @@
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import type { Role } from "../roles.ts";
+import { isAtLeast, type Role } from "../roles.ts";
 import type { StoredCohort } from "./cohorts.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
-import { revokeInvitation } from "./staff_invitations.ts";
+import { type StaffChange, storeStaffRemoval } from "./removed_staff.ts";
 
 export interface StaffMember {
   readonly id: string;
@@ -30,25 +30,42 @@ export async function listCohortInstructors(
   return sortByName(instructors);
 }
 
-/** Lists staff who could be added as instructors of a cohort. */
-export async function listPossibleInstructors(
+/** A person whom an instructor can add to a cohort's staff, and the role that they would get. */
+export interface PossibleStaffMember extends StaffMember {
+  readonly kind: "instructor" | "assistant";
+  readonly wasRemoved: boolean;
+}
+
+/** Lists instructors, owners, the assistants whom an owner appointed, and a cohort's removed staff. */
+export async function listPossibleStaff(
   db: Database,
   cohortId: string,
-): Promise<StaffMember[]> {
-  const staff = await db.selectFrom("learners")
-    .where("role", "in", ["instructor", "owner"])
-    .where(
-      "id",
-      "not in",
-      (each) =>
-        each.selectFrom("cohort_instructors").where("cohort_id", "=", cohortId).select(
-          "learner_id",
-        ),
+): Promise<PossibleStaffMember[]> {
+  const selectIds = (table: "cohort_instructors" | "cohort_assistants") =>
+    db.selectFrom(table).where("cohort_id", "=", cohortId).select("learner_id");
+  const rows = await db.selectFrom("learners")
+    .leftJoin(
+      "removed_staff as removed",
+      (join) => join.onRef("removed.learner_id", "=", "id").on("removed.cohort_id", "=", cohortId),
     )
-    .orderBy("id")
-    .select(["id", "name", "role"])
-    .execute();
-  return sortByName(staff);
+    .where("id", "not in", selectIds("cohort_instructors"))
+    .where((each) =>
+      each.or([
+        each("learners.role", "in", ["instructor", "owner"]),
+        each("learners.role", "=", "assistant").and("site_role", "is", null)
+          .and("id", "not in", selectIds("cohort_assistants")),
+        each("removed.role", "is not", null),
+      ])
+    )
+    .orderBy("id").select(["id", "name", "learners.role", "removed.role as formerRole"]).execute();
+  return sortByName(rows).map(({ formerRole, ...person }) => {
+    const teaches = formerRole !== "assistant" && isAtLeast(person.role, "instructor");
+    return {
+      ...person,
+      kind: teaches ? "instructor" : "assistant",
+      wasRemoved: formerRole !== null,
+    };
+  });
 }
 
 export async function isCohortInstructor(
@@ -64,19 +81,21 @@ export async function isCohortInstructor(
   return row !== undefined;
 }
 
-/** Returns whether a learner is in a cohort of this instructor. */
-export async function isInCohortOfInstructor(
+/** Returns whether a learner is in some cohort, and only in those of this instructor. */
+export async function isOnlyInCohortsOf(
   db: Database,
   learnerId: string,
   instructorId: string,
 ): Promise<boolean> {
-  const row = await db.selectFrom("memberships")
-    .innerJoin("cohort_instructors", "cohort_instructors.cohort_id", "memberships.cohort_id")
-    .where("memberships.learner_id", "=", learnerId)
-    .where("cohort_instructors.learner_id", "=", instructorId)
-    .select("memberships.cohort_id")
-    .executeTakeFirst();
-  return row !== undefined;
+  const rows = await db.selectFrom("memberships").where("memberships.learner_id", "=", learnerId)
+    .leftJoin(
+      "cohort_instructors as taught",
+      (join) =>
+        join.onRef("taught.cohort_id", "=", "memberships.cohort_id")
+          .on("taught.learner_id", "=", instructorId),
+    )
+    .select("taught.cohort_id").execute();
+  return rows.length > 0 && rows.every(({ cohort_id }) => cohort_id !== null);
 }
 
 /** Returns those of the given cohorts that have this instructor. */
@@ -93,12 +112,6 @@ export async function filterCohortsOfInstructor(
   return cohorts.filter(({ id }) => cohortIds.has(id));
 }
 
-export interface StaffChange {
-  readonly cohortId: string;
-  readonly learnerId: string;
-  readonly actorId: string;
-}
-
 /** Adds an instructor to a cohort. Returns false if they cannot be one, or are one already. */
 export async function addCohortInstructor(
   db: Database,
@@ -106,8 +119,8 @@ export async function addCohortInstructor(
 ): Promise<boolean> {
   const { cohortId, learnerId, actorId } = change;
   return await inTransaction(db, async (transaction) => {
-    const candidates = await listPossibleInstructors(transaction, cohortId);
-    if (!candidates.some(({ id }) => id === learnerId)) return false;
+    const candidates = await listPossibleStaff(transaction, cohortId);
+    if (!candidates.some(({ id, kind }) => id === learnerId && kind === "instructor")) return false;
     await storeInstructor(transaction, cohortId, learnerId);
     const detail = { cohort: cohortId };
     const entry = { actorId, action: "cohort.instructor", subject: learnerId, detail } as const;
@@ -150,8 +163,7 @@ export async function removeCohortInstructor(
       .where("learner_id", "=", learnerId)
       .executeTakeFirst();
     if (numDeletedRows === 0n) return false;
-    // They could return with the link.
-    await revokeInvitation(transaction, cohortId, actorId);
+    await storeStaffRemoval(transaction, change, "instructor");
     const detail = { cohort: cohortId, removed: true };
     const entry = { actorId, action: "cohort.instructor", subject: learnerId, detail } as const;
     await recordAudit(transaction, entry);

@@ -20,7 +20,7 @@ import {
   listUncountedWork,
 } from "./grades/uncounted_submissions.ts";
 import { listCheckoffStudents } from "./checkoffs/students.ts";
-import { isInCohortOfStaff } from "./cohort_staff.ts";
+import { isWorkOfStaff } from "./cohort_staff.ts";
 import { findCohort } from "./cohorts.ts";
 import { listExerciseProgress } from "@/server/submissions/exercise_progress.ts";
 import { countFailuresByDay, listExerciseStandings } from "./grades/exercise_stats.ts";
@@ -172,7 +172,8 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
   "the newest submissions": (db) => listNewestSubmissions(db, { limit: 20, before: "s120000" }),
   "the newest submissions in an instructor's classes": (db) =>
     listNewestSubmissions(db, { limit: 20, staffId: learner }),
-  "whether somebody teaches a learner": (db) => isInCohortOfStaff(db, learner, "eve"),
+  "whether somebody teaches a learner": (db) =>
+    isWorkOfStaff(db, { learnerId: learner, slug }, "eve"),
   "grades": (db) => listGrades(db, cohort),
   "grades of an exercise": (db) => listGrades(db, cohort, slug),
   "the archive": async (db) => {

@@ -1,27 +1,24 @@
+import { type RawBuilder, sql, type SqlBool } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
-import { isAtLeast, siteRoleOf } from "../roles.ts";
+import { isAtLeast } from "../roles.ts";
 import { findCohort, listCohorts, type StoredCohort } from "./cohorts.ts";
 import { findStudyingStaffId, selectStudiedCohorts } from "./studying_staff.ts";
 import type { Learner, RequestContext } from "@/server/learners/request_context.ts";
 import type { RosterScope } from "@/server/people/roster_names.ts";
 import { isMadeUp } from "@/server/people/made_up_learners.ts";
 
-/**
- * Returns whether the current user may see everything in all cohorts. Staff who were invited to a
- * cohort, came from a learning platform or study in a cohort may not.
- */
-export function isSiteStaff({ state: { learner } }: RequestContext): boolean {
-  return learner !== undefined && hasSiteRole(learner) && learner.studiedCohortIds === undefined;
-}
-
-function hasSiteRole(user: Learner): boolean {
-  return isAtLeast(siteRoleOf(user), "assistant");
+/** Returns whether the current user may see all cohorts, and the learners who are in none. */
+export function isOwner({ state: { learner } }: RequestContext): boolean {
+  return learner?.role === "owner";
 }
 
 /** Lists the ids of the real cohorts that a staff member may see. */
 export async function listVisibleCohortIds(db: Database, staff: Learner): Promise<string[]> {
   const rows = await db.selectFrom("cohorts").where("is_sample", "=", 0)
-    .$if(!hasSiteRole(staff), (all) => all.where("id", "in", selectCohortIdsOfStaff(db, staff.id)))
+    .$if(
+      staff.role !== "owner",
+      (all) => all.where("id", "in", selectCohortIdsOfStaff(db, staff.id)),
+    )
     .select("id").execute();
   return rows.map(({ id }) => id).filter((id) => !staff.studiedCohortIds?.includes(id));
 }
@@ -51,13 +48,22 @@ export async function findSampleId(db: Database, user: Learner): Promise<string 
 
 /** Returns the rosters that the current user may see, for pages that are not about one cohort. */
 export async function findRosterScope(ctx: RequestContext): Promise<RosterScope> {
-  if (isSiteStaff(ctx)) return undefined;
+  if (isOwner(ctx)) return undefined;
   return await listVisibleCohortIds(ctx.state.services.db, ctx.state.learner!);
+}
+
+/** Returns the cohorts whose names, comments and reasons the current user sees beside a learner's work. */
+export async function findScopeOfWork(
+  ctx: RequestContext,
+  learnerId: string,
+): Promise<RosterScope> {
+  const seesAll = learnerId === ctx.state.learner?.id || isMadeUp(learnerId);
+  return seesAll ? undefined : await findRosterScope(ctx);
 }
 
 /** The submissions that a staff member may see in a list. */
 export interface SubmissionScope {
-  /** Only those of learners in this person's cohorts. */
+  /** Only the work of this person's cohorts. */
   readonly staffId?: string;
   /** Only those that are not withheld from this person. */
   readonly studyingStaffId?: string;
@@ -66,18 +72,43 @@ export interface SubmissionScope {
 export function findSubmissionScope(ctx: RequestContext): SubmissionScope {
   const staff = ctx.state.learner!;
   return {
-    staffId: hasSiteRole(staff) ? undefined : staff.id,
+    staffId: isOwner(ctx) ? undefined : staff.id,
     studyingStaffId: findStudyingStaffId(ctx),
   };
 }
 
-/** Returns whether the current user is staff of a learner. `whyWithheld` may still hide work. */
-export async function isStaffOfLearner(ctx: RequestContext, learnerId: string): Promise<boolean> {
+/** A learner's work on an exercise. */
+interface Work {
+  readonly learnerId: string;
+  readonly slug: string;
+}
+
+/** Returns whether the current user is staff for some work. `whyWithheld` may still hide it. */
+export async function isStaffForWork(ctx: RequestContext, work: Work): Promise<boolean> {
   const { isStaff, learner, services: { db } } = ctx.state;
-  if (isStaff && isMadeUp(learnerId)) {
-    return mayHaveSample(learner!) && await isInCohortOfStaff(db, learnerId, learner!.id);
+  if (!isStaff) return false;
+  if (isMadeUp(work.learnerId)) {
+    return mayHaveSample(learner!) && await isWorkOfStaff(db, work, learner!.id);
   }
-  return isStaff && (hasSiteRole(learner!) || await isInCohortOfStaff(db, learnerId, learner!.id));
+  return isOwner(ctx) || await isWorkOfStaff(db, work, learner!.id);
+}
+
+/**
+ * Returns a condition: the work belongs to one of some cohorts. Its learner must be a member, and an
+ * exercise that only the learner's other cohorts assign belongs to those.
+ *
+ * @param cohortIds one id, or a query for ids.
+ * @param work Default: that in a row of `submissions`.
+ */
+export function isWorkOfCohorts(cohortIds: unknown, work?: Work): RawBuilder<SqlBool> {
+  const learnerId = work?.learnerId ?? sql.ref("submissions.learner_id");
+  const slug = work?.slug ?? sql.ref("submissions.slug");
+  const ids = typeof cohortIds === "string" ? sql`(${cohortIds})` : cohortIds;
+  const assigners = sql`select joined.cohort_id from memberships as joined
+    join cohort_exercises as assigned on assigned.cohort_id = joined.cohort_id
+    where joined.learner_id = ${learnerId} and assigned.slug = ${slug}`;
+  return sql`(${learnerId} in (select learner_id from memberships where cohort_id in ${ids})
+    and (exists (${assigners} and joined.cohort_id in ${ids}) or not exists (${assigners})))`;
 }
 
 /**
@@ -125,18 +156,11 @@ export function selectCohortIdsOfStaff(db: Database, staffId: string) {
     );
 }
 
-/** Returns whether a learner is in a cohort in which this person is an instructor or assistant. */
-export async function isInCohortOfStaff(
-  db: Database,
-  learnerId: string,
-  staffId: string,
-): Promise<boolean> {
-  const row = await db.selectFrom("memberships")
-    .where("learner_id", "=", learnerId)
-    .where("cohort_id", "in", selectCohortIdsOfStaff(db, staffId))
-    .select("cohort_id")
-    .limit(1)
-    .executeTakeFirst();
+/** Returns whether some work belongs to a cohort in which this person is an instructor or assistant. */
+export async function isWorkOfStaff(db: Database, work: Work, staffId: string): Promise<boolean> {
+  const row = await db.selectFrom("learners").where("id", "=", work.learnerId)
+    .where(isWorkOfCohorts(selectCohortIdsOfStaff(db, staffId), work))
+    .select("id").executeTakeFirst();
   return row !== undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Links that make people assistants of a cohort. A cohort has at most one at a time. */
+/** Links that each make one person an assistant of a cohort. */
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -12,48 +12,59 @@ export interface Invitation {
   readonly cohortName: string;
 }
 
-/** Finds an invitation, unless it has expired or its cohort is archived. */
-export async function findInvitation(
+/** Lists unused invitations, oldest first, unless they have expired or their cohort is archived. */
+export async function listInvitations(
   db: Database,
   column: "code" | "cohort_id",
   value: string,
-): Promise<Invitation | undefined> {
+): Promise<Invitation[]> {
   return await db.selectFrom("staff_invitations")
     .innerJoin("cohorts", "cohorts.id", "staff_invitations.cohort_id")
     .where(column, "=", value)
     .where("expires_at", ">", new Date().toISOString())
     .where("archived_at", "is", null)
+    .orderBy("expires_at").orderBy("code")
     .select(["code", "expires_at as expiresAt", "cohort_id as cohortId", "name as cohortName"])
-    .executeTakeFirst();
+    .execute();
 }
 
-/** Creates an invitation. One that still works stays, since a colleague may have sent it. */
 export async function createInvitation(
   db: Database,
   cohortId: string,
   actorId: string,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
-    if (await findInvitation(transaction, "cohort_id", cohortId) !== undefined) return;
-    const link = {
+    await transaction.insertInto("staff_invitations").values({
+      cohort_id: cohortId,
       code: crypto.getRandomValues(new Uint8Array(18)).toBase64({ alphabet: "base64url" }),
       expires_at: new Date(Date.now() + INVITATION_DAYS * 24 * 3_600_000).toISOString(),
-    };
-    await transaction.insertInto("staff_invitations").values({ cohort_id: cohortId, ...link })
-      .onConflict((conflict) => conflict.column("cohort_id").doUpdateSet(link)).execute();
+    }).execute();
     await recordAudit(transaction, { actorId, action: "invitation.make", subject: cohortId });
   });
 }
 
-export async function revokeInvitation(
+/** Revokes those of a cohort's invitations that match. */
+export async function revokeInvitations(
   db: Database,
-  cohortId: string,
+  filter: { readonly cohort_id: string; readonly code?: string; readonly was_shared?: 1 },
   actorId: string,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
     const { numDeletedRows } = await transaction.deleteFrom("staff_invitations")
-      .where("cohort_id", "=", cohortId).executeTakeFirst();
+      .where((each) => each.and(filter)).executeTakeFirst();
     if (numDeletedRows === 0n) return;
-    await recordAudit(transaction, { actorId, action: "invitation.revoke", subject: cohortId });
+    const subject = filter.cohort_id;
+    await recordAudit(transaction, { actorId, action: "invitation.revoke", subject });
   });
+}
+
+/** Revokes the invitations that a person can read, as an instructor of their cohorts. */
+export async function revokeInvitationsKnownTo(
+  db: Database,
+  instructorId: string,
+  actorId: string,
+): Promise<void> {
+  const cohorts = await db.selectFrom("cohort_instructors").where("learner_id", "=", instructorId)
+    .select("cohort_id").execute();
+  for (const cohort of cohorts) await revokeInvitations(db, cohort, actorId);
 }

@@ -56,6 +56,7 @@ import * as archivedStudents from "./migrations/0053_archived_students.ts";
 import * as progress from "./migrations/0054_progress.ts";
 import * as requestKeys from "./migrations/0055_request_keys.ts";
 import * as draftVersions from "./migrations/0056_draft_versions.ts";
+import * as ownClasses from "./migrations/0057_own_classes.ts";
 import * as exportsAndClockTimes from "./migrations/0058_exports_and_clock_times.ts";
 import * as classRecords from "./migrations/0059_class_records.ts";
 import * as rosterProof from "./migrations/0060_roster_proof.ts";
@@ -123,6 +124,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0054_progress": progress,
   "0055_request_keys": requestKeys,
   "0056_draft_versions": draftVersions,
+  "0057_own_classes": ownClasses,
   "0058_exports_and_clock_times": exportsAndClockTimes,
   "0059_class_records": classRecords,
   "0060_roster_proof": rosterProof,

@@ -37,7 +37,8 @@ export interface Schema extends PlatformTables {
   notifications: NotificationTable;
   cohort_instructors: CohortInstructorTable;
   cohort_assistants: CohortAssistantTable;
-  staff_invitations: { cohort_id: string; code: string; expires_at: string };
+  removed_staff: RemovedStaffTable;
+  staff_invitations: StaffInvitationTable;
   memberships: MembershipTable;
   roster: RosterTable;
   removals: RemovalTable;
@@ -434,7 +435,15 @@ export interface TestStudentTable {
 export interface NotificationTable {
   id: string;
   learner_id: string;
-  kind: "comment" | "grade" | "checkoff" | "due" | "announcement" | "finding" | "gradebook";
+  kind:
+    | "comment"
+    | "grade"
+    | "checkoff"
+    | "due"
+    | "announcement"
+    | "finding"
+    | "gradebook"
+    | "staff";
   /** Slug of the exercise; null if it is not about a single one. */
   slug: string | null;
   /** Path of the page that shows what is new. Opening it marks the notification as read. */
@@ -463,6 +472,22 @@ export interface CohortAssistantTable {
   added_at: string;
   /** 1 if they joined by an invitation. A learning platform removes only the others. */
   is_invited?: number;
+}
+
+/** A person whom an instructor took off a cohort's staff. No link or platform brings them back. */
+export interface RemovedStaffTable {
+  cohort_id: string;
+  learner_id: string;
+  role: "instructor" | "assistant";
+}
+
+/** An unused link that makes one person an assistant. */
+export interface StaffInvitationTable {
+  code: string;
+  cohort_id: string;
+  expires_at: string;
+  /** 1 for a link of a release up to 1.7, which all of the cohort's assistants may know. */
+  was_shared: Generated<number>;
 }
 
 export interface MembershipTable {
@@ -698,6 +723,8 @@ export interface DeepCheckTable {
 export interface CommentTable {
   id: string;
   submission_id: string;
+  /** The cohort whose staff see it. Null: all staff who see the submission. */
+  cohort_id?: string | null;
   /** Line number, from 1. */
   line: number;
   text: string;
@@ -715,6 +742,9 @@ export interface VerdictHistoryTable {
   /** Creation time of the verdict. */
   created_at: string;
   replaced_at: string;
+  /** JSON of the `Outcome` that the regrade's archived cohort had kept instead of it, if any. */
+  final_outcome?: string | null;
+  /** The regrade that replaced it, with the suffix "-undo" if undoing the regrade did. */
   regrade_id: string;
   /** The instructor's reason, shown to the learner. */
   reason: string;
@@ -730,7 +760,7 @@ export interface RegradeTable {
   cohort_id: string | null;
   /** Submissions of each learner to regrade. "findings": those that the deep check has broken. */
   scope: "all" | "latest" | "best" | "findings";
-  state: "running" | "cancelled" | "applying" | "applied";
+  state: "running" | "cancelled" | "applying" | "applied" | "undoing" | "undone";
   created_at: string;
   created_by: string;
   /** Version of the grader in the dry run, for the default language. */
@@ -743,7 +773,9 @@ export interface RegradeTable {
   reason: string;
   applied_at: string | null;
   applied_by: string | null;
-  /** Id of the process that applies it. */
+  undone_by?: string | null;
+  undo_reason?: string | null;
+  /** Id of the process that applies or undoes it. */
   lease_owner: string | null;
   lease_until_ms: number | null;
 }
@@ -776,8 +808,10 @@ export interface RegradeJobTable {
   /**
    * Decision about the new verdict: it replaced the old one, or the old one was kept. "left": the
    * old one was kept since the learner had left the cohort, or joined another instructor's.
+   * "undone": an undo has withdrawn the decision. "overtaken": the same, but a later regrade had
+   * already replaced the new verdict.
    */
-  decision: "applied" | "kept" | "left" | null;
+  decision: "applied" | "kept" | "left" | "undone" | "overtaken" | null;
 }
 
 /**

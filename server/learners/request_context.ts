@@ -39,10 +39,8 @@ export interface RequestState<Services> {
   isStranger?: boolean;
   /** True for assistants, instructors and owners. */
   isStaff: boolean;
-  /** True for owners, and for instructors except in the cohorts of others. */
+  /** True for owners, and for instructors except in cohorts in which they only assist. */
   isInstructor: boolean;
-  /** True for owners and the staff of the URL's cohort, who may write to it and give extensions. */
-  mayAssist: boolean;
 }
 
 /** A learner or staff member. An anonymous learner is known only by a signed cookie. */

@@ -3,6 +3,7 @@ import { Button } from "@/components/Button.tsx";
 import { SelectField } from "@/components/Field.tsx";
 import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
 import { listCohorts, type StoredCohort } from "@/server/classes/cohorts.ts";
+import KeepEdits from "@/islands/KeepEdits.tsx";
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { type CohortCourse, listCourses, touchCourse } from "./courses.ts";
@@ -207,6 +208,7 @@ function GradebookForm({ course }: { course: CohortCourse }) {
     <form method="post" class="mt-6">
       <SeenField values={seen} />
       <input type="hidden" name="course" value={course.id} />
+      <KeepEdits name={course.id} />
       <fieldset>
         <legend class="break-words font-semibold">Gradebook of {course.title}</legend>
         {settings.map(({ name, isOn, label, hint }) => (

@@ -2,6 +2,8 @@ import { HttpError } from "fresh";
 import type { SignedInLearner } from "@/server/accounts/accounts.ts";
 import type { LtiLaunch } from "./launches.ts";
 import { type CohortSettings, listCohorts } from "@/server/classes/cohorts.ts";
+import { isRemovedStaff, REMOVED_STAFF_MESSAGE } from "@/server/classes/removed_staff.ts";
+import { isStaffOfCohort } from "@/server/classes/roster/staff_members.ts";
 import { selectStudiedCohorts } from "@/server/classes/studying_staff.ts";
 import { enterCourse } from "./enter_course.ts";
 import type { ConfirmedRole } from "./confirm_role.ts";
@@ -61,6 +63,10 @@ export async function admitLtiLaunch(
   }
   // A teacher who has switched roles wants to see what students see.
   const opensCohort = launch.role !== "student" && launch.role !== "guest";
+  const isOut = opensCohort && !await isStaffOfCohort(db, enrollment.cohortId, learner.id);
+  if (isOut && await isRemovedStaff(db, enrollment.cohortId, learner.id)) {
+    throw new HttpError(403, REMOVED_STAFF_MESSAGE);
+  }
   // An exercise's page for staff may be closed to somebody who studies in another cohort.
   const studied = await selectStudiedCohorts(db, learner.id).select("cohorts.id").execute();
   const subpath = exercise && studied.length === 0 ? exercisePath : "";

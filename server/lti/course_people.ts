@@ -2,6 +2,8 @@ import { lowerCohortRole, raiseCohortRole } from "@/server/accounts/account_quer
 import { recordAudit } from "@/server/audit/audit.ts";
 import { isCohortInstructor, storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
+import { isRemovedStaff } from "@/server/classes/removed_staff.ts";
+import { revokeInvitations } from "@/server/classes/staff_invitations.ts";
 import type { CourseRole } from "@/server/db/platform_tables.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { type Course, isIdentityAt, touchCourse } from "./courses.ts";
@@ -12,7 +14,7 @@ interface CoursePersonKey {
 }
 
 /** A person's role in a cohort, as it follows from their roles in its courses. */
-type CohortRole = "instructor" | "assistant" | "student" | "none";
+type CohortRole = "instructor" | "assistant" | "student" | "removed staff" | "none";
 
 export async function findCourseRole(
   db: Database,
@@ -52,7 +54,7 @@ export async function listPlatformAccounts(db: Database, course: Course) {
 /**
  * Stores a person's role in a course, as part of a transaction. Gives them the staff rights that
  * follow from it, and takes away those that followed from their previous role. Rights that somebody
- * gave them by hand stay.
+ * gave them by hand stay, and so does a removal from the staff.
  *
  * @returns the highest role that the cohort's courses give them.
  */
@@ -68,6 +70,7 @@ export async function followCourseRole(
   await storeCourseRole(transaction, { courseId: course.id, learnerId }, role);
   const after = await readCohortRole(transaction, cohortId, learnerId);
   if (after === "instructor" || after === "assistant") {
+    if (await isRemovedStaff(transaction, cohortId, learnerId)) return "removed staff";
     await raiseCohortRole(transaction, learnerId, after, reason);
   }
   if (after === "assistant") await storeAssistant(transaction, cohortId, learnerId);
@@ -82,6 +85,9 @@ export async function followCourseRole(
       .executeTakeFirst();
     if (before === "assistant" && numDeletedRows === 0n) return after;
     await lowerCohortRole(transaction, learnerId);
+    if (before === "instructor") {
+      await revokeInvitations(transaction, { cohort_id: cohortId }, learnerId);
+    }
     const detail = { from: before, to: after, cohort: cohortId, reason };
     const entry = { actorId: learnerId, action: "role.change", subject: learnerId } as const;
     await recordAudit(transaction, { ...entry, detail });

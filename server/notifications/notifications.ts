@@ -75,14 +75,14 @@ async function deleteReplacedNotifications(
 ): Promise<void> {
   const replacing = newRows.filter(({ kind }) => REPLACING_KINDS.includes(kind));
   if (replacing.length === 0) return;
-  const topicOf = (row: Pick<NotificationTable, "learner_id" | "kind" | "slug">) =>
-    `${row.learner_id} ${row.kind} ${row.slug}`;
+  const topicOf = (row: Pick<NotificationTable, "learner_id" | "kind" | "slug" | "cohort_id">) =>
+    `${row.learner_id} ${row.kind} ${row.slug} ${row.cohort_id}`;
   const topics = new Set(replacing.map(topicOf));
   const unread = await db.selectFrom("notifications")
     .where("learner_id", "in", [...new Set(replacing.map(({ learner_id }) => learner_id))])
     .where("slug", "in", [...new Set(replacing.map(({ slug }) => slug))])
     .where("read_at", "is", null)
-    .select(["id", "learner_id", "kind", "slug"])
+    .select(["id", "learner_id", "kind", "slug", "cohort_id"])
     .execute();
   const ids = unread.filter((row) => topics.has(topicOf(row))).map(({ id }) => id);
   if (ids.length > 0) await db.deleteFrom("notifications").where("id", "in", ids).execute();

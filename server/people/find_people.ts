@@ -9,18 +9,22 @@ import { isRealLearner } from "./made_up_learners.ts";
  * the cohorts in the scope; without a scope, at every real learner.
  *
  * @param options `bySignInAddress`: also match the address of an account's password.
+ * `includesOthers`: also match the own names of people outside the scope.
  */
 export async function findPeople(
   db: Database,
   search: string,
   scope: RosterScope,
-  { bySignInAddress = false }: { readonly bySignInAddress?: boolean } = {},
+  { bySignInAddress = false, includesOthers = false } = {},
 ): Promise<string[]> {
   const members = db.selectFrom("memberships").where(isInScope("cohort_id", scope));
   const rows = await Promise.all([
     db.selectFrom("learners")
       .$if(scope === undefined, (query) => query.where(isRealLearner("id")))
-      .$if(scope !== undefined, (query) => query.where("id", "in", members.select("learner_id")))
+      .$if(
+        scope !== undefined && !includesOthers,
+        (query) => query.where("id", "in", members.select("learner_id")),
+      )
       .select(["id", "name"]).execute(),
     members.where("email", "is not", null).select(["learner_id as id", "email"]).execute(),
     db.selectFrom("roster").where(isInScope("cohort_id", scope))

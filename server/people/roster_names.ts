@@ -12,6 +12,11 @@ export function isInScope(column: string, scope: RosterScope): RawBuilder<SqlBoo
   return ids.length === 0 ? sql`1 = 0` : sql`${sql.ref(column)} in (${sql.join(ids)})`;
 }
 
+/** Like `isInScope`, but also true for a row that belongs to no cohort. */
+export function isInScopeOrNone(column: string, scope: RosterScope): RawBuilder<SqlBool> {
+  return sql`(${sql.ref(column)} is null or ${isInScope(column, scope)})`;
+}
+
 /**
  * Returns SQL for the name by which staff know a learner: the name in their newest roster entry,
  * otherwise their own. Every staff page names learners with it.

@@ -1,7 +1,7 @@
 import { type Context, HttpError, type Middleware } from "fresh";
 import { createHash, timingSafeEqual } from "node:crypto";
-import { isCohortAssistant } from "@/server/classes/cohort_staff.ts";
-import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
+import { isStaffOfCohort } from "@/server/classes/roster/staff_members.ts";
+import { isCohortInstructor } from "@/server/classes/cohort_instructors.ts";
 import { isAtLeast, type Role, siteRoleOf } from "../roles.ts";
 import type { State } from "./state.ts";
 import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
@@ -12,8 +12,8 @@ import { guardSample } from "./sample/guard_sample.ts";
  * - `anyone`
  * - `own`: the owner of the page's data, as checked by the handler, and staff
  * - `account`: signed-in users
- * - a role: users who have it, or a higher one, on the site or in at least one cohort
- * - `class staff`: the instructors and assistants of the URL's cohort, and owners
+ * - a role: users who have it, or a higher one, in the URL's cohort. Without a cohort: on the site
+ *   or in at least one cohort
  * - `site instructor`: users who are instructors of the whole site, or its owner
  * - `metrics`: site instructors, and requests with METRICS_TOKEN
  */
@@ -22,7 +22,6 @@ export type RouteAudience =
   | "own"
   | "account"
   | Exclude<Role, "learner">
-  | "class staff"
   | "site instructor"
   | "metrics";
 
@@ -128,14 +127,14 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach": { read: "assistant", write: "instructor" },
   "/teach/audit": "site instructor",
   "/teach/cohorts/:id": "assistant",
-  "/teach/cohorts/:id/announcements": { read: "assistant", write: "class staff" },
+  "/teach/cohorts/:id/announcements": "assistant",
   "/teach/cohorts/:id/checkoffs": "assistant",
   "/teach/cohorts/:id/checkoffs/:slug/:learner": "assistant",
   "/teach/cohorts/:id/clock-times": "instructor",
   "/teach/cohorts/:id/events": "assistant",
   "/teach/cohorts/:id/exercises": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/exercises/:slug": "assistant",
-  "/teach/cohorts/:id/extensions": { read: "assistant", write: "class staff" },
+  "/teach/cohorts/:id/extensions": "assistant",
   "/teach/cohorts/:id/exports": "instructor",
   "/teach/cohorts/:id/exports/archive": "instructor",
   "/teach/cohorts/:id/exports/changes": "instructor",
@@ -148,8 +147,8 @@ export const ROUTE_ACCESS: Readonly<Record<string, AccessRule>> = {
   "/teach/cohorts/:id/matrix": "assistant",
   "/teach/cohorts/:id/people": { read: "assistant", write: "instructor" },
   "/teach/cohorts/:id/people/:person": "instructor",
-  "/teach/cohorts/:id/people/actions": "class staff",
-  "/teach/cohorts/:id/people/claims": "class staff",
+  "/teach/cohorts/:id/people/actions": "assistant",
+  "/teach/cohorts/:id/people/claims": "assistant",
   "/teach/cohorts/:id/people/links": "instructor",
   "/teach/cohorts/:id/people/export": "instructor",
   "/teach/cohorts/:id/people/import": "instructor",
@@ -219,23 +218,19 @@ export function hasBearerToken(request: Request, token: string | undefined): boo
 }
 
 /**
- * Gives staff the role that they have in a cohort. Instructors of the site only count
- * as assistants in cohorts that others teach.
+ * Gives staff the role that they have in a cohort.
  *
- * @throws HttpError 404 if their role does not apply to this cohort.
+ * @throws HttpError 404 unless they are on its staff, or an owner.
  */
 export async function applyCohortRole({ state }: Context<State>, cohortId: string): Promise<void> {
   const { learner, services: { db } } = state;
-  state.mayAssist = learner?.role === "owner";
   if (learner?.role !== "instructor" && learner?.role !== "assistant") return;
   if (learner.studiedCohortIds?.includes(cohortId)) throw new HttpError(404, STUDENT_MESSAGE);
-  const instructors = await listCohortInstructors(db, cohortId);
-  state.isInstructor &&= instructors.some(({ id }) => id === learner.id);
-  state.mayAssist = state.isInstructor || await isCohortAssistant(db, cohortId, learner.id);
+  if (!await isStaffOfCohort(db, cohortId, learner.id)) {
+    throw new HttpError(404, NOT_ON_STAFF_MESSAGE);
+  }
+  state.isInstructor &&= await isCohortInstructor(db, cohortId, learner.id);
   if (!state.isInstructor) state.learner = { ...learner, role: "assistant" };
-  if (state.mayAssist) return;
-  if (!isAtLeast(siteRoleOf(learner), "assistant")) throw new HttpError(404, NOT_ON_STAFF_MESSAGE);
-  state.otherInstructorNames = instructors.map(({ name }) => name);
 }
 
 function isInAudience(audience: RouteAudience, { req, state }: Context<State>): boolean {
@@ -246,8 +241,6 @@ function isInAudience(audience: RouteAudience, { req, state }: Context<State>): 
       return true;
     case "account":
       return learner?.hasAccount === true;
-    case "class staff":
-      return state.mayAssist;
     case "metrics":
       return isSiteInstructor(learner) || hasBearerToken(req, services.metricsToken);
     case "site instructor":
@@ -272,7 +265,6 @@ function rejectVisitor(audience: RouteAudience | undefined, ctx: Context<State>)
     return ctx.redirect(`/account/sign-in?from=${from}`, 303);
   }
   if (isPage && !state.isStaff) return ctx.redirect("/teach/open", 303);
-  if (audience === "class staff") throw new HttpError(403, OTHER_STAFF_MESSAGE);
   if (isCohortRoute(ctx.route!) && state.isStaff && !state.isInstructor) {
     throw new HttpError(403, OTHER_INSTRUCTORS_MESSAGE);
   }
@@ -290,14 +282,11 @@ const STUDENT_MESSAGE =
   "You are a student of this class, so you cannot open its pages for staff. " +
   "If you do not study here, ask its instructor to remove you from the list.";
 const STUDYING_INSTRUCTOR_MESSAGE =
-  "This page reaches into all classes, and you are a student of one. Ask an owner for help.";
+  "This page is closed to you while you are a student of a class. Ask an owner for help.";
 const NO_SITE_ROLE_MESSAGE =
   "You need at least the role of instructor on the whole site to do this. Yours " +
   "comes from a course. An owner can change it.";
 
-const OTHER_STAFF_MESSAGE =
-  "Only the staff of this class and owners can do this. Ask one of its instructors for the " +
-  "invitation link in the class's settings.";
 const OTHER_INSTRUCTORS_MESSAGE =
   "Only instructors of this class and owners can do this. They can add you in the " +
   "class's settings.";

@@ -68,7 +68,6 @@ const identifyLearner: Middleware<State> = async (ctx) => {
   ctx.state.pageOwnerId = await createPageOwnerId(learner);
   ctx.state.isStaff = isAtLeast(role, "assistant");
   ctx.state.isInstructor = isAtLeast(role, "instructor");
-  ctx.state.mayAssist = false;
   const { theme } = parse(ctx.req.headers.get("cookie") ?? "", "theme");
   ctx.state.theme = theme === "light" || theme === "dark" ? theme : undefined;
   return await ctx.next();

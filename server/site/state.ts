@@ -36,8 +36,6 @@ export interface State extends RequestState<Services> {
   requestId: string;
   /** The private exercises that the visitor may see. */
   openedSlugs: readonly string[];
-  /** Names of the cohort's instructors, if the current user may look at it but is not its staff. */
-  otherInstructorNames?: readonly string[];
   /** The cohort of a page whose path does not name it: see `enterCohort`. */
   enteredCohortId?: string;
   /** Nonce of the scripts in a stored page that a repeated request gets again. */

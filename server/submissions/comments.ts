@@ -3,6 +3,7 @@ import type { CommentTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { authorName } from "@/server/people/author_names.ts";
+import { isInScopeOrNone, type RosterScope } from "@/server/people/roster_names.ts";
 import { newId } from "../new_id.ts";
 
 export type StoredComment = CommentTable & { readonly author: string | null };
@@ -10,7 +11,7 @@ export type StoredComment = CommentTable & { readonly author: string | null };
 /** Adds a comment to a line of a submission, and notifies the learner. */
 export async function addComment(
   db: Database,
-  comment: Pick<CommentTable, "submission_id" | "line" | "text" | "author_id">,
+  comment: Pick<CommentTable, "submission_id" | "line" | "text" | "author_id" | "cohort_id">,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
     const id = newId();
@@ -21,7 +22,7 @@ export async function addComment(
       actorId: comment.author_id,
       action: "comment.add",
       subject: comment.submission_id,
-      detail: { line: comment.line },
+      detail: { cohort: comment.cohort_id ?? undefined, line: comment.line },
     });
     const { learner_id, slug } = await transaction.selectFrom("submissions")
       .where("id", "=", comment.submission_id)
@@ -41,25 +42,32 @@ export async function addComment(
 
 export async function removeComment(
   db: Database,
-  comment: { readonly id: string; readonly submissionId: string },
+  comment: { readonly id: string; readonly submissionId: string; readonly scope?: RosterScope },
   actorId: string,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
-    const { numDeletedRows } = await transaction.deleteFrom("remarks")
+    const removed = await transaction.deleteFrom("remarks")
       .where("id", "=", comment.id)
       .where("submission_id", "=", comment.submissionId)
-      .executeTakeFirst();
-    if (numDeletedRows === 0n) return;
+      .where(isInScopeOrNone("cohort_id", comment.scope))
+      .returning("cohort_id").executeTakeFirst();
+    if (removed === undefined) return;
     await transaction.deleteFrom("notifications").where("id", "=", comment.id).execute();
     const subject = comment.submissionId;
-    await recordAudit(transaction, { actorId, action: "comment.remove", subject });
+    const detail = { cohort: removed.cohort_id ?? undefined };
+    await recordAudit(transaction, { actorId, action: "comment.remove", subject, detail });
   });
 }
 
-/** Lists all comments on a submission, sorted by line. */
-export async function listComments(db: Database, submissionId: string): Promise<StoredComment[]> {
+/** Lists the comments on a submission, sorted by line. Default scope: those of all cohorts. */
+export async function listComments(
+  db: Database,
+  submissionId: string,
+  scope?: RosterScope,
+): Promise<StoredComment[]> {
   return await db.selectFrom("remarks")
     .where("remarks.submission_id", "=", submissionId)
+    .where(isInScopeOrNone("remarks.cohort_id", scope))
     .orderBy("remarks.line")
     .orderBy("remarks.id")
     .selectAll("remarks")

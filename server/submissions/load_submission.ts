@@ -5,9 +5,9 @@ import type { GradingService, Submission } from "./grading_service.ts";
 import { type PublicSubmission, toPublicSubmission } from "./public_submission.ts";
 import {
   findPersonId,
-  findRosterScope,
+  findScopeOfWork,
   isStaffForExercise,
-  isStaffOfLearner,
+  isStaffForWork,
   listStudiedSlugs,
 } from "@/server/classes/cohort_staff.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
@@ -62,7 +62,7 @@ async function readScoreNote(
 export async function loadFullSubmission(ctx: SubmissionContext): Promise<Submission> {
   const submission = await ctx.state.services.grading.submission(ctx.params.id);
   const isOwn = submission !== undefined && submission.learnerId === ctx.state.learner?.id;
-  if (submission === undefined || !(isOwn || await isStaffOfLearner(ctx, submission.learnerId))) {
+  if (submission === undefined || !(isOwn || await isStaffForWork(ctx, submission))) {
     throw new HttpError(404, "There is no such submission, or it is not yours.");
   }
   if (!isOwn) await assertNotWithheld(ctx, submission);
@@ -81,7 +81,7 @@ export async function loadSubmissionForStaff(ctx: SubmissionContext): Promise<Su
   if (isOwn && !await isStaffForExercise(ctx.state, submission.slug)) {
     throw new HttpError(403, "You submitted this as a student. Open it from the exercise's page.");
   }
-  const scope = await findRosterScope(ctx);
+  const scope = await findScopeOfWork(ctx, submission.learnerId);
   return (await withRosterNames(ctx.state.services.db, [submission], scope))[0];
 }
 

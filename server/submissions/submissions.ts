@@ -1,7 +1,11 @@
-import type { SelectQueryBuilder } from "kysely";
+import { type SelectQueryBuilder, sql } from "kysely";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
-import { selectCohortIdsOfStaff, type SubmissionScope } from "@/server/classes/cohort_staff.ts";
+import {
+  isWorkOfCohorts,
+  selectCohortIdsOfStaff,
+  type SubmissionScope,
+} from "@/server/classes/cohort_staff.ts";
 import type { Database, Schema, SubmissionTable } from "@/server/db/schema.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
@@ -88,7 +92,10 @@ export async function listNewestSubmissions(
   options: NewestSubmissionsQuery,
 ): Promise<ListedSubmission[]> {
   const { limit, before, staffId, learnerIds, slugs } = options;
-  const isShown = isNotWithheldFrom(db, options.studyingStaffId);
+  const isTheirs = staffId === undefined
+    ? sql`1 = 1`
+    : isWorkOfCohorts(selectCohortIdsOfStaff(db, staffId));
+  const isShown = sql<boolean>`${isTheirs} and ${isNotWithheldFrom(db, options.studyingStaffId)}`;
   // An index has these ids. Sorting the whole rows of many learners takes far longer.
   const selectIdsOf = (ids: readonly string[]) =>
     db.selectFrom("submissions").where(isAmong(db, "learner_id", ids)).where(isShown)
@@ -103,14 +110,6 @@ export async function listNewestSubmissions(
       (query) => query.where("submissions.id", "in", selectIdsOf(learnerIds!)),
     )
     .$if(before !== undefined, (query) => query.where("submissions.id", "<", before!))
-    .$if(staffId !== undefined, (query) =>
-      query.where(
-        "submissions.learner_id",
-        "in",
-        db.selectFrom("memberships")
-          .where("cohort_id", "in", selectCohortIdsOfStaff(db, staffId!))
-          .select("learner_id"),
-      ))
     .orderBy("submissions.id", "desc")
     .limit(limit)
     .execute();

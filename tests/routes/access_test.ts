@@ -1,6 +1,7 @@
 /** Access control: the table contains every route, and the site follows the table. */
 import assert from "node:assert/strict";
 import { COHORT_TABS } from "@/server/classes/CohortHeader.tsx";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { STAFF_TABS } from "@/server/classes/StaffNav.tsx";
 import { isAtLeast, type Role, ROLES } from "@/server/roles.ts";
 import {
@@ -43,7 +44,7 @@ function isAllowed(visitor: Visitor, audience: RouteAudience): boolean {
   if (audience === "metrics") {
     return visitor === "token" || (role !== undefined && isAtLeast(role, "instructor"));
   }
-  if (audience === "site instructor" || audience === "class staff") {
+  if (audience === "site instructor") {
     return role !== undefined && isAtLeast(role, "instructor");
   }
   return role !== undefined && isAtLeast(role, audience);
@@ -96,24 +97,27 @@ async function checkAccess(
 Deno.test("every route admits exactly the visitors in the access table", () =>
   withFakeSite(async (site) => {
     const cohort = await makeCohort(site, "instructor");
+    await createVisitorHeaders(site, "assistant");
+    await storeAssistant(site.db, cohort, "assistant");
 
     for (const visitor of VISITORS) await checkAccess(site, { visitor, cohort });
   }));
 
-Deno.test("an instructor of other cohorts has only an assistant's permissions", () =>
+Deno.test("an instructor who assists in a cohort has only an assistant's permissions there", () =>
   withFakeSite(async (site) => {
     const cohort = await makeCohort(site, "somebody else");
+    await createVisitorHeaders(site, "instructor");
+    await storeAssistant(site.db, cohort, "instructor");
     const routes = SITE_ROUTES.filter(({ pattern }) => isCohortRoute(pattern));
     const writing = routes.filter(({ pattern }) => findAudience(pattern, "POST") === "instructor");
     assert.ok(writing.length > 5, "some of them change something");
 
     await checkAccess(site, { visitor: "instructor", as: "assistant", routes, cohort });
-    for (const visitor of ["learner", "assistant", "owner"] as const) {
+    for (const visitor of ["learner", "owner"] as const) {
       await checkAccess(site, { visitor, routes, cohort });
     }
     const headers = await createVisitorHeaders(site, "instructor");
     const html = await (await site.get(`/teach/cohorts/${cohort}/people`, { headers })).text();
-    assert.match(html, /You can look and comment here. Instructors: somebody else\./);
     assert.doesNotMatch(html, /Create new code|Import a roster/);
     const refused = await site.get(`/teach/cohorts/${cohort}/settings`, { headers });
     assert.match(await refused.text(), /Only instructors of this class and owners/);
@@ -122,7 +126,6 @@ Deno.test("an instructor of other cohorts has only an assistant's permissions", 
 Deno.test("all pages for instructors are below /teach, where only the sign-in is public", () => {
   const staff: RouteAudience[] = [
     "assistant",
-    "class staff",
     "instructor",
     "site instructor",
     "owner",

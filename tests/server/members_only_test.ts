@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { insertIdentity } from "@/server/accounts/credentials.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { removeMember } from "@/tests/support/storage/remove_member.ts";
-import { createInvitation, findInvitation } from "@/server/classes/staff_invitations.ts";
+import { createInvitation, listInvitations } from "@/server/classes/staff_invitations.ts";
 import { listMistakeGroups } from "@/server/practice/mistakes.ts";
 import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
 import { createRoutePath, createVisitorHeaders, makeCohort, SITE_ROUTES } from "./visitors.ts";
@@ -148,11 +148,12 @@ Deno.test("a join code or a role leads into a closed site, and a passkey alone d
     const { cohortId, code } = await openClass(site);
     const former = await signUp(site, "former");
     await createInvitation(site.db, cohortId, "instructor");
-    const invitation = await findInvitation(site.db, "cohort_id", cohortId);
+    const [invitation] = await listInvitations(site.db, "cohort_id", cohortId);
     Object.assign(site.services, { isMembersOnly: true });
 
     const staff = await createVisitorHeaders(site, "instructor");
-    const link = await site.services.resetLinks.make(former.learnerId, "instructor");
+    await createVisitorHeaders(site, "owner");
+    const link = await site.services.resetLinks.make(former.learnerId, "owner");
     const returning = cookieOf(await post(site, "/account/reset", { code: link!, deed: "enter" }));
     await post(site, "/account", { code }, returning);
     const view = cookieOf(await post(site, "/student-view", { cohort: cohortId }, staff));

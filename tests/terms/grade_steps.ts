@@ -239,7 +239,7 @@ const withdrawGrade: Step = async (term, choose) => {
 const regrade: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const stale = [...cohort.members.keys()].flatMap(({ submissions }) => submissions)
-    .filter(({ result, isRegraded }) => result !== "queued" && !isRegraded);
+    .filter(({ result, regrade }) => result !== "queued" && regrade === undefined);
   const { slug } = choose(stale);
   const [score, policy] = [choose([100, 60, 20]), choose(["never lower", "take passes"])];
   term.story.push(`A regrade of ${slug} in ${cohort.name} gives ${score}: "${policy}".`);
@@ -248,18 +248,15 @@ const regrade: Step = async (term, choose) => {
   const path = await post(instructor, "/teach/regrade", fields);
   await gradeQueue(site, REGRADE_QUEUE, () => score);
   await post(instructor, path, { action: "apply", policy, reason: "The grader was wrong" });
-  while (await applyNextVerdicts(site.services.db, "grader"));
-  // The site's own worker may have taken the regrade first.
-  await waitUntil(
-    "the regrade is applied",
-    async () => !await hasApprovedRegrade(site.services.db),
-  );
+  await finishRegrades(term);
   const isLower = (result: Result) => typeof result === "number" && score < result;
   for (const submission of stale.filter((each) => each.slug === slug)) {
-    submission.isRegraded = true;
+    const before = submission.result;
+    submission.regrade = { path, cohort, before };
     if (policy === "take passes" || !isLower(submission.result)) {
       submission.result = score;
       // Of the archived classes, only the one whose regrade this is takes the new result.
+      submission.regrade.finalBefore = cohort.final?.results.get(submission.source) ?? before;
       if (cohort.final?.results.has(submission.source)) {
         cohort.final.results.set(submission.source, score);
       }
@@ -267,6 +264,32 @@ const regrade: Step = async (term, choose) => {
   }
   return { points: policy === "take passes" };
 };
+
+const undoRegrade: Step = async (term, choose) => {
+  const submissions = term.cohorts.flatMap(({ members }) => [...members.keys()])
+    .flatMap((account) => account.submissions);
+  const { slug, regrade } = choose(submissions.filter((each) => each.regrade !== undefined));
+  const { path } = regrade!;
+  term.story.push(`A regrade of ${slug} is undone.`);
+  await post(term.instructor, path, { action: "undo", reason: "The regrade was wrong" });
+  await finishRegrades(term);
+  for (const submission of term.submissions) {
+    if (submission.regrade?.path !== path) continue;
+    const { cohort: { final }, before, finalBefore } = submission.regrade;
+    submission.result = before;
+    if (finalBefore !== undefined && final?.results.has(submission.source)) {
+      final.results.set(submission.source, finalBefore);
+    }
+    delete submission.regrade;
+  }
+  return { points: true };
+};
+
+async function finishRegrades({ site: { services: { db } } }: Term): Promise<void> {
+  while (await applyNextVerdicts(db, "grader"));
+  // The site's own worker may have taken the regrade first.
+  await waitUntil("the regrade is finished", async () => !await hasApprovedRegrade(db));
+}
 
 export const GRADE_STEPS = {
   submit,
@@ -278,4 +301,5 @@ export const GRADE_STEPS = {
   gradeByHand,
   withdrawGrade,
   regrade,
+  undoRegrade,
 } as const;

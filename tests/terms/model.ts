@@ -23,8 +23,14 @@ export interface Submission {
   readonly language: Language;
   readonly atMs: number;
   result: Result;
-  /** True once a regrade has looked at it. */
-  isRegraded?: boolean;
+  /** The regrade that has looked at it, unless that was undone. */
+  regrade?: {
+    readonly path: string;
+    readonly cohort: Cohort;
+    readonly before: Result;
+    /** The result that the regrade replaced in its cohort, which differs if that was archived. */
+    finalBefore?: Result;
+  };
 }
 
 export interface Opening {

@@ -14,6 +14,10 @@ import {
   type StoredAuditEntry,
 } from "@/server/audit/audit.ts";
 import { AUDIT_ACTIONS, isAuditAction } from "@/server/audit/audit_actions.ts";
+import type { AuditReader } from "@/server/audit/audit_reader.ts";
+import { filterCohortsOfInstructor } from "@/server/classes/cohort_instructors.ts";
+import { isOwner } from "@/server/classes/cohort_staff.ts";
+import { listCohorts } from "@/server/classes/cohorts.ts";
 import { StaffNav } from "@/server/classes/StaffNav.tsx";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
@@ -29,10 +33,14 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { db, grading } = ctx.state.services;
     const query = readQuery(ctx.url.searchParams);
-    if (ctx.url.searchParams.get("format") === "csv") return await exportEntries(ctx, query);
+    const reader = await findReader(ctx);
+    if (ctx.url.searchParams.get("format") === "csv") {
+      return await exportEntries(ctx, query, reader);
+    }
     // Read one more entry than the page shows, to know whether there are older ones.
     const entries = await listAudit(db, {
       ...toAuditFilter(query),
+      reader,
       limit: PAGE_SIZE + 1,
     });
     const lines = entries.slice(0, PAGE_SIZE);
@@ -41,7 +49,7 @@ export const handler = define.handlers({
       : "";
     const newestUrl = query.before === "" ? "" : createAuditUrl({ ...query, before: "" });
     const [objects, exercises] = await Promise.all([
-      resolveAuditNames(db, lines.flatMap(listIds)),
+      resolveAuditNames(db, lines.flatMap(listIds), reader?.cohortIds),
       grading.exercises(),
     ]);
     const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
@@ -49,7 +57,18 @@ export const handler = define.handlers({
   },
 });
 
-async function exportEntries(ctx: Context<State>, query: AuditQuery): Promise<Response> {
+async function findReader(ctx: Context<State>): Promise<AuditReader | undefined> {
+  if (isOwner(ctx)) return undefined;
+  const { db } = ctx.state.services;
+  const cohorts = await filterCohortsOfInstructor(db, await listCohorts(db), actorIdOf(ctx));
+  return { id: actorIdOf(ctx), cohortIds: cohorts.map(({ id }) => id) };
+}
+
+async function exportEntries(
+  ctx: Context<State>,
+  query: AuditQuery,
+  reader?: AuditReader,
+): Promise<Response> {
   const { db } = ctx.state.services;
   const { before: _, ...filters } = query;
   // The text of the filter may be a learner's name.
@@ -57,7 +76,8 @@ async function exportEntries(ctx: Context<State>, query: AuditQuery): Promise<Re
   const detail = Object.fromEntries(Object.entries(logged).filter(([, value]) => value !== ""));
   const entry = { actorId: actorIdOf(ctx), action: "audit.export", subject: "audit" } as const;
   await recordAudit(db, { ...entry, detail });
-  const csvChunks = writeAuditCsv(listAuditPages(db, toAuditFilter({ ...filters, before: "" })));
+  const filter = { ...toAuditFilter({ ...filters, before: "" }), reader };
+  const csvChunks = writeAuditCsv(listAuditPages(db, filter));
   const body = ReadableStream.from(csvChunks).pipeThrough(new TextEncoderStream());
   return createDownloadResponse(body, { name: "audit.csv", type: "text/csv; charset=utf-8" });
 }
@@ -121,8 +141,8 @@ export default define.page<typeof handler>(({ data, state }) => {
       <StaffNav currentPath="/teach/audit" user={state.learner!} />
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Audit log</h1>
       <p class="mt-4 max-w-[60ch] font-serif text-lg leading-relaxed text-muted">
-        All changes to grades, roles, classes and sign-in methods, with time, person and previous
-        value. Entries are never changed.
+        Changes to grades, staff, classes and sign-in methods, with time, person and previous value.
+        Instructors see the entries about their own classes. Entries are never changed.
       </p>
       <AuditFilterForm query={query} />
       {lines.length === 0

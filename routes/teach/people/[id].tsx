@@ -26,8 +26,8 @@ import { saveResetLinkForm } from "@/server/accounts/save_reset_link_form.ts";
 import { toFieldReader } from "@/server/forms/posted_form.ts";
 
 const NOT_ALLOWED_MESSAGE =
-  "There is no such person, or you may not manage them: instructors can manage the learners of " +
-  "their own classes, owners everybody.";
+  "There is no such person, or you may not manage their account. Instructors can do so only if " +
+  "they teach all of a learner's classes. Ask an owner.";
 
 export const handler = define.handlers({
   async GET(ctx) {

@@ -13,10 +13,7 @@ import {
   type StoredRegrade,
 } from "@/server/submissions/regrades/regrades.ts";
 import { approveRegrade } from "@/server/submissions/regrades/regrade.ts";
-import {
-  findRegradableLearners,
-  findVisibleRegrade,
-} from "@/server/submissions/regrades/find_visible_regrade.ts";
+import { findVisibleRegrade } from "@/server/submissions/regrades/find_visible_regrade.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import LiveRegrade from "@/islands/LiveRegrade.tsx";
 import {
@@ -25,11 +22,21 @@ import {
   VERDICT_CHANGES,
   type VerdictChange,
 } from "@/lib/verdict_change.ts";
-import { actorIdOf } from "@/server/classes/load_cohort.ts";
+import { actorIdOf, createFieldReader } from "@/server/classes/load_cohort.ts";
 import type { State } from "@/server/site/state.ts";
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import { define } from "@/server/site/define.ts";
-import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
+import type { Database } from "@/server/db/schema.ts";
+import type { FieldReader } from "@/server/forms/posted_form.ts";
+import { RequestError } from "@/server/http/request_error.ts";
+import { REASON_LENGTH_MAX, ReasonField } from "@/server/submissions/regrades/ReasonField.tsx";
+import type { RegradableLearners } from "@/server/submissions/regrades/stale_verdicts.ts";
+import {
+  previewUndo,
+  undoRegrade,
+  whyNotUndoable,
+} from "@/server/submissions/regrades/undo_regrade.ts";
+import { UndoForm } from "@/server/submissions/regrades/UndoForm.tsx";
 import {
   describeRegradeProgress,
   REGRADE_POLICY_TEXTS,
@@ -39,7 +46,6 @@ import {
 import { createListUrl } from "@/server/http/list_url.ts";
 import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
-import { findRosterScope } from "@/server/classes/cohort_staff.ts";
 import { hasOutdatedFindings } from "@/server/submissions/regrades/count_findings.ts";
 import { FindingsSummary, GradeEffect } from "@/server/submissions/regrades/FindingsEffect.tsx";
 import {
@@ -50,78 +56,97 @@ import {
 const PAGE_SIZE = 25;
 
 export const handler = define.handlers({
-  async GET(ctx) {
-    const { db, grading } = ctx.state.services;
-    const regrade = await findVisibleRegrade(ctx);
-    const exercise = await grading.exercise(regrade.slug);
-    const counts = await countVerdictChanges(db, regrade.id);
-    const presentChanges = VERDICT_CHANGES.filter((each) => counts.has(each));
-    const requestedChange = ctx.url.searchParams.get("change");
-    const change = presentChanges.find((each) => each === requestedChange) ?? presentChanges[0];
-    const after = ctx.url.searchParams.get("after") ?? "";
-    const search = readSearchText(ctx.url);
-    const query = { after, search, rosters: regrade.cohort_id ?? await findRosterScope(ctx) };
-    const resultsAndNext = change === undefined
-      ? []
-      : await listRegradeResults(db, regrade.id, { ...query, change, limit: PAGE_SIZE + 1 });
-    const learners = await findAllowedLearners(ctx, regrade);
-    const hasPreview = regrade.scope === "findings" && regrade.state === "running";
-    return page({
-      regrade,
-      cohort: await enterCohort(ctx, regrade.cohort_id),
-      hasPlatforms: ctx.state.services.platforms !== undefined,
-      mayDecide: learners !== undefined,
-      preview: hasPreview && learners ? await previewFindings(db, regrade, learners) : undefined,
-      title: exercise?.title ?? regrade.slug,
-      counts: presentChanges.map((each) => ({ change: each, count: counts.get(each)! })),
-      change,
-      search,
-      results: resultsAndNext.slice(0, PAGE_SIZE).map(parseVerdicts),
-      next: resultsAndNext.length > PAGE_SIZE ? resultsAndNext[PAGE_SIZE - 1].id : undefined,
-    });
-  },
+  GET: async (ctx) => page(await loadRegradePage(ctx)),
 
   async POST(ctx) {
-    const { db, grading } = ctx.state.services;
     const regrade = await findVisibleRegrade(ctx);
-    const { id } = regrade;
-    const learners = await findAllowedLearners(ctx, regrade);
-    if (learners === undefined) throw new HttpError(403, describeMissingRole(regrade));
-    const form = await readForm(ctx.req);
-    const actorId = actorIdOf(ctx);
-    switch (decodeUtf8(form.get("action"))) {
-      case "cancel":
-        if (!await cancelRegrade(db, id, actorId)) {
-          throw new HttpError(409, "This regrade has already ended.");
-        }
-        break;
-      case "resume":
-        if (!await resumeRegrade(db, id, actorId)) {
-          throw new HttpError(
-            409,
-            "This dry run was not cancelled, or another regrade has taken over some of its submissions.",
-          );
-        }
-        break;
-      case "apply": {
-        const requestedPolicy = decodeUtf8(form.get("policy"));
-        const policy = REGRADE_POLICIES.find((each) => each === requestedPolicy);
-        if (policy === undefined) throw new HttpError(400, "Choose which changes to apply.");
-        if (regrade.scope === "findings") await assertFindingsCanCount(ctx, regrade, policy);
-        const reason = decodeUtf8(form.get("reason")).trim().slice(0, REASON_LENGTH_MAX);
-        const { instructorId } = learners;
-        await approveRegrade(db, id, { policy, reason, actorId, instructorId });
-        break;
-      }
-      default:
-        throw new HttpError(400, "The action must be cancel, resume or apply.");
+    const readField = await createFieldReader(ctx.req);
+    try {
+      await runAction(ctx, regrade, readField);
+    } catch (error) {
+      if (!(error instanceof RequestError) || error.code !== "reason-missing") throw error;
+      const draft = { policy: readField("policy"), error: error.message };
+      return page(await loadRegradePage(ctx, draft), { status: 422 });
     }
-    grading.wake();
-    return ctx.redirect(`/teach/regrade/${id}`, 303);
+    ctx.state.services.grading.wake();
+    return ctx.redirect(`/teach/regrade/${regrade.id}`, 303);
   },
 });
 
-const REASON_LENGTH_MAX = 1_000;
+/** The choice in a form that lacked a reason, and the message about that. */
+interface Draft {
+  readonly policy: string;
+  readonly error: string;
+}
+
+async function loadRegradePage(ctx: Context<State>, draft?: Draft) {
+  const { db, grading } = ctx.state.services;
+  const regrade = await findVisibleRegrade(ctx);
+  const exercise = await grading.exercise(regrade.slug);
+  const counts = await countVerdictChanges(db, regrade.id);
+  const presentChanges = VERDICT_CHANGES.filter((each) => counts.has(each));
+  const requestedChange = ctx.url.searchParams.get("change");
+  const change = presentChanges.find((each) => each === requestedChange) ?? presentChanges[0];
+  const after = ctx.url.searchParams.get("after") ?? "";
+  const search = readSearchText(ctx.url);
+  const query = { after, search, rosters: regrade.cohort_id ?? undefined };
+  const resultsAndNext = change === undefined
+    ? []
+    : await listRegradeResults(db, regrade.id, { ...query, change, limit: PAGE_SIZE + 1 });
+  const hasPreview = regrade.scope === "findings" && regrade.state === "running";
+  return {
+    draft,
+    regrade,
+    cohort: await enterCohort(ctx, regrade.cohort_id),
+    undo: regrade.state === "applied"
+      ? await loadUndo(db, regrade.id, regrade.learners)
+      : undefined,
+    hasPlatforms: ctx.state.services.platforms !== undefined,
+    preview: hasPreview ? await previewFindings(db, regrade, regrade.learners) : undefined,
+    title: exercise?.title ?? regrade.slug,
+    counts: presentChanges.map((each) => ({ change: each, count: counts.get(each)! })),
+    change,
+    search,
+    results: resultsAndNext.slice(0, PAGE_SIZE).map(parseVerdicts),
+    next: resultsAndNext.length > PAGE_SIZE ? resultsAndNext[PAGE_SIZE - 1].id : undefined,
+  };
+}
+
+async function loadUndo(db: Database, id: string, { instructorId }: RegradableLearners) {
+  return { effect: await previewUndo(db, id), refusal: await whyNotUndoable(db, id, instructorId) };
+}
+
+async function runAction(
+  ctx: Context<State>,
+  regrade: StoredRegrade & { readonly learners: RegradableLearners },
+  readField: FieldReader,
+): Promise<void> {
+  const { db } = ctx.state.services;
+  const { id, learners: { instructorId } } = regrade;
+  const actorId = actorIdOf(ctx);
+  const reason = readField("reason").slice(0, REASON_LENGTH_MAX);
+  switch (readField("action")) {
+    case "cancel":
+      if (await cancelRegrade(db, id, actorId)) return;
+      throw new HttpError(409, "This regrade has already ended.");
+    case "resume":
+      if (await resumeRegrade(db, id, actorId)) return;
+      throw new HttpError(
+        409,
+        "This dry run was not cancelled, or another regrade has taken over some of its submissions.",
+      );
+    case "apply": {
+      const policy = REGRADE_POLICIES.find((each) => each === readField("policy"));
+      if (policy === undefined) throw new HttpError(400, "Choose which changes to apply.");
+      if (regrade.scope === "findings") await assertFindingsCanCount(ctx, regrade, policy);
+      return await approveRegrade(db, id, { policy, reason, actorId, instructorId });
+    }
+    case "undo":
+      return await undoRegrade(db, id, { reason, actorId, instructorId });
+    default:
+      throw new HttpError(400, "The action must be cancel, resume, apply or undo.");
+  }
+}
 
 async function assertFindingsCanCount(
   { state: { services: { db, grading } } }: Context<State>,
@@ -142,16 +167,6 @@ async function assertFindingsCanCount(
       "These findings are out of date. Discard the dry run, and start a new one.",
     );
   }
-}
-
-function findAllowedLearners({ state }: Context<State>, { cohort_id }: StoredRegrade) {
-  return findRegradableLearners(state.services.db, state.learner!, cohort_id);
-}
-
-function describeMissingRole({ cohort_id, cohort_name }: StoredRegrade): string {
-  return cohort_id === null
-    ? "It includes all learners: only owners can approve it."
-    : `Only an instructor of ${cohort_name ?? "its class"} or an owner can approve it.`;
 }
 
 /** Old and new verdict of a submission, with the checks whose results differ. */
@@ -178,11 +193,12 @@ function parseVerdicts({ json, oldJson, ...result }: RegradedSubmission): Result
 }
 
 export default define.page<typeof handler>(({ data, state: site }) => {
-  const { regrade, mayDecide, title, counts, change, search, results, next, preview } = data;
+  const { regrade, title, counts, change, search, results, next, preview } = data;
   const { id, state, all, tried, decided } = regrade;
   const isInDryRun = state === "running" && tried < all;
-  const isInProgress = isInDryRun || state === "applying";
-  const awaitsApproval = state === "running" && !isInDryRun && mayDecide;
+  const isChanging = state === "applying" || state === "undoing";
+  const isInProgress = isInDryRun || isChanging;
+  const awaitsApproval = state === "running" && !isInDryRun;
   return (
     <Page title={`Regrade of ${title}`} reloadSeconds={isInProgress ? 3 : undefined}>
       <WorkHeader
@@ -195,31 +211,26 @@ export default define.page<typeof handler>(({ data, state: site }) => {
       <p class="mt-6 text-xl font-semibold tracking-tight">
         {isInProgress ? PROGRESS_LABELS[state] : describeRegradeProgress(regrade)}
       </p>
-      {awaitsApproval && (
+      {awaitsApproval && data.draft === undefined && (
         <Alert class="mt-2 font-medium text-warn">
           No grade has changed yet. Look through the results, then{" "}
           <a href="#apply" class="underline">apply or discard them</a>.
         </Alert>
       )}
       {isInProgress && <LiveRegrade id={id} initialProgress={{ state, all, tried, decided }} />}
-      {state === "applying" && (
+      {isChanging && (
         <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
           It continues when you leave this page or the site restarts.
         </p>
       )}
-      {state === "applied" && <RegradeOutcome regrade={regrade} />}
+      {regrade.applied_at !== null && <RegradeOutcome regrade={regrade} />}
       {state === "applied" && data.hasPlatforms && (
         <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
           Changed scores go to connected gradebooks. A class’s “Grades” tab lists any that wait.
         </p>
       )}
-      {isInDryRun && mayDecide && <ActionForm action="cancel">Cancel dry run</ActionForm>}
-      {state === "cancelled" && mayDecide && (
-        <ActionForm action="resume">Resume dry run</ActionForm>
-      )}
-      {state !== "applied" && !mayDecide && (
-        <p class="mt-4 text-[0.9375rem] text-muted">{describeMissingRole(regrade)}</p>
-      )}
+      {isInDryRun && <ActionForm action="cancel">Cancel dry run</ActionForm>}
+      {state === "cancelled" && <ActionForm action="resume">Resume dry run</ActionForm>}
       {counts.length > 0 && (
         <>
           <ChangeTabs id={id} counts={counts} current={change} />
@@ -239,7 +250,14 @@ export default define.page<typeof handler>(({ data, state: site }) => {
           )}
         </>
       )}
-      {awaitsApproval && <ApprovalForm counts={counts} preview={preview} />}
+      {awaitsApproval && (
+        <ApprovalForm
+          counts={counts}
+          preview={preview}
+          draft={data.draft}
+        />
+      )}
+      {data.undo && <UndoForm {...data.undo} error={data.draft?.error} />}
     </Page>
   );
 });
@@ -250,6 +268,8 @@ const PROGRESS_LABELS = {
   applying: "Applying",
   cancelled: "",
   applied: "",
+  undoing: "Undoing",
+  undone: "",
 };
 
 function RegradeOrigin({ regrade }: { regrade: StoredRegrade }) {
@@ -284,13 +304,16 @@ function ActionForm({ action, children }: { action: "cancel" | "resume"; childre
 }
 
 function RegradeOutcome({ regrade }: { regrade: StoredRegrade }) {
-  const { scope, policy, reason, applied_at } = regrade;
+  const { scope, policy, reason, applied_at, undo_reason } = regrade;
   return (
     <p class="mt-2 max-w-[64ch] text-[0.9375rem] text-muted">
       {policy && scope !== "findings" && `${REGRADE_POLICY_TEXTS[policy].name}, `}
       {applied_at && <Timestamp iso={applied_at} />}.
       {reason !== "" && (
         <span class="mt-1 block whitespace-pre-line font-serif italic text-ink">“{reason}”</span>
+      )}
+      {undo_reason && (
+        <span class="mt-1 block whitespace-pre-line">{`Reason for undoing: “${undo_reason}”`}</span>
       )}
     </p>
   );
@@ -394,6 +417,8 @@ const DECISION_TEXTS = {
   applied: "Applied",
   kept: "Kept",
   left: "Kept, since the learner is now also in another class",
+  undone: "Undone",
+  overtaken: "Replaced by a later regrade",
   none: "Undecided",
 };
 
@@ -406,7 +431,8 @@ function VerdictAndScore({ verdict, score }: { verdict: string; score: number })
   );
 }
 
-function ApprovalForm({ counts, preview }: {
+function ApprovalForm({ counts, preview, draft }: {
+  draft?: Draft;
   counts: readonly ChangeCount[];
   preview?: FindingsPreview;
 }) {
@@ -421,26 +447,14 @@ function ApprovalForm({ counts, preview }: {
           : `${countOf("loses pass")} would lose a pass, and ${
             countOf("lower")
           } more would lose points. `}
-        Every verdict that is replaced is kept, and its learner sees it.
+        Learners see their replaced verdicts, and you can undo the regrade.
       </p>
       <form method="post" class="mt-6 space-y-6">
         <input type="hidden" name="action" value="apply" />
         {preview === undefined
-          ? <PolicyChoice />
+          ? <PolicyChoice chosen={draft?.policy} />
           : <input type="hidden" name="policy" value="take passes" />}
-        <label class="block text-sm font-semibold">
-          Reason, shown to learners
-          <span class="block font-normal text-muted">
-            {preview === undefined ? "Required if points or passes may be lost." : "Required."}
-          </span>
-          <textarea
-            name="reason"
-            rows={3}
-            required={preview !== undefined}
-            maxLength={REASON_LENGTH_MAX}
-            class="mt-1.5 block w-full rounded-md border border-muted bg-panel px-3 py-2 text-[0.9375rem] font-normal"
-          />
-        </label>
+        <ReasonField isOptional={preview === undefined} error={draft?.error} />
         <div class="flex flex-wrap gap-3">
           <Button>Apply</Button>
           <Button kind="secondary" name="action" value="cancel" formNoValidate>
@@ -452,7 +466,7 @@ function ApprovalForm({ counts, preview }: {
   );
 }
 
-function PolicyChoice() {
+function PolicyChoice({ chosen = "never lower" }: { chosen?: string }) {
   return (
     <fieldset class="space-y-3">
       <legend class="text-sm font-semibold">Which changes should be applied?</legend>
@@ -463,7 +477,7 @@ function PolicyChoice() {
             name="policy"
             value={policy}
             required
-            checked={policy === "never lower"}
+            checked={policy === chosen}
             class="mt-1 h-4 w-4 shrink-0 accent-current"
           />
           <span>

@@ -20,7 +20,7 @@ import {
 import { beginRegrade } from "@/server/submissions/regrades/regrade.ts";
 import { findRegradableLearners } from "@/server/submissions/regrades/find_visible_regrade.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
-import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
+import { isOwner } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import { define } from "@/server/site/define.ts";
@@ -44,7 +44,7 @@ interface ExerciseRow extends StaleVerdictCounts {
   /** Number of findings of the deep check that a new regrade could count. */
   readonly findingCount: number;
   /** Unfinished regrades of this exercise. They may already include some of these verdicts. */
-  readonly openRegrades: readonly OpenRegrade[];
+  readonly openRegrades: readonly (OpenRegrade & { readonly mayOpen: boolean })[];
 }
 
 const REGRADES_SHOWN_MAX = 50;
@@ -56,7 +56,7 @@ export const handler = define.handlers({
     const [exercises, choice] = await Promise.all([grading.exercises(), chooseLearners(ctx)]);
     const titles = new Map(exercises.map(({ slug, title }) => [slug, title]));
     const rows = choice.learners === undefined ? [] : await listRows(ctx, titles, choice.learners);
-    const ownIds = isSiteStaff(ctx) ? undefined : choice.cohorts.map(({ id }) => id);
+    const ownIds = isOwner(ctx) ? undefined : choice.cohorts.map(({ id }) => id);
     const cohort = await enterCohort(ctx);
     const cohortIds = cohort === undefined ? ownIds : [cohort.id];
     const regrades = await listRegrades(db, { limit: REGRADES_SHOWN_MAX, cohortIds });
@@ -98,15 +98,14 @@ async function chooseLearners(
 ): Promise<{ cohorts: readonly StoredCohort[]; learners: RegradableLearners | undefined }> {
   const { learner, services: { db } } = ctx.state;
   const allCohorts = await listCohorts(db);
-  const isOwner = learner!.role === "owner";
-  const cohorts = isOwner
+  const cohorts = isOwner(ctx)
     ? allCohorts
     : await filterCohortsOfInstructor(db, allCohorts, learner!.id);
   const requestedCohortId = ctx.url.searchParams.get("cohort") || null;
   if (requestedCohortId !== null && !allCohorts.some(({ id }) => id === requestedCohortId)) {
     throw new HttpError(404, "There is no such class.");
   }
-  const cohortId = requestedCohortId ?? (isOwner ? null : cohorts[0]?.id ?? null);
+  const cohortId = requestedCohortId ?? (isOwner(ctx) ? null : cohorts[0]?.id ?? null);
   const learners = await findRegradableLearners(db, learner!, cohortId);
   if (learners === undefined && requestedCohortId !== null) {
     throw new HttpError(403, NOT_AN_INSTRUCTOR_MESSAGE);
@@ -139,7 +138,7 @@ async function listRows(
     : await countStaleVerdicts(db, graders, { ...learners, instructorId: null });
   const openRegrades = (await listOpenRegrades(db)).filter(({ cohort_id }) =>
     learners.cohortId === null || cohort_id === null || cohort_id === learners.cohortId
-  );
+  ).map((regrade) => ({ ...regrade, mayOpen: isOwner(ctx) || regrade.cohort_id !== null }));
   const findingCounts = new Map<string, number>();
   for (const grader of graders) {
     findingCounts.set(grader.slug, await countCountableFindings(db, grader, learners));
@@ -195,15 +194,15 @@ export default define.page<typeof handler>(({ data, state }) => {
 function CohortChoice(
   { cohorts, learners }: { cohorts: readonly StoredCohort[]; learners: RegradableLearners },
 ) {
-  const isOwner = learners.instructorId === null;
-  if (cohorts.length + Number(isOwner) < 2) {
+  const offersEverybody = learners.instructorId === null;
+  if (cohorts.length + Number(offersEverybody) < 2) {
     return <p class="mt-2 text-[0.9375rem] text-muted">{cohorts[0]?.name ?? "Everybody"}</p>;
   }
   return (
     <form method="get" class="mt-5 flex max-w-xl items-end gap-3" aria-label="Learners">
       <div class="min-w-0 flex-1">
         <SelectField label="Class" name="cohort">
-          {isOwner && <option value="">Everybody</option>}
+          {offersEverybody && <option value="">Everybody</option>}
           {cohorts.map(({ id, name, archived_at }) => (
             <option key={id} value={id} selected={id === learners.cohortId}>
               {archived_at === null ? name : `${name} (archived)`}
@@ -272,11 +271,11 @@ function OutdatedExercise({ row, cohortId }: { row: ExerciseRow; cohortId: strin
             </span>
           )}
         </p>
-        {openRegrades.map(({ id, cohort_id, cohort_name }) => (
+        {openRegrades.map(({ id, cohort_id, cohort_name, mayOpen }) => (
           <a
             key={id}
-            href={`/teach/regrade/${id}`}
-            class="mt-1 block text-sm text-accent underline"
+            href={mayOpen ? `/teach/regrade/${id}` : undefined}
+            class={`mt-1 block text-sm ${mayOpen ? "text-accent underline" : "text-muted"}`}
           >
             {`A dry run for ${cohort_id === null ? "all learners" : cohort_name} is not finished`}
           </a>

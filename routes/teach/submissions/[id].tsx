@@ -32,7 +32,7 @@ import {
   LineCommentForm,
   readCommentForm,
 } from "@/server/submissions/CommentForm.tsx";
-import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { findScopeOfWork, listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
 import { listUncountedSubmissions } from "@/server/classes/grades/uncounted_submissions.ts";
 import { UncountedNotes } from "@/server/classes/grades/UncountedNotes.tsx";
@@ -45,10 +45,13 @@ export const handler = define.handlers({
   /** Adds a comment to a line, or deletes one. */
   async POST(ctx) {
     const { db } = ctx.state.services;
-    const { id, source } = await loadSubmissionForStaff(ctx);
+    const { submission: { id, source, learnerId }, cohort, cohorts } = await loadSubmissionPage(
+      ctx,
+    );
     const readField = await createFieldReader(ctx.req);
     if (readField("deed") === "remove") {
-      await removeComment(db, { id: readField("remark"), submissionId: id }, actorIdOf(ctx));
+      const scope = await findScopeOfWork(ctx, learnerId);
+      await removeComment(db, { id: readField("remark"), submissionId: id, scope }, actorIdOf(ctx));
     } else {
       const formResult = readCommentForm(readField, source);
       if ("error" in formResult) {
@@ -60,7 +63,8 @@ export const handler = define.handlers({
         const draft = { line: String(line), text, error, signature: readField(STAFF_NAME_FIELD) };
         return page(await loadSubmissionPage(ctx, draft), { status: 422 });
       }
-      await addComment(db, { submission_id: id, ...formResult, author_id: actorIdOf(ctx) });
+      const place = { submission_id: id, cohort_id: (cohort ?? cohorts.at(0))?.id };
+      await addComment(db, { ...place, ...formResult, author_id: actorIdOf(ctx) });
       return ctx.redirect(`${createPageUrl(ctx.url)}#line-${formResult.line}`, 303);
     }
     return ctx.redirect(`${createPageUrl(ctx.url)}#source`, 303);
@@ -78,8 +82,9 @@ async function loadSubmissionPage(ctx: Context<State>, draft?: CommentDraft) {
   const exercise = await grading.exercise(submission.slug);
   const hints = await listOpenedHints(db, submission.learnerId, submission.slug);
   const mistakeHints = await listOpenedMistakeHints(db, submission.learnerId, submission.slug);
-  const comments = await listComments(db, submission.id);
-  const past = await listPastVerdicts(db, submission.id);
+  const scope = await findScopeOfWork(ctx, submission.learnerId);
+  const comments = await listComments(db, submission.id, scope);
+  const past = await listPastVerdicts(db, submission.id, scope);
   const visibleIds = new Set((await listVisibleCohorts(ctx)).map(({ id }) => id));
   const cohorts = (await listCohortsOfLearner(db, submission.learnerId)).filter(({ id }) =>
     visibleIds.has(id)

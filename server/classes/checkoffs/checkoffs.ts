@@ -4,11 +4,7 @@ import { inTransaction } from "@/server/db/in_transaction.ts";
 import { authorName } from "@/server/people/author_names.ts";
 import { newId } from "../../new_id.ts";
 import { selectBrokenRule } from "../grades/uncounted_submissions.ts";
-import {
-  notifyOfCheckoff,
-  notifyOfOutsideChange,
-  notifyOfWithdrawal,
-} from "./notify_of_checkoff.ts";
+import { notifyOfCheckoff, notifyOfWithdrawal } from "./notify_of_checkoff.ts";
 import { type ReplacedValue, saveUnlessStale } from "@/server/forms/save_form.ts";
 
 export const MARK_LABELS: Readonly<Record<CheckoffTable["mark"], string>> = {
@@ -29,14 +25,12 @@ export type StoredCheckoff = CheckoffTable & { readonly author: string | null };
  * Stores a mark, which counts from now on. Sending the same mark twice stores it once.
  *
  * @param replacedId the newest checkoff that the author has seen, or "" if there was none.
- * @param isFromOutside true if the author is not on the cohort's staff.
  * @returns false, and stores nothing, if another mark was given in the meantime.
  */
 export async function markCheckoff(
   db: Database,
   checkoff: CheckoffKey & Omit<CheckoffTable, "id" | "created_at">,
   replacedId: string,
-  { isFromOutside = false } = {},
 ): Promise<boolean> {
   const { cohort_id, learner_id, slug, mark, note, author_id } = checkoff;
   let newest: StoredCheckoff | undefined;
@@ -57,14 +51,6 @@ export async function markCheckoff(
       .values({ ...checkoff, id: newId(), created_at: new Date().toISOString() })
       .execute();
     await notifyOfCheckoff(transaction, checkoff, { isFirst: newest === undefined });
-    if (isFromOutside && newest !== undefined) {
-      const [from, to] = [MARK_LABELS[newest.mark], MARK_LABELS[mark]];
-      await notifyOfOutsideChange(
-        transaction,
-        checkoff,
-        `replaced the mark “${from}” with “${to}”`,
-      );
-    }
     // The log leaves out the note, since entries remain when a learner is deleted.
     await recordAudit(transaction, {
       actorId: author_id,
@@ -85,7 +71,7 @@ export async function markCheckoff(
 export async function withdrawCheckoff(
   db: Database,
   { id, ...key }: CheckoffKey & { readonly id: string },
-  { actorId, isFromOutside }: { readonly actorId: string; readonly isFromOutside: boolean },
+  actorId: string,
 ): Promise<boolean> {
   return await inTransaction(db, async (transaction) => {
     const [newest, ...earlier] = await listCheckoffs(transaction, key);
@@ -93,8 +79,6 @@ export async function withdrawCheckoff(
     if (newest?.id !== id) return !earlier.some((checkoff) => checkoff.id === id);
     await transaction.deleteFrom("checkoffs").where("id", "=", id).execute();
     await notifyOfWithdrawal(transaction, key);
-    const change = `withdrew the mark “${MARK_LABELS[newest.mark]}”`;
-    if (isFromOutside) await notifyOfOutsideChange(transaction, key, change);
     const marks = { from: newest.mark, to: earlier.at(0)?.mark ?? null };
     await recordAudit(transaction, {
       actorId,

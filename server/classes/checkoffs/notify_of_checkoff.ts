@@ -1,6 +1,5 @@
 import type { CheckoffTable, Database } from "@/server/db/schema.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
-import { listCohortInstructors } from "../cohort_instructors.ts";
 import type { CheckoffKey } from "./checkoffs.ts";
 
 const TEXTS: Readonly<Record<CheckoffTable["mark"], string>> = {
@@ -25,26 +24,6 @@ export async function notifyOfCheckoff(
 
 export async function notifyOfWithdrawal(db: Database, key: CheckoffKey): Promise<void> {
   await notifyStudent(db, key, "The latest mark of your checkoff was withdrawn");
-}
-
-/**
- * Tells a cohort's instructors that somebody who is not on its staff has changed a mark. The text
- * names no student, since it remains when they delete their data.
- */
-export async function notifyOfOutsideChange(
-  db: Database,
-  { cohort_id, learner_id, slug }: CheckoffKey,
-  change: string,
-): Promise<void> {
-  const instructors = await listCohortInstructors(db, cohort_id);
-  await notifyLearners(db, instructors.map(({ id }) => id), {
-    kind: "checkoff",
-    cohortId: cohort_id,
-    // With an exercise, it would replace the notification about another student.
-    slug: null,
-    path: `/teach/cohorts/${cohort_id}/learners/${encodeURIComponent(learner_id)}?exercise=${slug}`,
-    text: `In a checkoff, a staff member from outside this class ${change}`,
-  });
 }
 
 async function notifyStudent(db: Database, key: CheckoffKey, text: string): Promise<void> {

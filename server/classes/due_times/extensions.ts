@@ -220,10 +220,10 @@ async function removeOtherExcuses(transaction: Database, removed: ExtensionTable
 
 /** Assistants may take back only the extensions that they gave themselves. */
 export function mayRemoveExtension(
-  { isInstructor, mayAssist, learner }: RequestContext["state"],
+  { isInstructor, learner }: RequestContext["state"],
   { is_excuse, author_id }: ExtensionTable,
 ): boolean {
-  return isInstructor || (mayAssist && !is_excuse && author_id === learner?.id);
+  return isInstructor || (!is_excuse && author_id === learner?.id);
 }
 
 export function findExtension(

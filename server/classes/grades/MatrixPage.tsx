@@ -46,14 +46,12 @@ export function MatrixPage({ data, state, platform, children }: {
     learner?: { role: Role };
     isInstructor: boolean;
     services: { sendsMail: boolean };
-    mayAssist: boolean;
-    otherInstructorNames?: readonly string[];
   };
   platform?: string;
   children?: ComponentChildren;
 }) {
   const { cohort, view } = data;
-  const { isInstructor, mayAssist } = state;
+  const { isInstructor } = state;
   const isEmpty = view.members + view.notJoined === 0;
   const links = (
     <RosterLinks
@@ -72,7 +70,6 @@ export function MatrixPage({ data, state, platform, children }: {
         cohort={cohort}
         currentTab="/people"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       >
         {!isEmpty && links}
       </CohortHeader>
@@ -87,7 +84,7 @@ export function MatrixPage({ data, state, platform, children }: {
         </p>
       )}
       {view.asked.progress === "needs checkoff" && <CheckoffNote {...view} />}
-      <Matrix view={view} isInstructor={isInstructor} mayAssist={mayAssist} />
+      <Matrix view={view} isInstructor={isInstructor} />
       {view.members > 0 && (
         <div class="mt-6 max-w-[75ch] space-y-2 text-sm text-muted">
           <p>

@@ -15,7 +15,6 @@ interface WorkingListProps {
   readonly exercise: { readonly slug: string; readonly title: string };
   readonly drafts: readonly UnsubmittedDraft[];
   readonly namesMax: number;
-  readonly mayWrite: boolean;
 }
 
 const LINK_CLASS = "font-medium text-accent hover:underline";
@@ -30,11 +29,9 @@ export function WorkingList(props: WorkingListProps): JSX.Element {
         <a href={matrixUrl(cohort.id, filter)} class={`min-w-0 break-words ${LINK_CLASS}`}>
           {`${formatCount(drafts.length, "learner")} in “${title}”`}
         </a>
-        {props.mayWrite && (
-          <a href={writeToAllUrl(cohort.id, filter)} class={`touch shrink-0 ${LINK_CLASS}`}>
-            Write to them
-          </a>
-        )}
+        <a href={writeToAllUrl(cohort.id, filter)} class={`touch shrink-0 ${LINK_CLASS}`}>
+          Write to them
+        </a>
       </p>
       <ul class="text-sm text-muted">
         {drafts.slice(0, namesMax).map(({ learnerId, name, changedAt }) => (

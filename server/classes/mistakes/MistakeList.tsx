@@ -9,8 +9,6 @@ export interface MistakeListProps {
   readonly mistakes: readonly ClassMistake[];
   /** If given, each row names its exercise. */
   readonly exercises?: readonly { readonly slug: string; readonly title: string }[];
-  /** True if the visitor may send announcements. */
-  readonly mayWrite: boolean;
 }
 
 type RowProps = Omit<MistakeListProps, "mistakes"> & { readonly mistake: ClassMistake };
@@ -28,7 +26,7 @@ export function MistakeList({ mistakes, ...props }: MistakeListProps) {
   );
 }
 
-function Row({ cohortId, mistake, exercises, mayWrite }: RowProps) {
+function Row({ cohortId, mistake, exercises }: RowProps) {
   const { slug, section = "", key, count, predicate, exampleId } = mistake;
   const title = exercises?.find((exercise) => exercise.slug === slug)?.title;
   const exerciseUrl = createListUrl(`/teach/cohorts/${cohortId}/exercises/${slug}`, { section });
@@ -59,7 +57,7 @@ function Row({ cohortId, mistake, exercises, mayWrite }: RowProps) {
       </div>
       <p class="flex gap-x-5 whitespace-nowrap text-[0.9375rem]">
         {link("Show one", createListUrl(`/teach/show/${exampleId}`, group))}
-        {mayWrite && link("Write to them", writeToAllUrl(cohortId, filter))}
+        {link("Write to them", writeToAllUrl(cohortId, filter))}
       </p>
     </li>
   );

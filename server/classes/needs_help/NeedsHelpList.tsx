@@ -10,7 +10,6 @@ interface NeedsHelpProps {
   /** The exercise, if the list is about only one. Otherwise each row names its own. */
   readonly slug?: string;
   readonly section?: string;
-  readonly mayWrite: boolean;
 }
 
 /** The learners who need help, and the number of those who are behind. */
@@ -36,7 +35,7 @@ export function NeedsHelpList(props: NeedsHelpProps): JSX.Element {
 }
 
 function Learners(
-  { help: { learners, total }, cohortId, slug, section, mayWrite }: NeedsHelpProps,
+  { help: { learners, total }, cohortId, slug, section }: NeedsHelpProps,
 ): JSX.Element {
   const filter = { progress: "stuck", exercise: slug, section } as const;
   return (
@@ -77,14 +76,12 @@ function Learners(
         <a href={matrixUrl(cohortId, filter)} class="touch hover:underline">
           {total > learners.length ? `Show all ${total.toLocaleString("en")}` : "Show in People"}
         </a>
-        {mayWrite && (
-          <a
-            href={writeToAllUrl(cohortId, filter)}
-            class="touch hover:underline"
-          >
-            Write to them
-          </a>
-        )}
+        <a
+          href={writeToAllUrl(cohortId, filter)}
+          class="touch hover:underline"
+        >
+          Write to them
+        </a>
       </p>
     </>
   );

@@ -21,11 +21,10 @@ const CURRENT_TITLES = {
 };
 
 /** Shows a cohort's state in one screen. Each part links to the page that has the rest. */
-export function Overview({ cohort, overview, isInstructor, mayWrite }: {
+export function Overview({ cohort, overview, isInstructor }: {
   cohort: StoredCohort;
   overview: CohortOverview;
   isInstructor: boolean;
-  mayWrite: boolean;
 }) {
   const { exercises, current, mistakes, help, waiting, filter } = overview;
   const path = `/teach/cohorts/${cohort.id}`;
@@ -36,7 +35,7 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
     ? `${current.leftOut.length} more at that time`
     : "All exercises";
   const isUrgent = waiting.some((work) => work.isUrgent);
-  const working = <Working cohort={cohort} overview={overview} mayWrite={mayWrite} />;
+  const working = <Working cohort={cohort} overview={overview} />;
   return (
     <div class="mt-5 grid gap-x-12 gap-y-6 text-[0.9375rem] lg:grid-cols-[minmax(0,1fr)_24rem]">
       <SectionLinks path={path} filter={filter} />
@@ -59,7 +58,6 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
             cohortId={cohort.id}
             mistakes={mistakes}
             exercises={exercises}
-            mayWrite={mayWrite}
           />
           {mistakes.length > 0 && (
             <p class="text-sm text-muted">
@@ -78,7 +76,6 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
             cohortId={cohort.id}
             help={help}
             section={filter.section}
-            mayWrite={mayWrite}
           />
         </Part>
         {!isUrgent && working}
@@ -91,10 +88,9 @@ export function Overview({ cohort, overview, isInstructor, mayWrite }: {
   );
 }
 
-function Working({ cohort, overview: { drafted, filter: { section } }, mayWrite }: {
+function Working({ cohort, overview: { drafted, filter: { section } } }: {
   cohort: StoredCohort;
   overview: CohortOverview;
-  mayWrite: boolean;
 }) {
   if (drafted.length === 0) return null;
   const listUrl = matrixUrl(cohort.id, { section, progress: "only draft" });
@@ -103,7 +99,7 @@ function Working({ cohort, overview: { drafted, filter: { section } }, mayWrite 
       {drafted.slice(0, DRAFTED_EXERCISES_MAX).map((exercise) => (
         <WorkingList
           key={exercise.slug}
-          {...{ cohort, section, exercise, mayWrite }}
+          {...{ cohort, section, exercise }}
           drafts={exercise.drafts}
           namesMax={NAMES_PER_DRAFTED_EXERCISE_MAX}
         />

@@ -8,7 +8,7 @@ import { readDeepCheck } from "../deep_checks/read_deep_check.ts";
 import { hasOutdatedFindings } from "./count_findings.ts";
 import { previewFindings } from "./preview_grades.ts";
 import { applyNextVerdicts, approveRegrade, beginRegrade } from "./regrade.ts";
-import { replaceVerdict } from "./regrades.ts";
+import { replaceVerdict } from "./change_verdict.ts";
 
 const slug = "gcounter";
 const EVERYBODY = { cohortId: null, instructorId: null };
@@ -50,10 +50,9 @@ Deno.test("a pass by another grader gets a new deep check", () =>
     const states: unknown[] = [];
 
     for (const graderHash of [version.graderHash, "grader 3"]) {
-      await replaceVerdict(db, {
-        ...{ submissionId, regradeId: "r", reason: "", verdict: "passed", score: 100, json: "{}" },
-        ...{ createdAt: "", graderHash, engineHash: version.engineHash, failures: [] },
-      });
+      const json = JSON.stringify({ hashes: { grader: graderHash, engine: version.engineHash } });
+      const result = { verdict: "passed", score: 100, json, created_at: "" } as const;
+      await replaceVerdict(db, { submission_id: submissionId, ...result });
       states.push((await readDeepCheck(db, submissionId, true))?.state);
     }
 

@@ -1,7 +1,6 @@
 import { HttpError } from "fresh";
 import type { Role } from "../../roles.ts";
 import { findRegrade, type StoredRegrade } from "./regrades.ts";
-import { isSiteStaff } from "@/server/classes/cohort_staff.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { isCohortInstructor } from "@/server/classes/cohort_instructors.ts";
 import type { RegradableLearners } from "./stale_verdicts.ts";
@@ -9,19 +8,19 @@ import type { Database } from "@/server/db/schema.ts";
 import { assertNotWithheld } from "@/server/classes/studying_staff.ts";
 
 /**
- * Returns the regrade in the URL.
+ * Returns the regrade in the URL, and the learners whose verdicts the current user may change with it.
  *
  * @throws HttpError 404 if there is none, or if it belongs to a cohort that the user may not see.
  */
-export async function findVisibleRegrade(ctx: RequestContext): Promise<StoredRegrade> {
+export async function findVisibleRegrade(
+  ctx: RequestContext,
+): Promise<StoredRegrade & { readonly learners: RegradableLearners }> {
   const { learner, services: { db } } = ctx.state;
   const regrade = await findRegrade(db, ctx.params.id);
-  const isVisible = regrade !== undefined &&
-    (isSiteStaff(ctx) ||
-      await findRegradableLearners(db, learner!, regrade.cohort_id) !== undefined);
-  if (!isVisible) throw new HttpError(404, "There is no such regrade.");
+  const learners = regrade && await findRegradableLearners(db, learner!, regrade.cohort_id);
+  if (!regrade || !learners) throw new HttpError(404, "There is no such regrade.");
   await assertNotWithheld(ctx, { slug: regrade.slug });
-  return regrade;
+  return { ...regrade, learners };
 }
 
 /**

@@ -11,19 +11,16 @@ import {
   type PendingVerdictChange,
   recordVerdictDecision,
   type RegradeApproval,
-  replaceVerdict,
   type StoredRegrade,
   storeRegradeApproval,
 } from "./regrades.ts";
 import type { GraderVersion, RegradableLearners } from "./stale_verdicts.ts";
-import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { Database, RegradeTable } from "@/server/db/schema.ts";
-import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { compareVerdicts, isChangeAllowed, type Outcome } from "@/lib/verdict_change.ts";
-import { listFailedChecks } from "../grader/list_failed_checks.ts";
+import { compareVerdicts, isChangeAllowed } from "@/lib/verdict_change.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import type { SubmissionVerdict } from "../grader/verdict.ts";
+import { changeVerdict } from "./change_verdict.ts";
+import { listNextUndoSteps } from "./undo_regrade.ts";
 
 /**
  * Starts a dry run of the current grader on submissions graded by an older one, or of the deep
@@ -96,8 +93,8 @@ const TRANSACTION_MS_MAX = 50;
 const LEASE_MS = 6_000;
 
 /**
- * Applies the next verdicts of an approved regrade, as its policy allows. Works in small batches,
- * since other writers wait.
+ * Applies the next verdicts of an approved regrade, as its policy allows, or undoes them. Works in small
+ * batches, since other writers wait.
  *
  * @returns false if there is nothing to do, or another process works on it.
  */
@@ -111,6 +108,10 @@ export async function applyNextVerdicts(db: Database, workerId: string): Promise
       untilMs: nowMs + LEASE_MS,
     });
     if (regrade === undefined) return false;
+    if (regrade.state === "undoing") {
+      await runBatch(await listNextUndoSteps(transaction, regrade, VERDICTS_PER_TRANSACTION));
+      return true;
+    }
     const changes = await listPendingVerdictChanges(
       transaction,
       regrade.id,
@@ -119,13 +120,18 @@ export async function applyNextVerdicts(db: Database, workerId: string): Promise
     if (changes.length === 0) {
       await markRegradeApplied(transaction, regrade.id, new Date(nowMs).toISOString());
     }
-    const endMs = performance.now() + TRANSACTION_MS_MAX;
-    for (const change of changes) {
-      await applyVerdictChange(transaction, regrade, change);
-      if (performance.now() > endMs) break;
-    }
+    await runBatch(changes.map((change) => () => applyVerdictChange(transaction, regrade, change)));
     return true;
   });
+}
+
+/** Runs steps until a transaction's time is up. The next batch finds the others again. */
+async function runBatch(steps: readonly (() => Promise<void>)[]): Promise<void> {
+  const endMs = performance.now() + TRANSACTION_MS_MAX;
+  for (const step of steps) {
+    await step();
+    if (performance.now() > endMs) break;
+  }
 }
 
 async function applyVerdictChange(
@@ -146,45 +152,7 @@ async function applyVerdictChange(
     old: oldVerdict,
   });
   if (!isAllowed) return;
-  const newVerdict = JSON.parse(json) as SubmissionVerdict;
-  await replaceVerdict(transaction, {
-    submissionId: submission_id,
-    regradeId: regrade.id,
-    reason: regrade.reason,
-    verdict,
-    score,
-    json,
-    createdAt: graded_at,
-    failures: listFailedChecks(newVerdict),
-    graderHash: newVerdict.hashes.grader,
-    engineHash: newVerdict.hashes.engine,
-  });
-  if (change === "same") return;
-  const { learner_id } = await transaction.selectFrom("submissions")
-    .where("id", "=", submission_id)
-    .select("learner_id")
-    .executeTakeFirstOrThrow();
-  await notifyLearners(transaction, [learner_id], {
-    kind: "grade",
-    cohortId: regrade.cohort_id,
-    slug: regrade.slug,
-    path: `/submissions/${submission_id}`,
-    text: `Graded again: ${formatOutcome({ verdict, score })}`,
-  });
-  await recordAudit(transaction, {
-    actorId: regrade.applied_by!,
-    action: "verdict.change",
-    subject: submission_id,
-    detail: {
-      from: formatOutcome(oldVerdict),
-      to: formatOutcome({ verdict, score }),
-      exercise: regrade.slug,
-      regrade: regrade.id,
-      reason: regrade.reason || undefined,
-    },
-  });
-}
-
-function formatOutcome({ verdict, score }: Outcome): string {
-  return `${verdict}, ${score} points`;
+  const newVerdict = { submission_id, verdict, score, json, created_at: graded_at };
+  const cause = { regrade, actorId: regrade.applied_by!, reason: regrade.reason };
+  await changeVerdict(transaction, newVerdict, cause);
 }

@@ -118,9 +118,11 @@ export async function finishRegradeJob(
   });
 }
 
-/** Returns whether there is an approved regrade that has not been fully applied. */
+const APPROVED_STATES = ["applying", "undoing"] as const;
+
+/** Returns whether there is an approved regrade that has not been fully applied or undone. */
 export async function hasApprovedRegrade(db: Database): Promise<boolean> {
-  const regrade = await db.selectFrom("regrades").where("state", "=", "applying").select("id")
+  const regrade = await db.selectFrom("regrades").where("state", "in", APPROVED_STATES).select("id")
     .limit(1).executeTakeFirst();
   return regrade !== undefined;
 }
@@ -138,7 +140,7 @@ export async function leaseApprovedRegrade(
     .set({ lease_owner: workerId, lease_until_ms: untilMs })
     .where("id", "=", (query) =>
       query.selectFrom("regrades as waiting")
-        .where("waiting.state", "=", "applying")
+        .where("waiting.state", "in", APPROVED_STATES)
         .where((each) =>
           each.or([
             each("waiting.lease_owner", "is", null),

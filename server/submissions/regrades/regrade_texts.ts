@@ -50,5 +50,9 @@ export function describeRegradeProgress(
       return `Applying: ${decided} of ${all}`;
     case "applied":
       return `Applied to ${applied} of ${all}`;
+    case "undoing":
+      return `Undoing: ${decided} of ${all}`;
+    case "undone":
+      return "Undone";
   }
 }

@@ -4,15 +4,11 @@
  * `isRegradable` in `stale_verdicts.ts` decides whose verdicts a regrade may change: when it
  * begins, and again when it is approved.
  */
-import { sql } from "kysely";
+import { type RawBuilder, sql } from "kysely";
 import type { RegradePolicy, VerdictChange, VerdictKind } from "@/lib/verdict_change.ts";
-import { keepFinalVerdict } from "@/server/classes/grades/final_grades.ts";
-import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, RegradeJobTable, RegradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { newId } from "../../new_id.ts";
-import { type NewFailure, storeFailures } from "../queue/queue.ts";
 import {
   type GraderVersion,
   isRegradable,
@@ -22,8 +18,7 @@ import {
 } from "./stale_verdicts.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { findPeople } from "@/server/people/find_people.ts";
-import { rosterName, type RosterScope } from "@/server/people/roster_names.ts";
-import { forgetOutdatedSurvival } from "../deep_checks/refresh_deep_checks.ts";
+import { isInScopeOrNone, rosterName, type RosterScope } from "@/server/people/roster_names.ts";
 import { countCountableFindings, storeFindingsAsJobs } from "./count_findings.ts";
 
 export interface NewRegrade extends GraderVersion {
@@ -283,57 +278,6 @@ export async function recordVerdictDecision(
     .execute();
 }
 
-export interface VerdictReplacement {
-  readonly submissionId: string;
-  readonly regradeId: string;
-  readonly reason: string;
-  readonly verdict: VerdictKind;
-  readonly score: number;
-  readonly json: string;
-  readonly createdAt: string;
-  readonly graderHash: string;
-  readonly engineHash: string;
-  readonly failures: readonly NewFailure[];
-}
-
-/** Replaces a verdict and moves the old one to the history. */
-export async function replaceVerdict(
-  transaction: Database,
-  replacement: VerdictReplacement,
-): Promise<void> {
-  const { submissionId, regradeId, reason, verdict, score, json, createdAt } = replacement;
-  const { submission_id, ...old } = await transaction.selectFrom("verdicts")
-    .where("submission_id", "=", submissionId)
-    .select(["submission_id", "verdict", "score", "json", "created_at"])
-    .executeTakeFirstOrThrow();
-  await keepFinalVerdict(transaction, replacement);
-  await transaction.insertInto("verdict_history")
-    .values({
-      id: newId(),
-      submission_id,
-      ...old,
-      regrade_id: regradeId,
-      reason,
-      replaced_at: new Date().toISOString(),
-    })
-    .execute();
-  await transaction.updateTable("verdicts")
-    .set({
-      verdict,
-      score,
-      json,
-      created_at: createdAt,
-      grader_hash: replacement.graderHash,
-      engine_hash: replacement.engineHash,
-    })
-    .where("submission_id", "=", submissionId)
-    .execute();
-  await transaction.updateTable("submissions").set({ passed_checks: listPassedChecks(json) })
-    .where("id", "=", submissionId).execute();
-  await forgetOutdatedSurvival(transaction, submissionId, replacement);
-  await storeFailures(transaction, submissionId, replacement.failures);
-}
-
 /** A verdict that a regrade has replaced. */
 export interface PastVerdict {
   readonly id: string;
@@ -348,6 +292,7 @@ export interface PastVerdict {
 export async function listPastVerdicts(
   db: Database,
   submissionId: string,
+  scope?: RosterScope,
 ): Promise<PastVerdict[]> {
   return await db.selectFrom("verdict_history")
     .where("submission_id", "=", submissionId)
@@ -356,11 +301,18 @@ export async function listPastVerdicts(
       "id",
       "verdict",
       "score",
-      "reason",
+      selectRegradeReason(scope).as("reason"),
       "created_at as createdAt",
       "replaced_at as replacedAt",
     ])
     .execute();
+}
+
+/** Returns SQL for the reason in a row of `verdict_history`. That of another cohort's regrade is empty. */
+export function selectRegradeReason(scope: RosterScope): RawBuilder<string> {
+  return sql`case when verdict_history.regrade_id in (
+    select id from regrades where not ${isInScopeOrNone("regrades.cohort_id", scope)}
+  ) then '' else verdict_history.reason end`;
 }
 
 /** A regrade with its progress. */
@@ -412,7 +364,7 @@ function selectRegrades(db: Database) {
 }
 
 async function addJobCounts<Row extends RegradeTable>(db: Database, rows: readonly Row[]) {
-  const counts = await countJobs(db, rows.map(({ id }) => id));
+  const counts = await countJobs(db, rows);
   return rows.map((row) => ({ ...row, ...counts.get(row.id)! }));
 }
 
@@ -421,8 +373,9 @@ type JobCounts = Pick<StoredRegrade, "all" | "tried" | "decided" | "applied">;
 /** Counts jobs with two queries that only need an index: the rows themselves are large. */
 async function countJobs(
   db: Database,
-  ids: readonly string[],
+  regrades: readonly Pick<RegradeTable, "id" | "state">[],
 ): Promise<ReadonlyMap<string, JobCounts>> {
+  const ids = regrades.map(({ id }) => id);
   if (ids.length === 0) return new Map();
   const jobs = db.selectFrom("regrade_jobs").where("regrade_id", "in", ids).groupBy("regrade_id")
     .select((each) => ["regrade_id", each.fn.countAll().as("all")]);
@@ -435,15 +388,16 @@ async function countJobs(
       .execute(),
     jobs.where("state", "<>", sql.lit<"done">("done")).execute(),
   ]);
-  return new Map(ids.map((id) => {
+  return new Map(regrades.map(({ id, state }) => {
     const counts = all.find(({ regrade_id }) => regrade_id === id);
     const remainingJobs = waiting.find(({ regrade_id }) => regrade_id === id);
     const total = Number(counts?.all ?? 0);
+    const applied = Number(counts?.applied ?? 0);
     return [id, {
       all: total,
       tried: total - Number(remainingJobs?.all ?? 0),
-      decided: Number(counts?.decided ?? 0),
-      applied: Number(counts?.applied ?? 0),
+      decided: state === "undoing" ? total - applied : Number(counts?.decided ?? 0),
+      applied,
     }];
   }));
 }
@@ -454,7 +408,7 @@ export type RegradeProgress = Pick<StoredRegrade, "state" | "all" | "tried" | "d
 export async function readRegradeProgress(db: Database, id: string): Promise<RegradeProgress> {
   const { state } = await db.selectFrom("regrades").where("id", "=", id).select("state")
     .executeTakeFirstOrThrow();
-  const { all, tried, decided } = (await countJobs(db, [id])).get(id)!;
+  const { all, tried, decided } = (await countJobs(db, [{ id, state }])).get(id)!;
   return { state, all, tried, decided };
 }
 

@@ -185,7 +185,11 @@ type SubmissionsWithVerdicts = SelectQueryBuilder<
 >;
 
 /** States of an unfinished regrade. */
-export const OPEN_REGRADE_STATES: readonly RegradeTable["state"][] = ["running", "applying"];
+export const OPEN_REGRADE_STATES: readonly RegradeTable["state"][] = [
+  "running",
+  "applying",
+  "undoing",
+];
 
 /**
  * Selects the submissions for a new regrade: their verdicts are outdated, were not kept on purpose,

@@ -5,7 +5,7 @@ import {
 } from "@/server/classes/cohort_rules.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
-import { isStaffOfLearner } from "@/server/classes/cohort_staff.ts";
+import { isStaffForWork } from "@/server/classes/cohort_staff.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import type { StoredShare } from "./shares.ts";
 import { whyWithheld } from "@/server/classes/studying_staff.ts";
@@ -39,7 +39,7 @@ export async function mayReadSharedProgram(
 ): Promise<boolean> {
   const reason = await whyNotShareable(ctx.state.services.db, { learnerId, slug });
   return reason === undefined || learnerId === ctx.state.learner?.id ||
-    (await isStaffOfLearner(ctx, learnerId) &&
+    (await isStaffForWork(ctx, { learnerId, slug }) &&
       await whyWithheld(ctx, { learnerId, slug }) === undefined);
 }
 

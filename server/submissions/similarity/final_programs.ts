@@ -1,5 +1,6 @@
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { isWorkOfCohorts } from "@/server/classes/cohort_staff.ts";
 import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
 import { selectCountedSubmission } from "@/server/classes/grades/grades.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
@@ -77,6 +78,5 @@ function selectGraded(db: Database, { slug, cohortId, studyingStaffId }: Program
     .where("submissions.slug", "=", slug)
     .where(isNotWithheldFrom(db, studyingStaffId));
   if (cohortId === undefined) return graded.where(isRealLearner("submissions.learner_id"));
-  const members = db.selectFrom("memberships").where("cohort_id", "=", cohortId);
-  return graded.where("submissions.learner_id", "in", members.select("learner_id"));
+  return graded.where(isWorkOfCohorts(cohortId));
 }

@@ -2,7 +2,7 @@ import { HttpError } from "fresh";
 import { type LanguageName, LANGUAGES } from "@/languages/languages.ts";
 import { type FinalProgram, listFinalPrograms, type ProgramScope } from "./final_programs.ts";
 import { comparePrograms, type ProgramComparison } from "./compare_programs.ts";
-import { isSiteStaff, listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
+import { isOwner, listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import { listCohortExercises } from "@/server/classes/cohorts.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { ExerciseEntry, ExercisePage } from "@/server/exercises/exercises.ts";
@@ -48,7 +48,7 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
   const { db, grading } = ctx.state.services;
   const params = ctx.url.searchParams;
   const cohorts = await listVisibleCohorts(ctx);
-  const mayCompareAll = isSiteStaff(ctx);
+  const mayCompareAll = isOwner(ctx);
   const cohort = params.get("cohort") || (mayCompareAll ? "" : cohorts[0]?.id ?? "");
   const assigned = await listCohortExercises(db, params.get("cohort") ?? "");
   const allExercises = await grading.exercises();

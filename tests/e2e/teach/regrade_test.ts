@@ -41,6 +41,9 @@ Deno.test("an instructor tries a new grader, compares verdicts, and takes back a
     await page.getByRole("link", { name: "Learner ada" }).waitFor();
     await assertAccessible(page);
     await page.getByLabel("Everything").check();
+    await page.getByRole("button", { name: "Apply" }).click();
+    await page.getByRole("alert").getByText("Give a reason").waitFor();
+    assert.ok(await page.getByLabel("Everything").isChecked());
     await page.getByLabel(/^Reason, shown to learners/).fill("A hole was closed.");
     await page.getByRole("button", { name: "Apply" }).click();
 
@@ -51,7 +54,14 @@ Deno.test("an instructor tries a new grader, compares verdicts, and takes back a
     await page.goto(`${site.url}/teach/audit?action=verdict.change`);
     await page.getByText("passed, 100 points→failed").waitFor();
     await assertAccessible(page);
-    assert.deepEqual(errors, []);
+
+    await page.getByRole("link", { name: "Regrade of Vector clocks" }).first().click();
+    await page.getByLabel(/^Reason, shown to learners/).fill("Announced too late.");
+    await assertAccessible(page);
+    await page.getByRole("button", { name: "Undo regrade" }).click();
+    await page.getByRole("paragraph").getByText("Undone", { exact: true }).waitFor();
+    // Chromium reports the refused form's status.
+    assert.deepEqual(errors.filter((error) => !/\b422\b/.test(error)), []);
   } finally {
     await close();
   }

@@ -1,7 +1,7 @@
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { importRoster } from "@/server/classes/roster/roster.ts";
-import { createInvitation, findInvitation } from "@/server/classes/staff_invitations.ts";
+import { createInvitation, listInvitations } from "@/server/classes/staff_invitations.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
 import { createUnsubscribeLink } from "@/server/notifications/unsubscribe_link.ts";
 import { makeAuthenticator } from "@/tests/server/make_authenticator.ts";
@@ -45,7 +45,7 @@ export const ACCOUNT_CASES: RepeatCases = {
   },
   "POST /account/invitation": async ({ db, cohortId, guest }) => {
     await createInvitation(db, cohortId, "owner");
-    const { code } = (await findInvitation(db, "cohort_id", cohortId))!;
+    const [{ code }] = await listInvitations(db, "cohort_id", cohortId);
     return () => guest.press(`/account/invitation?code=${code}`, "Create account and join", BOB);
   },
   "POST /account, name": ({ ada }) => () => ada.press("/account", "Save name", { name: "Ada B" }),

@@ -3,6 +3,7 @@ import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { followTimeZoneRules } from "@/server/classes/due_times/follow_time_zone_rules.ts";
 import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { createReadMethods } from "@/server/submissions/grading_service.ts";
+import { applyNextVerdicts } from "@/server/submissions/regrades/regrade.ts";
 import { finishRegradeJob, leaseRegradeJob } from "@/server/submissions/regrades/regrade_queue.ts";
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
@@ -174,12 +175,14 @@ export const STAFF_CASES: RepeatCases = {
     return () => scene.owner.press(path, "form:has([value=resume]) button");
   },
   "POST /teach/regrade/:id, apply": async (scene) => {
-    const path = await openRegrade(scene);
-    const job = await leaseRegradeJob(scene.db, { workerId: "w", nowMs: 0, untilMs: 1 });
-    const result = { verdict: "passed", score: 100, createdAt: "" } as const;
-    const json = JSON.stringify({ ...result, hashes: {}, checks: [] });
-    await finishRegradeJob(scene.db, job!.id, "w", { ...result, json });
+    const path = await finishDryRun(scene);
     return () => scene.owner.press(path, "Apply", { policy: "never lower", reason: "A fix" });
+  },
+  "POST /teach/regrade/:id, undo": async (scene) => {
+    const path = await finishDryRun(scene);
+    await scene.owner.press(path, "Apply");
+    while (await applyNextVerdicts(scene.db, "w"));
+    return () => scene.owner.press(path, "Undo regrade", { reason: "Too soon" });
   },
   "POST /teach, dismiss": async ({ db, owner }) => {
     await db.updateTable("cohorts").set({ new_language: "python" }).execute();
@@ -229,4 +232,13 @@ async function openRegrade(scene: Scene): Promise<string> {
   await startRegrade(scene);
   const { id } = await scene.db.selectFrom("regrades").select("id").executeTakeFirstOrThrow();
   return `/teach/regrade/${id}`;
+}
+
+async function finishDryRun(scene: Scene): Promise<string> {
+  const path = await openRegrade(scene);
+  const job = await leaseRegradeJob(scene.db, { workerId: "w", nowMs: 0, untilMs: 1 });
+  const result = { verdict: "passed", score: 100, createdAt: "" } as const;
+  const json = JSON.stringify({ ...result, hashes: {}, checks: [] });
+  await finishRegradeJob(scene.db, job!.id, "w", { ...result, json });
+  return path;
 }

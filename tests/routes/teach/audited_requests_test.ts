@@ -44,7 +44,11 @@ const REQUESTS: readonly AuditedRequest[] = [
     "cohort.instructor",
   ],
   ["/teach/cohorts/:id/settings", { deed: "invite" }, "invitation.make"],
-  ["/teach/cohorts/:id/settings", { deed: "revoke invitation" }, "invitation.revoke"],
+  [
+    "/teach/cohorts/:id/settings",
+    { deed: "revoke invitation", code: ":code" },
+    "invitation.revoke",
+  ],
   ["/teach/cohorts/:id/settings", { deed: "archive" }, "cohort.archive"],
   ["/teach/cohorts/:id/settings", { deed: "unarchive" }, "cohort.unarchive"],
   [
@@ -195,6 +199,7 @@ Deno.test("all changes by instructors are logged with their author", () =>
       const ids: Record<string, string | undefined> = {
         ...{ ":remark": remark?.id, ":extension": extension?.id },
         ":announcement": announcement?.id,
+        ":code": (await site.db.selectFrom("staff_invitations").selectAll().execute()).at(0)?.code,
       };
       const formFields = Object.entries(fields).map(([name, value]) => [name, ids[value] ?? value]);
       const body = await fillForm(site.get, path, Object.fromEntries(formFields), headers);

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { parse } from "csv-parse/sync";
 import type { MatrixView } from "@/lib/matrix_view.ts";
 import { listAudit } from "@/server/audit/audit.ts";
@@ -53,7 +54,9 @@ async function makeCohort(site: FakeSite) {
   }
   const home = `/teach/cohorts/${id}`;
   const pathOf = (learnerId: string) => `${home}/checkoffs/${slug}/${learnerId}`;
-  return { id, code, home, pathOf, assistant: await signIn(site, "assistant") };
+  const assistant = await signIn(site, "assistant");
+  await storeAssistant(db, id, "assistant");
+  return { id, code, home, pathOf, assistant };
 }
 
 /** Returns the names in the list's groups: to be seen, asked to come back, and seen. */
@@ -215,14 +218,16 @@ Deno.test("a mark is on the learner's exercise, in both records and in the expor
 
 Deno.test("only other members get a mark, and only for the cohort's exercises with questions", () =>
   withFakeSite(async (site) => {
-    const { id, code, home, pathOf, assistant } = await makeCohort(site);
+    const { id, home, pathOf, assistant } = await makeCohort(site);
     await insertLearnerIfMissing(site.db, { id: "stranger", name: "Stranger", createdAt: AT });
-    await joinCohort(site.db, code, "assistant");
+    await site.db.insertInto("memberships")
+      .values({ cohort_id: id, learner_id: "assistant", joined_at: AT }).execute();
     const statusOf = async (path: string) =>
       (await assistant.send(path, { mark: "partly" })).status;
 
     assert.equal(await statusOf(pathOf("assistant")), 404);
-    // Staff can open a class in which they studied once it is archived.
+    // An archived class keeps a student who joins its staff.
+    await site.db.updateTable("memberships").set({ stays_student: 1 }).execute();
     await site.db.updateTable("cohorts").set({ archived_at: "2026-12-01" }).execute();
     assert.equal(await statusOf(pathOf("stranger")), 404);
     assert.equal(await statusOf(pathOf("assistant")), 403);
@@ -257,29 +262,4 @@ Deno.test("a withdrawn mark lets the one before count, unless a colleague has re
       (await read("/teach/audit")).match(/Withdrew a checkoff.{1,6}s mark<\/(?!option)/g)?.length,
       2,
     );
-  }));
-
-Deno.test("an assistant from outside changes no mark unnoticed, and none after archiving", () =>
-  withFakeSite(async (site) => {
-    const { id, pathOf, assistant } = await makeCohort(site);
-    const owner = await signIn(site, "owner");
-    await site.db.insertInto("cohort_instructors")
-      .values({ cohort_id: id, learner_id: "owner", added_at: AT }).execute();
-    const findNewest = async () => (await listCheckoffs(site.db, { learner_id: "Bob" }))[0];
-    await assistant.send(pathOf("Bob"), { mark: "partly" });
-    await owner.send(pathOf("Bob"), { mark: "explained", replaces: (await findNewest()).id });
-    await assistant.send(pathOf("Bob"), { mark: "come back", replaces: (await findNewest()).id });
-    await assistant.send(pathOf("Bob"), { withdraw: (await findNewest()).id });
-
-    const notifications = await listUnreadNotifications(site.db, "owner");
-    assert.deepEqual(notifications.map(({ text }) => text.replace(/.* class /, "")), [
-      "withdrew the mark “Come back”",
-      "replaced the mark “Explained it” with “Come back”",
-    ]);
-    assert.match(await owner.read(notifications[0].path), /Checkoff marks/);
-
-    await site.db.updateTable("cohorts").set({ archived_at: AT }).execute();
-    const form = { mark: "partly", replaces: (await findNewest()).id };
-    assert.equal((await assistant.send(pathOf("Bob"), form)).status, 403);
-    assert.equal((await owner.send(pathOf("Bob"), form)).status, 303);
   }));

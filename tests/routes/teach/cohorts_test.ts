@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { findCohort, listCohorts } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
@@ -126,6 +127,7 @@ Deno.test("bookmarks of the matrix's former addresses lead to it, with their fil
   inClass(async (site) => {
     const home = `/teach/cohorts/${site.id}`;
     const headers = await createVisitorHeaders(site, "assistant");
+    await storeAssistant(site.db, site.id, "assistant");
 
     for (const path of [home, `${home}/learners`]) {
       for (const query of ["q=", "sort=points&order=desc", "progress=stuck", "page=1"]) {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { findCohort } from "@/server/classes/cohorts.ts";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
+import { findCohort, listCohorts } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
 import { insertLearnerIfMissing } from "@/server/learners/learners.ts";
 import { storeDraft } from "@/tests/support/storage/store_draft.ts";
@@ -32,6 +33,7 @@ async function makeClass({ db }: FakeSite): Promise<string> {
 
 async function signIn(site: FakeSite, role: "assistant" | "owner") {
   const headers = await createVisitorHeaders(site, role);
+  if (role === "assistant") await storeAssistant(site.db, (await listCohorts(site.db))[0].id, role);
   const read = async (path: string) => await (await site.get(path, { headers })).text();
   return {
     read,
@@ -203,5 +205,5 @@ Deno.test("only instructors are offered what only they can do", () =>
     );
     const page = await (await signIn(site, "assistant")).read(home);
     assert.match(page, /Show one/);
-    assert.doesNotMatch(page, /not joined|Write to them/);
+    assert.doesNotMatch(page, /not joined/);
   }));

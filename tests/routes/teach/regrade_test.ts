@@ -71,7 +71,12 @@ async function storeOldPass({ db }: FakeSite): Promise<void> {
     ...commonFields,
   });
   await leaseSubmission(db, LEASE);
-  await storeVerdict(db, "s1", "w", { ...createVerdict("passed", 100), graderHash: "grader 1" });
+  const pass = createVerdict("passed", 100);
+  await storeVerdict(db, "s1", "w", {
+    ...pass,
+    json: pass.json.replace("grader 2", "grader 1"),
+    graderHash: "grader 1",
+  });
 }
 
 Deno.test("/teach/regrade starts a dry run, shows both verdicts, and removes no pass without a reason", () =>
@@ -90,7 +95,12 @@ Deno.test("/teach/regrade starts a dry run, shows both verdicts, and removes no 
     assert.match(html, /Would lose a pass/);
     assert.match(html, /merges<\/span><span[^>]*>: passed, now failed/);
     const apply = { action: "apply", policy: "take passes", reason: "" };
-    assert.equal((await send(path, apply)).status, 422);
+    const refused = await send(path, apply);
+    assert.equal(refused.status, 422);
+    assert.match(
+      await refused.text(),
+      /value="take passes"[^>]* checked.*id="reason-error"[^>]*>Give a reason/s,
+    );
     assert.equal((await send(path, { ...apply, reason: "A hole." })).status, 303);
     assert.match(await read(path), /Applying.*0 of 1 decided/s);
     assert.equal((await send(path, { ...apply, reason: "Twice." })).status, 409);
@@ -98,6 +108,15 @@ Deno.test("/teach/regrade starts a dry run, shows both verdicts, and removes no 
     assert.match(await read(path), /Applied to 1 of 1/);
     assert.match(await read("/teach/audit"), /passed, 100 points/);
     assert.match(await read("/teach/regrade"), /None: all verdicts are from/);
+
+    assert.match(await read(path), /1 submission would gain points, and 0 would lose/);
+    const unexplained = await send(path, { action: "undo", reason: " " });
+    assert.match(await unexplained.text(), /id="reason-error"[^>]*>Give a reason/);
+    assert.equal((await send(path, { action: "undo", reason: "No hole." })).status, 303);
+    assert.match(await read(path), /Undoing.*0 of 1 decided/s);
+    await applyRegrades(site);
+    assert.match(await read(path), /Undone.*Reason for undoing: “No hole.”/s);
+    assert.match(await read("/teach/regrade"), /1 of 1 verdicts, of 1 learner/);
   }));
 
 Deno.test("/teach/regrade rejects invalid choices", () =>
@@ -197,11 +216,10 @@ Deno.test("an instructor can regrade only their own cohort", () =>
     );
 
     assert.equal(await isWaiting(), true);
-    assert.match(await max.read(path), /Only an instructor of Autumn or an owner can approve it/);
-    assert.doesNotMatch(await max.read(path), /Apply/);
+    assert.equal((await max.ask(path)).status, 404);
     const apply = { action: "apply", policy: "take passes", reason: "A hole." };
-    for (const action of ["cancel", "resume", "apply"]) {
-      assert.equal((await max.send(path, { ...apply, action })).status, 403, action);
+    for (const action of ["cancel", "resume", "apply", "undo"]) {
+      assert.equal((await max.send(path, { ...apply, action })).status, 404, action);
     }
     assert.equal((await eve.send(path, apply)).status, 303);
     await applyRegrades(site);
@@ -235,14 +253,14 @@ Deno.test("only an instructor of a cohort can add another one", () =>
     const path = `/teach/cohorts/${await makeCohort(site)}/settings`;
 
     const add = { deed: "add instructor", instructor: "Max" };
-    assert.equal((await max.send(path, add)).status, 403);
-    assert.doesNotMatch(await max.read(path), /Another instructor/);
-    assert.match(await eve.read(path), /<option value="Max">Max<\/option>/);
+    assert.equal((await max.send(path, add)).status, 404);
+    assert.doesNotMatch(await max.read(path), /Add a colleague/);
+    assert.match(await eve.read(path), /<option value="Max">Max \(instructor\)<\/option>/);
     assert.equal((await eve.send(path, { ...add, instructor: "ada" })).status, 409);
     assert.equal((await eve.send(path, add)).status, 303);
     assert.equal((await eve.send(path, add)).status, 303, "A double click is refused");
     const remove = { deed: "remove instructor", instructor: "Eve" };
     assert.equal((await max.send(path, remove)).status, 303);
     assert.equal((await max.send(path, remove)).status, 303, "A double click is refused");
-    assert.equal((await eve.send(path, add)).status, 403);
+    assert.equal((await eve.send(path, add)).status, 404);
   }));

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { listExercises, readExercise } from "@/server/exercises/exercises.ts";
 import {
@@ -175,6 +176,7 @@ Deno.test("/teach/similar takes the program that counts, and keeps a closed solu
     await db.updateTable("cohorts").set(languages).execute();
     await storeGraded(db, { learnerId: "ada", slug, verdict: "passed" });
     const headers = await createVisitorHeaders(site, "instructor");
+    await storeInstructor(db, cohort, "instructor");
     const read = async (path: string) => await (await site.get(path, { headers })).text();
     const pairPath = `/teach/similar/pair?one=${id}&other=${slug}-typescript-0`;
 

@@ -148,13 +148,13 @@ for (const role of ["assistant", "instructor"] as const) {
     }));
 }
 
-Deno.test("a view as a student ends when its staff member joins the class", () =>
+Deno.test("a view as a student ends when its staff member leaves the class", () =>
   withFakeSite(async (site) => {
-    const { seminar, cookie, pat, enter } = await createSchool(site, "assistant");
+    const { lab, cookie, pat } = await createSchool(site, "assistant");
     await pat.set({ site_role: null }).execute();
-    const headers = { cookie: `${cookie}; student-view=${seminar}` };
-    const body = new URLSearchParams({ cohort: seminar });
+    const headers = { cookie: `${cookie}; student-view=${lab}` };
+    const body = new URLSearchParams({ cohort: lab });
     assert.equal((await site.post("/student-view", { headers, body })).status, 303);
-    await enter("Seminar", "pat");
+    await site.db.deleteFrom("cohort_assistants").execute();
     assert.equal((await site.post("/student-view", { headers, body })).status, 404);
   }));

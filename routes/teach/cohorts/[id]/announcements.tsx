@@ -54,7 +54,7 @@ export const handler = define.handlers({
     const draft = { to, title: "", text: "" };
     const data = await loadAnnouncementsPage(ctx, draft, searchParams.has("sent"));
     const group = findBookmarkedGroup(to, data.exercises.map(({ slug }) => slug));
-    if (group && ctx.state.mayAssist) return ctx.redirect(writeToAllUrl(data.cohort.id, group));
+    if (group) return ctx.redirect(writeToAllUrl(data.cohort.id, group));
     return page(data);
   },
 
@@ -137,26 +137,23 @@ export default define.page<typeof handler>(({ data, state }) => {
         cohort={cohort}
         currentTab="/announcements"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       {isSent && <p role="status" class="mt-6 font-medium text-good">Sent.</p>}
       <div class="mt-8 grid grid-cols-1 gap-x-16 gap-y-12 lg:grid-cols-2">
-        {state.mayAssist && (
-          <section>
-            <h2 class="text-2xl font-semibold tracking-tight">New announcement</h2>
-            <p class="mt-2 text-[0.9375rem] text-muted">
-              Learners who join later get it only if it is for everybody. To write to any other
-              group, tick names under{" "}
-              <a href={`/teach/cohorts/${cohort.id}/people`} class="text-accent underline">
-                People
-              </a>.
-            </p>
-            <form method="post" class="mt-5 grid grid-cols-1 gap-5">
-              <RecipientsField to={data.draft.to} counts={data.counts} />
-              <AnnouncementFields {...data} />
-            </form>
-          </section>
-        )}
+        <section>
+          <h2 class="text-2xl font-semibold tracking-tight">New announcement</h2>
+          <p class="mt-2 text-[0.9375rem] text-muted">
+            Learners who join later get it only if it is for everybody. To write to any other group,
+            tick names under{" "}
+            <a href={`/teach/cohorts/${cohort.id}/people`} class="text-accent underline">
+              People
+            </a>.
+          </p>
+          <form method="post" class="mt-5 grid grid-cols-1 gap-5">
+            <RecipientsField to={data.draft.to} counts={data.counts} />
+            <AnnouncementFields {...data} />
+          </form>
+        </section>
         <section>
           <h2 class="text-2xl font-semibold tracking-tight">Sent</h2>
           {announcements.length === 0 && <p class="mt-4 text-muted">Nothing yet.</p>}
@@ -179,7 +176,7 @@ export default define.page<typeof handler>(({ data, state }) => {
 
 /** Assistants may delete only their own announcements. */
 function mayRemove(state: State, { author_id }: StoredAnnouncement): boolean {
-  return state.isInstructor || (state.mayAssist && author_id === state.learner!.id);
+  return state.isInstructor || author_id === state.learner!.id;
 }
 
 /** Offers the cohort and its sections. */

@@ -39,8 +39,8 @@ import type { State } from "@/server/site/state.ts";
 export const handler = define.handlers({
   /** Lists extensions and excuses. */
   async GET(ctx) {
-    const { learner, mayAssist, services: { db } } = ctx.state;
-    if (mayAssist && ctx.url.searchParams.has("learner")) return ctx.redirect(toActionUrl(ctx));
+    const { learner, services: { db } } = ctx.state;
+    if (ctx.url.searchParams.has("learner")) return ctx.redirect(toActionUrl(ctx));
     await markNotificationsRead(db, learner!.id, ctx.url.pathname);
     return page(await loadList(ctx));
   },
@@ -123,7 +123,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         title="Extensions and excuses"
         currentTab="/people"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       {data.isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
       {data.question}
@@ -133,9 +132,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         <Button kind="secondary">Find</Button>
       </form>
       <div class="max-w-3xl">
-        {state.mayAssist && (
-          <p class="mt-4 text-muted">To give more time, tick names on "People".</p>
-        )}
+        <p class="mt-4 text-muted">To give more time, tick names on "People".</p>
         {list.rows.length === 0 && (
           <p class="mt-6 text-muted">
             {`Nobody ${

@@ -26,18 +26,16 @@ export const handler = define.handlers({
 
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, joinUrl } = data;
-  const viewer = { role: state.learner!.role, otherInstructorNames: state.otherInstructorNames };
   const path = `/teach/cohorts/${cohort.id}`;
   return (
     <Page title={cohort.name}>
-      <CohortHeader cohort={cohort} currentTab="" {...viewer} />
+      <CohortHeader cohort={cohort} currentTab="" role={state.learner!.role} />
       {Number(cohort.members) > 0
         ? (
           <Overview
             cohort={cohort}
             overview={data.overview}
             isInstructor={state.isInstructor}
-            mayWrite={state.mayAssist}
           />
         )
         : (

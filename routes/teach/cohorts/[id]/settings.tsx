@@ -4,11 +4,7 @@ import { ConfirmChange } from "@/components/ConfirmChange.tsx";
 import { Page } from "@/components/Page.tsx";
 import { ArchiveForm, findLaterChanges } from "@/server/classes/ArchiveForm.tsx";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
-import {
-  addCohortInstructor,
-  isCohortInstructor,
-  removeCohortInstructor,
-} from "@/server/classes/cohort_instructors.ts";
+import { removeCohortInstructor } from "@/server/classes/cohort_instructors.ts";
 import {
   archiveCohort,
   changeCohort,
@@ -29,8 +25,10 @@ import {
   listCohortExerciseEntries,
   loadCohort,
 } from "@/server/classes/load_cohort.ts";
-import { removeAssistant } from "@/server/accounts/cohort_assistants.ts";
-import { createInvitation, revokeInvitation } from "@/server/classes/staff_invitations.ts";
+import { isStaffOfCohort } from "@/server/classes/roster/staff_members.ts";
+import { addStaffMember, removeAssistant } from "@/server/accounts/cohort_assistants.ts";
+import { createInvitation, revokeInvitations } from "@/server/classes/staff_invitations.ts";
+import type { StaffChange } from "@/server/classes/removed_staff.ts";
 import { readCohortStaff, StaffSection } from "@/server/classes/StaffSection.tsx";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
@@ -53,6 +51,7 @@ import {
   readConsent,
   tryCohortChange,
 } from "@/server/classes/grades/LoweredScores.tsx";
+import KeepEdits from "@/islands/KeepEdits.tsx";
 import type { Database } from "@/server/db/schema.ts";
 import type { FieldReader, FormValues } from "@/server/forms/posted_form.ts";
 import { saveForm } from "@/server/forms/save_form.ts";
@@ -73,7 +72,12 @@ export const handler = define.handlers({
     const { db } = ctx.state.services;
     const readField = await createFieldReader(ctx.req);
     const actorId = actorIdOf(ctx);
-    const staffUrl = `/teach/cohorts/${cohort.id}/settings#staff`;
+    const pageUrl = `/teach/cohorts/${cohort.id}/settings`;
+    const toChange = (field: string) => ({
+      cohortId: cohort.id,
+      learnerId: readField(field),
+      actorId,
+    });
     let resultQuery = "saved";
     switch (readField("deed")) {
       case "archive":
@@ -87,7 +91,9 @@ export const handler = define.handlers({
         if (question !== undefined) {
           const isInvalid = question.closingTitles === undefined && question.lowered === undefined;
           const status = isInvalid ? 422 : 200;
-          return page(await loadSettingsPage(ctx, cohort, question), { status });
+          return page(await loadSettingsPage(ctx, cohort, { ...question, isUnsaved: true }), {
+            status,
+          });
         }
         if ((await loadCohort(ctx)).time_zone !== cohort.time_zone) {
           resultQuery += `&zone=${encodeURIComponent(cohort.time_zone)}`;
@@ -95,22 +101,20 @@ export const handler = define.handlers({
         break;
       }
       case "add instructor":
+        await addColleague(db, toChange("instructor"));
+        break;
       case "remove instructor":
-        await changeInstructors(ctx, cohort, readField);
+        await removeCohortInstructor(db, toChange("instructor"));
         break;
       case "remove assistant":
-        await removeAssistant(db, {
-          cohortId: cohort.id,
-          learnerId: readField("assistant"),
-          actorId,
-        });
-        return ctx.redirect(staffUrl, 303);
+        await removeAssistant(db, toChange("assistant"));
+        return ctx.redirect(`${pageUrl}#staff`, 303);
       case "invite":
         await createInvitation(db, cohort.id, actorId);
-        return ctx.redirect(staffUrl, 303);
+        return ctx.redirect(`${pageUrl}#invitations`, 303);
       case "revoke invitation":
-        await revokeInvitation(db, cohort.id, actorId);
-        return ctx.redirect(staffUrl, 303);
+        await revokeInvitations(db, { cohort_id: cohort.id, code: readField("code") }, actorId);
+        return ctx.redirect(`${pageUrl}#invitations`, 303);
       case "gradebook":
         await changeCourseGradebook(ctx, cohort.id, readField);
         break;
@@ -126,10 +130,7 @@ export const handler = define.handlers({
     const isLeaving = readField("deed") === "remove instructor" &&
       readField("instructor") === actorId &&
       ctx.state.learner!.role !== "owner";
-    return ctx.redirect(
-      `/teach/cohorts/${cohort.id}${isLeaving ? "" : `/settings?${resultQuery}`}`,
-      303,
-    );
+    return ctx.redirect(isLeaving ? "/teach" : `${pageUrl}?${resultQuery}`, 303);
   },
 });
 
@@ -205,6 +206,8 @@ interface PageState {
   /** The stored settings that the draft is based on. */
   readonly seen: FormValues;
   readonly isSaved?: boolean;
+  /** True if the draft is what the instructor has posted. */
+  readonly isUnsaved?: boolean;
   readonly movedTimes?: readonly MovedTime[];
   /**
    * Titles of exercises that would stop accepting submissions at once, since their due time has
@@ -228,19 +231,11 @@ async function loadSettingsPage(ctx: Context<State>, cohort: StoredCohort, shown
   return { cohort, staff, titles, course, waitingScoreCount, later, ...shown };
 }
 
-async function changeInstructors(
-  ctx: Context<State>,
-  { id: cohortId }: StoredCohort,
-  readField: (name: string) => string,
-): Promise<void> {
-  const { db } = ctx.state.services;
-  const change = { cohortId, learnerId: readField("instructor"), actorId: actorIdOf(ctx) };
-  const isAdding = readField("deed") === "add instructor";
-  const isDone = await (isAdding ? addCohortInstructor : removeCohortInstructor)(db, change);
-  if (isDone) return;
-  // After a double click, the first request has made the change.
-  if (await isCohortInstructor(db, cohortId, change.learnerId) === isAdding) return;
-  throw new HttpError(409, "This person does not have the role of an instructor.");
+async function addColleague(db: Database, change: StaffChange): Promise<void> {
+  if (await addStaffMember(db, change)) return;
+  // Another instructor may just have added them.
+  if (await isStaffOfCohort(db, change.cohortId, change.learnerId)) return;
+  throw new HttpError(409, "This person has no staff role. Send them an invitation link instead.");
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
@@ -254,13 +249,13 @@ export default define.page<typeof handler>(({ data, state }) => {
         cohort={cohort}
         currentTab="/settings"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       {isSaved && <p role="status" class="mt-6 font-medium text-good">Saved.</p>}
       {movedTimes.length > 0 && <MovedTimes movedTimes={movedTimes} />}
       <div class="mt-8 grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,42rem)_minmax(0,1fr)]">
         <form method="post" action={pageUrl} class="[&>section]:mt-0">
           <SeenField values={data.seen} />
+          <KeepEdits name="settings" isEdited={data.isUnsaved} />
           {closingTitles !== undefined && (
             <ConfirmChange
               question="Refuse late work from now on?"

@@ -51,7 +51,6 @@ export default define.page<typeof handler>(({ data, state, url: { searchParams }
         title="Checkoffs"
         currentTab="/exercises"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       {(saved || withdrawn) && (
         <p role="status" class="mt-6 break-words font-medium text-good">

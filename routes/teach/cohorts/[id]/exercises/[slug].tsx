@@ -92,7 +92,7 @@ export const handler = define.handlers({
 export default define.page<typeof handler>(({ data, state }) => {
   const { cohort, exercise, filter, standings, stages, mistakes, help, failures, findings } = data;
   const { section } = filter;
-  const listProps = { cohortId: cohort.id, mayWrite: state.mayAssist };
+  const listProps = { cohortId: cohort.id };
   const listUrl: ListUrl = (rest) =>
     matrixUrl(cohort.id, { section, exercise: exercise.slug, ...rest });
   return (
@@ -102,7 +102,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         title={exercise.title}
         currentTab="/exercises"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       <div class="mt-6 flex flex-wrap items-end justify-between gap-x-12 gap-y-4">
         <Figures {...data} working={data.drafts.length} listUrl={listUrl} />

@@ -102,7 +102,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         cohort={cohort}
         currentTab="/exercises"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       <WorkLinks cohortId={cohort.id} isInstructor={mayChange} />
       <p class="mt-3 text-sm text-muted">

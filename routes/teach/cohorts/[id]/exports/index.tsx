@@ -61,7 +61,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         title="Grades"
         currentTab="/exports"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       {data.error && <FormError class="mt-8">{data.error}</FormError>}
       {gradebooks.map((each) => (

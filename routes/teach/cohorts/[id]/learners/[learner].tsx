@@ -177,7 +177,6 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         title={<bdi>{learner.name}</bdi>}
         currentTab="/people"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       {data.draft === undefined && <ActionResult params={url.searchParams} />}
       <Contact {...data} state={state} />
@@ -269,8 +268,8 @@ function Contact({ cohort, person, chosen, state }: PartProps) {
         {person.studentNumber && <span>Student number: {person.studentNumber}</span>}
         {person.section && <span>Section: {person.section}</span>}
       </p>
-      {state.mayAssist && renderLink("write", "Write a message")}
-      {state.mayAssist && renderLink("extend", "Give more time")}
+      {renderLink("write", "Write a message")}
+      {renderLink("extend", "Give more time")}
       {state.isInstructor && renderLink("excuse", "Excuse")}
       {state.isInstructor && renderLink("section", "Set section")}
     </div>
@@ -334,7 +333,7 @@ function LearnerLinks({ cohort, learner, mayExport, mayManage }: {
           href={`/teach/cohorts/${cohort.id}/learners/${encodeURIComponent(learner.id)}/record`}
           class="text-accent underline decoration-1 underline-offset-4 hover:decoration-2"
         >
-          Download full record
+          Download record
         </a>
       )}
       {mayManage && (

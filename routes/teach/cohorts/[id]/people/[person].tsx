@@ -196,7 +196,6 @@ export default define.page<typeof handler>(({ data, state }) => {
         title={<bdi>{person.name}</bdi>}
         currentTab="/people"
         role={state.learner!.role}
-        otherInstructorNames={state.otherInstructorNames}
       />
       {lowered && !draft && (
         <form method="post" class="max-w-2xl">

@@ -154,7 +154,6 @@ export default define.page<typeof handler>(({ data, state }) => (
       title="Import a roster"
       currentTab="/people"
       role={state.learner!.role}
-      otherInstructorNames={state.otherInstructorNames}
     />
     <div class="mt-8 max-w-4xl">
       <ImportStep {...data} />

@@ -44,7 +44,6 @@ const CONFLICT_MESSAGE = "Not saved: this learner got another mark while your pa
 
 const WITHDRAWAL_CONFLICT_MESSAGE =
   "Not withdrawn: this learner got another mark while your page was open. It is shown below.";
-const ARCHIVED_MESSAGE = "This class is archived. Only its own staff can change its checkoffs.";
 
 /** Submitted values of the form, and the reason why it was rejected. */
 type MarkDraft = Readonly<Record<"mark" | "note" | "signature" | "error", string>> & {
@@ -70,10 +69,10 @@ export const handler = define.handlers({
       return page(await loadCheckoffPage(ctx, draft), { status });
     };
     const { db } = ctx.state.services;
-    const actor = { actorId: actorIdOf(ctx), isFromOutside: !ctx.state.mayAssist };
+    const actorId = actorIdOf(ctx);
     const learnerId = encodeURIComponent(key.learner_id);
     if (readField("withdraw") !== "") {
-      return await withdrawCheckoff(db, { ...key, id: readField("withdraw") }, actor)
+      return await withdrawCheckoff(db, { ...key, id: readField("withdraw") }, actorId)
         ? ctx.redirect(`${listUrl}&withdrawn=${learnerId}`, 303)
         : await refuse(WITHDRAWAL_CONFLICT_MESSAGE, 409);
     }
@@ -81,8 +80,8 @@ export const handler = define.handlers({
     if (note.length > NOTE_LENGTH_MAX) return await refuse(`Shorten the note to ${NOTE_LIMIT}.`);
     const nameError = await storeStaffName(ctx, readField);
     if (nameError !== undefined) return await refuse(nameError);
-    const checkoff = { ...key, mark, note, author_id: actor.actorId };
-    return await markCheckoff(db, checkoff, readField("replaces"), actor)
+    const checkoff = { ...key, mark, note, author_id: actorId };
+    return await markCheckoff(db, checkoff, readField("replaces"))
       ? ctx.redirect(`${listUrl}&saved=${learnerId}`, 303)
       : await refuse(CONFLICT_MESSAGE, 409);
   },
@@ -97,9 +96,6 @@ async function loadCheckoffPage(ctx: Context<State>, draft?: MarkDraft) {
   const person = (await listPeople(db, cohort.id)).find(({ member }) => member?.id === learnerId);
   if (person === undefined) throw new HttpError(404, "This person is not a member of this class.");
   if (learnerId === actorIdOf(ctx)) throw new HttpError(403, "Ask a colleague for your checkoff.");
-  if (cohort.archived_at !== null && !ctx.state.mayAssist) {
-    throw new HttpError(403, ARCHIVED_MESSAGE);
-  }
   const key = { cohort_id: cohort.id, learner_id: learnerId, slug };
   const [checkoffs, needsName] = await Promise.all([listCheckoffs(db, key), hasRandomName(ctx)]);
   const program = ctx.req.method === "GET" ? await loadProgram(ctx, key) : undefined;
