@@ -65,12 +65,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     layout.open("result");
     operation();
   };
-  const run = (): void =>
-    start(() => {
-      // Running the unchanged starter is work too, and staff know of work only by its draft.
-      if (exercise.needsSubmission) program.draft.begin(program.read());
-      result.run();
-    });
+  const run = (): void => start(() => runWithDraft(exercise, program, result.run));
   const send = (): void => start(result.send);
   const openProgram = () => {
     layout.open("code");
@@ -105,6 +100,12 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
       program.jump(place);
     },
   };
+}
+
+/** Running the unchanged starter is work too, and staff know of work only by its draft. */
+function runWithDraft(exercise: ExerciseWork, program: ProgramEditor, run: () => void): void {
+  if (exercise.needsSubmission) program.draft.begin(program.read());
+  run();
 }
 
 /** Returns the functions that bring the task, the hints or a recipe into view. */
