@@ -167,7 +167,7 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
           autocomplete="off"
           spellcheck={false}
           value={joinCode}
-          hint={`From your instructor${isStranger ? "" : ", if you are in a class"}.`}
+          hint={`From your instructor${isJoining ? "" : ", if you are in a class"}.`}
           error={errorOfField(authError, "code")}
         />
         <NewPasswordField label="Password" authError={authError} />

@@ -118,7 +118,7 @@ function DueExercisesNote({ exercises, dueExercises }: {
   return (
     <p class="basis-full text-[0.9375rem] text-muted">
       {dueExercises.length === 0
-        ? "No exercise is due for everybody yet."
+        ? "No exercise is due for everybody yet, so choose the exercises to export."
         : `Not yet due for everybody: ${abridgeNames(titles)}.`}
     </p>
   );

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { SelectField } from "@/components/Field.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
 import type { RosterTable } from "@/server/db/schema.ts";
+import { normalizeEmail } from "@/server/learners/email_address.ts";
 import type { ClaimGroup } from "./claim_groups.ts";
 import type { Claimant, OpenClaim } from "./open_claims.ts";
 import type { ClaimDecision } from "./settle_claims.ts";
@@ -73,8 +74,9 @@ export function RivalClaims({ group: { entry, holder, claims }, values, mayRepla
             <p class="text-sm font-semibold">This account has the entry.</p>
           </AccountCard>
         )}
-        {claims.map(({ member, choices }) => (
+        {claims.map(({ member, entries, choices }) => (
           <AccountCard key={member.id} {...member}>
+            <p class="mb-3 text-[0.9375rem]">{describeEvidence(member, entries)}</p>
             <EntryChoice
               member={member}
               choices={choices.filter(({ learner_id }) => mayReplace || learner_id === null)}
@@ -94,7 +96,7 @@ function AccountCard(
     <div class="min-w-0 break-words rounded-xl border border-line bg-panel px-4 py-3">
       <bdi class="font-medium">{name}</bdi>
       <p class="text-[0.9375rem]">{addresses.join(", ") || "No address"}</p>
-      <p class="mb-3 text-sm text-muted">
+      <p class="mb-2 text-sm text-muted">
         Joined <Timestamp iso={joinedAt} />
       </p>
       {children}
@@ -118,6 +120,17 @@ function EntryChoice({ member, choices, value }: {
       <option value={NO_ENTRY} selected={value === NO_ENTRY}>Not on the roster</option>
     </SelectField>
   );
+}
+
+function describeEvidence({ addresses }: Claimant, entries: readonly RosterTable[]): string {
+  const [byAddress, byName] = [true, false].map((hasAddress) =>
+    entries.filter(({ email }) => addresses.includes(normalizeEmail(email ?? "")) === hasAddress)
+      .map(({ name }) => name).join(" or ")
+  );
+  const addressText = byAddress === ""
+    ? "The address is not on the roster."
+    : `The address belongs to ${byAddress}.`;
+  return byName === "" ? addressText : `${addressText} The name fits ${byName}.`;
 }
 
 function describeEntry({ name, email, student_number }: RosterTable): string {

@@ -52,7 +52,9 @@ export function RosterEntryForm({ cohortId, person, sections, draft, children }:
       <p class="mt-3 text-sm text-muted">
         {person.member === null ? "Not joined yet." : (
           <>
-            Joined as <bdi>{person.member.name}</bdi>. Learners change that name themselves.
+            Joined as{" "}
+            <bdi>{[person.member.name, person.member.email].filter(Boolean).join(", ")}</bdi>.
+            Learners change that name themselves.
           </>
         )}
       </p>

@@ -1,7 +1,7 @@
 /** Arranges a cohort's open claims for the page on which staff settle them. */
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { listMembers, type Member } from "./members.ts";
-import { type Claimant, listOpenClaims, type OpenClaim } from "./open_claims.ts";
+import { listOpenClaims, type OpenClaim } from "./open_claims.ts";
 import { listRoster } from "./roster.ts";
 import { createSimilaritySort } from "./similarity_sort.ts";
 
@@ -14,11 +14,10 @@ export interface ClaimGroup {
   readonly entry: RosterTable | undefined;
   /** The member who already has the entry. */
   readonly holder: Member | undefined;
-  readonly claims: readonly {
-    readonly member: Claimant;
+  readonly claims: readonly (OpenClaim & {
     /** The entries that fit, then other free ones, by similarity. */
     readonly choices: readonly RosterTable[];
-  }[];
+  })[];
 }
 
 export interface ClaimGroups {
@@ -49,7 +48,7 @@ export async function readClaimGroups(db: Database, cohortId: string): Promise<C
     return {
       entry,
       holder: members.get(entry?.learner_id ?? ""),
-      claims: rivals.map((claim) => ({ member: claim.member, choices: listChoices(claim) })),
+      claims: rivals.map((claim) => ({ ...claim, choices: listChoices(claim) })),
     };
   });
   return { clear, unclear, hiddenCount: groups.size - unclear.length };

@@ -214,7 +214,7 @@ Deno.test("an instructor admits students by keyboard, and one gets past a taken 
     await page.getByLabel("Who is “Ada King”?").press("ArrowDown");
     await page.getByLabel("Who is “Mel Stone”?").press("End");
     await assertAccessible(page);
-    await page.getByRole("button", { name: "Confirm" }).press("Enter");
+    await page.getByRole("button", { name: "Save all" }).press("Enter");
 
     await page.getByText("No student is waiting").waitFor();
     const roster = await (await page.request.get(`${home}/people/export`)).text();

@@ -15,7 +15,7 @@ const CLAIMS = "people/claims";
 
 /** Presses "Confirm" on the page of claims, after making some choices. */
 async function confirm(course: Course, choices: Record<string, string> = {}, cookie?: string) {
-  const fields = readFormFields(await course.read(CLAIMS, cookie), "Confirm<");
+  const fields = readFormFields(await course.read(CLAIMS, cookie), 'name="claim-');
   const chosen = Object.entries(choices).map(([id, value]) => [`claim-${id}`, value]);
   return await course.send(CLAIMS, { ...fields, ...Object.fromEntries(chosen) }, cookie);
 }
@@ -84,6 +84,10 @@ Deno.test("one click confirms all clear matches, and leaves the doubtful ones", 
       ["Flo Gray", "Di Ek", "Flo Gray"],
       ["Mel Stone", "Bo Chen"],
     ]);
+    assert.match(
+      await course.read(CLAIMS),
+      /The address belongs to Di Ek\. The name fits Flo Gray\./,
+    );
     const log = await listAudit(course.site.db, { action: "claim.confirm", limit: 10 });
     assert.deepEqual(log.map(({ detail }) => detail.proof), ["staff", "staff", "staff"]);
   }));

@@ -103,6 +103,8 @@ function ClaimSections(
         These students joined with the join code, and typed their own name and address. They can
         already work. Once you confirm one, their scores go to the roster entry, and they get its
         section and extensions.
+        {clear.length > 0 && unclear.length > 0 &&
+          " Some cases at the end of the page need your decision."}
       </p>
       {clear.length > 0 && (
         <section class="mt-6">
@@ -117,13 +119,14 @@ function ClaimSections(
         <section class="mt-8">
           <h2 class={TITLE_CLASS}>For you to decide</h2>
           <p class="mt-1 max-w-[75ch] text-[0.9375rem] text-muted">
-            If in doubt, ask the student, or give them their personal link.
+            If in doubt, ask the student, or have them use their personal link. Instructors can
+            download the links on “People”.
           </p>
           {unclear.map((group) => (
             <RivalClaims key={group.claims[0].member.id} {...{ group, values, mayReplace }} />
           ))}
           {hiddenCount > 0 && <p class="mt-4">{`${hiddenCount} more will appear after these.`}</p>}
-          <Button class="mt-5">Confirm</Button>
+          <Button class="mt-5">Save all</Button>
         </section>
       )}
     </>

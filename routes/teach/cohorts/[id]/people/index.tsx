@@ -123,6 +123,9 @@ export default define.page<typeof handler>(({ data, state, url }) => {
           >
             {describeWaiting(claimCount)}
           </a>
+          <span class="text-[0.9375rem] text-muted">
+            . Until you confirm them, their roster rows say “not joined”.
+          </span>
         </p>
       )}
       <Notice title="Notes from the course" count={updateNotes.length} isOpen={added !== ""}>
