@@ -65,19 +65,24 @@ async function listGraderErrors(db: Database, members: Members): Promise<Pending
   return rows.map((row) => ({ ...row, ...BEST_OUTCOME, kind: "grader error" }));
 }
 
+/** Lists the verdicts that a regrade is about to apply, or to restore while it is undone. */
 async function listRegraded(db: Database, members: Members): Promise<PendingWork[]> {
-  const regrades = await db.selectFrom("regrades").where("state", "=", "applying").select("id")
-    .execute();
-  if (regrades.length === 0) return [];
-  const rows = await selectCounted(db, members)
-    .innerJoin("regrade_jobs", "regrade_jobs.submission_id", "submissions.id")
-    .where("regrade_jobs.regrade_id", "in", regrades.map(({ id }) => id))
-    .where("regrade_jobs.decision", "is", null)
-    .where("regrade_jobs.change", "not in", ["same", "not judged"])
-    .select(["regrade_jobs.verdict", "regrade_jobs.score"])
-    .$narrowType<Outcome>()
-    .execute();
-  return rows.map((row) => ({ ...row, kind: "regrade" }));
+  const regrades = await db.selectFrom("regrades").where("state", "in", ["applying", "undoing"])
+    .select(["id", "state"]).execute();
+  const work: PendingWork[] = [];
+  for (const { id, state } of regrades) {
+    const jobs = selectCounted(db, members)
+      .innerJoin("regrade_jobs", "regrade_jobs.submission_id", "submissions.id")
+      .where("regrade_id", "=", id)
+      .where("change", "not in", ["same", "not judged"]);
+    const rows = state === "undoing"
+      ? await jobs.where("decision", "=", "applied")
+        .select(["old_verdict as verdict", "old_score as score"]).execute()
+      : await jobs.where("decision", "is", null)
+        .select(["regrade_jobs.verdict", "regrade_jobs.score"]).$narrowType<Outcome>().execute();
+    for (const row of rows) work.push({ ...row, kind: "regrade" });
+  }
+  return work;
 }
 
 /** Selects the members' submissions that count in the cohort. */

@@ -6,6 +6,7 @@ import { listClockTimes } from "@/server/classes/due_times/clock_times.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { followTimeZoneRules } from "@/server/classes/due_times/follow_time_zone_rules.ts";
 import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
+import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { openArchiveServices } from "@/server/archives/archive_imports.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -100,7 +101,10 @@ for (const [typed, expected] of [["former", CURRENT_TIMES], ["current", FORMER_T
       assert.match((await ask(path)).html, QUESTION);
     }
     assert.match((await ask("")).html, /14 Jan 2027, 23:59: correct.*15 Jan 2027, 00:59: keep/);
-    assert.equal((await (await signIn("assistant"))("/clock-times", { typed })).status, 403);
+    const assist = await signIn("assistant");
+    await storeAssistant(db, id, "assistant");
+    assert.doesNotMatch((await assist("")).html, QUESTION);
+    assert.equal((await assist("/clock-times", { typed })).status, 403);
 
     assert.equal((await ask("/clock-times", { typed })).status, 303);
     await ask("/clock-times", { typed: "former" });

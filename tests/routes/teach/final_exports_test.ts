@@ -80,7 +80,7 @@ Deno.test("a grader error holds the gradebook files until staff act, but not the
     assert.match((await ask(DEFAULT_FILE)).html, /^ada,,,90\r$/m);
   }));
 
-Deno.test("an export waits for a regrade that is being applied, but not for a dry run", () =>
+Deno.test("an export waits for a regrade that is being applied or undone, but not for a dry run", () =>
   inClass(async ({ db, ask, passOn }) => {
     await passOn(19);
     const versions = { grader_hash: "", engine_hash: "" };
@@ -105,6 +105,12 @@ Deno.test("an export waits for a regrade that is being applied, but not for a dr
     assert.equal((await ask(DEFAULT_FILE)).status, 200);
 
     await db.updateTable("regrades").set({ state: "applying" }).execute();
+    assert.match((await ask(DEFAULT_FILE)).html, /1 submission is being regraded/);
+
+    await db.updateTable("regrades").set({ state: "undoing" }).execute();
+    assert.equal((await ask(DEFAULT_FILE)).status, 200);
+    await db.updateTable("verdicts").set({ verdict: "failed", score: 60 }).execute();
+    await db.updateTable("regrade_jobs").set({ decision: "applied" }).execute();
     assert.match((await ask(DEFAULT_FILE)).html, /1 submission is being regraded/);
   }));
 
