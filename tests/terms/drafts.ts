@@ -40,7 +40,8 @@ export function compareDrafts(term: Term, cohort: Cohort, { rows }: MatrixView):
         countedSubmissionsOf(cohort, { account }, slug).length;
       const times = account.drafts.filter((each) => !hasResult && each.slug === slug)
         .map(({ atMs }) => atMs);
-      const possible = (account.wasRematched ? times : times.slice(-1))
+      // An archived class hides the draft of a language that was begun later.
+      const possible = (account.wasRematched || cohort.isArchived ? times : times.slice(-1))
         .map((atMs): string | undefined => toPageText(atMs).replace(/ \d{4}/, ""));
       const isHidden = (atMs: number) => atMs > (cohort.archivedAtMs ?? Infinity);
       if (times.every(isHidden)) possible.length = 0;
