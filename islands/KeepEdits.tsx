@@ -32,10 +32,10 @@ export default function KeepEdits({ name, isEdited }: { name: string; isEdited?:
     return () => removeEventListener("submit", keep);
   }, []);
   return (
-    <div ref={anchor} role="status">
+    <div ref={anchor} role="status" class="sticky top-16 z-10">
       {isRestored && (
-        <p class="mb-4 font-medium text-warn">
-          Your changes below are not saved yet.
+        <p class="mb-4 rounded-lg border border-warn bg-panel px-4 py-2 font-medium">
+          Your changes here are not saved yet.
         </p>
       )}
     </div>

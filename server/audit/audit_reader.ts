@@ -29,5 +29,8 @@ export function isReadableBy({ id, cohortIds }: AuditReader): RawBuilder<SqlBool
     sql`audit.action like 'reset.%' and audit.subject in ${memberIds}`,
     sql`audit.action in ('token.revoke', 'share.revoke', 'audit.export') and audit.actor_id = ${id}`,
   ];
-  return sql`(${sql.join(conditions, sql` or `)})`;
+  // No entry about a cohort is older than the cohort. This skips most of a long log quickly.
+  const since = sql`(select coalesce(min(created_at), '') from cohorts
+    where ${isInScope("cohorts.id", cohortIds)})`;
+  return sql`audit.created_at >= ${since} and (${sql.join(conditions, sql` or `)})`;
 }

@@ -17,7 +17,7 @@ Deno.test("an edit of the settings outlasts every other button, until it is save
     await page.getByRole("button", { name: "Create class" }).click();
     await page.getByRole("link", { name: "Settings" }).click();
     const lastDay = page.locator("[name=lateDaysMax]");
-    const note = page.getByText("Your changes below are not saved yet.");
+    const note = page.getByText("Your changes here are not saved yet.");
     const press = async (name: string) => {
       await page.locator("form[data-keeps-edits]").waitFor();
       const loaded = page.waitForEvent("load");
