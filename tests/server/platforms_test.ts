@@ -290,6 +290,20 @@ Deno.test("a platform never opens an account that is not its own", async () => {
   assert.match((await readAccount(back))!, /Local Person/);
 });
 
+Deno.test("a teacher who was removed from the staff learns why a launch does not open the class", async () => {
+  const max = platform.addPerson({ name: "Max Brook" });
+  course.enroll(max, "teacher");
+  const settingsUrl = `${(await open(max, exerciseList)).url}/settings`;
+  const { text } = await owner.visit(settingsUrl);
+  const [, instructor] = text.match(/Max Brook<\/bdi>.*?name="instructor" value="([^"]+)"/s)!;
+  await (await post(owner, settingsUrl, { deed: "remove instructor", instructor })).body?.cancel();
+
+  const launch = await open(max, exerciseList);
+
+  assert.equal(launch.status, 403);
+  assert.match(launch.text, /You were removed from the staff/);
+});
+
 Deno.test("a platform that was removed opens nothing any more", async () => {
   const { browser } = await open(ada);
   await post(owner, `${(await open(eve, exerciseList)).url}/settings`, { deed: "archive" });
