@@ -148,7 +148,9 @@ export async function postAndDecide(
     `  The site warns that scores fall. The instructor ${agrees ? "agrees" : "declines"}.`,
   );
   if (!agrees) return undefined;
-  await post(instructor, path, agreeToLosses(text));
+  // A step may settle a claim with an entry that the page does not offer, and so cannot repeat.
+  const claims = Object.entries(fields).filter(([name]) => name.startsWith("claim-"));
+  await post(instructor, path, { ...agreeToLosses(text), ...Object.fromEntries(claims) });
   return { points: true };
 }
 
