@@ -2,6 +2,7 @@ import { sql } from "kysely";
 import { isAmong } from "@/server/db/is_among.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { readSectionsOfPeople, readSectionTimes } from "../sections/sections.ts";
+import { isLate } from "./due_time.ts";
 import { type Extension, learnerDueTime, type TimedExercise } from "./learner_due_time.ts";
 import { addCalendarDays } from "./zoned_time.ts";
 
@@ -27,6 +28,8 @@ export interface Schedule {
   dueTimeOf(personId: string, slug: string, added?: Extension): string | null;
   /** Returns the last minute in which the person may submit; null if there is none. */
   closingTimeOf(personId: string, slug: string): string | null;
+  /** Returns whether a due time is over. In an archived cohort, time stops with the archiving. */
+  hasPassed(dueAt: string | null): boolean;
   /** An excuse changes no time, and takes precedence over any score. */
   isExcused(personId: string, slug: string): boolean;
 }
@@ -37,8 +40,13 @@ export async function readSchedule(
   cohortId: string,
   learnerIds?: readonly string[],
 ): Promise<Schedule> {
-  const { time_zone: timeZone, late_rule, late_days_max } = await db.selectFrom("cohorts")
-    .where("id", "=", cohortId).select(["time_zone", "late_rule", "late_days_max"])
+  const { timeZone, late_rule, late_days_max, counts_until } = await db.selectFrom("cohorts")
+    .where("id", "=", cohortId).select([
+      "time_zone as timeZone",
+      "late_rule",
+      "late_days_max",
+      "counts_until",
+    ])
     .executeTakeFirstOrThrow();
   const exercises = await db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
     .orderBy("slug").select(["slug", "opens_at", "due_at"]).execute();
@@ -77,6 +85,7 @@ export async function readSchedule(
       return dueAt &&
         new Date(addCalendarDays(Date.parse(dueAt), late_days_max, timeZone)).toISOString();
     },
+    hasPassed: (dueAt) => dueAt !== null && isLate(counts_until ?? Date.now(), dueAt),
     isExcused: (personId, slug) =>
       extensions.get(personId)?.some((each) => each.is_excuse === 1 && each.slug === slug) ?? false,
   };

@@ -1,7 +1,6 @@
 import type { Person } from "../roster/list_people.ts";
 import type { Grade } from "./grades.ts";
 import type { CheckoffState, CheckoffStates } from "../checkoffs/checkoff_states.ts";
-import { isLate } from "../due_times/due_time.ts";
 import { columnTitleOf } from "@/server/exercises/gradebook_columns.ts";
 import { writeCsv } from "@/server/http/csv.ts";
 import type { Schedule } from "../due_times/schedule.ts";
@@ -128,8 +127,7 @@ function listScores(data: GradebookData, { member, entryId }: Person, excused: s
   const scores = data.exercises.map((exercise) => {
     const grade = data.grades.get(gradeKey(personId, exercise.slug));
     if (grade?.state === "excused") return excused;
-    const dueAt = data.schedule.dueTimeOf(personId, exercise.slug);
-    const isOverdue = dueAt !== null && isLate(Date.now(), dueAt);
+    const isOverdue = data.schedule.hasPassed(data.schedule.dueTimeOf(personId, exercise.slug));
     return findScoreToReport(grade) ?? (isOverdue && data.countsMissingAsZero ? 0 : undefined);
   });
   const marks = listMarkedExercises(data).map(({ slug }) => {

@@ -1,6 +1,5 @@
 import { isAmong } from "@/server/db/is_among.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { isLate } from "../due_times/due_time.ts";
 import type { Schedule } from "../due_times/schedule.ts";
 import type { ExportedWork } from "./export_obstacles.ts";
 import { listEntryStandings } from "./standings.ts";
@@ -14,8 +13,7 @@ export async function listDueExercises<Exercise extends { readonly slug: string 
   { cohort, people, schedule }: Omit<ExportedWork, "exercises"> & { readonly schedule: Schedule },
   exercises: readonly Exercise[],
 ): Promise<Exercise[]> {
-  const nowMs = Date.now();
-  const hasPassed = (dueAt: string | null) => dueAt !== null && isLate(nowMs, dueAt);
+  const { hasPassed } = schedule;
   const personIds = people.map(({ member, entryId }) => member?.id ?? entryId!);
   const sections = [...new Set(personIds.map(schedule.sectionOf))];
   const kept = await listEntryStandings(db, cohort.id);

@@ -360,3 +360,12 @@ test(
     assert.match(await listScores(db, id), / 100$/);
   },
 );
+
+test("a due time that passes after archiving turns no empty cell into 0", async (cohort, clock) => {
+  await archiveCohort(cohort.db, cohort.id, { isArchived: true, ...ACTOR });
+
+  clock.nowMs = Date.parse("2020-01-21T09:00Z");
+
+  const owner = await cohort.signIn("owner");
+  assert.match((await owner("/exports/grades?format=table&missing=0")).html, /^ada,,,\r$/m);
+});
