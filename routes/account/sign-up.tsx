@@ -36,6 +36,7 @@ interface PageData extends SignInPageProps {
   readonly name: string;
   readonly joinCode: string;
   readonly email: string;
+  readonly isPersonalLink?: boolean;
   readonly authError?: AuthError;
 }
 
@@ -53,7 +54,12 @@ export const handler = define.handlers({
     const data: PageData = { ...readSignInPageProps(ctx), name: "", joinCode, email: "" };
     if (entry === undefined) return page(data);
     return entry.learnerId === null
-      ? page({ ...data, name: entry.name, email: entry.email ?? "" })
+      ? page<PageData>({
+        ...data,
+        name: entry.name,
+        email: entry.email ?? "",
+        isPersonalLink: true,
+      })
       : page<PageData>({ ...data, authError: { message: USED_LINK_MESSAGE } });
   },
 
@@ -135,6 +141,15 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
         ? "Create an account to see what is assigned. Your work so far is kept."
         : "Your programs and your progress are kept, and available in every browser."}
     >
+      {data.isPersonalLink && (
+        <p class="mb-6 text-[0.9375rem]">
+          If you already have an account, even under another address,{" "}
+          <a href={`/account/sign-in${returnQuery}`} class="font-semibold text-accent underline">
+            sign in
+          </a>{" "}
+          instead.
+        </p>
+      )}
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
           <FormError>{authError.message}</FormError>

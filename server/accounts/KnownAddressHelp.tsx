@@ -1,6 +1,6 @@
 import { ButtonLink } from "@/components/Button.tsx";
 
-/** Shows the ways on for a visitor who tries to sign up with the address of an account. */
+/** Shows the options of a visitor who tries to sign up with the address of an account. */
 export function KnownAddressHelp(
   { signInUrl, mayDisown }: { signInUrl: string; mayDisown: boolean },
 ) {

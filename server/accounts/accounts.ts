@@ -6,8 +6,10 @@ import {
   findPasswordOfLearner,
   insertIdentity,
   listAccountsByEmail,
+  mayUseAddress,
   replacePasswordHash,
   setPassword,
+  storePassword,
 } from "./credentials.ts";
 import {
   insertLearnerIfMissing,
@@ -25,14 +27,14 @@ import type { Learner } from "@/server/learners/request_context.ts";
 import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
 import { isEmailAddress, normalizeEmail } from "@/server/learners/email_address.ts";
 
-export { EMAIL_LENGTH_MAX, normalizeEmail } from "@/server/learners/email_address.ts";
+export { normalizeEmail } from "@/server/learners/email_address.ts";
 
 /** Explains a failed sign-in or sign-up to the user, and names the form field to change. */
 export interface AuthError {
   readonly message: string;
   readonly field?: "name" | "code" | "email" | "password" | "current";
   readonly retryAfterSeconds?: number;
-  /** Set if the address has an account, with whether the visitor may create another all the same. */
+  /** Set if the address has an account. `mayDisown` is true if the visitor may still create one. */
   readonly knownAddress?: { readonly mayDisown: boolean };
 }
 
@@ -159,10 +161,26 @@ async function changePassword(
   ) {
     return { message: "The current password is wrong.", field: "current" };
   }
+  if (await opensOtherAccount(db, id, form)) return EMAIL_TAKEN_ERROR;
   const hash = await hashPassword(form.password);
   const row = { learner_id: id, email: normalizeEmail(form.email), hash, changed_at: changedAt };
   const isSet = await inTransaction(db, (transaction) => setPassword(transaction, row));
   return isSet ? undefined : EMAIL_TAKEN_ERROR;
+}
+
+/** Returns whether another account has this address and password. One would hide the other. */
+export async function opensOtherAccount(
+  db: Database,
+  learnerId: string,
+  { email, password }: Pick<NewPassword, "email" | "password">,
+): Promise<boolean> {
+  const address = normalizeEmail(email);
+  // This check must not let anybody else test a password.
+  if (!await mayUseAddress(db, learnerId, address)) return false;
+  for (const { id, hash } of await listAccountsByEmail(db, address)) {
+    if (id !== learnerId && (await verifyPassword(password, hash)).isCorrect) return true;
+  }
+  return false;
 }
 
 /** Checks a new e-mail address and password. */
@@ -189,9 +207,8 @@ async function createAccount(
     await promoteToAccount(transaction, id, { since: createdAt, name });
     const detail = { means: "password" };
     await recordAudit(transaction, { actorId: id, action: "account.create", subject: id, detail });
-    // Join first, since a member may share an address that is on the roster.
+    await storePassword(transaction, { learner_id: id, email, hash, changed_at: createdAt });
     if (code !== "") await joinCohort(transaction, code, id, email);
-    await setPassword(transaction, { learner_id: id, email, hash, changed_at: createdAt });
   });
 }
 

@@ -7,7 +7,7 @@ import {
 } from "@/server/classes/roster/members.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { AuthError } from "./accounts.ts";
-import { listAccountsByEmail, mayUseAddress } from "./credentials.ts";
+import { listAccountsByEmail } from "./credentials.ts";
 
 export interface NewAccount {
   readonly id: string;
@@ -19,10 +19,17 @@ export interface NewAccount {
   readonly disownsKnownAccount?: boolean;
 }
 
-export const KNOWN_ADDRESS_MESSAGE =
+const KNOWN_ADDRESS_MESSAGE =
   "This e-mail address already has an account. Sign in to it, so that all your work stays together.";
 
-/** Returns why the account cannot be created, if so. */
+/** Each account that shares an address costs a password check at every sign-in. */
+export const ACCOUNTS_PER_ADDRESS_MAX = 5;
+
+/**
+ * Returns why the account cannot be created, if so. Addresses are not verified, so a classmate may
+ * have typed the visitor's first. That must not lock them out: an address of the roster or of a
+ * member can have several accounts, which their passwords tell apart.
+ */
 export async function checkNewAccount(
   db: Database,
   { id, email, code, disownsKnownAccount = false }: NewAccount,
@@ -32,20 +39,21 @@ export async function checkNewAccount(
     const message = cohort ? await findJoinRefusal(db, cohort, id) : WRONG_CODE_MESSAGE;
     if (message !== undefined) return { message, field: "code" };
   }
-  const isKnown = (await listAccountsByEmail(db, email)).length > 0 ||
-    (cohort !== undefined && await isKnownInCohort(db, cohort.id, email));
-  if (!isKnown) return undefined;
-  const mayDisown = cohort !== undefined && await mayUseAddress(db, email, [cohort.id]);
+  const { length: accountCount } = await listAccountsByEmail(db, email);
+  const uses = cohort === undefined ? [] : await listUsesInCohort(db, cohort.id, email);
+  if (accountCount === 0 && uses.every(({ learner_id }) => learner_id === null)) return undefined;
+  const hasOwnLink = cohort?.entry?.email?.toLowerCase() === email;
+  const mayDisown = hasOwnLink ||
+    (accountCount < ACCOUNTS_PER_ADDRESS_MAX && uses.some(({ source }) => source !== "removals"));
   if (mayDisown && disownsKnownAccount) return undefined;
   return { message: KNOWN_ADDRESS_MESSAGE, field: "email", knownAddress: { mayDisown } };
 }
 
-/** Finds the accounts without a password too: by their entry, or by the address that they gave. */
-async function isKnownInCohort(db: Database, cohortId: string, email: string): Promise<boolean> {
+/** Lists the rows of a cohort that have an address. They include accounts without a password. */
+function listUsesInCohort(db: Database, cohortId: string, email: string) {
   const selectFrom = (table: "roster" | "memberships" | "removals") =>
-    db.selectFrom(table).where("cohort_id", "=", cohortId).where("learner_id", "is not", null)
-      .where(sql`lower(email)`, "=", email).select("cohort_id");
-  const accounts = selectFrom("roster").unionAll(selectFrom("memberships"))
-    .unionAll(selectFrom("removals"));
-  return await accounts.executeTakeFirst() !== undefined;
+    db.selectFrom(table).where("cohort_id", "=", cohortId).where(sql`lower(email)`, "=", email)
+      .select(["learner_id", sql.lit(table).as("source")]);
+  return selectFrom("roster").unionAll(selectFrom("memberships")).unionAll(selectFrom("removals"))
+    .execute();
 }

@@ -9,10 +9,7 @@ const ACCOUNT_COLUMNS = [
   "learners.account_since",
 ] as const;
 
-/** Each account that shares an address costs a password check at every sign-in. */
-export const ACCOUNTS_PER_ADDRESS_MAX = 5;
-
-/** Lists the accounts that sign in with an address, with the newest password first. */
+/** Lists the accounts that sign in with an address, with the oldest password first. */
 export async function listAccountsByEmail(
   db: Database,
   email: string,
@@ -20,7 +17,7 @@ export async function listAccountsByEmail(
   return await db.selectFrom("passwords")
     .innerJoin("learners", "learners.id", "passwords.learner_id")
     .where("passwords.email", "=", email)
-    .orderBy("passwords.changed_at", "desc")
+    .orderBy("passwords.changed_at")
     .select([...ACCOUNT_COLUMNS, "passwords.hash"])
     .execute();
 }
@@ -34,42 +31,36 @@ export async function findPasswordOfLearner(
 }
 
 /**
- * Returns whether a student of these cohorts may sign in with an address. Addresses are not
- * verified, so somebody else may have typed theirs first. That must not lock them out: accounts can
- * share an address that is on the roster, and the password tells them apart.
+ * Returns whether a learner may sign in with an address. They can share another account's only if
+ * they do so already (see `checkNewAccount`), or their roster entry has it.
  */
 export async function mayUseAddress(
   db: Database,
+  learnerId: string,
   email: string,
-  cohortIds: readonly string[],
 ): Promise<boolean> {
   const accounts = await listAccountsByEmail(db, email);
-  if (accounts.length === 0) return true;
-  if (accounts.length >= ACCOUNTS_PER_ADDRESS_MAX || cohortIds.length === 0) return false;
-  const entry = await db.selectFrom("roster").where("cohort_id", "in", cohortIds)
+  if (accounts.length === 0 || accounts.some(({ id }) => id === learnerId)) return true;
+  const ownEntry = await db.selectFrom("roster").where("learner_id", "=", learnerId)
     .where(sql`lower(email)`, "=", email).select("id").executeTakeFirst();
-  return entry !== undefined;
+  return ownEntry !== undefined;
 }
 
-/**
- * Sets a learner's e-mail address and password.
- *
- * @returns false if the address is taken: see `mayUseAddress`.
- */
+/** Sets a learner's e-mail address and password. Returns false if they may not use the address. */
 export async function setPassword(db: Database, password: PasswordTable): Promise<boolean> {
+  if (!await mayUseAddress(db, password.learner_id, password.email)) return false;
+  await storePassword(db, password);
+  return true;
+}
+
+export async function storePassword(db: Database, password: PasswordTable): Promise<void> {
   const { learner_id, ...rest } = password;
-  const cohorts = await db.selectFrom("memberships").where("learner_id", "=", learner_id)
-    .select("cohort_id").execute();
-  const isAllowed = (await findPasswordOfLearner(db, learner_id))?.email === rest.email ||
-    await mayUseAddress(db, rest.email, cohorts.map(({ cohort_id }) => cohort_id));
-  if (!isAllowed) return false;
   await db.insertInto("passwords")
     .values(password)
     .onConflict((conflict) => conflict.column("learner_id").doUpdateSet(rest))
     .execute();
   // An open reset link would let its holder replace the new password.
   await db.deleteFrom("reset_links").where("learner_id", "=", learner_id).execute();
-  return true;
 }
 
 /** Replaces a password hash by a newer hash of the same password. */

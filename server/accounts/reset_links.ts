@@ -13,6 +13,7 @@ import {
   checkNewPassword,
   EMAIL_TAKEN_ERROR,
   normalizeEmail,
+  opensOtherAccount,
   type SignedInLearner,
 } from "./accounts.ts";
 import { hashPassword } from "./password_hash.ts";
@@ -112,7 +113,11 @@ export function createResetLinkService(
       if (authError !== undefined) return authError;
       // Check the secret first: hashing a password is expensive, and must not be available to
       // guessers.
-      if (await findValidLink(db, secret) === undefined) return INVALID_LINK_ERROR;
+      const { learner } = await findValidLink(db, secret) ?? {};
+      if (learner === undefined) return INVALID_LINK_ERROR;
+      if (credentials && await opensOtherAccount(db, learner.id, credentials)) {
+        return EMAIL_TAKEN_ERROR;
+      }
       const hash = credentials && await hashPassword(credentials.password);
       const email = normalizeEmail(credentials?.email ?? "");
       return await inTransaction(db, async (transaction) => {
@@ -133,7 +138,7 @@ export function createResetLinkService(
   };
 }
 
-/** Ends all that an intruder may hold: sessions, tokens, and the links that the account gave out. */
+/** Revokes an account's sessions and tokens, and the links that it has created. */
 async function endEarlierAccess(transaction: Database, id: string): Promise<void> {
   await deleteSessionsOfLearner(transaction, id);
   await transaction.deleteFrom("tokens").where("learner_id", "=", id).execute();

@@ -101,7 +101,7 @@ export interface SessionTable {
 /** E-mail address and password hash of an account. */
 export interface PasswordTable {
   learner_id: string;
-  /** E-mail address in lower case. It is not verified, and rarely shared: see `mayUseAddress`. */
+  /** E-mail address in lower case. It is not verified, and rarely shared: see `checkNewAccount`. */
   email: string;
   /** Format: see `hashPassword`. */
   hash: string;

@@ -100,7 +100,7 @@ async function enrollStudent(
   if (await isRemoved(transaction, member)) throw new HttpError(403, REMOVED_MESSAGE);
   await completeRosterEntries(transaction, cohortId, [person]);
   const place = () => placeOnRoster(transaction, member, toRosterEntry(person));
-  // The platform also vouches for a member who came by the join code, unless staff have objected.
+  // The platform also vouches for a member who came by the join code, unless staff have separated the two.
   const waitingMember = await selectUnlistedMembers(transaction)
     .where("cohort_id", "=", cohortId).where("learner_id", "=", person.learnerId)
     .where("separated_from", "is", null).select("joined_at").executeTakeFirst();

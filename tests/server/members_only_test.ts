@@ -171,7 +171,12 @@ Deno.test("a join code or a role leads into a closed site, and a passkey alone d
       assert.equal((await post(site, "/api/submissions", PROGRAM, headers)).status, 303, name);
     }
     for (const [sentCode, status] of [["", 403], [code, 200]]) {
-      const body = JSON.stringify({ purpose: "add", name: "Ada", code: sentCode });
+      const body = JSON.stringify({
+        purpose: "add",
+        name: "Ada",
+        code: sentCode,
+        email: "new@uni.example",
+      });
       const headers = { "content-type": "application/json" };
       assert.equal((await site.post("/api/passkeys/options", { body, headers })).status, status);
     }

@@ -208,7 +208,10 @@ function compareGradebookFile(
     slugs.map((slug) => {
       const { score, isExcused } = standingOf(cohort, person, slug);
       if (isExcused) return { table: "Excused", canvas: "EX", moodle: "-" }[format];
-      const isOverdue = isAfter(cohort.archivedAtMs ?? Date.now(), dueTimeOf(cohort, person, slug));
+      const isOverdue = isAfter(
+        cohort.isArchived ? Number.MAX_SAFE_INTEGER : Date.now(),
+        dueTimeOf(cohort, person, slug),
+      );
       return score ?? (isOverdue ? 0 : { table: "", canvas: "", moodle: "-" }[format]);
     });
   const expected = listPeople(cohort).flatMap((person): unknown[][] => {

@@ -20,8 +20,11 @@ export function joinByCode(cohort: Cohort, account: Account, email: string | nul
   if (entry !== undefined) giveEntry(cohort, entry, account);
 }
 
-/** Lists the members who wait for staff: an entry fits them, or a free one could be theirs. */
+/** Lists the members who wait for staff: an entry matches them, or could be theirs. */
 export function listWaiting(cohort: Cohort): Account[] {
+  const hasRoster =
+    2 * cohort.entries.filter(({ account }) => account).length >= cohort.members.size ||
+    cohort.entries.some(({ account, isAbandoned }) => !account && !isAbandoned);
   return [...cohort.members].filter(([account, { email, separatedFrom, ruledOut }]) => {
     if (findPerson(cohort, account).entry) return false;
     const addresses = [email, account.signInEmail].filter(Boolean);
@@ -29,7 +32,7 @@ export function listWaiting(cohort: Cohort): Account[] {
     const byName = cohort.entries.filter(({ name }) => name === account.name);
     const fitting = byAddress.some((each) => byName.includes(each)) ? [] : byName;
     const free = cohort.entries.filter((entry) => !entry.account && !entry.isAbandoned);
-    return [...byAddress, ...fitting, ...free]
+    return (hasRoster && !separatedFrom && !ruledOut) || [...byAddress, ...fitting, ...free]
       .some((entry) => entry !== separatedFrom && !ruledOut?.includes(entry));
   }).map(([account]) => account);
 }

@@ -52,7 +52,11 @@ async function checkSignUp(
   // Limit the attempts at guessing a join code, as on the sign-up page.
   await limitAttemptOrThrow(
     ctx,
-    async () => checkEmail(email) ?? await checkNewAccount(ctx.state.services.db, account),
+    async () => {
+      const error = checkEmail(email) ?? await checkNewAccount(ctx.state.services.db, account);
+      if (!error?.knownAddress?.mayDisown) return error;
+      return { message: `${error.message} If it is not yours, sign up with a password.` };
+    },
   );
   return { code, email };
 }

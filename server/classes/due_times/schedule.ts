@@ -28,7 +28,7 @@ export interface Schedule {
   dueTimeOf(personId: string, slug: string, added?: Extension): string | null;
   /** Returns the last minute in which the person may submit; null if there is none. */
   closingTimeOf(personId: string, slug: string): string | null;
-  /** Returns whether a due time is over. In an archived cohort, time stops with the archiving. */
+  /** Returns whether a due time is over. In an archived cohort all are, so that its grades stay. */
   hasPassed(dueAt: string | null): boolean;
   /** An excuse changes no time, and takes precedence over any score. */
   isExcused(personId: string, slug: string): boolean;
@@ -40,12 +40,12 @@ export async function readSchedule(
   cohortId: string,
   learnerIds?: readonly string[],
 ): Promise<Schedule> {
-  const { timeZone, late_rule, late_days_max, counts_until } = await db.selectFrom("cohorts")
+  const { timeZone, late_rule, late_days_max, archived_at } = await db.selectFrom("cohorts")
     .where("id", "=", cohortId).select([
       "time_zone as timeZone",
       "late_rule",
       "late_days_max",
-      "counts_until",
+      "archived_at",
     ])
     .executeTakeFirstOrThrow();
   const exercises = await db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
@@ -85,7 +85,7 @@ export async function readSchedule(
       return dueAt &&
         new Date(addCalendarDays(Date.parse(dueAt), late_days_max, timeZone)).toISOString();
     },
-    hasPassed: (dueAt) => dueAt !== null && isLate(counts_until ?? Date.now(), dueAt),
+    hasPassed: (dueAt) => dueAt !== null && (archived_at !== null || isLate(Date.now(), dueAt)),
     isExcused: (personId, slug) =>
       extensions.get(personId)?.some((each) => each.is_excuse === 1 && each.slug === slug) ?? false,
   };

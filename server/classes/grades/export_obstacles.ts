@@ -43,7 +43,7 @@ export async function listClaimObstacles(
   if (length === 0) return await listUnconfirmedObstacles(db, cohortId);
   return [{
     kind: "open claims",
-    text: `${describeWaiting(length)}, so the roster lacks their scores.`,
+    text: `${describeWaiting(length)}, so their scores are not on the roster yet.`,
     link: { text: "Confirm students", href: `/teach/cohorts/${cohortId}/people/claims` },
   }];
 }

@@ -66,20 +66,33 @@ export function RivalClaims({ group: { entry, holder, claims }, values, mayRepla
   return (
     <fieldset class="mt-5 min-w-0">
       <legend class="break-words font-semibold">
-        <bdi>{entry === undefined ? "No entry fits" : describeEntry(entry)}</bdi>
+        <bdi>{entry === undefined ? "No matching entry" : describeEntry(entry)}</bdi>
       </legend>
       <div class="mt-2 grid gap-3 sm:grid-cols-2">
         {holder !== undefined && (
           <AccountCard {...holder} addresses={holder.email === null ? [] : [holder.email]}>
-            <p class="text-sm font-semibold">This account has the entry.</p>
+            <p class="text-sm font-semibold">
+              This account has the entry.
+              {holder.hasOwnProof &&
+                " It came with the personal link or by single sign-on, which is proof."}
+            </p>
           </AccountCard>
         )}
-        {claims.map(({ member, entries, choices }) => (
+        {claims.map(({ member, entries, wasRemoved, choices }) => (
           <AccountCard key={member.id} {...member}>
-            <p class="mb-3 text-[0.9375rem]">{describeEvidence(member, entries)}</p>
+            <p class="mb-3 text-[0.9375rem]">
+              {describeEvidence(member, entries)}
+              {wasRemoved && (
+                <strong class="block">
+                  An account with this address was removed from the class.
+                </strong>
+              )}
+            </p>
             <EntryChoice
               member={member}
-              choices={choices.filter(({ learner_id }) => mayReplace || learner_id === null)}
+              choices={choices.filter(({ learner_id }) =>
+                mayReplace || learner_id === null
+              )}
               value={values?.get(FIELD_PREFIX + member.id)}
             />
           </AccountCard>
@@ -95,7 +108,7 @@ function AccountCard(
   return (
     <div class="min-w-0 break-words rounded-xl border border-line bg-panel px-4 py-3">
       <bdi class="font-medium">{name}</bdi>
-      <p class="text-[0.9375rem]">{addresses.join(", ") || "No address"}</p>
+      <p class="text-[0.9375rem]">{addresses.join(", ")}</p>
       <p class="mb-2 text-sm text-muted">
         Joined <Timestamp iso={joinedAt} />
       </p>
@@ -130,7 +143,7 @@ function describeEvidence({ addresses }: Claimant, entries: readonly RosterTable
   const addressText = byAddress === ""
     ? "The address is not on the roster."
     : `The address belongs to ${byAddress}.`;
-  return byName === "" ? addressText : `${addressText} The name fits ${byName}.`;
+  return byName === "" ? addressText : `${addressText} The name matches ${byName}.`;
 }
 
 function describeEntry({ name, email, student_number }: RosterTable): string {

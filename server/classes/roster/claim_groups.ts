@@ -1,23 +1,29 @@
 /** Arranges a cohort's open claims for the page on which staff settle them. */
+import { findNewestAudit } from "@/server/audit/audit.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { listMembers, type Member } from "./members.ts";
 import { listOpenClaims, type OpenClaim } from "./open_claims.ts";
 import { listRoster } from "./roster.ts";
 import { createSimilaritySort } from "./similarity_sort.ts";
 
-/** Maximum number of groups per page, and of further entries to choose from. */
 const GROUPS_SHOWN_MAX = 50;
-const OTHER_ENTRIES_MAX = 30;
+/** Maximum number of further entries to choose from. */
+const OTHER_ENTRIES_MAX = { free: 30, taken: 5 };
 
-/** The members who claim one entry. A member who fits no entry is a group without one. */
+/** The members who claim one entry. A member who matches no entry is a group without one. */
 export interface ClaimGroup {
   readonly entry: RosterTable | undefined;
   /** The member who already has the entry. */
-  readonly holder: Member | undefined;
+  readonly holder: Holder | undefined;
   readonly claims: readonly (OpenClaim & {
-    /** The entries that fit, then other free ones, by similarity. */
+    /** The entries that match, then other free and taken ones, by similarity. */
     readonly choices: readonly RosterTable[];
   })[];
+}
+
+export interface Holder extends Member {
+  /** True if they got the entry by its personal link or by single sign-on. */
+  readonly hasOwnProof: boolean;
 }
 
 export interface ClaimGroups {
@@ -30,26 +36,44 @@ export interface ClaimGroups {
 export async function readClaimGroups(db: Database, cohortId: string): Promise<ClaimGroups> {
   const claims = await listOpenClaims(db, cohortId);
   const clear = claims.filter(({ isClear }) => isClear);
-  const takenIds = new Set(clear.map(({ entries }) => entries[0].id));
-  const free = (await listRoster(db, cohortId))
-    .filter(({ id, learner_id }) => learner_id === null && !takenIds.has(id));
-  const sortFree = createSimilaritySort(free, ({ name }) => name);
+  const clearIds = new Set(clear.map(({ entries }) => entries[0].id));
+  const roster = (await listRoster(db, cohortId)).filter(({ id }) => !clearIds.has(id));
+  const sortRoster = createSimilaritySort(roster, ({ name }) => name);
   const listChoices = ({ member, entries }: OpenClaim): RosterTable[] => {
-    const others = sortFree(member.name).filter(({ id }) => entries.every((fit) => fit.id !== id));
-    return [...entries, ...others.slice(0, OTHER_ENTRIES_MAX)];
+    const others = sortRoster(member.name).filter(({ id }) =>
+      entries.every((each) => each.id !== id)
+    );
+    const free = others.filter(({ learner_id }) => learner_id === null);
+    const taken = others.filter(({ learner_id }) => learner_id !== null);
+    return [
+      ...entries,
+      ...free.slice(0, OTHER_ENTRIES_MAX.free),
+      ...taken.slice(0, OTHER_ENTRIES_MAX.taken),
+    ];
   };
   const members = new Map((await listMembers(db, cohortId)).map((each) => [each.id, each]));
   const groups = Map.groupBy(
     claims.filter(({ isClear }) => !isClear),
     ({ member, entries }) => entries.at(0)?.id ?? member.id,
   );
-  const unclear = [...groups.values()].slice(0, GROUPS_SHOWN_MAX).map((rivals) => {
+  const unclear: ClaimGroup[] = [];
+  for (const rivals of groups.values().take(GROUPS_SHOWN_MAX)) {
     const entry = rivals[0].entries.at(0);
-    return {
+    const member = members.get(entry?.learner_id ?? "");
+    unclear.push({
       entry,
-      holder: members.get(entry?.learner_id ?? ""),
+      holder: member && { ...member, hasOwnProof: await hasOwnProof(db, entry!) },
       claims: rivals.map((claim) => ({ ...claim, choices: listChoices(claim) })),
-    };
-  });
+    });
+  }
   return { clear, unclear, hiddenCount: groups.size - unclear.length };
+}
+
+async function hasOwnProof(db: Database, { id, learner_id }: RosterTable): Promise<boolean> {
+  const confirmation = await findNewestAudit(db, {
+    actions: ["claim.confirm"],
+    subject: learner_id!,
+    matches: ({ entry }) => entry === id,
+  });
+  return confirmation?.actorId === learner_id;
 }

@@ -45,8 +45,8 @@ export async function findCohortByCode(
 
 export const WRONG_CODE_MESSAGE =
   "No class has this join code. Ask your instructor for the current one.";
-export const USED_LINK_MESSAGE = "This personal link is no longer needed: it already belongs to " +
-  "an account. Sign in to that account. If you have none, tell your instructor.";
+export const USED_LINK_MESSAGE = "This personal link no longer works, because your place in the " +
+  "class already has an account. Sign in to it. If it is not yours, tell your instructor.";
 export const REMOVED_MESSAGE =
   "You were removed from this class. To return, ask its instructor to readmit you.";
 

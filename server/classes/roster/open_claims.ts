@@ -6,8 +6,10 @@ import { formatCount } from "@/lib/format_count.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
+import { countUnlistedMembers } from "./count_unlisted_members.ts";
 import { selectUnlistedMembers } from "./link_entries.ts";
 import { nameKey, splitName } from "./match_people.ts";
+import { listRemovedAddresses } from "./removals.ts";
 import { listRoster } from "./roster.ts";
 
 /** A member without a roster entry, with the name and addresses that they gave. */
@@ -20,15 +22,17 @@ export interface Claimant {
 
 export interface OpenClaim {
   readonly member: Claimant;
-  /** Entries with the member's address, then those with their name. May have an account, or be none. */
+  /** Entries with the member's address, then those with their name. They may have an account. */
   readonly entries: readonly RosterTable[];
-  /** True if one free entry fits, no other member claims it, and nothing contradicts it. */
+  /** True if one free entry matches, no other member claims it, and nothing contradicts it. */
   readonly isClear: boolean;
+  /** True if an account with the member's address was removed from the cohort. */
+  readonly wasRemoved: boolean;
 }
 
 /**
- * Lists the open claims of a cohort, sorted by name. A member who fits no entry also waits, as long
- * as the roster has a free one that could be theirs.
+ * Lists the open claims of a cohort, sorted by name. If the cohort has a roster, a member who matches
+ * no entry waits too: they may be on it under another name, or have a second account.
  */
 export async function listOpenClaims(db: Database, cohortId: string): Promise<OpenClaim[]> {
   const members = await listClaimants(db, cohortId);
@@ -37,6 +41,8 @@ export async function listOpenClaims(db: Database, cohortId: string): Promise<Op
   const byAddress = Map.groupBy(roster, ({ email }) => normalizeEmail(email ?? ""));
   const byName = Map.groupBy(roster, ({ name }) => toWordKey(name));
   const awaited = roster.filter((entry) => entry.learner_id === null && !entry.account_deleted_at);
+  const hasRoster = await countUnlistedMembers(db, cohortId) > 0;
+  const removedAddresses = await listRemovedAddresses(db, cohortId);
   const claims = members.flatMap(({ separatedFrom, rejectedAt, ...member }) => {
     const isPossible = ({ id, added_at }: RosterTable): boolean =>
       id !== separatedFrom && (rejectedAt === null || added_at > rejectedAt);
@@ -46,13 +52,17 @@ export async function listOpenClaims(db: Database, cohortId: string): Promise<Op
     const withBoth = withAddress.filter((entry) => withName.includes(entry));
     const fitting = withBoth.length > 0 ? withAddress : [...withAddress, ...withName];
     const entries = fitting.filter(isPossible);
-    return entries.length > 0 || awaited.some(isPossible) ? [{ member, entries }] : [];
+    const isUndecided = hasRoster && rejectedAt === null && separatedFrom === null;
+    const wasRemoved = member.addresses.some((address) => removedAddresses.has(address));
+    const isWaiting = entries.length > 0 || isUndecided || awaited.some(isPossible);
+    return isWaiting ? [{ member, entries, wasRemoved }] : [];
   });
   const claimsByEntry = Map.groupBy(claims.flatMap(({ entries }) => entries), ({ id }) => id);
-  return claims.map(({ member, entries }) => ({
+  return claims.map(({ member, entries, wasRemoved }) => ({
     member,
     entries,
-    isClear: entries.length === 1 && entries[0].learner_id === null &&
+    wasRemoved,
+    isClear: !wasRemoved && entries.length === 1 && entries[0].learner_id === null &&
       claimsByEntry.get(entries[0].id)!.length === 1 && agreesWithEntry(member, entries[0]),
   }));
 }

@@ -6,7 +6,7 @@ import { normalizeEmail } from "@/server/learners/email_address.ts";
 import { selectUnlistedMembers } from "./link_entries.ts";
 import { updateMembership } from "./members.ts";
 
-/** A cohort whose roster has free entries, none of which is the member's yet. */
+/** A cohort whose roster has free entries or the member's address, while they have no entry. */
 export interface OwnClaim {
   readonly cohortId: string;
   readonly cohortName: string;
@@ -18,8 +18,10 @@ export interface OwnClaim {
 export async function listOwnClaims(db: Database, learnerId: string): Promise<OwnClaim[]> {
   const rows = await selectCurrentUnlisted(db, learnerId)
     .innerJoin("roster", "roster.cohort_id", "cohorts.id")
-    .where("roster.learner_id", "is", null)
-    .where("roster.account_deleted_at", "is", null)
+    .where((each) =>
+      each("memberships.email", "=", ENTRY_ADDRESS)
+        .or(each("roster.learner_id", "is", null).and("roster.account_deleted_at", "is", null))
+    )
     .where("roster.added_at", ">", sql<string>`coalesce(claim_rejected_at, '')`)
     .groupBy(["cohorts.id", "cohorts.name"])
     .orderBy("cohorts.id")

@@ -8,6 +8,7 @@ import { writeCsv } from "@/server/http/csv.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { createJoinUrl } from "@/server/learners/join_url.ts";
 import { createPersonalCode } from "./join_code.ts";
+import { listRemovedAddresses } from "./removals.ts";
 
 /** Writes the links of all entries without an account as CSV, for a mail merge. */
 export async function exportPersonalLinks(
@@ -33,7 +34,7 @@ export async function exportPersonalLinks(
 
 /**
  * Queues an e-mail with the link for entries that have an address, but no account. Leaves out people
- * who have deleted their account.
+ * who have deleted their account, or were removed.
  *
  * @param recipients "new": only entries whose link has been neither sent nor downloaded.
  * @returns the number of e-mails.
@@ -44,11 +45,13 @@ export async function mailPersonalLinks(
   actorId: string,
 ): Promise<number> {
   return await inTransaction(db, async (transaction) => {
-    const entries = await selectFreeEntries(transaction, cohortId)
+    const removed = await listRemovedAddresses(transaction, cohortId);
+    const free = await selectFreeEntries(transaction, cohortId)
       .where("email", "is not", null)
       .where("account_deleted_at", "is", null)
       .$if(recipients === "new", (query) => query.where("personal_code", "is", null))
       .execute();
+    const entries = free.filter(({ email }) => !removed.has(email!.toLowerCase()));
     if (entries.length === 0) return 0;
     await addCodes(transaction, entries);
     await transaction.updateTable("roster").set({ mail_after: new Date().toISOString() })

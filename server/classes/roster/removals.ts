@@ -73,6 +73,11 @@ export async function listRemovedPeople(db: Database, cohortId: string): Promise
   }));
 }
 
+export async function listRemovedAddresses(db: Database, cohortId: string): Promise<Set<string>> {
+  const people = await listRemovedPeople(db, cohortId);
+  return new Set(people.flatMap(({ email }) => email?.toLowerCase() ?? []));
+}
+
 /** Makes a removed person a member again, with their roster entry. Ignores anybody else. */
 export async function readmit(db: Database, member: MemberKey, actorId: string): Promise<void> {
   const { cohortId, learnerId } = member;

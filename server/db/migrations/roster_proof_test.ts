@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { type Kysely, sql } from "kysely";
-import { listAccountsByEmail, setPassword } from "@/server/accounts/credentials.ts";
+import { listAccountsByEmail, storePassword } from "@/server/accounts/credentials.ts";
 import { listOpenClaims } from "@/server/classes/roster/open_claims.ts";
 import { listRoster } from "@/server/classes/roster/roster.ts";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
@@ -43,7 +43,7 @@ Deno.test("the upgrade keeps entries and passwords, and opens no claim in an arc
     assert.deepEqual((await listOpenClaims(db, "now")).map(({ member }) => member.id), ["bob"]);
     assert.deepEqual(await listOpenClaims(db, "old"), []);
     const email = "ada@uni.example";
-    await setPassword(db, { learner_id: "bob", email, hash: "other", changed_at: "2019" });
+    await storePassword(db, { learner_id: "bob", email, hash: "other", changed_at: "2021" });
     const accounts = await listAccountsByEmail(db, email);
     assert.deepEqual(accounts.map(({ hash }) => hash), ["hash", "other"]);
   }));

@@ -86,7 +86,7 @@ Deno.test("one click confirms all clear matches, and leaves the doubtful ones", 
     ]);
     assert.match(
       await course.read(CLAIMS),
-      /The address belongs to Di Ek\. The name fits Flo Gray\./,
+      /The address belongs to Di Ek\. The name matches Flo Gray\./,
     );
     const log = await listAudit(course.site.db, { action: "claim.confirm", limit: 10 });
     assert.deepEqual(log.map(({ detail }) => detail.proof), ["staff", "staff", "staff"]);
@@ -182,6 +182,34 @@ Deno.test("a member with a private address names the roster's, and sees no class
     assert.equal((await course.people()).length, 3);
     await confirm(course);
     assert.deepEqual(await course.people(), [["Ada King", "Ada"], ["Bob Ray", undefined]]);
+  }));
+
+Deno.test("a first account keeps waiting after a second one has got the last entry", () =>
+  inCourse(async (course) => {
+    const entryId = await course.list("Ada King", ADA);
+    const first = await course.claim("Addy");
+    await course.pass(first.id, on(10));
+    await signOn(course, "Ada", ADA);
+    await joinCohort(course.site.db, course.code, "Ada");
+
+    assert.match(await course.read("exports/grades?format=table"), /1 student is waiting/);
+    await course.list("Bob Ray", "bob@uni.example");
+    const mel = await course.claim("Mel", ADA);
+    const page = await course.read(CLAIMS);
+    assert.match(page, /by single sign-on, which is proof/);
+    assert.match(page, new RegExp(`name="claim-${first.id}".*?value="${entryId} Ada"`, "s"));
+    assert.doesNotMatch(await course.read("/account", mel.cookie), /does not have the address/);
+  }));
+
+Deno.test("a new account with a removed student's address is no clear match", () =>
+  inCourse(async (course) => {
+    await course.list("Ada King", ADA);
+    await course.send(`people/${(await course.claim("Ada", ADA)).id}`, { action: "remove" });
+    await course.claim("Ada King", ADA);
+
+    await confirm(course);
+
+    assert.match(await course.read(CLAIMS), /An account with this address was removed/);
   }));
 
 Deno.test("in a class without a roster, members wait for nothing", () =>

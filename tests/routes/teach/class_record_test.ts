@@ -361,11 +361,9 @@ test(
   },
 );
 
-test("a due time that passes after archiving turns no empty cell into 0", async (cohort, clock) => {
+test("missing work is 0 from the archiving on, even before its due time", async (cohort) => {
   await archiveCohort(cohort.db, cohort.id, { isArchived: true, ...ACTOR });
 
-  clock.nowMs = Date.parse("2020-01-21T09:00Z");
-
-  const owner = await cohort.signIn("owner");
-  assert.match((await owner("/exports/grades?format=table&missing=0")).html, /^ada,,,\r$/m);
+  const { html } = await cohort.ask("/exports/grades?format=table&missing=0&exercise=due");
+  assert.match(html, /^ada,,,0\r$/m);
 });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ACCOUNTS_PER_ADDRESS_MAX } from "@/server/accounts/credentials.ts";
+import { ACCOUNTS_PER_ADDRESS_MAX } from "@/server/accounts/check_new_account.ts";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { ADA, type Course, inCourse, on, PASSWORD, SETTINGS } from "./course.ts";
 
@@ -74,18 +74,33 @@ Deno.test("a student whose address a classmate took first gets in with it, and s
     }
   }));
 
-Deno.test("accounts share only an address of the roster, and only a few of them", () =>
+Deno.test("only a few accounts share an address, and only a class's, but its link always works", () =>
   inCourse(async (course) => {
+    const disown = (code: string) => signUp(course, { code, password: PASSWORD, disown: "on" });
     await course.claim("Mel 1", ADA);
-    const disown = () => signUp(course, { password: PASSWORD, disown: "on" });
-    assert.match((await disown()).html, /sign up with another address/);
-
-    await course.list("Ada King", ADA);
+    assert.match((await disown(await createSecondCode(course))).html, /with another address/);
     for (let count = 2; count <= ACCOUNTS_PER_ADDRESS_MAX; count++) {
       await course.claim(`Mel ${count}`, ADA);
     }
+    await course.list("Ada King", ADA);
 
-    assert.match((await disown()).html, /sign up with another address/);
+    assert.match((await disown(course.code)).html, /sign up with another address/);
+    const [, personalCode] = (await course.read("people/links")).match(/code=([\w-]+)/)!;
+    assert.equal((await disown(personalCode)).status, 303);
+  }));
+
+Deno.test("a new password never takes a classmate's address, or hides another account", () =>
+  inCourse(async (course) => {
+    await course.list("Ada King", ADA);
+    const [phone, bob] = [await course.join("Phone", ADA), await course.join("Bob")];
+    await course.site.db.deleteFrom("passwords").execute();
+    await course.claim("Laptop", ADA);
+    const save = async (cookie: string, password: string) =>
+      (await course.send("/account/password", { email: ADA, password }, cookie)).status;
+
+    assert.equal(await save(bob.cookie, PASSWORD), 422);
+    assert.equal(await save(phone.cookie, `${PASSWORD}Laptop`), 422);
+    assert.equal(await save(phone.cookie, PASSWORD), 303);
   }));
 
 Deno.test("an account with only a join code keeps working, and is asked for a password", () =>
@@ -118,6 +133,7 @@ Deno.test("a removed student returns only when readmitted, with entry, extension
 
     const refusal = await course.send("/account", { code: course.code }, ada.cookie);
     await signUp(course, { password: `${PASSWORD}Ada` });
+    await course.site.db.deleteFrom("passwords").execute();
     await signUp(course, { password: PASSWORD, disown: "on" });
     assert.match(refusal.html, /ask its instructor to readmit you/);
     assert.deepEqual(await course.people(), []);

@@ -30,7 +30,7 @@ Deno.test("a personal link gives one account the entry, with its extension", () 
     assert.deepEqual((await course.grades()).map(([, , dueAt]) => dueAt), [on(12)]);
     assert.deepEqual(await readCodes(course), { "Bob Ray": codes["Bob Ray"] });
     const used = await course.read(`/account/sign-up?code=${codes["Ada King"]}`, "");
-    assert.match(used, /already belongs to an account/);
+    assert.match(used, /already has an account/);
     assert.doesNotMatch(used, /Ada King|ada@uni/);
   }));
 

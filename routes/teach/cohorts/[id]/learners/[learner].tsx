@@ -1,5 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
-import { canManageAccount } from "@/server/accounts/reset_links.ts";
+import { findManagedLearner } from "@/server/accounts/find_managed_learner.ts";
 import { HintsSeen } from "@/components/HintsSeen.tsx";
 import { Page } from "@/components/Page.tsx";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
@@ -125,6 +125,7 @@ async function loadLearnerPage(
     learnerId: learner.id,
   });
   return {
+    mayManage: await findManagedLearner(ctx, learner.id) !== undefined,
     cohort,
     learner: { ...learner, name: await findRosterName(db, learner.id, cohort.id) ?? learner.name },
     helpReason: (stuck.get(learner.id) ?? behind.get(learner.id))?.get(slug),
@@ -184,7 +185,7 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         cohort={cohort}
         learner={learner}
         mayExport={isAtLeast(siteRoleOf(state.learner!), "instructor")}
-        mayManage={canManageAccount(siteRoleOf(state.learner!), learner.role)}
+        mayManage={data.mayManage}
       />
       <div class="mt-8 grid gap-x-12 gap-y-10 lg:grid-cols-[18rem_minmax(0,1fr)]">
         <ExerciseTabs
