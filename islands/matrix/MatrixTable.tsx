@@ -14,7 +14,6 @@ import { TickBox, type Ticks } from "./Ticks.tsx";
 
 interface TableProps {
   readonly view: MatrixView;
-  /** Undefined if the visitor may only look. */
   readonly ticks: Ticks;
   readonly mayEdit: boolean;
 }

@@ -105,6 +105,8 @@ export interface RosterLine {
   readonly accountDeletedAt?: string;
   /** Set if the person's claim was still open then. */
   readonly isUnconfirmed?: true;
+  /** Set if the entry has kept their scores. */
+  readonly hasRecord?: true;
   readonly addedAt: string;
 }
 
@@ -404,6 +406,7 @@ const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> =
     separatedMembers: listSchema(ID_SCHEMA, 1_000),
     accountDeletedAt: TIME_SCHEMA,
     isUnconfirmed: choiceSchema(true),
+    hasRecord: choiceSchema(true),
     section: SECTION_SCHEMA,
   },
   override: { entry: ID_SCHEMA, author: AUTHOR_SCHEMA },

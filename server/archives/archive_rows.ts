@@ -199,6 +199,7 @@ export class ArchiveRows {
       added_at: addedAt,
       account_deleted_at: line.accountDeletedAt ?? null,
       is_unconfirmed: line.isUnconfirmed ? 1 : 0,
+      has_record: line.hasRecord ? 1 : 0,
     });
     for (const separated of separatedMembers) {
       this.#batch.separations.push({ learnerId: this.#learnerIdOf(separated), entryId: id });

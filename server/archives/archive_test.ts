@@ -286,7 +286,7 @@ Deno.test("an archive keeps the grade of a learner who deleted their data, and s
     const [{ name, score }] = await listRosterGrades(db, copy);
     assert.deepEqual([name, score], ["=bob", 87.35]);
     const deleted = (await listRoster(db, copy)).filter((entry) => entry.account_deleted_at);
-    assert.deepEqual(deleted.map((entry) => entry.name), ["=bob"]);
+    assert.deepEqual(deleted.map((entry) => [entry.name, entry.has_record]), [["=bob", 1]]);
   }));
 
 Deno.test("an archived class is imported with its state, authors, recipients and kept scores", () =>
@@ -294,6 +294,7 @@ Deno.test("an archived class is imported with its state, authors, recipients and
     const imports = await openImports(db, scratch);
     const id = await makeCohort(db);
     await storeSolutionOpening(db, "bob", "x");
+    await confirmClaims(db, id);
     await archiveCohort(db, id, { isArchived: true, actorId: "eve" });
     // Another class's regrade changes a verdict, which this one keeps.
     const { createdAt, json, ...outcome } = verdict("x", 0);

@@ -216,14 +216,15 @@ async function listRosterEntries(db: Database, cohortId: string) {
     .orderBy("id")
     .select(["id", "name", "email", "student_number as studentNumber", "section"])
     .select(["learner_id as member", "added_at as addedAt", "account_deleted_at as deletedAt"])
-    .select("is_unconfirmed")
+    .select(["is_unconfirmed", "has_record"])
     .execute();
-  return rows.map(({ deletedAt, is_unconfirmed, ...row }) => ({
+  return rows.map(({ deletedAt, is_unconfirmed, has_record, ...row }) => ({
     kind: "place" as const,
     ...row,
     section: row.section ?? undefined,
     ...deletedAt && { accountDeletedAt: deletedAt },
     isUnconfirmed: is_unconfirmed === 1 ? true as const : undefined,
+    hasRecord: has_record === 1 ? true as const : undefined,
   }));
 }
 

@@ -13,7 +13,8 @@ import { type ClassScore, listClassScores } from "./grades/class_scores.ts";
 
 /**
  * Describes when an exercise opens and is due in each of the learner's cohorts, and how late work
- * counts, or their final grade in an archived one. Also returns the learner's manual grades and checkoffs for the exercise.
+ * counts. An archived cohort shows the final grade instead. Also returns the learner's manual grades
+ * and checkoffs for the exercise.
  */
 export async function readCohortNotes(
   db: Database,

@@ -62,6 +62,9 @@ import { hasRegradeJobs } from "@/server/submissions/regrades/regrade_queue.ts";
 const LARGE_TABLES = ["submissions", "verdicts", "failures", "standings", "memberships", "learners"]
   .concat("gradings", "regrade_jobs", "verdict_history", "mistakes", "deep_checks", "drafts");
 
+/** A partial index with only a few rows of a large table. */
+const SMALL_INDEX = "grader_errors";
+
 /** Runs some queries, and returns their SQL statements. */
 async function recordStatements(
   db: Database,
@@ -91,7 +94,9 @@ async function findScans(db: Database, statement: CompiledQuery): Promise<string
   const scanned = isPostgres(db)
     ? listNodes((rows[0]["QUERY PLAN"] as { Plan: PlanNode }[])[0].Plan).filter(isFullScan)
       .map((node) => node["Relation Name"]!)
-    : rows.flatMap(({ detail }) => String(detail).match(/^SCAN (\w+)/)?.[1] ?? []);
+    : rows.filter(({ detail }) => !String(detail).endsWith(SMALL_INDEX)).flatMap(({ detail }) =>
+      String(detail).match(/^SCAN (\w+)/)?.[1] ?? []
+    );
   return scanned.filter((table) => LARGE_TABLES.includes(table));
 }
 
@@ -99,6 +104,7 @@ async function findScans(db: Database, statement: CompiledQuery): Promise<string
 interface PlanNode {
   readonly "Node Type": string;
   readonly "Relation Name"?: string;
+  readonly "Index Name"?: string;
   readonly "Index Cond"?: string;
   readonly Plans?: readonly PlanNode[];
 }
@@ -108,6 +114,7 @@ function listNodes(node: PlanNode): PlanNode[] {
 }
 
 function isFullScan(node: PlanNode): boolean {
+  if (node["Index Name"] === SMALL_INDEX) return false;
   const type = node["Node Type"];
   return type === "Seq Scan" || (/^Index (?:Only )?Scan/.test(type) && !("Index Cond" in node));
 }

@@ -237,7 +237,7 @@ function toCohortColumns(settings: CohortSettings) {
 /**
  * Archives a cohort or restores it. Later work, regrades and roles count only once it is restored.
  *
- * @throws RequestError if work that counts still waits for a verdict.
+ * @throws RequestError if work that counts still waits for a verdict, or a claim is open.
  */
 export async function archiveCohort(
   db: Database,
@@ -250,7 +250,8 @@ export async function archiveCohort(
       .select("archived_at").executeTakeFirstOrThrow();
     // Archiving again from an old page must not let the work in between count.
     if (isArchived === (archived_at !== null)) return;
-    await (isArchived ? storeArchiving : storeRestoring)(transaction, id);
+    if (isArchived) await storeArchiving(transaction, id);
+    else await storeRestoring(transaction, id, actorId);
     const action = isArchived ? "cohort.archive" : "cohort.unarchive";
     await recordAudit(transaction, { actorId, action, subject: id });
   });
@@ -265,14 +266,14 @@ async function storeArchiving(transaction: Database, id: string): Promise<void> 
     .set({ stays_student: sql`case when ${IS_STAFF_MEMBER} then -1 else 1 end` }).execute();
 }
 
-async function storeRestoring(transaction: Database, id: string): Promise<void> {
+async function storeRestoring(transaction: Database, id: string, actorId: string): Promise<void> {
   const changedIds = await listMembersWithLaterChanges(transaction, id);
   await transaction.updateTable("memberships").set({ stays_student: 0 })
     .where("cohort_id", "=", id).execute();
   await refreshAfterRuleChange(transaction, { cohortId: id }, async () => {
     await transaction.updateTable("cohorts").set({ archived_at: null, counts_until: null })
       .where("id", "=", id).execute();
-    await releaseFinalGrades(transaction, id);
+    await releaseFinalGrades(transaction, id, actorId);
   });
   await refreshStandingsOfMembers(transaction, id, changedIds);
 }

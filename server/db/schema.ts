@@ -365,6 +365,7 @@ export interface SolutionOpeningTable {
   learner_id: string | null;
   /** Set if a cohort has kept it from a deleted account. It then applies only there. */
   cohort_id?: string | null;
+  /** The entry that keeps it. A removal clears this, so that a readmission lifts the penalty. */
   entry_id?: string | null;
   slug: string;
   opened_at: string;
@@ -537,6 +538,8 @@ export interface RosterTable {
   account_deleted_at?: string | null;
   /** 1 if it keeps the record of a member whose claim was open, until staff merge or save it. */
   is_unconfirmed?: number;
+  /** 1 if a deleted account has left its scores to it. Until 1.7, a deletion erased them. */
+  has_record?: number;
 }
 
 /**

@@ -1,5 +1,4 @@
 /** What staff should know about a course's gradebook. */
-import { formatCount } from "@/lib/format_count.ts";
 import { listCohortInstructors } from "@/server/classes/cohort_instructors.ts";
 import { isLate } from "@/server/classes/due_times/due_time.ts";
 import { listCohortsOfLearner } from "@/server/classes/roster/members.ts";
@@ -128,8 +127,8 @@ export async function notifyOfUnsentScores(db: Database, learnerId: string): Pro
       );
       if (unsent.length === 0 || course.archivedAt !== null) continue;
       const name = await findRosterName(db, learnerId, cohortId);
-      const text = `${name} deleted their account, and ${course.title} lacks ` +
-        `${formatCount(unsent.length, "score")} of theirs. Enter them there by hand`;
+      const text = `${name} deleted their account, and ${course.title} is missing ` +
+        `${unsent.length} of their scores. Enter them there by hand`;
       const path = `/teach/cohorts/${cohortId}/people`;
       const ids = (await listRecipients(db, cohortId)).map(({ id }) => id);
       await notifyLearners(db, ids, { kind: "gradebook", cohortId, slug: null, path, text });

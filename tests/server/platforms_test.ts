@@ -306,7 +306,10 @@ Deno.test("a teacher who was removed from the staff learns why a launch does not
 
 Deno.test("a platform that was removed opens nothing any more", async () => {
   const { browser } = await open(ada);
-  await post(owner, `${(await open(eve, exerciseList)).url}/settings`, { deed: "archive" });
+  const { url } = await open(eve, exerciseList);
+  const [, claim] = (await owner.visit(`${url}/people/claims`)).text.match(/name="(claim-[^"]+)"/)!;
+  await post(owner, `${url}/people/claims`, { [claim]: "none" });
+  assert.equal((await post(owner, `${url}/settings`, { deed: "archive" })).status, 303);
   const makeToken = async () => (await post(browser, "/account/tokens", { name: "laptop" })).text();
   assert.match(await makeToken(), /Copy it now/, "a closed site admits her without a class");
   const { text: list } = await owner.visit(`${site.url}/teach/platforms`);

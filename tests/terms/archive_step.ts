@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { waitUntil } from "@/tests/support/wait_until.ts";
+import { closeClaims } from "./claim_steps.ts";
 import { compareCohort } from "./compare_pages.ts";
 import { gradeSubmissions } from "./grade_steps.ts";
-import { type Cohort, listPeople, SLUGS, standingOf } from "./model.ts";
+import { type Cohort, extensionsOf, findPerson, listPeople, SLUGS, standingOf } from "./model.ts";
 import * as record from "./model_record.ts";
+import { listWaiting, mergePeople } from "./model_roster.ts";
 import { pathOf, post, send, type Step, type Term } from "./term.ts";
 import { SITE_URL } from "./term_site.ts";
 
@@ -21,13 +23,39 @@ export const archive: Step = async (term, choose) => {
   term.story.push(`The instructor ${cohort.isArchived ? "restores" : "archives"} ${cohort.name}.`);
   if (!cohort.isArchived) return await archiveOnceGraded(term, cohort);
   await post(term.instructor, `${pathOf(cohort)}/settings`, { deed: "unarchive" });
+  mergeSecondRows(cohort);
   record.restore(cohort, term.submissions);
   // The page has warned that regrades and merges from the time in between will count.
   return { points: true };
 };
 
+/** A member gets the entry that has kept the work of their other account. */
+function mergeSecondRows(cohort: Cohort): void {
+  for (const kept of cohort.records) {
+    const account = [...cohort.members.keys()].find(({ submissions }) =>
+      submissions.some(({ source }) => kept.submissions.some((each) => each.source === source))
+    );
+    if (kept.account !== undefined || account === undefined) continue;
+    const [person, entry] = [findPerson(cohort, account), kept.entry!];
+    const { section } = cohort.members.get(account)!;
+    mergePeople(cohort, [person, { entry }]);
+    if (person.entry !== undefined) continue;
+    cohort.members.get(account)!.section = entry.section ?? section;
+    cohort.extensions.set(account, extensionsOf(cohort, { entry, account }));
+    for (const held of [...cohort.grades, ...cohort.records]) {
+      if (held.entry === entry) held.entry = undefined;
+    }
+    cohort.entries = cohort.entries.filter((each) => each !== entry);
+  }
+}
+
 export async function archiveOnceGraded(term: Term, cohort: Cohort): Promise<void> {
   const path = `${pathOf(cohort)}/settings`;
+  if (listWaiting(cohort).length > 0) {
+    const { status } = await send(term.instructor, path, { deed: "archive" });
+    assert.equal(status, 409, "The class was archived with open claims");
+    await closeClaims(term);
+  }
   const work = [...cohort.members.keys()].flatMap((each) => record.listCountedWork(cohort, each));
   if (work.some(({ result }) => result === "queued")) {
     const { status } = await send(term.instructor, path, { deed: "archive" });
@@ -39,10 +67,10 @@ export async function archiveOnceGraded(term: Term, cohort: Cohort): Promise<voi
     await gradeSubmissions(term);
     await term.settle();
   }
-  // After an error of the grader, staff have to act first.
+  // After an error of the grader, or the deletion of an unconfirmed account, staff have to act first.
   const isPending = listPeople(cohort)
     .some((person) => SLUGS.some((slug) => standingOf(cohort, person, slug).isPending));
-  if (isPending) {
+  if (isPending || cohort.entries.some(({ isUnconfirmed }) => isUnconfirmed)) {
     return assert.equal((await send(term.instructor, path, { deed: "archive" })).status, 409);
   }
   await post(term.instructor, path, { deed: "archive" });

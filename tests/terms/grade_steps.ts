@@ -24,6 +24,7 @@ import {
   SLUGS,
   type Submission,
 } from "./model.ts";
+import { listCountedWork } from "./model_record.ts";
 import { findAccount } from "./people_steps.ts";
 import {
   type Choose,
@@ -238,9 +239,22 @@ const withdrawGrade: Step = async (term, choose) => {
 
 const regrade: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
-  const stale = [...cohort.members.keys()].flatMap(({ submissions }) => submissions)
-    .filter(({ result, regrade }) => result !== "queued" && regrade === undefined);
-  const { slug } = choose(stale);
+  const counted = [...cohort.members.keys()].flatMap((account) => {
+    const sources = listCountedWork(cohort, account).map(({ source }) => source);
+    return account.submissions
+      .filter(({ source }) =>
+        sources.includes(source) && (cohort.final?.results.has(source) ?? true)
+      );
+  });
+  const stale = counted.filter(({ result, regrade }) =>
+    result !== "queued" && regrade === undefined
+  );
+  // The model has one regrade for each submission. class_regrade_test.ts covers a second one.
+  const hasOwnResult = ({ source, result }: Submission): boolean =>
+    (cohort.final?.results.get(source) ?? result) !== result;
+  const { slug } = choose(
+    stale.filter(({ slug }) => !counted.some((each) => each.slug === slug && hasOwnResult(each))),
+  );
   const [score, policy] = [choose([100, 60, 20]), choose(["never lower", "take passes"])];
   term.story.push(`A regrade of ${slug} in ${cohort.name} gives ${score}: "${policy}".`);
   const { instructor, site } = term;

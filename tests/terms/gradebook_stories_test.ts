@@ -102,7 +102,7 @@ test(
     await course.submit(course.ada, 90);
     assert.match(
       await listTexts(),
-      /^Ada .* deleted their account, and .* lacks 1 score of theirs/,
+      /^Ada .* deleted their account, and .* is missing 1 of their scores/,
     );
   },
 );

@@ -43,7 +43,8 @@ export interface KeptRecord {
   entry: Entry | undefined;
   account: Account | undefined;
   submissions: Submission[];
-  readonly openings: readonly Opening[];
+  /** A removal takes the record from its entry. These then spare the work after a readmission. */
+  openings: readonly Opening[];
 }
 
 export interface Account {
@@ -343,7 +344,7 @@ function listOwnWork(cohort: Cohort, account: Account, records: readonly KeptRec
   const wasMember = (atMs: number) => atMs >= members.get(account)!.joinedAtMs;
   const knewSolution = ({ slug, atMs }: Submission) =>
     [
-      ...records.flatMap(({ openings }) => openings),
+      ...records.flatMap(({ entry, openings }) => entry || !wasMember(atMs) ? openings : []),
       ...account.openings.filter((each) =>
         wasMember(each.atMs) === wasMember(atMs) && (final?.openings.has(each) ?? true)
       ),
@@ -428,7 +429,7 @@ export function hasOpenedSolution(cohort: Cohort, account: Account, slug: Slug):
 export function openingsOf(cohort: Cohort, account: Account): Opening[] {
   const { joinedAtMs } = cohort.members.get(account)!;
   return [
-    ...recordsOf(cohort, { account }).flatMap(({ openings }) => openings),
+    ...recordsOf(cohort, { account }).flatMap(({ entry, openings }) => entry ? openings : []),
     ...account.openings.filter(({ atMs }) => atMs >= joinedAtMs),
   ];
 }

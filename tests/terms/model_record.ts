@@ -43,7 +43,13 @@ export function listCountedWork(cohort: Cohort, account: Account): Submission[] 
 
 /** An entry keeps the results and opened solutions of a member whose account is about to go. */
 export function keepRecord(cohort: Cohort, account: Account, entry: Entry): void {
-  for (const record of cohort.records) if (record.account === account) record.entry ??= entry;
+  const isTyped = [...cohort.members]
+    .some(([other, { email }]) => other !== account && email === entry.email);
+  // A new entry must not take the gradebook row of a member who has typed the same address.
+  if (entry.account === undefined && isTyped) entry.email = null;
+  for (const record of cohort.records) {
+    if (record.account === account && !record.entry) Object.assign(record, { entry, openings: [] });
+  }
   const { joinedAtMs } = cohort.members.get(account)!;
   cohort.records.push({
     entry,
@@ -70,7 +76,7 @@ export function archive(cohort: Cohort): void {
 export function restore(cohort: Cohort, existing: readonly Submission[]): void {
   cohort.isArchived = false;
   cohort.final = cohort.archivedAtMs = undefined;
-  for (const record of cohort.records) {
+  for (const record of cohort.records.filter(({ account }) => account)) {
     record.submissions = record.submissions
       .filter(({ source }) => !existing.some((each) => each.source === source));
   }

@@ -21,8 +21,9 @@ export function ClockTimesQuestion(
         <strong>
           {`${formatCount(doubtful.length, "opening or due time")} may be an hour off.`}
         </strong>{" "}
-        {`The clocks of ${cohort.time_zone} have new rules. Which of these two times did you type? ` +
-          "Your answer applies to all of them, except those that have passed."}
+        {`The daylight saving rules for ${cohort.time_zone} have changed. ` +
+          "Which of these two times did you type? " +
+          "Your answer applies to all future opening and due times."}
       </p>
       <div class="mt-3 flex flex-wrap gap-3">
         <Button kind="secondary" name="typed" value="former">

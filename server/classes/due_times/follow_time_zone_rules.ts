@@ -101,7 +101,8 @@ async function recordUnknownOffsets(db: Database, cohort: Cohort): Promise<void>
   await recordClockTimes(db, cohortId, doubtful);
   if (doubtful.length === 0 || cohort.archived_at !== null) return;
   const instructorIds = (await listCohortInstructors(db, cohortId)).map(({ id }) => id);
-  const text = `Due times may be an hour off, because the clocks of ${timeZone} have new rules`;
+  const text =
+    `Due times may be an hour off, because the daylight saving rules for ${timeZone} have changed`;
   await notifyLearners(db, instructorIds, {
     ...describeTopic(cohortId),
     cohortId,

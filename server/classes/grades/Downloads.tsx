@@ -38,6 +38,7 @@ export async function readDownloads(ctx: CohortContext) {
     })).filter(({ people }) => people.length > 0),
     moodle: chooseMoodleIdentifier(people),
     nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
+    erasedNames: people.filter(({ hasErasedScores }) => hasErasedScores).map(({ name }) => name),
     doubleNames: findDoubles(people).map(({ name }) => name),
   };
 }
@@ -192,10 +193,11 @@ function ExcusesNote({ excuses }: { excuses: readonly { title: string; people: P
   );
 }
 
-function GradebookNotes({ moodle, nameOnlyCount, cohortId }: {
+function GradebookNotes({ moodle, nameOnlyCount, erasedNames, cohortId }: {
   moodle: ReturnType<typeof chooseMoodleIdentifier>;
   /** Number of people who have neither an e-mail address nor a student number. */
   nameOnlyCount: number;
+  erasedNames: readonly string[];
   cohortId: string;
 }) {
   const { identifier, peopleWithoutIt } = moodle;
@@ -213,6 +215,13 @@ function GradebookNotes({ moodle, nameOnlyCount, cohortId }: {
           {peopleWithoutIt.length === 1 ? "1 person" : `${peopleWithoutIt.length} people`} without
           {" "}
           {identifier === "email" ? "an" : "a"} {identifierText}. Add it under {peopleLink}.
+        </p>
+      )}
+      {erasedNames.length > 0 && (
+        <p class="mt-2 text-[0.9375rem]">
+          The scores of <bdi>{abridgeNames(erasedNames)}</bdi>{" "}
+          were erased with their account. These files leave them out, unless they have a manual
+          grade or an excuse in every column.
         </p>
       )}
       {nameOnlyCount > 0 && (

@@ -9,21 +9,30 @@ import type { Outcome } from "@/lib/verdict_change.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { releaseHoldings } from "../roster/entry_holdings.ts";
+import { leaveHoldingsToAccount, releaseHoldings } from "../roster/entry_holdings.ts";
 import { leaveRecordToEntry } from "../roster/leave_record.ts";
+import { findEntryOfMember } from "../roster/link_entries.ts";
 import { listMembers, type MemberKey } from "../roster/members.ts";
+import { mergeRosterEntries } from "../roster/roster_entries.ts";
 import { excludeEarlierWork } from "./earlier_work.ts";
+import { listClaimObstacles } from "./export_obstacles.ts";
 import { keepAttempts } from "./kept_attempts.ts";
 import { listPendingWork } from "./pending_work.ts";
 import { markSubmissions, selectBrokenRule } from "./uncounted_submissions.ts";
 
+const NOT_FINAL = "The class was not archived, because its grades are not final";
+
 /**
  * Refuses to archive a cohort while work that counts there waits for a verdict, which would change a
- * final grade without reaching the platform.
+ * final grade without reaching the platform, or while a claim is open.
  *
- * @throws RequestError 409 if there is such work.
+ * @throws RequestError 409 if there is such work or such a claim.
  */
 export async function assertGradesFinal(transaction: Database, cohortId: string): Promise<void> {
+  const [claims] = await listClaimObstacles(transaction, cohortId);
+  if (claims !== undefined) {
+    throw new RequestError(409, "open-claims", `${NOT_FINAL}. ${claims.text}`);
+  }
   const learnerIds = (await listMembers(transaction, cohortId)).map(({ id }) => id);
   const slugs = transaction.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
     .select("slug");
@@ -39,8 +48,8 @@ export async function assertGradesFinal(transaction: Database, cohortId: string)
   const advice = pending.some(({ kind }) => kind === "grader error")
     ? "The grader had an error: “Grades” says what to do."
     : "Try again in a moment.";
-  const message = "The class was not archived, because its grades are not final: " +
-    `${formatCount(count, "submission")} must still be graded. ${advice}`;
+  const subject = `${formatCount(count, "submission")} ${count === 1 ? "has" : "have"}`;
+  const message = `${NOT_FINAL}: ${subject} not been graded yet. ${advice}`;
   throw new RequestError(409, "still-grading", message);
 }
 
@@ -70,7 +79,9 @@ export async function keepFinalVerdict(
 /**
  * Prepares two accounts for becoming one. Neither brings anything into an archived cohort of the
  * other, nor work from an earlier cohort into a later one. If an archived cohort has both, it keeps
- * two rows, which its staff can merge. Calling it again changes nothing.
+ * two rows until its staff merge them or restore it. Calling it again changes nothing.
+ *
+ * @param learnerIds the account that goes, and the one that stays.
  */
 export async function keepGradesApart(
   transaction: Database,
@@ -92,10 +103,13 @@ export async function keepGradesApart(
     await keepAttempts(transaction, member);
     const work = transaction.selectFrom("submissions").where("learner_id", "=", other.learnerId);
     await markSubmissions(transaction, work, { cohortId: member.cohortId, status: "merged later" });
+    // Final grades are moved, since computing them again could change them.
+    await transaction.updateTable("standings").set({ learner_id: learnerIds[1] })
+      .where("cohort_id", "=", member.cohortId).where("learner_id", "=", learnerIds[0]).execute();
   }
 }
 
-/** Lists the members of an archived cohort from whom it keeps a regrade or a merge. */
+/** Lists the members of an archived cohort with a regrade or a merge that does not count there. */
 export async function listMembersWithLaterChanges(
   db: Database,
   cohortId: string,
@@ -114,14 +128,44 @@ export async function listMembersWithLaterChanges(
 }
 
 /** Lets later regrades and merges count in a restored cohort. The caller refreshes the standings. */
-export async function releaseFinalGrades(transaction: Database, cohortId: string): Promise<void> {
+export async function releaseFinalGrades(
+  transaction: Database,
+  cohortId: string,
+  actorId: string,
+): Promise<void> {
+  await mergeSecondRows(transaction, cohortId, actorId);
   await transaction.deleteFrom("class_submissions").where("cohort_id", "=", cohortId)
     .where("status", "=", "merged later").execute();
   await transaction.deleteFrom("kept_attempts").where("cohort_id", "=", cohortId)
+    .where("learner_id", "is not", null)
     .where(({ exists, selectFrom }) =>
       exists(selectFrom("submissions").whereRef("id", "=", "kept_attempts.id").select("id"))
     )
     .execute();
+}
+
+/** Gives members the entries on which `keepGradesApart` left the work of their other account. */
+async function mergeSecondRows(
+  transaction: Database,
+  cohortId: string,
+  actorId: string,
+): Promise<void> {
+  const rows = await transaction.selectFrom("kept_attempts as kept")
+    .innerJoin("submissions", "submissions.id", "kept.id")
+    .innerJoin("memberships", "memberships.learner_id", "submissions.learner_id")
+    .where("kept.cohort_id", "=", cohortId).where("kept.learner_id", "is", null)
+    .where("memberships.cohort_id", "=", cohortId)
+    .select(["kept.entry_id as entryId", "submissions.learner_id as learnerId"]).distinct()
+    .$narrowType<{ entryId: string }>().execute();
+  for (const { entryId, learnerId } of rows) {
+    const own = await findEntryOfMember(transaction, { cohortId, learnerId });
+    const entryIds = [own?.id ?? null, entryId];
+    await mergeRosterEntries(transaction, cohortId, { entryIds, learnerId }, actorId);
+    if (own !== undefined) continue;
+    // Neither account was on the roster, and the entry's address would replace the member's.
+    await leaveHoldingsToAccount(transaction, cohortId, { entryId, learnerId });
+    await transaction.deleteFrom("roster").where("id", "=", entryId).execute();
+  }
 }
 
 /** Lists memberships with a roster entry first, and otherwise the earliest first. */

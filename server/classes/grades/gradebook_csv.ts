@@ -27,7 +27,12 @@ export interface GradebookData {
 
 /** Writes one row per person and one column per exercise, as the gradebook imports them. */
 export function writeGradebookCsv(gradebook: GradebookFormat, data: GradebookData): string {
-  const [titles, ...rows] = ROW_WRITERS[gradebook](data);
+  // In place of an erased score, a 0 or an empty cell would overwrite the real grade.
+  const people = data.people.filter((person) =>
+    !person.hasErasedScores ||
+    !listScores({ ...data, countsMissingAsZero: false }, person, "").includes(undefined)
+  );
+  const [titles, ...rows] = ROW_WRITERS[gradebook]({ ...data, people });
   return writeCsv(titles, rows);
 }
 

@@ -14,7 +14,9 @@ export async function listDueExercises<Exercise extends { readonly slug: string 
   exercises: readonly Exercise[],
 ): Promise<Exercise[]> {
   const { hasPassed } = schedule;
-  const personIds = people.map(({ member, entryId }) => member?.id ?? entryId!);
+  const personIds = people.filter(({ hasErasedScores }) => !hasErasedScores).map((
+    { member, entryId },
+  ) => member?.id ?? entryId!);
   const sections = [...new Set(personIds.map(schedule.sectionOf))];
   const kept = await listEntryStandings(db, cohort.id);
   const dueExercises: Exercise[] = [];

@@ -60,7 +60,11 @@ async function listQueued(db: Database, members: Members): Promise<PendingWork[]
 
 async function listGraderErrors(db: Database, members: Members): Promise<PendingWork[]> {
   const ids = db.selectFrom("verdicts").where("verdict", "=", sql.lit("our fault"))
-    .select("submission_id");
+    .select("submission_id")
+    .union(
+      db.selectFrom("kept_attempts").where("cohort_id", "=", members.cohortId)
+        .where("verdict", "=", "our fault").select("id as submission_id"),
+    );
   const rows = await selectCounted(db, members).where("submissions.id", "in", ids).execute();
   return rows.map((row) => ({ ...row, ...BEST_OUTCOME, kind: "grader error" }));
 }

@@ -8,6 +8,7 @@ import type { Database } from "@/server/db/schema.ts";
 
 /** A test student has no membership, and so no time of joining. */
 const APPLIES_TO_MEMBERSHIP = sql<boolean>`(opening.cohort_id = memberships.cohort_id
+  and opening.entry_id is not null
   or opening.cohort_id is null and opening.opened_at >= coalesce(memberships.joined_at, ''))`;
 
 /** Earlier submissions still count, so no standing changes. */

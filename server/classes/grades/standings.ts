@@ -1,3 +1,4 @@
+import { sql } from "kysely";
 import type { Outcome } from "@/lib/verdict_change.ts";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
@@ -11,6 +12,7 @@ import { listUncountedWork, selectBrokenRule } from "./uncounted_submissions.ts"
 
 /** Selects the standings (members' results in exercises) to refresh. An omitted field means all. */
 export interface StandingScope {
+  /** Default: all that are not archived. Final grades change only by an act in their own cohort. */
   readonly cohortId?: string;
   readonly learnerId?: string;
   readonly slug?: string;
@@ -143,11 +145,17 @@ export async function listEntryStandings(db: Database, cohortId: string): Promis
 
 type CohortTerms = Awaited<ReturnType<typeof listCohortTerms>>[number];
 
-async function listCohortTerms(db: Database, { cohortId, learnerId }: StandingScope) {
+async function listCohortTerms(db: Database, { cohortId, learnerId, slug }: StandingScope) {
   if (cohortId === undefined && learnerId === undefined) {
     throw new RangeError("Cannot refresh all standings at once: name a class or a learner");
   }
+  // An exercise that an archived cohort lacks has no final grade, and may be added later.
+  const isOpen = sql<boolean>`(archived_at is null or ${
+    slug === undefined ? sql`false` : sql`not exists (select 1 from cohort_exercises
+      where cohort_id = cohorts.id and slug = ${slug})`
+  })`;
   return await db.selectFrom("cohorts")
+    .$if(cohortId === undefined, (query) => query.where(isOpen))
     .$if(cohortId !== undefined, (query) => query.where("cohorts.id", "=", cohortId!))
     .$if(
       learnerId !== undefined,

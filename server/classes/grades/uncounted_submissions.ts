@@ -54,8 +54,9 @@ export function selectBrokenRule(
     when exists (select 1 from solution_openings as opening
       where opening.learner_id = submissions.learner_id and opening.slug = submissions.slug
         and opening.opened_at < submissions.created_at
-        and (opening.cohort_id = ${cohortId} or opening.cohort_id is null
-          and (opening.opened_at >= ${joinedAt} or submissions.created_at < ${joinedAt})
+        and coalesce(opening.cohort_id, ${cohortId}) = ${cohortId}
+        and (opening.entry_id is not null or
+          (opening.opened_at >= ${joinedAt} or submissions.created_at < ${joinedAt})
           and not exists (select 1 from kept_attempts as kept
             where kept.cohort_id = ${cohortId} and kept.id = submissions.id)))
     then 'solution' end)`;

@@ -16,7 +16,7 @@ import { syncSections } from "../sections/store_sections.ts";
 import type { MemberKey } from "./members.ts";
 
 /** The tables with the record of a deleted account's work. */
-export const RECORD_TABLES = ["kept_attempts", "checkoffs", "solution_openings"] as const;
+const RECORD_TABLES = ["kept_attempts", "checkoffs", "solution_openings"] as const;
 
 /** All tables whose rows can belong to a roster entry. */
 export const HOLDING_TABLES = ["extensions", "overrides", ...RECORD_TABLES] as const;
@@ -77,7 +77,7 @@ export async function leaveHoldingsToAccount(
   }
 }
 
-/** Takes from a former member all that they have in a cohort. Entries keep what is theirs. */
+/** Deletes a former member's holdings in a cohort. Those of a roster entry stay with the entry. */
 export async function releaseHoldings(transaction: Database, member: MemberKey): Promise<void> {
   const key = { cohort_id: member.cohortId, learner_id: member.learnerId };
   for (const table of HOLDING_TABLES) {

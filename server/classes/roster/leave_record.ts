@@ -5,7 +5,6 @@ import { newId } from "../../new_id.ts";
 import { keepAttempts } from "../grades/kept_attempts.ts";
 import { leaveGradesToEntry } from "../grades/roster_grades.ts";
 import { selectOpeningsInCohort } from "../grades/solution_openings.ts";
-import { RECORD_TABLES } from "./entry_holdings.ts";
 import { findEntryOfMember } from "./link_entries.ts";
 import type { MemberKey } from "./members.ts";
 import { listOpenClaims } from "./open_claims.ts";
@@ -32,15 +31,22 @@ export async function leaveRecordToEntry(
   await transaction.insertInto("solution_openings")
     .columns(["learner_id", "slug", "opened_at", "cohort_id", "entry_id"])
     .expression(openings).execute();
-  for (const table of RECORD_TABLES) {
+  // A grader error is no result. Openings without an entry were lifted by a readmission.
+  await transaction.deleteFrom("kept_attempts").where((each) => each.and(key))
+    .where("verdict", "=", "our fault").execute();
+  for (const table of ["kept_attempts", "checkoffs"] as const) {
     await transaction.updateTable(table).set({ entry_id }).where((each) => each.and(key))
       .where("entry_id", "is", null).execute();
   }
   for (const table of ["standings", "memberships"] as const) {
     await transaction.deleteFrom(table).where((each) => each.and(key)).execute();
   }
-  await transaction.updateTable("roster").set({ learner_id: null }).where("id", "=", entry_id)
-    .execute();
+  await transaction.updateTable("roster").where("id", "=", entry_id).set({
+    learner_id: null,
+    personal_code: null,
+    account_deleted_at: new Date().toISOString(),
+    has_record: 1,
+  }).execute();
   return entry_id;
 }
 
@@ -70,7 +76,7 @@ async function addEntry(transaction: Database, member: MemberKey): Promise<{ id:
 
 /**
  * Returns the entry that a member without one would get. Nobody has verified their address, so it is
- * left out if the roster already has it: a gradebook would give their scores to that person.
+ * left out if the roster or another member has it: a gradebook would give their scores to that person.
  */
 export async function describeMember(db: Database, member: MemberKey): Promise<RosterEntry> {
   const { name, joinEmail, signInEmail, section } = await db.selectFrom("memberships")
@@ -84,5 +90,8 @@ export async function describeMember(db: Database, member: MemberKey): Promise<R
   const email = joinEmail ?? signInEmail;
   const listed = await db.selectFrom("roster").where("cohort_id", "=", member.cohortId)
     .where(sql`lower(email)`, "=", email).select("id").executeTakeFirst();
-  return { name, email: listed === undefined ? email : null, section };
+  const typed = await db.selectFrom("memberships").where("cohort_id", "=", member.cohortId)
+    .where("learner_id", "<>", member.learnerId).where("email", "=", email)
+    .select("learner_id").executeTakeFirst();
+  return { name, email: listed === undefined && typed === undefined ? email : null, section };
 }

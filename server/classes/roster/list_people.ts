@@ -21,6 +21,8 @@ export interface Person {
   readonly member: Member | null;
   /** Time at which the person deleted their data, unless they have returned. */
   readonly accountDeletedAt?: string | null;
+  /** True if that deletion erased their scores, so that a missing score does not mean missing work. */
+  readonly hasErasedScores?: boolean;
 }
 
 /** Returns a person's id within a cohort: that of the roster entry, or otherwise of the member. */
@@ -48,7 +50,7 @@ export async function listPeople(db: Database, cohortId: string): Promise<Person
   );
   const people: Person[] = [
     ...studentEntries.map((
-      { id, name, email, student_number, learner_id, account_deleted_at },
+      { id, name, email, student_number, learner_id, account_deleted_at, has_record },
     ) => ({
       name,
       email,
@@ -57,6 +59,7 @@ export async function listPeople(db: Database, cohortId: string): Promise<Person
       entryId: id,
       member: membersById.get(learner_id ?? "") ?? null,
       accountDeletedAt: account_deleted_at,
+      hasErasedScores: Boolean(account_deleted_at) && has_record === 0,
     })),
     ...members.filter(({ id }) => !memberIdsOnRoster.has(id))
       .map((member) => ({

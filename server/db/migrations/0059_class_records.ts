@@ -43,6 +43,8 @@ export async function up(db: Kysely<never>): Promise<void> {
   }
   await db.schema.alterTable("roster")
     .addColumn("is_unconfirmed", "integer", (column) => column.notNull().defaultTo(0)).execute();
+  await db.schema.alterTable("roster")
+    .addColumn("has_record", "integer", (column) => column.notNull().defaultTo(0)).execute();
 
   await sql`update memberships set stays_student = -1
     where stays_student = 0

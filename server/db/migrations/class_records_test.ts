@@ -30,6 +30,7 @@ Deno.test("the upgrade keeps marks and openings, lets entries hold them, and not
     const untyped = db as unknown as Kysely<never>;
     for (const table of CHANGED_TABLES) await db.schema.dropTable(table).execute();
     await db.schema.alterTable("roster").dropColumn("is_unconfirmed").execute();
+    await db.schema.alterTable("roster").dropColumn("has_record").execute();
     await addCheckoffs(untyped);
     await addOpenings(untyped);
     for (const statement of EARLIER_ROWS) await sql.raw(statement).execute(db);

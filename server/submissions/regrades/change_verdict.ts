@@ -1,6 +1,7 @@
 import { compareVerdicts, type Outcome } from "@/lib/verdict_change.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { keepFinalVerdict } from "@/server/classes/grades/final_grades.ts";
+import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { listPassedChecks } from "@/server/db/attempt_progress.ts";
 import type { Database, RegradeTable, VerdictTable } from "@/server/db/schema.ts";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
@@ -44,10 +45,16 @@ export async function changeVerdict(
     replaced_at: new Date().toISOString(),
   }).execute();
   await replaceVerdict(transaction, next);
-  if (compareVerdicts(old, next) === "same") return;
+  const isKeptChanged = kept !== undefined && compareVerdicts(kept, final) !== "same";
+  if (!isKeptChanged && compareVerdicts(old, next) === "same") return;
   const { learner_id } = await transaction.selectFrom("submissions").where("id", "=", id)
     .select("learner_id").executeTakeFirstOrThrow();
-  const [from, to] = [old, next].map(formatOutcome);
+  // `replaceVerdict` leaves out archived cohorts.
+  if (regrade.cohort_id !== null) {
+    const scope = { cohortId: regrade.cohort_id, learnerId: learner_id, slug: regrade.slug };
+    await refreshStandings(transaction, scope);
+  }
+  const [from, to] = (isKeptChanged ? [kept, final] : [old, next]).map(formatOutcome);
   await notifyLearners(transaction, [learner_id], {
     kind: "grade",
     cohortId: regrade.cohort_id,

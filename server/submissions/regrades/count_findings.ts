@@ -8,6 +8,7 @@ import type { SubmissionVerdict } from "../grader/verdict.ts";
 import {
   type GraderVersion,
   hasCurrentHashes,
+  isCountedIn,
   isRegradable,
   OPEN_REGRADE_STATES,
   type RegradableLearners,
@@ -21,6 +22,7 @@ function selectCountableFindings(
 ) {
   return selectCurrentFindings(db, grader)
     .where(isRegradable(learners, "deep_checks"))
+    .where(isCountedIn(learners, "deep_checks.submission_id"))
     .where(({ not, exists, selectFrom }) =>
       not(exists(
         selectFrom("regrade_jobs")

@@ -16,6 +16,7 @@ import {
 } from "./regrades.ts";
 import type { GraderVersion, RegradableLearners } from "./stale_verdicts.ts";
 import type { Database, RegradeTable } from "@/server/db/schema.ts";
+import { selectClassResult } from "@/server/classes/grades/kept_attempts.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { compareVerdicts, isChangeAllowed } from "@/lib/verdict_change.ts";
 import { RequestError } from "@/server/http/request_error.ts";
@@ -140,10 +141,13 @@ async function applyVerdictChange(
   pending: PendingVerdictChange,
 ): Promise<void> {
   const { id, submission_id, verdict, score, json, graded_at } = pending;
-  const oldVerdict = await transaction.selectFrom("verdicts")
+  const { classVerdict, classScore, ...live } = await transaction.selectFrom("verdicts")
     .where("submission_id", "=", submission_id)
-    .select(["verdict", "score"])
+    .select(["submission_id", "verdict", "score", "json", "created_at"])
+    .select(selectClassResult(regrade.cohort_id, "verdict").as("classVerdict"))
+    .select(selectClassResult(regrade.cohort_id, "score").as("classScore"))
     .executeTakeFirstOrThrow();
+  const oldVerdict = { verdict: classVerdict, score: classScore };
   const change = compareVerdicts(oldVerdict, { verdict, score });
   const isAllowed = isChangeAllowed(change, regrade.policy!);
   await recordVerdictDecision(transaction, id, {
@@ -154,5 +158,9 @@ async function applyVerdictChange(
   if (!isAllowed) return;
   const newVerdict = { submission_id, verdict, score, json, created_at: graded_at };
   const cause = { regrade, actorId: regrade.applied_by!, reason: regrade.reason };
-  await changeVerdict(transaction, newVerdict, cause);
+  // A gain for an archived cohort can be a loss for the others, which the policy may forbid.
+  const next = isChangeAllowed(compareVerdicts(live, newVerdict), regrade.policy!)
+    ? newVerdict
+    : live;
+  await changeVerdict(transaction, next, { ...cause, final: newVerdict });
 }

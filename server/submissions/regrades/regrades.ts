@@ -8,6 +8,7 @@ import { type RawBuilder, sql } from "kysely";
 import type { RegradePolicy, VerdictChange, VerdictKind } from "@/lib/verdict_change.ts";
 import type { Database, RegradeJobTable, RegradeTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
+import { selectClassResult } from "@/server/classes/grades/kept_attempts.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import {
   type GraderVersion,
@@ -79,7 +80,7 @@ async function countStaleSubmissions(db: Database, regrade: NewRegrade): Promise
 }
 
 async function queueStaleSubmissions(transaction: Database, regrade: NewRegrade): Promise<void> {
-  const { id } = regrade;
+  const { id, learners: { cohortId } } = regrade;
   const staleSubmissions = selectStaleSubmissions(transaction, regrade, regrade);
   await transaction.insertInto("regrade_jobs")
     .columns(["id", "regrade_id", "submission_id", "state", "deaths", "old_verdict", "old_score"])
@@ -90,8 +91,8 @@ async function queueStaleSubmissions(transaction: Database, regrade: NewRegrade)
         "submissions.id as submission_id",
         sql.lit("queued").as("state"),
         sql.lit(0).as("deaths"),
-        "verdicts.verdict as old_verdict",
-        "verdicts.score as old_score",
+        selectClassResult(cohortId, "verdict").as("old_verdict"),
+        selectClassResult(cohortId, "score").as("old_score"),
       ]),
     )
     .execute();

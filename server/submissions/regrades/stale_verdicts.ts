@@ -4,6 +4,8 @@
  * decides whether a new verdict replaces the old one.
  */
 import { type RawBuilder, type SelectQueryBuilder, sql, type SqlBool } from "kysely";
+import { selectClassResult } from "@/server/classes/grades/kept_attempts.ts";
+import { selectBrokenRule } from "@/server/classes/grades/uncounted_submissions.ts";
 import type { Database, RegradeTable, Schema } from "@/server/db/schema.ts";
 import { isRealLearner } from "@/server/people/made_up_learners.ts";
 
@@ -74,24 +76,32 @@ export async function countStaleVerdicts(
   >(
     graders.map(({ slug }) => [slug, { ...ZERO_COUNTS }]),
   );
+  if (graders.length === 0) return counts;
   const keptCounts = await countKeptVerdicts(db, graders, learners);
+  const uncounted = await countUncountedVerdicts(db, learners);
+  const dueAnyway = await countByTally(
+    selectVerdicts(db, learners).where(isDueAnyway(graders, learners))
+      .where(isCountedIn(learners, "submissions.id")),
+  );
   const versionsBySlug = new Map(graders.map((grader) => [grader.slug, listVersions(grader)]));
   const learnerIdsBySlug = new Map<string, Set<string>>();
   for (const row of await listTallies(db, learners)) {
     const exerciseCounts = counts.get(row.slug);
     if (exerciseCounts === undefined) continue;
-    const verdictCount = Number(row.verdicts);
+    const key = tallyKey(row);
+    const verdictCount = Number(row.verdicts) - (uncounted.get(key) ?? 0);
     exerciseCounts.all += verdictCount;
     const versions = versionsBySlug.get(row.slug)!;
     const hasGrader = ({ graderHash }: VersionHashes) => graderHash === row.grader_hash;
     const hasEngine = ({ engineHash }: VersionHashes) => engineHash === row.engine_hash;
-    if (versions.some((version) => hasGrader(version) && hasEngine(version))) continue;
-    const keptCount = Number(keptCounts.get(tallyKey(row)) ?? 0);
+    const isCurrent = versions.some((version) => hasGrader(version) && hasEngine(version));
+    const keptCount = isCurrent ? 0 : keptCounts.get(key) ?? 0;
     exerciseCounts.kept += keptCount;
-    if (verdictCount <= keptCount) continue;
-    exerciseCounts.submissions += verdictCount - keptCount;
-    if (!versions.some(hasGrader)) exerciseCounts.byOtherGrader += verdictCount - keptCount;
-    if (!versions.some(hasEngine)) exerciseCounts.byOtherEngine += verdictCount - keptCount;
+    const staleCount = isCurrent ? dueAnyway.get(key) ?? 0 : verdictCount - keptCount;
+    if (staleCount <= 0) continue;
+    exerciseCounts.submissions += staleCount;
+    if (!versions.some(hasGrader)) exerciseCounts.byOtherGrader += staleCount;
+    if (!versions.some(hasEngine)) exerciseCounts.byOtherEngine += staleCount;
     learnerIdsBySlug.set(
       row.slug,
       (learnerIdsBySlug.get(row.slug) ?? new Set()).add(row.learner_id),
@@ -107,7 +117,7 @@ export function listVersions(grader: GraderVersion): VersionHashes[] {
 
 /** Returns an SQL condition: the row's hashes are those of a current grader, in any language. */
 export function hasCurrentHashes(
-  table: "verdicts" | "regrade_jobs" | "deep_checks",
+  table: "verdicts" | "regrades" | "regrade_jobs" | "deep_checks",
   graders: readonly GraderVersion[],
 ): RawBuilder<SqlBool> {
   const [grader, engine] = [sql.ref(`${table}.grader_hash`), sql.ref(`${table}.engine_hash`)];
@@ -124,6 +134,36 @@ export function hasCurrentHashes(
 function isStillKept(graders: readonly GraderVersion[]): RawBuilder<SqlBool> {
   return sql`(regrade_jobs.decision = 'kept'
     and (regrade_jobs.engine_hash is null or ${hasCurrentHashes("regrade_jobs", graders)}))`;
+}
+
+/**
+ * Returns an SQL condition: a submission needs a regrade whatever its hashes are. Either the grader
+ * had an error, or the cohort is archived with another result that it has not kept on purpose.
+ */
+function isDueAnyway(
+  graders: readonly GraderVersion[],
+  { cohortId }: RegradableLearners,
+): RawBuilder<SqlBool> {
+  return sql`submissions.id in (
+    select submission_id from verdicts where verdict = 'our fault'
+    union select kept.id from kept_attempts as kept
+    where kept.cohort_id = ${cohortId}
+      and (kept.verdict, kept.score)
+        <> (select verdict, score from verdicts where submission_id = kept.id)
+      and (kept.verdict = 'our fault' or not exists (select 1 from regrade_jobs
+        join regrades on regrades.id = regrade_jobs.regrade_id
+        where regrade_jobs.submission_id = kept.id and regrades.cohort_id = kept.cohort_id
+          and ${isStillKept(graders)} and ${hasCurrentHashes("regrades", graders)})))`;
+}
+
+/** Returns an SQL condition: the submission with this id counts in the cohort, if there is one. */
+export function isCountedIn({ cohortId }: RegradableLearners, id: string): RawBuilder<SqlBool> {
+  if (cohortId === null) return sql`true`;
+  const isCounted = sql<SqlBool>`${selectBrokenRule(cohortId)} is null`;
+  if (id === "submissions.id") return isCounted;
+  return sql`exists (select 1 from submissions where submissions.id = ${
+    sql.ref(id)
+  } and ${isCounted})`;
 }
 
 type VerdictTally = Awaited<ReturnType<typeof listTallies>>[number];
@@ -145,23 +185,53 @@ async function countKeptVerdicts(
   graders: readonly GraderVersion[],
   learners: RegradableLearners,
 ): Promise<ReadonlyMap<string, number>> {
-  const keptCounts = new Map<string, number>();
   const regradeIds = await listAppliedRegradeIds(db, graders);
-  if (regradeIds.length === 0) return keptCounts;
-  const rows = await db.selectFrom("regrade_jobs")
-    .innerJoin("submissions", "submissions.id", "regrade_jobs.submission_id")
+  if (regradeIds.length === 0) return new Map();
+  const keptIds = db.selectFrom("regrade_jobs").where("regrade_id", "in", regradeIds)
+    .where(isStillKept(graders)).select("submission_id");
+  return await countByTally(
+    selectVerdicts(db, learners).where("submissions.id", "in", keptIds)
+      .where(isCountedIn(learners, "submissions.id"))
+      .where(({ not }) => not(isDueAnyway(graders, learners))),
+  );
+}
+
+/** Counts the verdicts of members' submissions that the cohort does not count. */
+async function countUncountedVerdicts(
+  db: Database,
+  learners: RegradableLearners,
+): Promise<ReadonlyMap<string, number>> {
+  if (learners.cohortId === null) return new Map();
+  // Checking each submission is slow, so look only where a standing has fewer attempts.
+  const hasUncounted = sql<SqlBool>`(submissions.learner_id, submissions.slug) in (
+    select learner_id, slug from gradings where ${isRegradable(learners, "gradings")}
+    group by learner_id, slug
+    having sum(verdicts) > coalesce((select attempts from standings
+      where standings.cohort_id = ${learners.cohortId}
+        and standings.learner_id = gradings.learner_id and standings.slug = gradings.slug), 0))`;
+  return await countByTally(
+    selectVerdicts(db, { ...learners, cohortId: null }).where(hasUncounted)
+      .where(({ not }) => not(isCountedIn(learners, "submissions.id"))),
+  );
+}
+
+function selectVerdicts(db: Database, learners: RegradableLearners): SubmissionsWithVerdicts {
+  return db.selectFrom("submissions")
     .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
-    .where("regrade_jobs.regrade_id", "in", regradeIds)
-    .where(isStillKept(graders))
-    .where(isRegradable(learners, "submissions"))
+    .where(isRegradable(learners, "submissions"));
+}
+
+async function countByTally(
+  verdicts: SubmissionsWithVerdicts,
+): Promise<ReadonlyMap<string, number>> {
+  const rows = await verdicts
     .groupBy(["submissions.slug", "submissions.learner_id"])
     .groupBy(["verdicts.grader_hash", "verdicts.engine_hash"])
     .select(["submissions.slug", "submissions.learner_id"])
     .select(["verdicts.grader_hash", "verdicts.engine_hash"])
-    .select((each) => each.fn.count("submissions.id").distinct().as("count"))
+    .select((each) => each.fn.countAll().as("count"))
     .execute();
-  for (const { count, ...row } of rows) keptCounts.set(tallyKey(row), Number(count));
-  return keptCounts;
+  return new Map(rows.map((row) => [tallyKey(row), Number(row.count)]));
 }
 
 /** Lists regrades with the current graders, which may have kept verdicts on purpose. */
@@ -192,8 +262,8 @@ export const OPEN_REGRADE_STATES: readonly RegradeTable["state"][] = [
 ];
 
 /**
- * Selects the submissions for a new regrade: their verdicts are outdated, were not kept on purpose,
- * and are in no active regrade.
+ * Selects the submissions for a new regrade: they count in its cohort, and their verdicts are
+ * outdated, were not kept on purpose, and are in no active regrade.
  */
 export function selectStaleSubmissions(
   db: Database,
@@ -203,64 +273,46 @@ export function selectStaleSubmissions(
     readonly learners: RegradableLearners;
   },
 ): SubmissionsWithVerdicts {
-  const { slug, graderHash, engineHash } = grader;
-  return db.selectFrom("submissions")
-    .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
-    .where("submissions.slug", "=", slug)
-    .where(isRegradable(learners, "submissions"))
-    .where(({ not }) => not(hasCurrentHashes("verdicts", [grader])))
-    .where((each) =>
-      each.not(each.exists(
-        each.selectFrom("regrade_jobs")
-          .innerJoin("regrades", "regrades.id", "regrade_jobs.regrade_id")
-          .whereRef("regrade_jobs.submission_id", "=", "submissions.id")
-          .where((one) =>
-            one.or([
-              one("regrades.state", "in", OPEN_REGRADE_STATES),
-              one.and([
-                isStillKept([grader]),
-                one("regrades.grader_hash", "=", graderHash),
-                one("regrades.engine_hash", "=", engineHash),
-              ]),
-            ])
-          )
-          .select(sql.lit(1).as("one")),
-      ))
+  const hasJob = (condition: RawBuilder<SqlBool>): RawBuilder<SqlBool> =>
+    sql`exists (select 1 from regrade_jobs join regrades on regrades.id = regrade_jobs.regrade_id
+      where regrade_jobs.submission_id = submissions.id and ${condition})`;
+  const isKept = hasJob(
+    sql`${isStillKept([grader])} and ${hasCurrentHashes("regrades", [grader])}`,
+  );
+  const isOpen = hasJob(sql`regrades.state in (${sql.join(OPEN_REGRADE_STATES)})`);
+  return selectVerdicts(db, learners)
+    .where("submissions.slug", "=", grader.slug)
+    .where(isCountedIn(learners, "submissions.id"))
+    .where(({ not, or }) =>
+      or([
+        not(or([hasCurrentHashes("verdicts", [grader]), isKept])),
+        isDueAnyway([grader], learners),
+      ])
     )
-    .$if(scope === "latest", (query) =>
-      query.where((each) =>
-        each.not(each.exists(
-          each.selectFrom("submissions as later")
-            .whereRef("later.learner_id", "=", "submissions.learner_id")
-            .whereRef("later.slug", "=", "submissions.slug")
-            .whereRef("later.id", ">", "submissions.id")
-            .select(sql.lit(1).as("one")),
-        ))
-      ))
-    .$if(scope === "best", (query) =>
-      query.where((each) =>
-        each.not(each.exists(
-          each.selectFrom("submissions as other")
-            .innerJoin("verdicts as better", "better.submission_id", "other.id")
-            .whereRef("other.learner_id", "=", "submissions.learner_id")
-            .whereRef("other.slug", "=", "submissions.slug")
-            // A submission with a grader error may be the best one.
-            .where("verdicts.verdict", "<>", "our fault")
-            // A repeater's best submission may be one that their class does not count.
-            .where(sql<boolean>`not exists (select 1 from class_submissions
-              where submission_id = other.id and status = 'earlier class')`)
-            .where((one) =>
-              one.or([
-                one("better.score", ">", one.ref("verdicts.score")),
-                one.and([
-                  one("better.score", "=", one.ref("verdicts.score")),
-                  one("other.id", ">", one.ref("submissions.id")),
-                ]),
-              ])
-            )
-            .select(sql.lit(1).as("one")),
-        ))
-      )) as unknown as SubmissionsWithVerdicts;
+    .where(({ not }) => not(isOpen))
+    .$if(scope === "latest", (query) => query.where(isLatest(learners)))
+    .$if(scope === "best", (query) => query.where(isBest(learners)));
+}
+
+function isLatest(learners: RegradableLearners): RawBuilder<SqlBool> {
+  return sql`not exists (select 1 from submissions as later
+    where later.learner_id = submissions.learner_id and later.slug = submissions.slug
+      and later.id > submissions.id and ${isCountedIn(learners, "later.id")})`;
+}
+
+/** A submission with a grader error may be the best one, so it always qualifies. */
+function isBest(learners: RegradableLearners): RawBuilder<SqlBool> {
+  const { cohortId } = learners;
+  // A repeater's best submission may be one that their class does not count.
+  const isRival = cohortId !== null ? isCountedIn(learners, "other.id") : sql`not exists (
+    select 1 from class_submissions where submission_id = other.id and status = 'earlier class')`;
+  return sql`(${selectClassResult(cohortId, "verdict")} = 'our fault'
+    or not exists (select 1 from submissions as other
+      join verdicts as better on better.submission_id = other.id
+      where other.learner_id = submissions.learner_id and other.slug = submissions.slug
+        and (${selectClassResult(cohortId, "score", "better")}, other.id)
+          > (${selectClassResult(cohortId, "score")}, submissions.id)
+        and ${isRival}))`;
 }
 
 /** Returns an SQL condition: a regrade may change this learner's verdicts for this exercise. */

@@ -146,7 +146,8 @@ async function restoreFinalOutcome(
     .where("cohort_id", "=", cohort_id).where("id", "=", job.id)
     .where("verdict", "=", job.verdict).where("score", "=", job.score)
     .returning("learner_id").executeTakeFirst();
-  if (kept?.learner_id) await refreshStandings(transaction, { learnerId: kept.learner_id, slug });
+  if (!kept?.learner_id) return;
+  await refreshStandings(transaction, { cohortId: cohort_id!, learnerId: kept.learner_id, slug });
 }
 
 /** Returns the verdict to restore from a submission's history; undefined if a later regrade applies. */

@@ -2,104 +2,37 @@
 import assert from "node:assert/strict";
 import { connectAccounts } from "@/server/accounts/connect/connect_accounts.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
-import { mergeLearners } from "@/server/accounts/merge_learners.ts";
+import { dissolveLearner, mergeLearners } from "@/server/accounts/merge_learners.ts";
 import { markCheckoff } from "@/server/classes/checkoffs/checkoffs.ts";
+import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { archiveCohort } from "@/server/classes/cohorts.ts";
 import { giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
 import { readCohortScores } from "@/server/classes/grades/lowered_scores.ts";
 import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
-import { addMember } from "@/server/classes/roster/members.ts";
-import { removeMember } from "@/tests/support/storage/remove_member.ts";
-import { listRoster } from "@/server/classes/roster/roster.ts";
+import { readmit, removePerson } from "@/server/classes/roster/removals.ts";
+import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { mergePeople, separateAccount } from "@/server/classes/roster/roster_entries.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findLearner, insertLearnerIfMissing } from "@/server/learners/learners.ts";
-import { newId } from "@/server/new_id.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { readStopNotes } from "@/server/path/stop_notes.ts";
-import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
-import {
-  enqueueSubmission,
-  leaseSubmission,
-  storeVerdict,
-} from "@/server/submissions/queue/queue.ts";
-import {
-  applyNextVerdicts,
-  approveRegrade,
-  beginRegrade,
-} from "@/server/submissions/regrades/regrade.ts";
-import { REGRADE_QUEUE } from "@/server/submissions/queue/queues.ts";
-import { FAKE_EXERCISE } from "@/tests/server/with_fake_site.ts";
-import { type Clock, stopClock } from "@/tests/support/stop_clock.ts";
+import { type Clock } from "@/tests/support/stop_clock.ts";
+import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
-import { inClass } from "./in_class.ts";
-
-const { slug } = FAKE_EXERCISE;
-const ACTOR = { actorId: "owner" };
-
-type Class = Parameters<Parameters<typeof inClass>[0]>[0];
-
-/** Starts on 10 January 2020. The exercise is due on the 20th, and a late day costs 10%. */
-function test(name: string, body: (cohort: Class, clock: Clock) => Promise<void>): void {
-  Deno.test(name, async () => {
-    using clock = stopClock(Date.parse("2020-01-10T09:00Z"));
-    await inClass(async (cohort) => {
-      await cohort.db.updateTable("cohorts").set({ late_rule: "percent", late_percent: 10 })
-        .execute();
-      await body(cohort, clock);
-    });
-  });
-}
-
-function toVerdict(score: number) {
-  const verdict = score === 100 ? "passed" : "failed";
-  const json = JSON.stringify({ checks: [], hashes: { grader: "new", engine: "new" } });
-  return { verdict, score, json, createdAt: new Date().toISOString() } as const;
-}
-
-/** Submits now, and lets a second pass. Without a score, the submission stays in the queue. */
-async function submit(db: Database, clock: Clock, learnerId: string, score?: number) {
-  const [id, createdAt] = [newId(), new Date(clock.nowMs += 1_000).toISOString()];
-  const source = "// A secret";
-  await enqueueSubmission(db, { id, learnerId, learnerName: learnerId, slug, source, createdAt });
-  clock.nowMs += 1_000;
-  if (score === undefined) return;
-  await leaseSubmission(db, { workerId: "w", nowMs: 0, untilMs: 1 });
-  await storeVerdict(db, id, "w", toVerdict(score));
-}
-
-async function enroll(db: Database, cohortId: string, learnerId: string): Promise<void> {
-  await insertLearnerIfMissing(db, { id: learnerId, name: learnerId, createdAt: "" });
-  await inTransaction(db, (each) => addMember(each, { cohortId, learnerId }, async () => {}));
-}
-
-async function regrade(db: Database, cohortId: string | null, score: number): Promise<void> {
-  const grader = { slug, graderHash: newId(), engineHash: "" };
-  const learners = { cohortId, instructorId: null };
-  const id = await beginRegrade(db, { grader, scope: "all", learners, ...ACTOR });
-  const lease = { workerId: "w", nowMs: 0, untilMs: 1 };
-  for (let job; (job = await REGRADE_QUEUE.claim(db, lease)) !== undefined;) {
-    await REGRADE_QUEUE.finish(db, job.id, "w", toVerdict(score));
-  }
-  await approveRegrade(db, id, {
-    policy: "take passes",
-    reason: "Bug",
-    instructorId: null,
-    ...ACTOR,
-  });
-  while (await applyNextVerdicts(db, "w"));
-}
-
-async function listScores(db: Database, cohortId: string): Promise<string> {
-  return (await listGrades(db, cohortId)).map((each) => `${each.learnerName} ${each.score}`).join();
-}
-
-async function findEntryId(db: Database, cohortId: string): Promise<string> {
-  return (await listRoster(db, cohortId)).find(({ name }) => name === "ada")!.id;
-}
+import { removeMember } from "@/tests/support/storage/remove_member.ts";
+import {
+  ACTOR,
+  enroll,
+  findEntryId,
+  listScores,
+  regrade,
+  slug,
+  submit,
+  test,
+} from "./record_steps.ts";
 
 async function readNotes(db: Database, learnerId: string): Promise<string> {
   const { notes } = await readCohortNotes(db, learnerId, slug);
@@ -220,23 +153,23 @@ test("archiving waits for the grader", async ({ db, ask }, clock) => {
   await submit(db, clock, "ada");
   const { status, html } = await ask("/settings", { deed: "archive" });
   assert.equal(status, 409);
-  assert.match(html, /not final: 1 submission must still be graded/);
+  assert.match(html, /not final: 1 submission has not been graded yet/);
   assert.match((await ask("/settings")).html, /value="archive"/);
 });
 
 test(
   "an archived class takes only its own regrades, until it is restored",
   async ({ db, id, ask }, clock) => {
+    const other = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
     await submit(db, clock, "ada", 100);
     await ask("/settings", { deed: "archive" });
-    const later = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
 
-    await regrade(db, later, 30);
-    await regrade(db, null, 20);
+    await regrade(db, other, { score: 30 });
+    await regrade(db, null, { score: 20 });
     assert.equal(await listScores(db, id), "ada 100");
     assert.match(await readNotes(db, "ada"), /counts 100 of 100.*final grade is 100 of 100/s);
-    await regrade(db, id, 70);
-    await regrade(db, null, 10);
+    await regrade(db, id, { score: 70 });
+    await regrade(db, null, { score: 10 });
     assert.equal(await listScores(db, id), "ada 70");
 
     assert.match(
@@ -270,6 +203,7 @@ test(
     await submit(db, clock, "ada", 60);
     await enroll(db, id, "second");
     await submit(db, clock, "second", 100);
+    await confirmClaims(db, id);
     await archiveCohort(db, id, { isArchived: true, ...ACTOR });
 
     await connectAccounts(db, { platformAccountId: "ada", passwordAccountId: "second" });
@@ -294,6 +228,7 @@ test(
   async ({ db, id }, clock) => {
     clock.nowMs = Date.parse("2020-01-22T10:00Z");
     await enroll(db, id, "bo");
+    await confirmClaims(db, id);
     await submit(db, clock, "ada", 100);
     await submit(db, clock, "bo", 77);
     const excuse = {
@@ -366,4 +301,112 @@ test("missing work is 0 from the archiving on, even before its due time", async 
 
   const { html } = await cohort.ask("/exports/grades?format=table&missing=0&exercise=due");
   assert.match(html, /^ada,,,0\r$/m);
+});
+
+test("no act of a student computes a final grade again", async ({ db, id }, clock) => {
+  await submit(db, clock, "ada", 30);
+  // An earlier release has rounded differently.
+  await db.updateTable("standings").set({ score: 29 }).execute();
+  await archiveCohort(db, id, { isArchived: true, ...ACTOR });
+
+  await submit(db, clock, "ada", 0);
+  await submit(db, clock, "guest", 100);
+  await mergeLearners(db, "guest", "ada");
+  assert.equal(await listScores(db, id), "ada 29");
+
+  await insertLearnerIfMissing(db, { id: "other", name: "other", createdAt: "" });
+  await inTransaction(db, (each) => dissolveLearner(each, "ada", "other"));
+  assert.equal(await listScores(db, id), "other 29");
+});
+
+/** Deletes the roster. Ada, who gets 100, and a second member, who gets 20, have typed addresses. */
+async function typeAddresses(db: Database, id: string, clock: Clock, second: string) {
+  await db.deleteFrom("roster").execute();
+  await enroll(db, id, "second");
+  for (
+    const [name, email, score] of [["ada", "ada@uni.example", 100], ["second", second, 20]] as const
+  ) {
+    await db.updateTable("memberships").set({ email, claim_rejected_at: null })
+      .where("learner_id", "=", name).execute();
+    await submit(db, clock, name, score);
+  }
+}
+
+test(
+  "a new entry does not take an address that a classmate has typed",
+  async ({ db, id, ask }, clock) => {
+    await typeAddresses(db, id, clock, "ada@uni.example");
+    await deleteLearner(db, "second");
+    const { html } = await ask("/exports/grades?format=table");
+    assert.match(html, /^ada,ada@uni\.example,,100\r\nsecond,,,20\r$/m);
+  },
+);
+
+test(
+  "the row of a connected account awaits nobody, and restoring merges it",
+  async ({ db, id, ask }, clock) => {
+    await typeAddresses(db, id, clock, "second@uni.example");
+    await archiveCohort(db, id, { isArchived: true, ...ACTOR });
+
+    await connectAccounts(db, { platformAccountId: "ada", passwordAccountId: "second" });
+
+    const readTable = async () => (await ask("/exports/grades?format=table")).html;
+    assert.match(
+      await readTable(),
+      /^ada,ada@uni\.example,,100\r\nsecond,second@uni\.example,,20\r$/m,
+    );
+    await archiveCohort(db, id, { isArchived: false, ...ACTOR });
+    assert.match(await readTable(), /^ada,ada@uni\.example,,100\r\n$/m);
+    assert.equal(await listScores(db, id), "ada 100");
+    assert.deepEqual(await listRoster(db, id), []);
+  },
+);
+
+test("gradebook files leave out a student whose scores an earlier release erased", async ({ db, id, ask }) => {
+  await db.updateTable("cohort_exercises").set({ due_at: "2020-01-05T12:00:00.000Z" }).execute();
+  await db.updateTable("roster").set({ account_deleted_at: "2020-01-08T00:00:00.000Z" }).execute();
+  await importRoster(db, id, [{ name: "ada", email: "ada@uni.example" }], "owner");
+  await confirmClaims(db, id);
+  await deleteLearner(db, "ada");
+
+  for (const format of ["canvas", "moodle", "table"]) {
+    const { html } = await ask(`/exports/grades?format=${format}&missing=0&exercise=due`);
+    assert.match(html, /^ada,.*,0\r$/m);
+    assert.doesNotMatch(html, /Pia/);
+  }
+  assert.match((await ask("/exports")).html, /The scores of <bdi[^>]*>Müller, Pia<.* were erased/);
+});
+
+test("readmitting lifts the penalty of a deleted account", async ({ db, id }, clock) => {
+  await submit(db, clock, "ada", 40);
+  await storeSolutionOpening(db, "ada", slug);
+  await deleteLearner(db, "ada");
+  await enroll(db, id, "back");
+  const entryId = await findEntryId(db, id);
+  await mergePeople(
+    db,
+    id,
+    [{ entryId, learnerId: null }, { entryId: null, learnerId: "back" }],
+    ACTOR,
+  );
+  await submit(db, clock, "back", 100);
+
+  await removePerson(db, id, { entryId, learnerId: "back" }, "owner");
+  await readmit(db, { cohortId: id, learnerId: "back" }, "owner");
+
+  assert.equal(await listScores(db, id), "back 40");
+  assert.doesNotMatch(await readNotes(db, "back"), /You opened the solution/);
+  await submit(db, clock, "back", 90);
+  assert.equal(await listScores(db, id), "back 90");
+  await deleteLearner(db, "back");
+  assert.deepEqual(await db.selectFrom("solution_openings").selectAll().execute(), []);
+});
+
+test("archiving waits for open claims", async ({ db, id, ask }) => {
+  await enroll(db, id, "Pia Müller");
+  const { status, html } = await ask("/settings", { deed: "archive" });
+  assert.equal(status, 409);
+  assert.match(html, /not final\. 1 student is waiting for confirmation/);
+  await confirmClaims(db, id);
+  assert.equal((await ask("/settings", { deed: "archive" })).status, 303);
 });
