@@ -59,9 +59,9 @@ Deno.test("you can create an account with a passkey, and sign in with it", async
     await page.goto(`${url}/account`);
     await account(page, "Grace");
     await page.getByRole("button", { name: /^Remove/ }).click();
-    await page.getByText("You can only use this account in this browser").waitFor();
+    await page.getByText("it is your only way to sign in").waitFor();
     // The browser logs responses with an error status.
-    assert.deepEqual(errors.filter((text) => !text.includes("status of 422")), []);
+    assert.deepEqual(errors.filter((text) => !/status of (409|422)/.test(text)), []);
   } finally {
     await close();
   }
