@@ -128,11 +128,14 @@ async function readFields(ctx: Context<State>): Promise<SignUpForm> {
   };
 }
 
+const LINK_CLASS = "font-semibold text-accent hover:underline";
+
 export default define.page<typeof handler>(({ data, state: { isStranger } }) => {
   const { name, joinCode, email, authError, provider, query, returnPath } = data;
   const returnQuery = joinCode === ""
     ? query
     : `?from=${encodeURIComponent(createJoinPath(joinCode))}`;
+  const signInUrl = `/account/sign-in${returnQuery}`;
   const isJoining = isStranger || joinCode !== "";
   return (
     <AccountPage
@@ -141,15 +144,7 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
         ? "Create an account to see what is assigned. Your work so far is kept."
         : "Your programs and your progress are kept, and available in every browser."}
     >
-      {data.isPersonalLink && (
-        <p class="mb-6 text-[0.9375rem]">
-          If you already have an account, even under another address,{" "}
-          <a href={`/account/sign-in${returnQuery}`} class="font-semibold text-accent underline">
-            sign in
-          </a>{" "}
-          instead.
-        </p>
-      )}
+      {data.isPersonalLink && <SignInFirst url={signInUrl} />}
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
           <FormError>{authError.message}</FormError>
@@ -162,7 +157,7 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
         {authError?.knownAddress !== undefined && (
           <KnownAddressHelp
             {...authError.knownAddress}
-            signInUrl={`/account/sign-in${returnQuery}`}
+            signInUrl={signInUrl}
           />
         )}
         <TextField
@@ -192,16 +187,19 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
       {provider !== undefined && <ProviderLink name={provider} query={returnQuery} />}
       <SignInAlternatives>
         <p>
-          Already have an account?{" "}
-          <a
-            href={`/account/sign-in${returnQuery}`}
-            class="font-semibold text-accent hover:underline"
-          >
-            Sign in
-          </a>
-          .
+          Already have an account? <a href={signInUrl} class={LINK_CLASS}>Sign in</a>.
         </p>
       </SignInAlternatives>
     </AccountPage>
   );
 });
+
+/** A personal link fills in the roster's address, which an earlier account may not have. */
+function SignInFirst({ url }: { url: string }) {
+  return (
+    <p class="mb-6 text-[0.9375rem]">
+      If you already have an account, even under another address,{" "}
+      <a href={url} class={LINK_CLASS}>sign in</a> instead.
+    </p>
+  );
+}

@@ -158,5 +158,6 @@ async function mergePlace(db: Database, place: Place, learnerId: string): Promis
     const entryIds = ordered.length > 0 ? ordered.map(({ id }) => id) : [null];
     await mergeRosterEntries(db, cohortId, { entryIds, learnerId }, learnerId);
   }
-  await refreshStandings(db, member);
+  // Without a cohort, this leaves the final grades of archived ones alone.
+  await refreshStandings(db, { learnerId });
 }

@@ -1,6 +1,6 @@
 import { Button } from "@/components/Button.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
-import type { RemovedPerson } from "./removals.ts";
+import type { RemovedPerson } from "./list_removed_people.ts";
 
 /** Lists the people whom an instructor can readmit. */
 export function RemovedPeople({ people }: { people: readonly RemovedPerson[] }) {

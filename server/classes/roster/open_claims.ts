@@ -9,7 +9,7 @@ import { sortByName } from "@/server/people/compare_names.ts";
 import { countUnlistedMembers } from "./count_unlisted_members.ts";
 import { selectUnlistedMembers } from "./link_entries.ts";
 import { nameKey, splitName } from "./match_people.ts";
-import { listRemovedAddresses } from "./removals.ts";
+import { listRemovedAddresses } from "./list_removed_people.ts";
 import { listRoster } from "./roster.ts";
 
 /** A member without a roster entry, with the name and addresses that they gave. */

@@ -8,7 +8,7 @@ import { writeCsv } from "@/server/http/csv.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { createJoinUrl } from "@/server/learners/join_url.ts";
 import { createPersonalCode } from "./join_code.ts";
-import { listRemovedAddresses } from "./removals.ts";
+import { listRemovedAddresses } from "./list_removed_people.ts";
 
 /** Writes the links of all entries without an account as CSV, for a mail merge. */
 export async function exportPersonalLinks(

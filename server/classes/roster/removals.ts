@@ -2,7 +2,6 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { sortByName } from "@/server/people/compare_names.ts";
 import { leaveHoldingsToAccount } from "./entry_holdings.ts";
 import { findEntryOfMember } from "./link_entries.ts";
 import { addMember, endMembership, type MemberKey, updateMembership } from "./members.ts";
@@ -52,32 +51,6 @@ async function storeRemoval(transaction: Database, member: MemberKey): Promise<v
   }).execute();
 }
 
-/** A former member who can be readmitted. */
-export interface RemovedPerson {
-  readonly learnerId: string;
-  readonly name: string;
-  readonly email: string | null;
-  readonly removedAt: string;
-}
-
-/** Lists the removed members of a cohort, sorted by name. */
-export async function listRemovedPeople(db: Database, cohortId: string): Promise<RemovedPerson[]> {
-  const rows = await db.selectFrom("removals")
-    .innerJoin("learners", "learners.id", "removals.learner_id")
-    .where("cohort_id", "=", cohortId)
-    .select(["learner_id as learnerId", "name", "email", "entry", "removed_at as removedAt"])
-    .execute();
-  return sortByName(rows.map(({ entry, ...person }) => {
-    const { name, email } = parseEntry(entry) ?? person;
-    return { ...person, name, email };
-  }));
-}
-
-export async function listRemovedAddresses(db: Database, cohortId: string): Promise<Set<string>> {
-  const people = await listRemovedPeople(db, cohortId);
-  return new Set(people.flatMap(({ email }) => email?.toLowerCase() ?? []));
-}
-
 /** Makes a removed person a member again, with their roster entry. Ignores anybody else. */
 export async function readmit(db: Database, member: MemberKey, actorId: string): Promise<void> {
   const { cohortId, learnerId } = member;
@@ -88,8 +61,9 @@ export async function readmit(db: Database, member: MemberKey, actorId: string):
     if (removal === undefined) return;
     await addMember(transaction, member, async () => {
       await updateMembership(transaction, member, { email: removal.email });
-      const entry = parseEntry(removal.entry);
-      if (entry !== undefined) await placeOnRoster(transaction, member, entry);
+      if (removal.entry !== null) {
+        await placeOnRoster(transaction, member, JSON.parse(removal.entry));
+      }
     });
     const detail = { cohort: cohortId };
     await recordAudit(transaction, {
@@ -99,8 +73,4 @@ export async function readmit(db: Database, member: MemberKey, actorId: string):
       detail,
     });
   });
-}
-
-function parseEntry(json: string | null): RosterEntry | undefined {
-  return json === null ? undefined : JSON.parse(json);
 }
