@@ -201,6 +201,14 @@ async function regrade(page: Page): Promise<void> {
 
 /** Returns the scores in the exported table, by name. */
 async function readTable(page: Page, home: string): Promise<Map<string, number>> {
+  // The course does not list those who came by the join code.
+  await page.goto(`${home}/exports`);
+  await page.getByRole("link", { name: "Confirm students" }).click();
+  for (const name of joiningStudents) {
+    await page.getByLabel(`Who is “${name}”?`).selectOption("Not on the roster");
+  }
+  await page.getByRole("button", { name: "Save all" }).click();
+  await page.getByText("No student is waiting").waitFor();
   const table = await page.request.get(`${home}/exports/grades?format=table&exercise=${SLUG}`);
   const rows: Record<string, string>[] = parse(await table.text(), { bom: true, columns: true });
   assert.equal(rows.length, 8);

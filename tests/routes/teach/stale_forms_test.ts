@@ -99,7 +99,7 @@ const CLASHES: readonly Clash[] = [{
 
 /** Routes whose conflicts have tests of their own: below, or in the file named. */
 const TESTED_ELSEWHERE = [
-  "/teach/cohorts/:id/people/claims",
+  `${CLASS}/people/claims`, // claims_test.ts
   `${CLASS}/people/actions`, // people_actions_test.ts
   `${CLASS}/people/import`,
   `${CLASS}/checkoffs/:slug/:learner`,
@@ -109,7 +109,7 @@ const TESTED_ELSEWHERE = [
 
 /** Routes that replace nothing: they add, remove by id, or refuse what has already been decided. */
 const NEVER_REPLACING = [
-  "/teach/cohorts/:id/people/links",
+  ...[`${CLASS}/people/links`, `${CLASS}/clock-times`],
   ...["/teach", "/teach/open", "/teach/sample", "/teach/cohorts/new", "/teach/cohorts/import"],
   ...[`${CLASS}/announcements`, `${CLASS}/extensions`],
   ...["/teach/submissions/:id", "/teach/regrade", "/teach/regrade/:id"],
