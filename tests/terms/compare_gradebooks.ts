@@ -55,7 +55,8 @@ export function isRight(cell: Cell): boolean {
   const hasOwnScore = history.sent?.score !== undefined &&
     !(history.isUnknown && history.isTouched);
   if (wanted.score === undefined && !hasOwnScore) return true;
-  if (wanted.isPending && wanted.score === 0) return true;
+  // The site neither sends nor proposes a 0 that the grader may still raise.
+  if (wanted.isPending && (wanted.score ?? history.sent?.score) === 0) return true;
   // A zero may stay until the first submission has its verdict.
   return holds(cell, wanted.score) || (wanted.isQueued && !wanted.score && holds(cell, 0));
 }

@@ -33,3 +33,10 @@ test("after a merge, the deletion page says that extensions are kept", "moodle",
   ["merge", 36, 21, 58, 16],
   ["deleteAndReturn", 23],
 ]);
+
+test("a teacher's entry over a zero stays unquestioned while work is graded", "moodle", [
+  ["wait", 58, 5, 52, 22, 30, 22, 34, 30, 25, 32, 21, 1, 33, 41, 53, 43],
+  ["gradeMissingWork", 32, 9, 15, 22, 21, 6, 51, 16, 38, 25, 11, 21, 3, 18, 26, 24],
+  ["enterGrade", 22, 31, 33, 47, 0, 12, 42, 28, 28, 55, 43, 46, 24, 45, 19, 16],
+  ["enterGrade", 51, 11, 9, 29, 53, 55, 13, 13, 53, 59, 56, 8, 14, 1, 43, 0],
+]);
