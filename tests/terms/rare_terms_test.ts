@@ -26,12 +26,11 @@ test("an excuse withdraws a score that replaced an unreadable 'complete'", "canv
 ]);
 
 test("after a merge, the deletion page says that extensions are kept", "moodle", [
-  ["joinWithCode", 46, 7, 52, 53],
-  ["changePlatform", 1, 21, 15, 42, 35, 41, 54, 48, 48, 36, 7, 59, 2, 40, 59, 39, 8],
+  ["importRoster", 0, 1],
+  ["joinWithCode", 0, 0, 2, 1],
   ["extend", 9, 25, 31, 39],
-  ["joinWithCode", 22, 1, 1, 7],
-  ["merge", 36, 21, 58, 16],
-  ["deleteAndReturn", 23],
+  ["merge"],
+  ["deleteOwnData"],
 ]);
 
 test("a teacher's entry over a zero stays unquestioned while work is graded", "moodle", [
