@@ -69,7 +69,7 @@ interface PageData {
   readonly claims: readonly OwnClaim[];
   /** A join code from the URL or the form. */
   readonly code: string;
-  /** The person for whom that code is meant, if it is an unused personal one. */
+  /** The name on the roster entry, if the code is from an unused personal link. */
   readonly invitedName?: string;
 }
 

@@ -22,7 +22,7 @@ export function AccountReminders({ needsRosterEntry, needsSignInMethod }: Remind
     <>
       {needsRosterEntry && (
         <Reminder href="/account" action="Enter your university address">
-          The class list does not have the address that you gave.
+          Help your instructor find you on the class list.
         </Reminder>
       )}
       {needsSignInMethod && (

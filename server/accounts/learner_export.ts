@@ -31,7 +31,7 @@ const TABLES_NOT_FOR_STAFF = [
  * Writes everything stored about a learner that the reader may see. Reads submissions one by one,
  * since they can be many and long.
  *
- * @param cohortId leaves out all that belongs to other cohorts.
+ * @param cohortId leaves out the data of other cohorts.
  */
 export async function writeLearnerExport(
   sources: ExportSources,

@@ -17,7 +17,7 @@ import type {
   SubmissionLine,
 } from "./archive_line.ts";
 
-/** Stands for an author whom the archive does not name. */
+/** Placeholder for an author with no name in the archive. */
 const IMPORTED_AUTHOR = "imported";
 
 /** The tables that an archive fills. Each refers only to earlier ones. */

@@ -48,7 +48,7 @@ export interface Schema extends PlatformTables {
   checkoffs: CheckoffTable;
   kept_attempts: KeptAttemptTable;
   class_submissions: ClassSubmissionTable;
-  /** Staff members whom an imported cohort names as authors. They have no account here. */
+  /** The authors of an imported cohort's records. They have no account here. */
   imported_authors: { id: string; cohort_id: string; name: string };
   failures: FailedCheckTable;
   mistakes: MistakeTable;

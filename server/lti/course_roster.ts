@@ -41,7 +41,7 @@ export async function findRosterEntries(
     rows.filter(({ learner_id }) => learner_id === null)
       .map((row) => ({ name: row.name, email: row.email, studentNumber: row.student_number, row })),
   );
-  const freeRows = new Map([...matches].map(([{ person }, { known }]) => [person, known.row]));
+  const freeRows = new Map([...matches].map(([{ person }, known]) => [person, known.row]));
   return new Map(people.flatMap((person) => {
     const row = findClaimed(person) ?? freeRows.get(person);
     return row === undefined ? [] : [[person, row] as const];

@@ -18,7 +18,7 @@ import {
   toText,
 } from "./term.ts";
 
-/** A code that a student has got, and the entry for which it is meant, if any. */
+/** A student's code, and its roster entry if it is a personal one. */
 interface Invitation {
   readonly cohort: Cohort;
   readonly code: string;

@@ -102,7 +102,7 @@ export interface Membership {
   /** Only for a member without an entry. */
   section?: string;
   separatedFrom?: Entry;
-  /** The entries of which staff have said that none is this member's. */
+  /** The entries that staff have ruled out for this member. */
   ruledOut?: readonly Entry[];
 }
 

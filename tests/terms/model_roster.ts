@@ -178,7 +178,7 @@ function isOtherPerson(one: Identity, other: Identity): boolean {
   );
 }
 
-/** Makes one person of two rows, of which at most one has an account. The first one's data wins. */
+/** Merges two rows. At most one has an account, and the first row's data wins. */
 export function mergePeople(cohort: Cohort, people: readonly Person[]): void {
   const account = people[0].account ?? people[1].account;
   mergeEntries(cohort, people.flatMap((each) => each.entry ?? []), account);
@@ -286,7 +286,7 @@ export function separate(cohort: Cohort, { entry, account }: Required<Person>): 
   if (membership.email === entry.email) membership.email = null;
 }
 
-/** A class keeps all that counts for a member who deletes their data, with a roster entry. */
+/** When a member deletes their data, the class keeps their record on a roster entry. */
 export function deleteAccount(cohort: Cohort, account: Account): void {
   const membership = cohort.members.get(account);
   let { entry } = findPerson(cohort, account);

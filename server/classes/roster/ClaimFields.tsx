@@ -1,4 +1,4 @@
-/** The fields with which staff settle open claims. */
+/** The form fields for settling open claims. */
 import type { ComponentChildren } from "preact";
 import { SelectField } from "@/components/Field.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
@@ -74,7 +74,7 @@ export function RivalClaims({ group: { entry, holder, claims }, values, mayRepla
             <p class="text-sm font-semibold">
               This account has the entry.
               {holder.hasOwnProof &&
-                " It came with the personal link or by single sign-on, which is proof."}
+                " The student used the personal link or single sign-on."}
             </p>
           </AccountCard>
         )}
@@ -140,10 +140,11 @@ function describeEvidence({ addresses }: Claimant, entries: readonly RosterTable
     entries.filter(({ email }) => addresses.includes(normalizeEmail(email ?? "")) === hasAddress)
       .map(({ name }) => name).join(" or ")
   );
-  const addressText = byAddress === ""
-    ? "The address is not on the roster."
-    : `The address belongs to ${byAddress}.`;
-  return byName === "" ? addressText : `${addressText} The name matches ${byName}.`;
+  return [
+    byAddress && `The address belongs to ${byAddress}.`,
+    byName && `The name matches ${byName}.`,
+  ]
+    .filter(Boolean).join(" ");
 }
 
 function describeEntry({ name, email, student_number }: RosterTable): string {

@@ -10,7 +10,7 @@ export function OwnClaims({ claims, error }: { claims: readonly OwnClaim[]; erro
       <h2 class="font-semibold">Waiting for confirmation</h2>
       <p class="break-words text-[0.9375rem]">
         The staff of <bdi>{claims.map(({ cohortName }) => cohortName).join(" and ")}</bdi>{" "}
-        will match your account with the class list. You can work in the meantime, and your work
+        will check your account against the class list. You can work in the meantime, and your work
         will count. If you have a personal link, open it to skip the wait.
       </p>
       {claims.some(({ needsAddress }) => needsAddress) && (
@@ -22,7 +22,7 @@ export function OwnClaims({ claims, error }: { claims: readonly OwnClaim[]; erro
               type="email"
               required
               autocomplete="email"
-              hint="The class list does not have the address that you gave."
+              hint="Enter the address that is on the class list, so that staff can find you."
               error={error}
             />
           </div>

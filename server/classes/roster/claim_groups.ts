@@ -1,4 +1,4 @@
-/** Arranges a cohort's open claims for the page on which staff settle them. */
+/** Arranges a cohort's open claims for the page "Confirm students". */
 import { findNewestAudit } from "@/server/audit/audit.ts";
 import type { Database, RosterTable } from "@/server/db/schema.ts";
 import { listMembers, type Member } from "./members.ts";

@@ -75,7 +75,7 @@ async function addEntry(transaction: Database, member: MemberKey): Promise<{ id:
 }
 
 /**
- * Returns the entry that a member without one would get. Nobody has verified their address, so it is
+ * Returns the entry that a member without one would get. Their address is unverified, so it is
  * left out if the roster or another member has it: a gradebook would give their scores to that person.
  */
 export async function describeMember(db: Database, member: MemberKey): Promise<RosterEntry> {

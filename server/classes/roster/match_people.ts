@@ -6,15 +6,6 @@ export interface IdentifyingData {
 }
 
 /**
- * A match for a person: the known person who is probably the same, and the data that both have in
- * common.
- */
-export interface PersonMatch<Known> {
-  readonly known: Known;
-  readonly matchedBy: "student number" | "e-mail address" | "name";
-}
-
-/**
  * Matches people with known ones: by student number, otherwise by e-mail address, otherwise by
  * name. A person with several candidates gets no match.
  *
@@ -26,11 +17,11 @@ export function matchPeople<Person extends IdentifyingData, Known extends Identi
   known: readonly Known[],
   cannotBeSame: (person: Person, other: Known) => boolean = haveDifferentStudentNumbers,
   shareOnlyNumber: (person: Person, other: Known) => boolean = differInNameAndAddress,
-): Map<Person, PersonMatch<Known>> {
-  const matches = new Map<Person, PersonMatch<Known>>();
+): Map<Person, Known> {
+  const matches = new Map<Person, Known>();
   const matchedKnownPeople = new Set<Known>();
   const matchBy = (
-    by: PersonMatch<Known>["matchedBy"],
+    by: "student number" | "e-mail address" | "name",
     keyOf: (person: IdentifyingData) => string | undefined,
   ) => {
     const unmatchedKnown = groupBy(known.filter((each) => !matchedKnownPeople.has(each)), keyOf);
@@ -40,7 +31,7 @@ export function matchPeople<Person extends IdentifyingData, Known extends Identi
       if (other === undefined || others.length + more.length > 0) continue;
       if (by === "name" && cannotBeSame(person, other)) continue;
       if (by === "student number" && shareOnlyNumber(person, other)) continue;
-      matches.set(person, { known: other, matchedBy: by });
+      matches.set(person, other);
       matchedKnownPeople.add(other);
     }
   };

@@ -16,19 +16,19 @@ const person = (
   studentNumber,
 });
 
-/** Returns the matches as "name = name (reason)". */
+/** Returns the matches as "name = name". */
 function matches(people: readonly IdentifyingData[], known: readonly IdentifyingData[]): string[] {
   return [...matchPeople(people, known, areDifferentRosterEntries)]
-    .map(([{ name }, match]) => `${name} = ${match.known.name} (${match.matchedBy})`);
+    .map(([{ name }, match]) => `${name} = ${match.name}`);
 }
 
 Deno.test("matchPeople() matches by student number, then address, then name", () => {
   const known = [person("A", "a@x", "1"), person("B", "b@x"), person("C"), person("D", "d@x")];
 
-  assert.deepEqual(matches([person("a", "b@x", "1"), person("b", "B@x"), person("c")], known), [
-    "a = A (student number)",
-    "b = B (e-mail address)",
-    "c = C (name)",
+  assert.deepEqual(matches([person("D", null, "1"), person("C", "B@x"), person("c")], known), [
+    "D = A",
+    "C = B",
+    "c = C",
   ]);
 });
 
@@ -60,7 +60,7 @@ Deno.test("matchPeople() never matches by number alone if name and address diffe
 Deno.test("matchPeople() ignores Brightspace's # and leading zeros in student numbers", () => {
   for (const number of ["#0700101", "700101"]) {
     assert.deepEqual(matches([person("Mira", null, "0700101")], [person("M", null, number)]), [
-      "Mira = M (student number)",
+      "Mira = M",
     ]);
   }
 });

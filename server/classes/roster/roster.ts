@@ -154,7 +154,7 @@ export async function placeOnRoster(
   const rows = (await listRoster(transaction, cohortId)).map(toRosterRow);
   const unclaimedEntries = rows.filter((row) => row.learnerId === null);
   const existingEntry = rows.find((row) => row.learnerId === learnerId) ??
-    matchPeople([entry], unclaimedEntries, areDifferentRosterEntries).get(entry)?.known;
+    matchPeople([entry], unclaimedEntries, areDifferentRosterEntries).get(entry);
   const data = {
     name: existingEntry?.name ?? entry.name,
     email: existingEntry?.email ?? entry.email,
@@ -186,7 +186,7 @@ async function createImportPlan(
   const matches = matchPeople(entries, rows, areDifferentRosterEntries, haveOnlyNumberInCommon);
   const index = indexRoster(rows);
   const plannedEntries = entries.map((entry) => {
-    const row = matches.get(entry)?.known;
+    const row = matches.get(entry);
     return row === undefined ? planNewEntry(entry, index) : planKnownEntry(entry, row, index);
   });
   const sections = new Map(rows.map(({ id, section }) => [id, section]));

@@ -46,7 +46,7 @@ export async function changeRosterEntry(
 }
 
 /**
- * Merges two rows of the same person, of whom at most one has joined. The first one's data wins,
+ * Merges two rows of the same person. At most one may have an account. The first one's data wins,
  * and the second one adds missing fields.
  *
  * @throws LoweredScoresError if the merge lowers a score but must not. Then nothing changes.

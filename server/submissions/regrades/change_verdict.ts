@@ -22,7 +22,7 @@ interface Cause {
   readonly final?: Outcome;
 }
 
-/** Replaces a verdict and all that is computed from it. Tells the learner if the result differs. */
+/** Replaces a verdict and everything derived from it. Tells the learner if the result differs. */
 export async function changeVerdict(
   transaction: Database,
   next: StoredVerdict,

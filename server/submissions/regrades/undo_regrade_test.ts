@@ -66,7 +66,7 @@ function withPass(body: (db: Database, ids: { cohortId: string; id: string }) =>
   });
 }
 
-/** Reads the verdicts, and all that is computed from them. */
+/** Reads the verdicts and everything derived from them. */
 async function readResults(db: Database): Promise<string[]> {
   const tables = [
     "verdicts",

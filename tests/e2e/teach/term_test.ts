@@ -201,7 +201,7 @@ async function regrade(page: Page): Promise<void> {
 
 /** Returns the scores in the exported table, by name. */
 async function readTable(page: Page, home: string): Promise<Map<string, number>> {
-  // The course does not list those who came by the join code.
+  // The course does not list the students who used the join code.
   await page.goto(`${home}/exports`);
   await page.getByRole("link", { name: "Confirm students" }).click();
   for (const name of joiningStudents) {

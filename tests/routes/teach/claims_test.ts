@@ -196,9 +196,9 @@ Deno.test("a first account keeps waiting after a second one has got the last ent
     await course.list("Bob Ray", "bob@uni.example");
     const mel = await course.claim("Mel", ADA);
     const page = await course.read(CLAIMS);
-    assert.match(page, /by single sign-on, which is proof/);
+    assert.match(page, /used the personal link or single sign-on/);
     assert.match(page, new RegExp(`name="claim-${first.id}".*?value="${entryId} Ada"`, "s"));
-    assert.doesNotMatch(await course.read("/account", mel.cookie), /does not have the address/);
+    assert.doesNotMatch(await course.read("/account", mel.cookie), /university e-mail address/);
   }));
 
 Deno.test("a new account with a removed student's address is no clear match", () =>

@@ -1,4 +1,4 @@
-/** Two classes with a student in common. All that only the seminar's staff may see is a `SECRET`. */
+/** Two classes with a student in common. `SECRET` marks the seminar's private data. */
 import { ROOT } from "@/files/root.ts";
 import { sendAnnouncement } from "@/server/classes/announcements.ts";
 import { markCheckoff } from "@/server/classes/checkoffs/checkoffs.ts";

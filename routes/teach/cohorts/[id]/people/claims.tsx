@@ -100,8 +100,8 @@ function ClaimSections(
   return (
     <>
       <p class="mt-4 max-w-[75ch] text-[0.9375rem] text-muted">
-        These students joined with the join code, and typed a name and address that the site cannot
-        verify. They can already work. Once you confirm one, their scores go to the roster entry,
+        The site cannot tell for sure who these students are, since anybody can type a name or an
+        address. They can already work. Once you confirm one, their scores go to the roster entry,
         and they get its section and extensions.
         {clear.length > 0 && unclear.length > 0 &&
           " Some cases at the end of the page need your decision."}

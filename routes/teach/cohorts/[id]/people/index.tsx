@@ -125,7 +125,7 @@ export default define.page<typeof handler>(({ data, state, url }) => {
             {describeWaiting(claimCount)}
           </a>
           <span class="text-[0.9375rem] text-muted">
-            . Until you confirm them, their roster rows say “not joined”.
+            . Until then, they are listed separately from the roster.
           </span>
         </p>
       )}
