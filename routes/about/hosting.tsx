@@ -14,7 +14,7 @@ export default define.page(() => (
         You need Linux, two cores, 2 GB of memory, and Node 26 or later. In a copy of Truthlab's
         source, run:
       </p>
-      <pre class="whitespace-pre-wrap rounded-lg bg-sunken px-4 py-3 text-sm"><code>npx --yes deno@2.9.10 --quiet task start</code></pre>
+      <pre class="whitespace-pre-wrap rounded-lg bg-sunken px-4 py-3 text-sm"><code>npx --yes deno@2.9.11 --quiet task start</code></pre>
       <p>
         This serves the course and its grader, and prints a link to the instructor's pages. Once it
         runs, the site needs no internet access and no database server.

@@ -1,7 +1,7 @@
 /** Ends a command with one line of advice on a system that cannot run it. Works in Node and Deno. */
 import process from "node:process";
 
-const DENO_VERSION_MIN = "2.9.10";
+const DENO_VERSION_MIN = "2.9.11";
 
 export function refuseWindows() {
   if (process.platform !== "win32") return;

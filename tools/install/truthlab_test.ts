@@ -64,7 +64,7 @@ Deno.test("a task on Windows or an older Deno gets one line of advice, and start
     `Object.defineProperty(globalThis, "Deno", { value: { ...Deno, version: { deno: "${deno}" } } })`;
   const systems = [
     [`Object.defineProperty(process, "platform", { value: "win32" })`, /^.*Use WSL.*\n$/],
-    [useVersion("2.8.3"), /^Truthlab needs Deno 2\.9\.10 .* 2\.8\.3.*\n$/],
+    [useVersion("2.8.3"), /^Truthlab needs Deno 2\.9\.11 .* 2\.8\.3.*\n$/],
     [useVersion("2.10.0"), /Requires (?:--allow-)?run/],
   ] as const;
   for (const [setup, message] of systems) {
