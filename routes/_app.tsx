@@ -8,7 +8,7 @@ import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { isPlatformPage } from "@/server/site/platform_pages.ts";
 import { listPreloadedFontUrls } from "@/server/chapter/fonts.ts";
-import { VERSION } from "@/server/site/version.ts";
+import { VERSION } from "@/server/version.ts";
 import FormKeys from "@/islands/FormKeys.tsx";
 import LocalTimes from "@/islands/LocalTimes.tsx";
 import Notices from "@/islands/Notices.tsx";

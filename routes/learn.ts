@@ -2,7 +2,7 @@ import { packTar } from "modern-tar";
 import { ROOT } from "@/files/root.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { define } from "@/server/site/define.ts";
-import { VERSION } from "@/server/site/version.ts";
+import { VERSION } from "@/server/version.ts";
 
 export const config = { routeOverride: "/learn.tgz" };
 

@@ -17,9 +17,14 @@ export async function exitOnError<Result>(run: () => Result | Promise<Result>): 
 /** Says what happened and what to do, if the operator can mend an error. All others are bugs. */
 export function explainToOperator(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  const noSpace = [error, error.cause].find((each) => NO_SPACE_MESSAGES.test(String(each)));
+  const noSpace = [error, error.cause].find(isDiskFull);
   if (noSpace instanceof Error) return `The disk is full: free some space (${noSpace.message})`;
   return isErrorForOperator(error) ? error.message : undefined;
+}
+
+/** Returns whether the file system or SQLite has thrown an error for lack of space. */
+export function isDiskFull(error: unknown): boolean {
+  return NO_SPACE_MESSAGES.test(String(error));
 }
 
 /** Returns true for errors whose message is meant for the operator. */

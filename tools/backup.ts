@@ -1,9 +1,9 @@
 /** Backs up the data folder while the site runs. See `deno task backup --help`. */
 import { existsSync } from "node:fs";
-import { BackupError } from "./backup/backup_error.ts";
-import { makeBackup } from "./backup/make_backup.ts";
-import { DATA_FOLDER_FILES, OWN_EXERCISES_FOLDER } from "./backup/manifest.ts";
-import { locateOwnExercises } from "./backup/own_exercises.ts";
+import { BackupError } from "@/server/backups/backup_error.ts";
+import { makeBackup } from "@/server/backups/make_backup.ts";
+import { DATA_FOLDER_FILES, OWN_EXERCISES_FOLDER } from "@/server/backups/manifest.ts";
+import { listOwnFiles, locateOwnExercises } from "./backup/own_exercises.ts";
 import { readSettingsForBackup } from "./backup/read_settings_for_backup.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE } from "./terminal/usage_error.ts";
@@ -25,7 +25,8 @@ await runCommand({
   async run(_, [file = defaultFileName()]) {
     const { dataDir } = readSettingsForBackup();
     const ownFolder = locateOwnExercises();
-    const { files } = await makeBackup(dataDir, file, ownFolder);
+    const own = { folder: ownFolder, paths: listOwnFiles(ownFolder) };
+    const { files } = await makeBackup(dataDir, file, own);
     const totalBytes = files.reduce((sum, each) => sum + each.bytes, 0);
     const names = files.map(({ name }) => name).filter((name) => DATA_FOLDER_FILES.includes(name));
     console.log(`${file}: ${names.join(", ")}, ${totalBytes} bytes`);

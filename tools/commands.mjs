@@ -110,6 +110,15 @@ export const COMMANDS = {
     needsSettings: true,
     installed: { summary: "grade submissions for sites that share a database", isService: true },
   },
+  migrate: {
+    flags: [
+      "--allow-read=$project,$databaseSocket,$databaseFiles",
+      "--allow-write=$databaseSocket",
+      "--allow-net=$databaseHost",
+      "--allow-env=$settings,$postgresVariables",
+    ],
+    installed: { summary: "upgrade a PostgreSQL database to this version", ignoresExercises: true },
+  },
   "migrate:postgres": {
     flags: [...ANY_FILE, "--allow-net=$databaseHost", "--allow-env=$settings,$postgresVariables"],
     installed: { summary: "move the site's data to PostgreSQL", ignoresExercises: true },

@@ -15,7 +15,7 @@ import { loadCheckoutRuntime } from "./exercise/load_checkout_runtime.ts";
 import { ANY_LANGUAGE } from "./exercise/program_file.ts";
 import { createCheckCommand } from "./exercise/public_checks.ts";
 import { watchProgram } from "./exercise/watch_program.ts";
-import { quoteArgument } from "./terminal/quote_argument.ts";
+import { quoteArgument } from "@/server/quote_argument.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 

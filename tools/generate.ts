@@ -2,7 +2,7 @@
  * Fills the database with a large class, for trying out the site. See `deno task generate --help`.
  */
 import { ROOT } from "@/files/root.ts";
-import { openDatabase } from "@/server/db/open_database.ts";
+import { openUpgradedDatabase } from "@/server/backups/upgrade_database.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { readSettings } from "@/server/site/settings.ts";
@@ -46,7 +46,7 @@ await runCommand({
     const seed = readCount("seed", values.seed);
     const settings = readSettings();
     await prepareDataDir(settings.dataDir);
-    const db = await openDatabase(settings.dataDir, settings.databaseUrl);
+    const db = await openUpgradedDatabase(settings.dataDir, settings.databaseUrl);
     const examples = values["without-examples"] ? undefined : await gradeExamples();
     const options = { learners, submissions, seed, examples };
     const id = await generateClass(db, { root: ROOT, currentSlug: CURRENT_SLUG, ...options });

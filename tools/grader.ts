@@ -4,7 +4,7 @@
  */
 import { ROOT } from "@/files/root.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
-import { waitForDatabase } from "@/server/db/wait_for_database.ts";
+import { waitForDatabase } from "@/server/site/wait_for_database.ts";
 import { exitOnError } from "@/server/start_error.ts";
 import { startGradingService } from "@/server/submissions/grading_service.ts";
 import { createGradingOptions, readSettings } from "@/server/site/settings.ts";

@@ -1,7 +1,7 @@
 /** Moves a SQLite database to PostgreSQL. See `deno task migrate:postgres --help`. */
+import { openUpgradedDatabase } from "@/server/backups/upgrade_database.ts";
 import { lockDatabase } from "@/server/db/lock_database.ts";
 import { DATABASE_MOVED_FILE, markDatabaseMoved } from "@/server/db/moved_database.ts";
-import { openDatabase } from "@/server/db/open_database.ts";
 import { readSettings } from "@/server/site/settings.ts";
 import { copyTables, MigrationError } from "./backup/copy_tables.ts";
 import { runCommand } from "./terminal/run_command.ts";
@@ -31,8 +31,8 @@ async function migrateToPostgres(): Promise<void> {
   }
   // Check that no site is running: it would keep writing to the old file.
   lockDatabase(dataDir)();
-  const source = await openDatabase(dataDir);
-  const target = await openDatabase(dataDir, databaseUrl);
+  const source = await openUpgradedDatabase(dataDir);
+  const target = await openUpgradedDatabase(dataDir, databaseUrl);
   try {
     await copyTables(source, target, ({ table, rows }) => {
       console.log(`${table.padEnd(20)} ${String(rows).padStart(8)} rows, all equal`);

@@ -16,7 +16,7 @@ import { createMutantDraft, readProgramName, saveMutants } from "./mutants/draft
 import { findBreakingLabRun } from "./mutants/find_breaking_lab_run.ts";
 import { createVariantDraft, saveVariant } from "./mutants/variant_drafts.ts";
 import { writeSignatures } from "./mutants/write_signatures.ts";
-import { quoteArgument } from "./terminal/quote_argument.ts";
+import { quoteArgument } from "@/server/quote_argument.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 

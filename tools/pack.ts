@@ -1,5 +1,5 @@
 import { ROOT } from "@/files/root.ts";
-import { VERSION } from "@/server/site/version.ts";
+import { VERSION } from "@/server/version.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { LICENSES_PATH } from "./build/collect_licenses.ts";
 import { COMMANDS, INSTALLED_COMMANDS, locateSource } from "./commands.mjs";

@@ -12,8 +12,9 @@ const readStarter: Places["readStarter"] = (slug, language) =>
     .catch(() => undefined);
 
 await runCommand(
-  createRealCommand("deno task real", { cwd: Deno.cwd(), readStarter }, {
-    nodeCommand: checkoutNodeCommand,
-    loadRuntime: loadCheckoutRuntime,
-  }),
+  createRealCommand(
+    "deno task real",
+    { cwd: Deno.cwd(), readStarter },
+    { nodeCommand: checkoutNodeCommand, loadRuntime: loadCheckoutRuntime },
+  ),
 );

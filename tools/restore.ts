@@ -1,7 +1,7 @@
 /** Restores a backup to the data folder. See `deno task restore --help`. */
 import { existsSync } from "node:fs";
-import { BackupError } from "./backup/backup_error.ts";
-import { OWN_EXERCISES_FOLDER } from "./backup/manifest.ts";
+import { BackupError } from "@/server/backups/backup_error.ts";
+import { OWN_EXERCISES_FOLDER } from "@/server/backups/manifest.ts";
 import { locateOwnExercises, placeOwnExercises } from "./backup/own_exercises.ts";
 import { restoreBackup } from "./backup/restore_backup.ts";
 import { readSettingsForBackup } from "./backup/read_settings_for_backup.ts";

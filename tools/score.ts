@@ -19,7 +19,7 @@ import {
   sumGraderScores,
   writeGraderScores,
 } from "@/server/submissions/grader_score/score.ts";
-import { VERSION } from "@/server/site/version.ts";
+import { VERSION } from "@/server/version.ts";
 import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
 import { assertKnownSlugs, readExerciseFolders } from "./check/exercise_folders.ts";
 import {

@@ -34,7 +34,7 @@ import { deleteLearner, deleteLearnerRows } from "@/server/accounts/learner_reco
 import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { separateAccount } from "@/server/classes/roster/roster_entries.ts";
 import type { VerdictKind } from "@/lib/verdict_change.ts";
-import releases from "@/tools/pack/releases.json" with { type: "json" };
+import releases from "@/server/backups/releases.json" with { type: "json" };
 import { type ArchiveImports, openArchiveServices } from "./archive_imports.ts";
 import { listUnfinishedImports } from "./imported_cohorts.ts";
 import { readCohortArchive } from "./read_cohort_archive.ts";
@@ -60,10 +60,14 @@ function verdict(slug: string, score: number) {
 
 /** Creates a cohort with rows in all its tables. */
 async function makeCohort(db: Database): Promise<string> {
-  const id = await createCohort(db, {
-    ...{ name: "Autumn", timeZone: "Europe/Berlin", lateRule: "percent", latePercent: 10 },
-    ...{ hiddenNames: "failed", solutionsOpen: "due" },
-  }, { actorId: "eve", slugs: ["x", "y"] });
+  const id = await createCohort(
+    db,
+    {
+      ...{ name: "Autumn", timeZone: "Europe/Berlin", lateRule: "percent", latePercent: 10 },
+      ...{ hiddenNames: "failed", solutionsOpen: "due" },
+    },
+    { actorId: "eve", slugs: ["x", "y"] },
+  );
   const due = "2026-11-20T10:00:00.000Z";
   await setCohortExercise(db, { cohort_id: id, slug: "x", opens_at: null, due_at: due }, "eve");
   const { join_code } = (await findCohort(db, id))!;

@@ -130,21 +130,41 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0060_roster_proof": rosterProof,
 };
 
-/**
- * Applies all missing migrations in one transaction. If none is missing, it takes no lock.
- *
- * @throws DatabaseError if the database is newer than the program, or a migration fails.
- */
-export async function migrate(db: Kysely<never>): Promise<void> {
-  const applied = await listAppliedMigrations(db);
-  const unknownMigration = applied.find((name) => !Object.hasOwn(MIGRATIONS, name));
-  if (unknownMigration !== undefined) {
-    throw new DatabaseError(
-      `The database was made by a newer version of this program (it has migration ${unknownMigration}): ` +
-        "update the program, or restore a backup from before the upgrade",
+/** Number of this program's last migration. */
+export const LAST_MIGRATION = Math.max(...Object.keys(MIGRATIONS).map((name) => parseInt(name)));
+
+/** Thrown if the database has tables of another version of the program. */
+export class DatabaseVersionError extends DatabaseError {
+  /** Number of the database's last migration. */
+  readonly migration: number;
+
+  constructor(readonly age: "older" | "newer", lastMigration: string) {
+    super(
+      age === "older"
+        ? "The database was made by an older version of this program: start the site to upgrade it"
+        : `The database was made by a newer version of this program (it has migration ${lastMigration}): ` +
+          "update the program, or restore a backup from before the upgrade",
     );
+    this.migration = parseInt(lastMigration);
   }
-  if (applied.length === Object.keys(MIGRATIONS).length) return;
+}
+
+/** Returns how the database differs from the program. Undefined if it is empty or up to date. */
+export async function findVersionError(
+  db: Kysely<never>,
+): Promise<DatabaseVersionError | undefined> {
+  const applied = await listAppliedMigrations(db);
+  const last = applied.toSorted().at(-1)!;
+  if (applied.some((name) => !Object.hasOwn(MIGRATIONS, name))) {
+    return new DatabaseVersionError("newer", last);
+  }
+  const isOlder = applied.length > 0 && applied.length < Object.keys(MIGRATIONS).length;
+  return isOlder ? new DatabaseVersionError("older", last) : undefined;
+}
+
+/** Applies all missing migrations in one transaction. If none is missing, it takes no lock. */
+export async function migrate(db: Kysely<never>): Promise<void> {
+  if ((await listAppliedMigrations(db)).length === Object.keys(MIGRATIONS).length) return;
   const database = db as unknown as Database;
   // The dialect for SQLite starts its own transaction.
   await (isPostgres(database) ? inTransaction(database, runMigrator) : runMigrator(database));

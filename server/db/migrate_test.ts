@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { Kysely, sql } from "kysely";
 import { type Migration, Migrator } from "kysely/migration";
 import { listFolder } from "@/files/hash_files.ts";
+import { migrate } from "./migrate.ts";
 import { DATABASE_FILE, openDatabase } from "./open_database.ts";
 import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 
@@ -21,6 +22,7 @@ async function upgrade(lastMigration: string, createdAt: string) {
   await sql`insert into cohorts (id, name, time_zone, join_code, created_at, late_rule, late_percent,
     hidden_names, solutions_open) values ('c', 'C', 'UTC', 'X', ${createdAt}, 'mark', 10, 'all', 'passed')`
     .execute(old);
+  await migrate(old);
   await old.destroy();
   const db = await openDatabase(dataDir);
   const [cohort] = await db.selectFrom("cohorts").selectAll().execute();

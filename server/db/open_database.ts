@@ -1,7 +1,7 @@
 import { Kysely, sql, type SqliteDatabase } from "kysely";
 import type { Database } from "./schema.ts";
 import { DatabaseError, describeDatabaseError } from "./database_error.ts";
-import { migrate } from "./migrate.ts";
+import { DatabaseVersionError, findVersionError, migrate } from "./migrate.ts";
 import { assertDatabaseNotMoved } from "./moved_database.ts";
 import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 
@@ -9,9 +9,10 @@ import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 export const DATABASE_FILE = "truthlab.sqlite";
 
 /**
- * Opens a database and applies missing migrations. Uses the PostgreSQL server at `url`, or the file
- * in the data folder, which is created if it is missing.
+ * Opens a database, and creates the tables of an empty one. Uses the PostgreSQL server at `url`, or
+ * the file in the data folder, which is created if it is missing.
  *
+ * @throws DatabaseVersionError if it needs an upgrade: see `openUpgradedDatabase`.
  * @throws DatabaseError with a one-line message for the operator.
  */
 export async function openDatabase(dataDir: string, url?: string): Promise<Database> {
@@ -25,11 +26,14 @@ export async function connectToPostgres(url: string, silenceMsMax?: number): Pro
   return new Kysely({ dialect: createPostgresDialect(url, silenceMsMax) });
 }
 
-async function openPostgresDatabase(url: string): Promise<Database> {
+/** @param upgrades whether to migrate the tables of an older version. */
+export async function openPostgresDatabase(url: string, upgrades = false): Promise<Database> {
   const db = await connectToPostgres(url);
   try {
     await checkPostgresVersion(db);
     await checkPostgresEncoding(db);
+    const versionError = await findVersionError(db as unknown as Kysely<never>);
+    if (versionError?.age === "newer" || (versionError && !upgrades)) throw versionError;
     await migrate(db as unknown as Kysely<never>);
     return db;
   } catch (error) {
@@ -76,6 +80,8 @@ async function openSqliteDatabase(dataDir: string): Promise<Database> {
     createPrivateFile(path);
     const database = openSqlite(path);
     db = new Kysely({ dialect: new AtomicSqliteDialect({ database }) });
+    const versionError = await findVersionError(db as unknown as Kysely<never>);
+    if (versionError !== undefined) throw versionError;
     checkDatabaseHealth(database);
     await migrate(db as unknown as Kysely<never>);
     return db;
@@ -118,7 +124,9 @@ const SQLITE_ERROR_REASONS: Readonly<Record<string, string>> = {
   "file is not a database": "it is not a database: move it away, or restore the last backup",
 };
 
-function describeSqliteError(error: unknown, path: string): Error {
+/** Returns an error whose message tells the operator what is wrong with the database at `path`. */
+export function describeSqliteError(error: unknown, path: string): Error {
+  if (error instanceof DatabaseVersionError) return error;
   if (error instanceof DatabaseError) {
     return new DatabaseError(`${error.message} (${path})`, { cause: error });
   }

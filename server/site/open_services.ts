@@ -13,7 +13,6 @@ import { createTicketService } from "@/server/http/tickets.ts";
 import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
 import { followTimeZoneRules } from "@/server/classes/due_times/follow_time_zone_rules.ts";
 import { readRosterInChild } from "@/server/classes/roster/read_in_child.ts";
-import { waitForDatabase } from "@/server/db/wait_for_database.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { startGradingService } from "@/server/submissions/grading_service.ts";
 import { createShareService } from "@/server/submissions/shares/shares.ts";
@@ -23,6 +22,7 @@ import type { Services } from "./state.ts";
 import { createMetrics } from "./metrics.ts";
 import { createGradingOptions, type Settings } from "./settings.ts";
 import { prepareDataDir } from "./serve.ts";
+import { waitForDatabase } from "./wait_for_database.ts";
 import { setLogDestination, writeLog } from "./write_log.ts";
 import { removeOutdatedSamples } from "./sample/sample_classes.ts";
 

@@ -7,7 +7,7 @@ import { listenForStop } from "./listen_for_stop.ts";
 import { isOutOfFiles, OUT_OF_FILES_LOG_LINE } from "./open_files.ts";
 import type { Settings } from "./settings.ts";
 import { formatStartForLog, formatStartForTerminal } from "./start_message.ts";
-import { VERSION } from "./version.ts";
+import { VERSION } from "../version.ts";
 import { writeLog } from "./write_log.ts";
 
 const HELP_TEXT = `Serves the site until Ctrl-C, and prints its address.

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { listFiles } from "@/files/hash_files.ts";
 import { readGraderScores } from "@/server/submissions/grader_score/score.ts";
-import { VERSION } from "@/server/site/version.ts";
+import { VERSION } from "@/server/version.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { copyFiles } from "@/tests/support/copy_files.ts";
 import { SLUG, tryInstalledProgram } from "./try_installed_program.ts";
@@ -111,6 +111,7 @@ const STEPS = {
     await task("bench engine-bundle");
     await task("ok --help");
     await task("submit --help");
+    await task("migrate", 1);
     await task("migrate:postgres", 1);
   },
 

@@ -6,7 +6,7 @@ import { runTask } from "@/tests/server/run_task.ts";
 import { computeTaskPermissions } from "@/tests/server/start_site.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import type { GradescopeResults } from "@/tools/grade/to_gradescope.ts";
-import { quoteArgument } from "@/tools/terminal/quote_argument.ts";
+import { quoteArgument } from "@/server/quote_argument.ts";
 
 const [STRING, NUMBER, OBJECT] = ["string", "number", "object"].map((type) => ({ type }));
 const FORMAT = { enum: ["text", "html", "simple_format", "md", "ansi"] };

@@ -150,10 +150,11 @@ Deno.test("the public checks explain a failure on Node", async () => {
   const env = { PATH: Deno.env.get("PATH")! };
   const starter = await Deno.readTextFile("exercises/raft-kv/starter.ts");
 
-  const outcome = await startPublicChecks({ ...command, env }, {
-    language: "typescript",
-    source: starter,
-  }, () => {}).outcome;
+  const outcome = await startPublicChecks(
+    { ...command, env },
+    { language: "typescript", source: starter },
+    () => {},
+  ).outcome;
 
   assert.equal("verdict" in outcome ? outcome.verdict : JSON.stringify(outcome), "failed");
 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { stripVTControlCharacters } from "node:util";
 import { collectOutput } from "@/tests/server/start_site.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
-import { quoteArgument } from "@/tools/terminal/quote_argument.ts";
+import { quoteArgument } from "@/server/quote_argument.ts";
 
 const COMMAND_MS_MAX = 3 * PATIENCE_MS;
 

@@ -96,7 +96,7 @@ export async function tryInstalledProgram(t: Deno.TestContext, folder: string, {
     await truthlab("token");
     await truthlab("backup installed.tar");
     await truthlab("restore installed.tar --replace");
-    await truthlab("migrate:postgres", 1);
+    for (const name of ["migrate", "migrate:postgres"]) await truthlab(name, 1);
     await truthlab(`grade gcounter '${folder}/exercises/gcounter/starter.ts' --json > v.json`, 1);
     await truthlab("replay v.json");
     const starter = `${folder}/exercises/raft-election/python/starter.py`;

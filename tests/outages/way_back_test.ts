@@ -1,16 +1,17 @@
 /**
- * Runs the manual's own lines for a backup, an upgrade, the way back, and all of that again. The old
- * version is its data: it serves nothing here, and the current one makes and restores its backups.
+ * Runs the lines that the manual and the site give for a backup and for the way back from an upgrade.
+ * The old version is its data: it serves nothing here.
  */
 import assert from "node:assert/strict";
-import { DatabaseSync } from "node:sqlite";
 import { sql } from "kysely";
 import { Migrator } from "kysely/migration";
 import { listFiles } from "@/files/hash_files.ts";
-import { connectToPostgres, DATABASE_FILE } from "@/server/db/open_database.ts";
+import { describeWayBack } from "@/server/backups/upgrade_messages.ts";
+import { connectToPostgres } from "@/server/db/open_database.ts";
 import { runTask } from "@/tests/server/run_task.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { readManualLines } from "@/tests/support/read_manual_lines.ts";
+import { dumpDatabase, listNames, unpackRelease } from "@/tests/support/storage/released_data.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { POSTGRES, startOwnPostgres } from "./own_postgres.ts";
 
@@ -18,10 +19,10 @@ import { POSTGRES, startOwnPostgres } from "./own_postgres.ts";
 const PROGRAMS = `
 data() { name="$1"; shift; "$DENO" run -RWE --config "$PROJECT/deno.json" "$PROJECT/tools/$name.ts" "$@"; }
 truthlab() { if [ "$1" = start ]; then echo started; else data "$@"; fi; }
-npx() { shift 3; truthlab "$@"; }
+npx() { shift 4; truthlab "$@"; }
 alias truthlab-task=data
-systemctl() { case "$1" in *start) echo started ;; esac; }
-npm() { :; }; git() { :; }; cp() { :; }
+alias deploy/install.sh="echo started; :"
+systemctl() { :; }; npm() { :; }; git() { :; }
 deno() { if [ "$2" = --quiet ]; then shift 2; data "$@"; fi; }
 podman() {
   case "$1" in
@@ -83,41 +84,24 @@ async function useNewVersion({ env }: Host): Promise<void> {
   assert.equal(await site.stop(), 0);
 }
 
-/** Returns the tables of a data folder, with their rows. */
-function readSqlite(dataDir: string): unknown {
-  using db = new DatabaseSync(`${dataDir}/${DATABASE_FILE}`);
-  return db.prepare("select name, sql from sqlite_schema where type = 'table' order by name").all()
-    .map((table) => [table, db.prepare(`select * from "${table.name}"`).all()]);
-}
+for (const installation of ["clone", "npm", "service", "container"] as const) {
+  Deno.test(`the printed way back (${installation}) restores SQLite exactly, each time`, async () => {
+    const DATA_DIR = await unpackRelease("1.5.0");
+    const host = { folder: await Deno.makeTempDir(), env: { DATA_DIR } };
+    const before = dumpDatabase(DATA_DIR);
 
-const INSTALLATION_HEADINGS = [
-  "Installed with npm from a clone",
-  "Installed with npm from a package",
-  "Started with npx in a clone",
-  "System service",
-  "Container",
-];
-
-for (const heading of INSTALLATION_HEADINGS) {
-  Deno.test(`the way back under "${heading}" restores SQLite exactly`, async () => {
-    const read = (text: string) => readManualLines("docs/upgrading.md", heading, text);
-    const folder = await Deno.makeTempDir();
-    const host = { folder, env: { DATA_DIR: `${folder}/data` } };
-    const packed = (await Deno.open("tests/releases/1.0.0.backup.tar.gz")).readable;
-    await Deno.writeFile(`${folder}/old`, packed.pipeThrough(new DecompressionStream("gzip")));
-    await runTask("restore", [`${folder}/old`], host.env);
-    const before = readSqlite(host.env.DATA_DIR);
-
-    for (const _round of [1, 2]) {
-      const [, file] = (await follow(read("backup"), host))
-        .match(/^(\S+\.tar): .*\nstarted\n$/)!;
+    for (const round of [1, 2]) {
       await useNewVersion(host);
-      assert.notDeepEqual(readSqlite(host.env.DATA_DIR), before);
+      assert.notDeepEqual(dumpDatabase(DATA_DIR), before);
+      const backups = listNames(DATA_DIR).filter((name) => name.endsWith(".tar"));
+      assert.equal(backups.length, round);
+      const text = describeWayBack(DATA_DIR, `${DATA_DIR}/${backups.at(-1)}`, 53, installation);
 
-      const output = await follow(read("restore").replace("FILE", file), host);
+      const output = await follow(text.replace(/^\S.*/gm, ""), host);
 
+      assert.match(text, /^ .*af880499/m);
       assert.match(output, /\nstarted\n$/);
-      assert.deepEqual(readSqlite(host.env.DATA_DIR), before);
+      assert.deepEqual(dumpDatabase(DATA_DIR), before);
     }
   });
 }
@@ -130,14 +114,14 @@ Deno.test("a container's second backup has the new data, and each one can be res
   for (const day of [0, 1]) {
     await useNewVersion(host);
     await follow(`date() { echo ${day}; }\n${read("backup")}`, host);
-    states.push(readSqlite(host.env.DATA_DIR));
+    states.push(dumpDatabase(host.env.DATA_DIR));
   }
 
   for (const [day, state] of states.entries()) {
     const output = await follow(read("restore").replace("FILE", `truthlab-${day}.tar`), host);
 
     assert.match(output, /\nstarted\n$/);
-    assert.deepEqual(readSqlite(host.env.DATA_DIR), state);
+    assert.deepEqual(dumpDatabase(host.env.DATA_DIR), state);
   }
   assert.deepEqual((await listFiles(folder, ["volume"])).filter((path) => /\.tar$/.test(path)), []);
 });
@@ -191,6 +175,7 @@ Deno.test("the way back from an upgrade restores PostgreSQL exactly, or changes 
 
   for (const round of [1, 2]) {
     await follow(read("pg_dump"), host);
+    assert.equal((await runTask("migrate", [], env)).code, 0);
     await useNewVersion(host);
     assert.notEqual(await dump(), before);
 

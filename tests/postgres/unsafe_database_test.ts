@@ -2,7 +2,11 @@
 import assert from "node:assert/strict";
 import { sql } from "kysely";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { connectToPostgres, openDatabase } from "@/server/db/open_database.ts";
+import {
+  connectToPostgres,
+  openDatabase,
+  openPostgresDatabase,
+} from "@/server/db/open_database.ts";
 import { statusOfError } from "@/server/http/describe_error.ts";
 import { withDatabase } from "../support/storage/test_storage.ts";
 
@@ -17,7 +21,7 @@ Deno.test("a database from an incomplete restore is refused", () =>
   withDatabase(async (db, { url }) => {
     await sql`delete from kysely_migration where name >= '0028'`.execute(db);
 
-    await assert.rejects(openDatabase("", url), /restore the backup again/);
+    await assert.rejects(openPostgresDatabase(url, true), /restore the backup again/);
   }));
 
 Deno.test("a transaction tells the server to end it if its process stalls", () =>

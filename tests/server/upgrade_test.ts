@@ -12,7 +12,7 @@ import { decodeSharedRun } from "@/lib/decode_shared_run.ts";
 import { refreshStandings } from "@/server/classes/grades/standings.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { unpackBackup } from "@/tools/backup/unpack_backup.ts";
-import releases from "@/tools/pack/releases.json" with { type: "json" };
+import releases from "@/server/backups/releases.json" with { type: "json" };
 import { createBrowserClient } from "./create_browser_client.ts";
 import { runTask } from "./run_task.ts";
 import { startSite } from "./start_site.ts";
@@ -143,7 +143,7 @@ for (const version of VERSIONS) {
   Deno.test(`the backup of ${version} opens with all its rows, accounts and grades`, async () => {
     const folder = await Deno.makeTempDir();
     const dataDir = await restore(version, folder);
-    // Restoring has migrated the data, so only the backup shows what the release stored.
+    // The site migrates the data, so only the backup shows what the release stored.
     const original = await Deno.makeTempDir({ dir: folder });
     await unpackBackup(`${folder}/backup.tar`, original);
     const rowCounts = query(original, "select name from sqlite_master where type = 'table'")

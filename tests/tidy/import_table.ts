@@ -157,8 +157,16 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
   // A learner's way through the sections, games and exercises.
   path: ["learner_stops.ts", "stops.ts"],
   // Sign-in, sessions and tokens; merging, exporting and deleting a learner's data.
-  accounts: ["account_context.ts", "account_queries.ts", "accounts.ts", "relying_party.ts"],
-  lti: [],
+  accounts: [
+    "account_context.ts",
+    "account_queries.ts",
+    "accounts.ts",
+    "instructor_token.ts",
+    "relying_party.ts",
+  ],
+  lti: ["lti_key.ts"],
+  // Writing backups, and the upgrade of a database, which begins with one.
+  backups: [],
   // Settings, startup, middleware, access rules and metrics.
   site: [],
 };
@@ -369,7 +377,7 @@ function findComplaint(
     return "server may import only components from islands: move what both use to lib";
   }
   if (home === targetFolder) return undefined;
-  if (path === "server/site/version.ts" && target.path === "deno.json") return undefined;
+  if (path === "server/version.ts" && target.path === "deno.json") return undefined;
   if (NEVER_IMPORTED.includes(targetFolder)) return `nobody imports ${targetFolder}`;
   if (mayImport(rule, target.path, isTypeOnly)) return undefined;
   return `${home} may import ${listOf(rule.may)}, since ${rule.because}`;

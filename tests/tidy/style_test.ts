@@ -107,6 +107,7 @@ const SQLITE_TESTS = [
   "server/db/open_database_test.ts",
   "tests/postgres/copy_tables_test.ts",
   "tests/server/backup_test.ts",
+  "server/backups/upgrade_database_test.ts",
   "tools/backup/backup_test.ts",
   "server/db/migrate_test.ts",
   "tests/server/upgrade_test.ts",

@@ -14,7 +14,7 @@ import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
 import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { findSubmission } from "@/server/submissions/submissions.ts";
 import { ROOT } from "@/files/root.ts";
-import { makeBackup } from "./make_backup.ts";
+import { makeBackup } from "@/server/backups/make_backup.ts";
 import { listOwnFiles, placeOwnExercises } from "./own_exercises.ts";
 import { restoreBackup } from "./restore_backup.ts";
 
@@ -333,7 +333,7 @@ function readTexts(folder: string): Record<string, string> {
 /** Backs up `OWN_FILES`, and restores them into the data folder. Returns their folder there. */
 async function restoreOwnFiles({ dataDir, file, target }: BackupPaths): Promise<string> {
   writeTexts(`${dataDir}-own`, OWN_FILES);
-  await makeBackup(dataDir, file, `${dataDir}-own`);
+  await makeBackup(dataDir, file, { folder: `${dataDir}-own`, paths: Object.keys(OWN_FILES) });
   await restoreBackup(file, target);
   return `${target}/own-exercises`;
 }
@@ -360,6 +360,16 @@ Deno.test("a restore leaves a changed exercise alone, and keeps the backup's ver
       "graders/ids/grader.ts": "A newer grader",
       "graders/shared.ts": "A helper",
     });
+    assert.deepEqual(readTexts(restored), OWN_FILES);
+  }));
+
+Deno.test("a backup in the format without exercises leaves the restored ones in place", () =>
+  withData(async (paths) => {
+    const restored = await restoreOwnFiles(paths);
+    await makeBackup(paths.dataDir, `${paths.file}.old`);
+
+    await restoreBackup(`${paths.file}.old`, paths.target, { replaces: true });
+
     assert.deepEqual(readTexts(restored), OWN_FILES);
   }));
 

@@ -1,7 +1,8 @@
 /** Finds a host's own exercises for a backup, and puts them back after a restore. */
-import { dirname, resolve } from "node:path";
+import { resolve } from "node:path";
 import { isOwnExercise } from "@/content/places.ts";
 import { ROOT } from "@/files/root.ts";
+import { copyFiles } from "@/server/backups/make_backup.ts";
 import { listFiles } from "../install/cache.mjs";
 import { EXERCISE_FOLDERS } from "../install/find_exercises.mjs";
 
@@ -45,15 +46,6 @@ export async function placeOwnExercises(restored: string, target: string): Promi
   }
   if (skipped.length === 0) await Deno.remove(restored, { recursive: true });
   return skipped;
-}
-
-/** The copies get the default mode, since another user may build or run the site. */
-export async function copyFiles(paths: readonly string[], from: string, to: string): Promise<void> {
-  for (const path of paths) {
-    const bytes = await Deno.readFile(`${from}/${path}`);
-    await Deno.mkdir(dirname(`${to}/${path}`), { recursive: true });
-    await Deno.writeFile(`${to}/${path}`, bytes, { createNew: true });
-  }
 }
 
 function hasSameContent(one: string, other: string): boolean {

@@ -1,5 +1,5 @@
 import { readSettings, type Settings } from "@/server/site/settings.ts";
-import { BackupError } from "./backup_error.ts";
+import { BackupError } from "@/server/backups/backup_error.ts";
 
 /**
  * Reads the settings of a site whose database is a file in its data folder.

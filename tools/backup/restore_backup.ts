@@ -1,10 +1,16 @@
 import { resolve } from "node:path";
 import { listFolder } from "@/files/hash_files.ts";
 import { lockDatabase } from "@/server/db/lock_database.ts";
+import { DatabaseVersionError } from "@/server/db/migrate.ts";
 import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
-import { BackupError } from "./backup_error.ts";
-import { flushFolderToDisk } from "./make_backup.ts";
-import { type BackupManifest, DATA_FOLDER_FILES, OWN_EXERCISES_FOLDER } from "./manifest.ts";
+import { BackupError } from "@/server/backups/backup_error.ts";
+import { flushFolderToDisk } from "@/server/backups/make_backup.ts";
+import {
+  type BackupManifest,
+  DATA_FOLDER_FILES,
+  FORMAT_WITHOUT_EXERCISES,
+  OWN_EXERCISES_FOLDER,
+} from "@/server/backups/manifest.ts";
 import { unpackBackup } from "./unpack_backup.ts";
 
 export interface RestoreResult {
@@ -14,10 +20,10 @@ export interface RestoreResult {
 }
 
 /**
- * Files that do not count as data: a file system's own folder, and folders from earlier restores,
- * finished or interrupted.
+ * Files that do not count as data: a file system's own folder, the backups of upgrades, and folders
+ * from earlier restores, finished or interrupted.
  */
-const IGNORED_FILES = /^(?:lost\+found|replaced-.*|\.restore-.*)$/;
+const IGNORED_FILES = /^(?:lost\+found|before-upgrade-.*|replaced-.*|\.restore-.*)$/;
 
 /**
  * Restores a verified backup into an unused data folder. Never deletes anything: with `replaces`,
@@ -42,18 +48,29 @@ export async function restoreBackup(
       );
     }
     const manifest = await unpackBackup(path, temporaryFolder);
-    // Open the database like the site does. This checks for damage, rejects newer versions and
-    // migrates older ones.
-    await (await openDatabase(temporaryFolder)).destroy();
+    await checkDatabase(temporaryFolder);
     unlockDatabase();
-    const previousDataFolder = existingFiles.length > 0
-      ? await moveOldFilesAway(dataDir, existingFiles)
+    const keepsExercises = manifest.format === FORMAT_WITHOUT_EXERCISES;
+    const oldFiles = existingFiles.filter((name) =>
+      !keepsExercises || name !== OWN_EXERCISES_FOLDER
+    );
+    const previousDataFolder = oldFiles.length > 0
+      ? await moveOldFilesAway(dataDir, oldFiles)
       : undefined;
     await moveRestoredFilesIn(dataDir, temporaryFolder);
     return { manifest, replaced: previousDataFolder };
   } finally {
     unlockDatabase();
     await Deno.remove(temporaryFolder, { recursive: true });
+  }
+}
+
+/** Opens a database like the site does. An older one stays as it is, so its version can open it. */
+async function checkDatabase(folder: string): Promise<void> {
+  try {
+    await (await openDatabase(folder)).destroy();
+  } catch (error) {
+    if (!(error instanceof DatabaseVersionError) || error.age === "newer") throw error;
   }
 }
 

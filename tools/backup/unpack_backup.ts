@@ -1,15 +1,16 @@
 import { dirname } from "node:path";
 import { createTarDecoder, type ParsedTarEntry } from "modern-tar";
 import { DATABASE_FILE } from "@/server/db/open_database.ts";
-import { BackupError } from "./backup_error.ts";
+import { BackupError } from "@/server/backups/backup_error.ts";
 import {
   BACKUP_FORMAT_VERSION,
   BACKUP_MANIFEST_FILE,
   type BackupManifest,
   DATA_FOLDER_FILES,
+  FORMAT_WITHOUT_EXERCISES,
   OWN_EXERCISES_FOLDER,
-} from "./manifest.ts";
-import { checksumFile, writePrivateFile } from "./pack_backup.ts";
+} from "@/server/backups/manifest.ts";
+import { checksumFile, writePrivateFile } from "@/server/backups/pack_backup.ts";
 
 /** Maximum size of the manifest. If it is larger, the file is not a backup. */
 const MANIFEST_BYTES_MAX = 10_000_000;
@@ -85,7 +86,7 @@ async function readManifest(
     throw new BackupError(`${path} is not a backup of Truthlab: it has no ${BACKUP_MANIFEST_FILE}`);
   }
   const manifest: BackupManifest = await new Response(body).json();
-  if (manifest.format !== 1 && manifest.format !== BACKUP_FORMAT_VERSION) {
+  if (manifest.format !== FORMAT_WITHOUT_EXERCISES && manifest.format !== BACKUP_FORMAT_VERSION) {
     throw new BackupError(
       `${path} has format ${manifest.format}, but this version reads format ${BACKUP_FORMAT_VERSION}: update Truthlab`,
     );

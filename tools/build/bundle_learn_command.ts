@@ -41,7 +41,8 @@ export const bundleLearnCommand: BuildStep = {
     "islands/live/describe_grading_status.ts",
     "islands/live/listen_to_events.ts",
     "server/submissions/decode_source.ts",
-    "server/site/version.ts",
+    "server/quote_argument.ts",
+    "server/version.ts",
     "server/start_error.ts",
   ],
 

@@ -98,9 +98,10 @@ function changeExports(guest: Guest, change: (value: Class) => unknown): Guest {
 
 /** Returns a function that returns nothing, or a class whose objects have any such method. */
 function createIdleExport(original: Class): Class {
-  const methods = new Proxy({}, {
-    get: (_, name) => typeof name === "string" ? ignore : undefined,
-  });
+  const methods = new Proxy(
+    {},
+    { get: (_, name) => typeof name === "string" ? ignore : undefined },
+  );
   return new Proxy(original, { apply: ignore, construct: () => Object.create(methods) });
 }
 
@@ -111,12 +112,15 @@ function addMistake(original: Class, mistake: Mistake, onEffect: () => void): Cl
     if (!isContext(argument) || mistake.changeContext === undefined) return argument;
     const changes = mistake.changeContext(argument, onEffect);
     // The target is empty, since a proxy must not change what a frozen context returns.
-    return new Proxy({}, {
-      get(_, name) {
-        const value = Reflect.get(name in changes ? changes : argument, name);
-        return typeof value === "function" ? value.bind(argument) : value;
+    return new Proxy(
+      {},
+      {
+        get(_, name) {
+          const value = Reflect.get(name in changes ? changes : argument, name);
+          return typeof value === "function" ? value.bind(argument) : value;
+        },
       },
-    });
+    );
   };
   return new Proxy(original, {
     construct(_, args) {

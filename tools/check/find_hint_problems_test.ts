@@ -13,10 +13,10 @@ const MISTAKES: readonly (readonly [string, unknown[], RegExp])[] = [
   ["an open backtick", ["Call `save."], /open backtick/],
   ["a contradiction", [{ when: ["loss"], unless: ["loss"], text }], /same fact/],
   ["a hint after a string", [text, { when: ["loss"], text }], /^hint 2 of a is never shown/],
-  ["a special case after the general one", [{ when: ["fault"], text }, {
-    when: ["lost: Vote"],
-    text,
-  }], /since hint 1 fits all its runs/],
+  ["a special case after the general one", [
+    { when: ["fault"], text },
+    { when: ["lost: Vote"], text },
+  ], /since hint 1 fits all its runs/],
 ];
 
 for (const [mistake, hints, problem] of MISTAKES) {

@@ -10,12 +10,11 @@ function spawn(context: Context) {
 }
 
 function findProblems(monitors: Record<string, () => Monitor>, limits: Partial<SearchPlan> = {}) {
-  const plan = planSearch("greetings", { nodes: ["n1", "n2"], spawn, stepsMax: 10 }, {
-    bounds: { timeouts: 0 },
-    boundsInWords: "no faults",
-    statesMax: 100,
-    ...limits,
-  });
+  const plan = planSearch(
+    "greetings",
+    { nodes: ["n1", "n2"], spawn, stepsMax: 10 },
+    { bounds: { timeouts: 0 }, boundsInWords: "no faults", statesMax: 100, ...limits },
+  );
   const checks = Object.entries(monitors)
     .map(([name, monitor]) => ({ name, promise: "It holds.", monitor, plans: [plan] }));
   return findSearchProblems({ slug: "toy", exports: {}, checks }, trustedGuest(() => ({})), 1);

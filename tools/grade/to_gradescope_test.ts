@@ -8,18 +8,21 @@ function createCheck(name: string, verdict: CheckResult["verdict"], message = ""
 }
 
 function convert(verdict: Partial<DeepVerdict>) {
-  return toGradescope({
-    version: 1,
-    slug: "x",
-    verdict: "failed",
-    reason: "",
-    score: 40,
-    checks: [],
-    hashes: { submission: "", grader: "", engine: "" },
-    seeds: [1],
-    stats: { schedules: 0, events: 0, states: 0, milliseconds: 0 },
-    ...verdict,
-  }, { title: "Clocks", checkHints: { first: "Look here.", second: "Look there." } });
+  return toGradescope(
+    {
+      version: 1,
+      slug: "x",
+      verdict: "failed",
+      reason: "",
+      score: 40,
+      checks: [],
+      hashes: { submission: "", grader: "", engine: "" },
+      seeds: [1],
+      stats: { schedules: 0, events: 0, states: 0, milliseconds: 0 },
+      ...verdict,
+    },
+    { title: "Clocks", checkHints: { first: "Look here.", second: "Look there." } },
+  );
 }
 
 Deno.test("checks that ran out or were not judged do not read as wrong answers", () => {

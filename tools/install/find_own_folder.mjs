@@ -41,7 +41,7 @@ export function rememberOwnFolder(dataDir, own) {
 }
 
 /**
- * See OWN_EXERCISES_FOLDER in `tools/backup/manifest.ts`.
+ * See OWN_EXERCISES_FOLDER in `server/backups/manifest.ts`.
  *
  * @param {string} dataDir
  */

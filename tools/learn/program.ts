@@ -12,7 +12,7 @@ import {
 } from "@/languages/languages.ts";
 import { readKnownAs } from "@/server/exercises/parse_stages.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { VERSION } from "@/server/site/version.ts";
+import { VERSION } from "@/server/version.ts";
 import { formatLearnCommand } from "@/lib/learn_command.ts";
 import { chooseFirstProgram } from "../exercise/choose_first_program.ts";
 import {
@@ -32,7 +32,7 @@ import { addOwnerToRefusal, describeSubmission } from "../submit/describe_owner.
 import { awaitAndPrintVerdict } from "../submit/print_verdict.ts";
 import { sendProgram } from "../submit/site_client.ts";
 import { SubmitError } from "../submit/submit_error.ts";
-import { quoteArgument } from "../terminal/quote_argument.ts";
+import { quoteArgument } from "@/server/quote_argument.ts";
 import { type Command, runAndReport } from "../terminal/run_command.ts";
 import { UsageError } from "../terminal/usage_error.ts";
 import { detectScreen, joinLines } from "../terminal/wrap_text.ts";
@@ -265,11 +265,11 @@ const command: Command<typeof OPTIONS> = {
   },
 };
 
-const realCommand = createRealCommand(`${COMMAND_NAME} real`, {
-  cwd: process.cwd(),
-  readStarter,
-  site: createSitePrograms(SITE_URL),
-}, { nodeCommand: createNodeCommand, loadRuntime });
+const realCommand = createRealCommand(
+  `${COMMAND_NAME} real`,
+  { cwd: process.cwd(), readStarter, site: createSitePrograms(SITE_URL) },
+  { nodeCommand: createNodeCommand, loadRuntime },
+);
 
 const args = process.argv.slice(2);
 // On Windows, `process.exit` after a request can crash Node: https://github.com/nodejs/node/issues/56645

@@ -29,8 +29,8 @@ A figure is a component of \`islands/figures/\`: add its tag to show it. Until i
 announces it.
 
 {/* figure: ${
-      title.replace(/(?:^| )(.)/g, (_, letter) => letter.toUpperCase())
-    } what it shows, and what readers learn from it */}
+  title.replace(/(?:^| )(.)/g, (_, letter) => letter.toUpperCase())
+} what it shows, and what readers learn from it */}
 
 <Question id="what-was-new" />
 `,

@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { listFiles } from "@/files/hash_files.ts";
 import { ROOT } from "@/files/root.ts";
-import { VERSION } from "@/server/site/version.ts";
+import { VERSION } from "@/server/version.ts";
 
 const { imports } = JSON.parse(Deno.readTextFileSync(`${ROOT}/deno.json`));
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describeMissingEntry } from "./changelog.ts";
-import releases from "./releases.json" with { type: "json" };
+import releases from "@/server/backups/releases.json" with { type: "json" };
 
 Deno.test("a release needs a heading of its own in the changelog, with text below it", () => {
   const changelog = "# Changelog\n\n## 1.10.0\n\n## 1.1.0\n\n- Keeps the data of 1.0.0.\n";

@@ -46,8 +46,8 @@ function formatHelp(name: string, hasSite: boolean): string {
            in the first of these folders that has one, and otherwise ours
 
 A file that ends with .py is Python. Store and Raft may be in different languages.${
-    hasSite ? SITE_HELP : ""
-  }
+  hasSite ? SITE_HELP : ""
+}
 
 Press k to kill the leader, a to kill all nodes, r to restart them, and q to quit. A run ends after
 ${RUN_MINUTES_MAX} minutes at the latest. Without a terminal, the command kills all nodes once and the leader ${UNATTENDED_KILL_COUNT}

@@ -41,11 +41,11 @@ Deno.test("an early failure and its verdict share the 60 lines, and tell one run
   const { log } = console;
   console.log = (text) => lines.push(...text.split("\n"));
   try {
-    await awaitAndPrintVerdict(site, { id: "s1", url: "" }, {
-      title: "X",
-      hasColor: false,
-      columns: 80,
-    });
+    await awaitAndPrintVerdict(
+      site,
+      { id: "s1", url: "" },
+      { title: "X", hasColor: false, columns: 80 },
+    );
   } finally {
     console.log = log;
   }

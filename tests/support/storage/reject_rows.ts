@@ -17,10 +17,10 @@ export async function rejectRows(db: Database, table: string, condition: string)
     return () => run([`alter table ${table} drop constraint rejects`]);
   }
   await run(
-    events.map((event) =>
-      `create trigger rejects_${event} before ${event} on ${table} when new.${condition}
-     begin select raise(abort, 'rejected'); end`
-    ),
+    events.map((
+      event,
+    ) => `create trigger rejects_${event} before ${event} on ${table} when new.${condition}
+     begin select raise(abort, 'rejected'); end`),
   );
   return () => run(events.map((event) => `drop trigger rejects_${event}`));
 }

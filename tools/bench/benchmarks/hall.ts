@@ -61,14 +61,18 @@ export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
 async function createClass(dataDir: string): Promise<string> {
   const db = await openDatabase(dataDir);
   try {
-    const id = await createCohort(db, {
-      name: "The hall",
-      timeZone: "UTC",
-      lateRule: "mark",
-      latePercent: 10,
-      hiddenNames: "all",
-      solutionsOpen: "passed",
-    }, { actorId: "bench", slugs: [SLUG] });
+    const id = await createCohort(
+      db,
+      {
+        name: "The hall",
+        timeZone: "UTC",
+        lateRule: "mark",
+        latePercent: 10,
+        hiddenNames: "all",
+        solutionsOpen: "passed",
+      },
+      { actorId: "bench", slugs: [SLUG] },
+    );
     return (await findCohort(db, id))!.join_code;
   } finally {
     await db.destroy();

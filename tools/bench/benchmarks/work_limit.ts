@@ -40,15 +40,13 @@ const WASTES: Readonly<Record<LanguageName, Readonly<Record<string, string>>>> =
 };
 
 const PROGRAMS: Readonly<Record<LanguageName, (waste: string) => string>> = {
-  typescript: (waste) =>
-    `export class RaftNode {
+  typescript: (waste) => `export class RaftNode {
       log = Array.from({ length: 300 }, (_, term) => ({ term, command: { id: "c" + term } }));
       constructor(readonly context) {}
       onStart() { this.context.setTimer("tick", 1); }
       onTimer() { this.onStart(); ${waste}; }
     }`,
-  python: (waste) =>
-    `import copy, json
+  python: (waste) => `import copy, json
 class RaftNode:
     def __init__(self, context):
         self.context = context

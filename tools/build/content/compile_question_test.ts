@@ -48,10 +48,10 @@ Deno.test("a question that has moved keeps its key and the order of its options"
   const source = { id: "which", kind: "choose", ask: "Which?", options } as const;
 
   const before = await compileQuestion(source, { section: "old", markdown });
-  const after = await compileQuestion({ ...source, formerlyIn: "old" }, {
-    section: "new",
-    markdown,
-  });
+  const after = await compileQuestion(
+    { ...source, formerlyIn: "old" },
+    { section: "new", markdown },
+  );
 
   assert.deepEqual(after, before);
 });

@@ -60,22 +60,25 @@ export async function compileSection(
     // The imports take up as many lines as the front matter did, so that line numbers in errors are
     // correct.
     const mdxSource = importCode + "\n".repeat(linesBeforeBody) + body;
-    const compiled = await compile({ value: mdxSource, path }, {
-      format: "mdx",
-      jsxImportSource: "preact",
-      elementAttributeNameCase: "html",
-      remarkPlugins: [remarkGfm],
-      rehypePlugins: [
-        pairCodeBlocks,
-        highlightCode,
-        addHeadingIds({ prefix, isNested: isPrinted }),
-        addFormerAnchors({ prefix }),
-        collectPassages({ addsIds: !isPrinted }),
-        makeTablesAccessible,
-        linkCitations({ sources, prefix }),
-        ...isPrinted ? linkPlugins : [markTerms(shared.glossary)],
-      ],
-    });
+    const compiled = await compile(
+      { value: mdxSource, path },
+      {
+        format: "mdx",
+        jsxImportSource: "preact",
+        elementAttributeNameCase: "html",
+        remarkPlugins: [remarkGfm],
+        rehypePlugins: [
+          pairCodeBlocks,
+          highlightCode,
+          addHeadingIds({ prefix, isNested: isPrinted }),
+          addFormerAnchors({ prefix }),
+          collectPassages({ addsIds: !isPrinted }),
+          makeTablesAccessible,
+          linkCitations({ sources, prefix }),
+          ...isPrinted ? linkPlugins : [markTerms(shared.glossary)],
+        ],
+      },
+    );
     const { headings, terms = [], passages } = compiled.data;
     const moduleExports = {
       frontMatter: front,

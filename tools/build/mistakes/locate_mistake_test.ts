@@ -57,10 +57,10 @@ Deno.test("locateMistake() splits a long program in the same places for all mist
 
   const parts = Array.from({ length: 40 }, (_, index) => partOf(index));
   const distinct = [...new Map(parts.map((part) => [part[0], part])).values()];
-  assert.deepEqual([distinct[0][0], distinct.at(-1)![1]], [
-    1,
-    longProgram.trimEnd().split("\n").length,
-  ]);
+  assert.deepEqual(
+    [distinct[0][0], distinct.at(-1)![1]],
+    [1, longProgram.trimEnd().split("\n").length],
+  );
   distinct.forEach(([first, last], index) => {
     assert.ok(last - first < 75, `${first} to ${last}`);
     if (index > 0) assert.equal(first, distinct[index - 1][1] + 2);

@@ -67,11 +67,14 @@ const DISK_METHODS: readonly Method[] = [{
   comment: "Returns the last value that was saved under the key, if any.",
 }];
 
-const CACHE_METHODS: readonly Method[] = [{
-  name: "write",
-  parameters: KEY_AND_VALUE,
-  comment: "Like `save`, but a power failure loses it until `sync` follows.",
-}, { name: "sync", parameters: [], comment: "Makes all earlier writes durable." }];
+const CACHE_METHODS: readonly Method[] = [
+  {
+    name: "write",
+    parameters: KEY_AND_VALUE,
+    comment: "Like `save`, but a power failure loses it until `sync` follows.",
+  },
+  { name: "sync", parameters: [], comment: "Makes all earlier writes durable." },
+];
 
 export function describeApi({ description, world: { faults } }: Service): Api {
   const answersByOp = sampleAnswerTypes(description);

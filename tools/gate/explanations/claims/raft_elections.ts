@@ -34,7 +34,7 @@ export const ELECTION_CLAIMS: readonly Claim[] = [
     "At step {step}, {node} … term {term}, … with (only the votes? of {nodes}|no vote of another)",
     ({ node, nodes, step, term }, run) =>
       String(listVoters(run, { node, step: atMost(step) }, term)) ===
-        String((nodes ?? []).filter((each) => each !== node).sort()),
+      String((nodes ?? []).filter((each) => each !== node).sort()),
   ),
   claim(
     "At step {step}, {node} had the votes of {nodes} in term {term}",

@@ -66,7 +66,7 @@ const SPAN_CLAIMS: readonly Claim<Span>[] = [
     "({nodes}|{number} nodes) handles? (the timer `{text}`|timers) ({count} times|{word})",
     ({ nodes, count, word, text }, span) =>
       countEvents(span, { kind: "fire", node: nodes && oneOf(nodes), payload: text }) ===
-        (count ?? { once: 1, twice: 2 }[word]),
+      (count ?? { once: 1, twice: 2 }[word]),
   ),
   claim("({nodes}|{number} nodes) gives? {count} answer", ({ nodes, count }, span) => {
     const replies = listOwnEvents(span).flatMap(({ node, effects }) =>
@@ -99,7 +99,7 @@ const SPAN_CLAIMS: readonly Claim<Span>[] = [
     "{count} crash",
     ({ count }, span) =>
       countEvents(span, { kind: "crash" }) + countEvents(span, { torn: true }) -
-          countPowerFailures(span) === count,
+        countPowerFailures(span) === count,
   ),
   claim(
     "{count} restart",

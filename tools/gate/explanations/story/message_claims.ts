@@ -12,9 +12,11 @@ const MEANINGS: readonly (readonly [form: string, ...Pattern[]])[] = [
   ["heartbeat", { type: "AppendEntries", entries: (entries = []) => entries.length === 0 }],
   ["answers? to (an )?append request", { type: "AppendEntriesReply" }],
   ["accepts it|confirms it", { success: true }, { type: "written" }],
-  ["(?<!commit |abort )confirmation", { success: true }, {
-    type: oneOf(["written", "ack", "Ack"]),
-  }],
+  [
+    "(?<!commit |abort )confirmation",
+    { success: true },
+    { type: oneOf(["written", "ack", "Ack"]) },
+  ],
   ["forward(s|ed) command", { type: oneOf(["forward", "Forward"]) }],
   ["\\bstates?\\b", { type: oneOf(["state", "State", undefined]) }],
   ["handover|^hands", { type: oneOf(["handover", "Handover"]) }, { op: "handover" }],

@@ -23,8 +23,9 @@ export interface BackupEntry {
   readonly sha256: string;
 }
 
-/** Format 1 is the same, but has no exercises. */
 export const BACKUP_FORMAT_VERSION = 2;
+/** The only format that releases up to 1.7.0 restore. They also reject files that they don't know. */
+export const FORMAT_WITHOUT_EXERCISES = 1;
 /** Folder with the host's own exercises, in a backup and in a restored data folder. */
 export const OWN_EXERCISES_FOLDER = "own-exercises";
 export const BACKUP_MANIFEST_FILE = "manifest.json";

@@ -1,9 +1,10 @@
 /** Opens the database for a site or a grader, which keep running when the database fails. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { removeUrlSecrets } from "./database_url.ts";
-import { connectToPostgres, openDatabase } from "./open_database.ts";
-import type { Database } from "./schema.ts";
-import { findStorageFault } from "./storage_fault.ts";
+import { openUpgradedDatabase } from "@/server/backups/upgrade_database.ts";
+import { removeUrlSecrets } from "@/server/db/database_url.ts";
+import { connectToPostgres } from "@/server/db/open_database.ts";
+import type { Database } from "@/server/db/schema.ts";
+import { findStorageFault } from "@/server/db/storage_fault.ts";
 
 /**
  * How long a start waits for a fault to pass: for another process's migration of a large class, and for
@@ -21,17 +22,17 @@ const QUIET_MS_MAX = 3_000;
 const SILENCE_MS_MAX = 20_000;
 
 /**
- * Like `openDatabase`, but waits for faults that pass, and says so on standard error.
+ * Like `openUpgradedDatabase`, but waits for faults that pass, and says so on standard error.
  *
  * @throws DatabaseError
  */
 export async function waitForDatabase(dataDir: string, url?: string): Promise<Database> {
-  if (url === undefined) return await retry(() => openDatabase(dataDir), SQLITE_WAIT_MS);
+  if (url === undefined) return await retry(() => openUpgradedDatabase(dataDir), SQLITE_WAIT_MS);
   const notice = `Waiting for the database ${removeUrlSecrets(url)} to answer, or to be migrated`;
   // A migration can take a long time, so it uses connections without a timeout.
   await retry(async () => {
     const timer = setTimeout(() => console.error(notice), QUIET_MS_MAX);
-    const db = await openDatabase(dataDir, url).finally(() => clearTimeout(timer));
+    const db = await openUpgradedDatabase(dataDir, url).finally(() => clearTimeout(timer));
     await db.destroy();
   }, POSTGRES_WAIT_MS);
   return await connectToPostgres(url, SILENCE_MS_MAX);

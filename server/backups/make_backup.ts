@@ -1,28 +1,29 @@
 import { dirname } from "node:path";
 import { copyDatabase } from "@/server/db/copy_database.ts";
 import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import { VERSION } from "@/server/version.ts";
 import { BackupError } from "./backup_error.ts";
-import { VERSION } from "@/server/site/version.ts";
 import {
   BACKUP_FORMAT_VERSION,
   type BackupEntry,
   type BackupManifest,
   DATA_FOLDER_FILES,
+  FORMAT_WITHOUT_EXERCISES,
   OWN_EXERCISES_FOLDER,
 } from "./manifest.ts";
-import { copyFiles, listOwnFiles } from "./own_exercises.ts";
 import { checksumFile, packBackup } from "./pack_backup.ts";
 
 /**
  * Backs up a data folder to a single new file, even while the site runs. The file gets its final
  * name only when it is complete and on disk, so an interrupted backup leaves no incomplete file.
  *
- * @param ownFolder has the host's own exercises. Default: there are none.
+ * @param own the host's own exercises: a folder, and the paths of their files in it. Without them,
+ *   the backup has the format that every release can restore.
  */
 export async function makeBackup(
   dataDir: string,
   path: string,
-  ownFolder?: string,
+  own?: { readonly folder: string; readonly paths: readonly string[] },
 ): Promise<BackupManifest> {
   await assertDatabaseExists(dataDir);
   await assertFileIsNew(path);
@@ -33,16 +34,15 @@ export async function makeBackup(
   try {
     const lastMigration = await copyDatabase(dataDir, `${temporaryFolder}/${DATABASE_FILE}`);
     const namesToPack = await copyFilesExceptDatabase(dataDir, temporaryFolder);
-    if (ownFolder !== undefined) {
-      const paths = listOwnFiles(ownFolder);
-      await copyFiles(paths, ownFolder, `${temporaryFolder}/${OWN_EXERCISES_FOLDER}`);
-      namesToPack.push(...paths.map((path) => `${OWN_EXERCISES_FOLDER}/${path}`));
+    if (own !== undefined) {
+      await copyFiles(own.paths, own.folder, `${temporaryFolder}/${OWN_EXERCISES_FOLDER}`);
+      namesToPack.push(...own.paths.map((path) => `${OWN_EXERCISES_FOLDER}/${path}`));
     }
     const files: BackupEntry[] = [];
     for (const name of namesToPack) files.push(await checksumFile(temporaryFolder, name));
     const createdAt = new Date().toISOString();
     const manifest: BackupManifest = {
-      format: BACKUP_FORMAT_VERSION,
+      format: own === undefined ? FORMAT_WITHOUT_EXERCISES : BACKUP_FORMAT_VERSION,
       createdAt,
       version: VERSION,
       migration: lastMigration,
@@ -98,6 +98,15 @@ async function copyFilesExceptDatabase(
     namesToPack.push(name);
   }
   return namesToPack;
+}
+
+/** The copies get the default mode, since another user may build or run the site. */
+export async function copyFiles(paths: readonly string[], from: string, to: string): Promise<void> {
+  for (const path of paths) {
+    const bytes = await Deno.readFile(`${from}/${path}`);
+    await Deno.mkdir(dirname(`${to}/${path}`), { recursive: true });
+    await Deno.writeFile(`${to}/${path}`, bytes, { createNew: true });
+  }
 }
 
 /** Writes a folder's entries to the disk: only then does a renamed file survive a power failure. */
