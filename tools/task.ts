@@ -3,17 +3,24 @@
  * with its own permissions. The shell of `deno task` cannot pass those on, since it splits a
  * command's output at each space, also within a path.
  *
- * This process loads no package, and starts only Deno, through `launch.sh`. It must work in any shell.
+ * This process loads no package, and starts Deno through `launch.sh`. It must work in any shell.
  * Its `--allow-run` has no list, since Deno would then start nothing while LD_LIBRARY_PATH is set. It
  * runs without V8's compilers, since they do not fit under a low `ulimit -d`.
  */
 import { findCommand } from "./commands.mjs";
 import { hasPackages, type PackageSet } from "./install/install_packages.ts";
-import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
+import { createLaunchCommand, hasTerminal } from "./install/launch.mjs";
 import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
+import { watchLaunchers } from "./install/watch_launchers.ts";
 import { listPermissions, locateProgram } from "./permissions.ts";
 
 const FORWARDED_SIGNALS: readonly Deno.Signal[] = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
+const EXIT_INTERRUPTED = 130;
+/** After a hang-up, a terminal no longer counts as one. */
+const HAS_TERMINAL = hasTerminal();
+
+let child: Deno.ChildProcess | undefined;
+let isStopping = false;
 
 /**
  * Runs a program with the permissions of a task. If it fails, ends this process with its exit code.
@@ -27,20 +34,21 @@ async function runProgram(
 ): Promise<string> {
   const flags = ["run", "--no-prompt", ...await listPermissions(task)];
   const [command, args] = createLaunchCommand(Deno.execPath(), [...flags, ...programAndArgs]);
-  const child = new Deno.Command(command, { args, stdin: "inherit", stdout }).spawn();
-  const listeners = FORWARDED_SIGNALS.map((signal) =>
-    [signal, () => forward(signal, child)] as const
-  );
-  for (const listener of listeners) Deno.addSignalListener(...listener);
+  if (isStopping) Deno.exit(EXIT_INTERRUPTED);
+  child = new Deno.Command(command, { args, stdin: "inherit", stdout }).spawn();
   const output = stdout === "piped" ? await new Response(child.stdout).text() : "";
   const { code } = await child.status;
-  for (const listener of listeners) Deno.removeSignalListener(...listener);
   return code === 0 ? output.trim() : Deno.exit(code);
 }
 
-function forward(signal: Deno.Signal, child: Deno.ChildProcess): void {
+/** Ends the running program, and keeps the next one from starting. */
+function stop(signal: Deno.Signal): void {
+  // The command runs under `nohup`: see `launch.sh`.
+  if (signal === "SIGHUP" && !HAS_TERMINAL) return;
+  isStopping = true;
   try {
-    child.kill(signal);
+    // SIGQUIT would make a build dump its memory into the checkout.
+    child?.kill(signal === "SIGQUIT" ? "SIGTERM" : signal);
   } catch {
     // It got the same signal from the terminal, and has already ended.
   }
@@ -56,7 +64,11 @@ const [task, ...args] = Deno.args;
 // Submitting needs neither a build nor a sandbox.
 if (task !== "submit") refuseWindows();
 refuseOldDeno(Deno.version.deno);
-ignoreHangUpWithoutTerminal();
+for (const signal of FORWARDED_SIGNALS) Deno.addSignalListener(signal, () => stop(signal));
+watchLaunchers(() => {
+  // A second signal would end a site without waiting for its requests.
+  if (!isStopping) stop("SIGTERM");
+});
 const packages = choosePackages(task, args);
 if (!await hasPackages(packages)) {
   await runProgram("install", ["tools/install/install_packages.ts", packages]);

@@ -168,7 +168,8 @@ async function runWithoutSite(name, givenArgs, installation) {
 
 function runBundled(name, call, { root, deno, cwd }) {
   // The build has these exercises. A site that still sees the variable warns that it is ignored.
-  const env = { ...process.env, DATA_DIR: dataDir(), EXERCISES_DIR: undefined };
+  const env = { ...process.env, DATA_DIR: dataDir() };
+  delete env.EXERCISES_DIR;
   if (name === "backup" || name === "restore") {
     env.OWN_EXERCISES_DIR = findOwnFolderForBackup(dataDir());
   }
@@ -192,7 +193,10 @@ function start(name, { args, input }, { deno, flags, program, env, cwd, stderr }
   if (listed.status !== 0) fail(listed.stderr.toString().trim(), listed.status ?? 1);
   const permissions = listed.stdout.toString().trim().split("\n");
   const denoArgs = [...flags, ...permissions, program(locateSource(name)), ...args];
-  const child = spawn(...createLaunchCommand(deno, denoArgs), {
+  const [command, commandArgs] = createLaunchCommand(deno, denoArgs);
+  // Deno replaces this process, so that every signal reaches it.
+  if (COMMANDS[name].installed.isService) process.execve(command, [command, ...commandArgs], env);
+  const child = spawn(command, commandArgs, {
     env,
     cwd,
     stdio: [input === undefined ? "inherit" : "pipe", "inherit", stderr],

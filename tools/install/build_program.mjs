@@ -40,7 +40,7 @@ function build({ source, deno }, built) {
   if (existsSync(built)) return;
   console.error("Building the site, which takes about a minute");
   rmSync(`${built}.part`, { recursive: true, force: true });
-  runTask({ source, deno }, ["pack", "--to", `${built}.part`]);
+  pack({ source, deno }, `${built}.part`);
   renameSync(`${built}.part`, built);
   markAsUsed(built);
   const program = join(source, "tools/install/remove_old_builds.ts");
@@ -50,13 +50,16 @@ function build({ source, deno }, built) {
   });
 }
 
-/** Runs a task in the program's source. Ends this process if the task fails. */
-function runTask({ source, deno }, args) {
+/** Runs the task `pack` in the program's source. Ends this process if the task fails. */
+function pack({ source, deno }, target) {
+  // Without `deno task` in between, the build notices when this process ends.
+  const { tasks } = JSON.parse(readFileSync(join(source, "deno.json"), "utf8"));
+  const args = [...tasks.pack.command.split(" ").slice(1), "--to", target];
   const PATH = `${dirname(deno)}${delimiter}${process.env.PATH}`;
   const env = { ...process.env, PATH };
   // Standard output belongs to the command that waits for the build.
   const options = { cwd: source, env, stdio: ["ignore", process.stderr, "inherit"] };
-  const { status } = spawnSync(...createLaunchCommand(deno, ["task", "--quiet", ...args]), options);
+  const { status } = spawnSync(...createLaunchCommand(deno, args), options);
   if (status !== 0) process.exit(status ?? 1);
 }
 

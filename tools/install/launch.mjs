@@ -19,6 +19,9 @@ export function createLaunchCommand(deno, args) {
 
 /** Lets this process outlast a hang-up if it has no terminal, as the script does for its program. */
 export function ignoreHangUpWithoutTerminal() {
-  if ([0, 1, 2].some((descriptor) => isatty(descriptor))) return;
-  process.on("SIGHUP", () => {});
+  if (!hasTerminal()) process.on("SIGHUP", () => {});
+}
+
+export function hasTerminal() {
+  return [0, 1, 2].some((descriptor) => isatty(descriptor));
 }
