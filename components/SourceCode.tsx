@@ -1,4 +1,4 @@
-import type { ComponentChildren } from "preact";
+import { Fragment, type ComponentChildren } from "preact";
 
 /** A comment on a line. */
 export interface SourceComment {
@@ -69,8 +69,8 @@ function Lines({ lines, label, createUrl, isContinued = false }: {
       aria-label={label}
     ><code class="contents">
       {lines.map(({ text, number, comments }) => (
-        <>
-          <span key={number} id={createUrl ? `line-${number}` : undefined}>
+        <Fragment key={number}>
+          <span id={createUrl ? `line-${number}` : undefined}>
             {createUrl && <CommentLink line={number} url={createUrl(number)} />}
             {text === "" ? <br /> : text}
           </span>
@@ -80,7 +80,7 @@ function Lines({ lines, label, createUrl, isContinued = false }: {
               {comment.text}
             </em>
           ))}
-        </>
+        </Fragment>
       ))}
     </code></pre>
   );

@@ -27,9 +27,10 @@ const LazyCrashTheLeader = lazyIsland(CrashTheLeader, "islands/figures/CrashTheL
 
 export const handler = define.handlers({
   async GET(ctx) {
-    return page({ stops: await listLearnerStops(ctx.state), failure: await readExampleFailure() }, {
-      headers: { "Cache-Control": "private, no-cache" },
-    });
+    return page(
+      { stops: await listLearnerStops(ctx.state), failure: await readExampleFailure() },
+      { headers: { "Cache-Control": "private, no-cache" } },
+    );
   },
 });
 

@@ -41,9 +41,13 @@ Deno.test("the message to a step that an opening skips stays under way", () => {
 const lead = (path: string) => ({ changes: [{ path, before: null, after: "Leader" }] });
 
 Deno.test("a lane shows when its node leads, is paused and is down", () => {
-  const trace = toTrace(lead("role"), { kind: "pause" }, { kind: "resume" }, { kind: "crash" }, {
-    kind: "restart",
-  });
+  const trace = toTrace(
+    lead("role"),
+    { kind: "pause" },
+    { kind: "resume" },
+    { kind: "crash" },
+    { kind: "restart" },
+  );
 
   assert.equal(
     describeFirstLane(trace, toRows(1, 2, 3, 4, 5)),

@@ -97,12 +97,15 @@ export function buildFailureReport(options: FailureReportOptions): CheckResult {
     ...firstNaN && { firstNaN },
     ...JSON.stringify(start).length <= START_LENGTH_MAX && { start },
   }, repeatable);
-  const trace = addCalls({
-    ...counterexample.trace,
-    nodes: listLanes(counterexample, namedNodes),
-    ...selectTraceFields(declaredWorld),
-    events: abridgeEvents(counterexample),
-  }, { ...repeatable, monitor, exports, violation });
+  const trace = addCalls(
+    {
+      ...counterexample.trace,
+      nodes: listLanes(counterexample, namedNodes),
+      ...selectTraceFields(declaredWorld),
+      events: abridgeEvents(counterexample),
+    },
+    { ...repeatable, monitor, exports, violation },
+  );
   const lastStep = trace.events.length;
   const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
   return {

@@ -71,9 +71,11 @@ export function formatTrace(trace: Trace, options: FormatTraceOptions = {}): str
     }
     const head = formatHead(event).padEnd(stepWidth);
     if (event.node === null) lines.push(`${head}${describeEvent(event, formatTyped)}`);
-    else {lines.push(
+    else {
+      lines.push(
         ...formatEvent(event, event.node, { head, nodes, width, describeNote, formatTyped }),
-      );}
+      );
+    }
   }
   return lines.map((line) => line.trimEnd()).join("\n");
 }

@@ -112,10 +112,10 @@ Deno.test("replayCounterexample() returns nothing for a plan that the suite does
 
   assert.equal(replayCounterexample({ suite, guest: wrong, seed, claim: unknown }), undefined);
   assert.equal(
-    listAlternativeActions({ suite, guest: wrong, seed, claim: unknown }, {
-      step: 1,
-      isInstead: true,
-    }),
+    listAlternativeActions(
+      { suite, guest: wrong, seed, claim: unknown },
+      { step: 1, isInstead: true },
+    ),
     undefined,
   );
 });

@@ -51,9 +51,12 @@ export function reportEndlessRun(options: EndlessRunOptions): Counterexample | n
   let last: InputRecorder | undefined;
   const createRecorder = (seed: number): Recorder =>
     last = new InputRecorder(runContext.guest, seed);
-  runPlan(options.suite, plan, { ...runContext, createRecorder }, {
-    isWanted: (each) => each.name === name,
-  });
+  runPlan(
+    options.suite,
+    plan,
+    { ...runContext, createRecorder },
+    { isWanted: (each) => each.name === name },
+  );
   const loop = last?.world?.cutOff === undefined ? undefined : findLoop(last.inputs);
   if (last === undefined || loop === undefined) return null;
   const { seed } = last;
@@ -61,10 +64,10 @@ export function reportEndlessRun(options: EndlessRunOptions): Counterexample | n
   try {
     const events = recordEventsUntil(loop.nextStep + 1, { ...base, schedule: last.schedule });
     // With an action for each step, a replay ends where the trace does.
-    const schedule: Schedule = splitSchedule({ ...last, events, world: last.world! }, {
-      step: loop.nextStep,
-      isInstead: false,
-    }).before;
+    const schedule: Schedule = splitSchedule(
+      { ...last, events, world: last.world! },
+      { step: loop.nextStep, isInstead: false },
+    ).before;
     const violation = describeLoop(loop, reason);
     const run = { ...replayScenario({ ...base, schedule }), violation };
     const report = buildFailureReport({ ...options, check: { name, promise }, seed, run });

@@ -151,9 +151,11 @@ class ViolationMinimizer<State, Input, Output> {
     );
     const budget = { steps: Math.min(this.#stepsLeft, STEPS_PER_CHECK_MAX) };
     const stepsBefore = budget.steps;
-    const verdict = new History(model, [...strict, ...oneTimeWrites], [
-      ...repeatableWrites.values(),
-    ]).check(budget);
+    const verdict = new History(
+      model,
+      [...strict, ...oneTimeWrites],
+      [...repeatableWrites.values()],
+    ).check(budget);
     // Building the history costs steps, too.
     this.#stepsLeft -= stepsBefore - Math.max(0, budget.steps) + strict.length + relaxed.length;
     return verdict === "illegal";

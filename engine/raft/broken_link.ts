@@ -204,13 +204,12 @@ class LinkFinder implements Monitor {
     for (const [follower, own] of Map.groupBy(reign.transfers, ({ follower }) => follower)) {
       const sent = own.filter(isSentSnapshot);
       if (!this.#isIdle(follower) || !sent.some((each) => this.#isRecent(each))) continue;
-      const { step, fact } = listSnapshotFacts(reign, follower).find(({ step, node }) =>
-        sent.filter((each) =>
-            each.step >= step
-          ).length > 1 &&
-        // A follower that the test plays or silences is never behind.
-        (node === reign.leader || this.stall.idleNodes?.includes(node))
-      ) ?? {};
+      const { step, fact } =
+        listSnapshotFacts(reign, follower).find(({ step, node }) =>
+          sent.filter((each) => each.step >= step).length > 1 &&
+          // A follower that the test plays or silences is never behind.
+          (node === reign.leader || this.stall.idleNodes?.includes(node))
+        ) ?? {};
       if (step === undefined) continue;
       const message = `At step ${step}, ${fact}.`;
       return { message, nodes: [reign.leader, follower], stuckSteps: [step] };
@@ -243,12 +242,11 @@ class LinkFinder implements Monitor {
       const announced = own.reduce((most, each) => Math.max(most, each.leaderCommit ?? NaN), 0);
       const apply = this.#applies.find(({ node, index }) => node === leader && index > announced);
       if (!this.#isIdle(follower) || apply === undefined) continue;
-      const { step: confirmedStep = Infinity } = answers.find(({ success, request }) =>
-        success && request.to === follower && findEnd(request) >= apply.index
-      ) ?? {};
-      const { step } = own.find(({ step }) =>
-        step > Math.max(apply.step, confirmedStep)
-      ) ?? {};
+      const { step: confirmedStep = Infinity } =
+        answers.find(({ success, request }) =>
+          success && request.to === follower && findEnd(request) >= apply.index
+        ) ?? {};
+      const { step } = own.find(({ step }) => step > Math.max(apply.step, confirmedStep)) ?? {};
       if (step === undefined) continue;
       const message = `${leader} had applied entry ${apply.index}, but neither at step ${step} ` +
         `nor later did it send ${follower} a commit index above ${announced}.`;

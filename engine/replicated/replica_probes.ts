@@ -33,10 +33,13 @@ export function probeReplicas<Body>(
     expected: typeof probe === "function" ? "agree" : canonicalText(probe[0]),
     run(runContext) {
       const answers = RENAMINGS.map((renaming) => {
-        const replicas = new Proxy<Record<NodeId, ProbedReplica<Body>>>({}, {
-          get: (byId, id: NodeId) =>
-            byId[id] ??= new ProbedReplica(type, runContext, renaming[id] ?? id),
-        });
+        const replicas = new Proxy<Record<NodeId, ProbedReplica<Body>>>(
+          {},
+          {
+            get: (byId, id: NodeId) =>
+              byId[id] ??= new ProbedReplica(type, runContext, renaming[id] ?? id),
+          },
+        );
         if (typeof probe !== "function") return probe[1](replicas).answer();
         const values = new Set(probe(replicas).map((replica) => replica.answer()));
         return values.size === 1 ? "agree" : "disagree";

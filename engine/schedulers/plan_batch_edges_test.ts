@@ -20,11 +20,15 @@ function sweep(
     };
   };
   const stats = { schedules: 0, events: 0, states: 0 };
-  const { found } = planBatchEdges("edges", { nodes: ["n1"], stepsMax: 50, spawn }, {
-    commands: Array.from({ length: 300 }, () => line),
-    waitMsMax: 100,
-    ending: "command n1 null",
-  }).run({ guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats }, [createMonitor]);
+  const { found } = planBatchEdges(
+    "edges",
+    { nodes: ["n1"], stepsMax: 50, spawn },
+    {
+      commands: Array.from({ length: 300 }, () => line),
+      waitMsMax: 100,
+      ending: "command n1 null",
+    },
+  ).run({ guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats }, [createMonitor]);
   return { isCaught: found[0] !== undefined, runCount: stats.schedules };
 }
 
@@ -87,11 +91,11 @@ Deno.test("the history ends with the scenario's time to settle", () => {
   const monitor: Monitor = { observe: () => undefined, finish: () => void seen.push("finish") };
   const stats = { schedules: 0, events: 0, states: 0 };
 
-  planBatchEdges("edges", { nodes: ["n1"], stepsMax: 50, spawn, settleMs: 50 }, {
-    commands: ["command n1 null"],
-    waitMsMax: 0,
-    ending: "",
-  }).run({ guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats }, [() => monitor]);
+  planBatchEdges(
+    "edges",
+    { nodes: ["n1"], stepsMax: 50, spawn, settleMs: 50 },
+    { commands: ["command n1 null"], waitMsMax: 0, ending: "" },
+  ).run({ guest: trustedGuest(() => ({})), seed: 1, slug: "test", stats }, [() => monitor]);
 
   equal(seen.join(), "timer,finish");
 });

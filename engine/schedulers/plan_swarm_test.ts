@@ -124,10 +124,13 @@ class Beacon implements Node {
 }
 
 Deno.test("the swarm finds a bug that needs two kinds of messages to fail for long", () => {
-  const plan = planSwarm({ nodes: { min: 2, usual: 2, max: 2 }, faults: ["loss"] }, {
-    work: 60_000,
-    setUp: (nodes) => ({ nodes, spawn: (context: Context) => new Beacon(context) }),
-  });
+  const plan = planSwarm(
+    { nodes: { min: 2, usual: 2, max: 2 }, faults: ["loss"] },
+    {
+      work: 60_000,
+      setUp: (nodes) => ({ nodes, spawn: (context: Context) => new Beacon(context) }),
+    },
+  );
   const stats = { schedules: 0, events: 0, states: 0 };
 
   ok(plan.run({ guest, seed: 1, slug: "test", stats }, [noBug]).found[0]);

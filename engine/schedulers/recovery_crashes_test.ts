@@ -56,10 +56,10 @@ const createWalks = (torn: number) =>
   planWalks("walks", { ...scenario, faults: { crashRate: 100, torn } }, 20);
 
 const createSwarm = (faults: Fault[]) =>
-  planSwarm({ nodes: { min: 1, usual: 1, max: 1 }, faults }, {
-    work: 10_000,
-    setUp: (nodes) => ({ nodes, spawn: scenario.spawn }),
-  });
+  planSwarm(
+    { nodes: { min: 1, usual: 1, max: 1 }, faults },
+    { work: 10_000, setUp: (nodes) => ({ nodes, spawn: scenario.spawn }) },
+  );
 
 const createSearch = (isTorn: boolean) =>
   planSearch("search", scenario, {

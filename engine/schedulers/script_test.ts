@@ -146,10 +146,11 @@ const TOLD: Record<string, [script: string, heard: unknown[][]]> = {
     [[], ["n1", "n1"], []],
   ],
   "drop loses": [SENT + "drop n1>n2\n deliver all", [[], [], ["n1"]]],
-  "run lets what is due happen, and no more": ["run 120ms", [["n2", "n3"], ["n1", "n3"], [
-    "n1",
-    "n2",
-  ]]],
+  "run lets what is due happen, and no more": ["run 120ms", [
+    ["n2", "n3"],
+    ["n1", "n3"],
+    ["n1", "n2"],
+  ]],
   "partition cuts both ways": [
     "partition n1 | n2 n3\n run 120ms",
     [[], ["n3"], ["n2"]],
@@ -160,10 +161,11 @@ const TOLD: Record<string, [script: string, heard: unknown[][]]> = {
     "partition n1 | n2 n3\n heal n1 > n2\n run 120ms",
     [[], ["n1", "n3"], ["n2"]],
   ],
-  "heal mends all": ["partition n1 | n2 n3\n heal\n run 120ms", [["n2", "n3"], ["n1", "n3"], [
-    "n1",
-    "n2",
-  ]]],
+  "heal mends all": ["partition n1 | n2 n3\n heal\n run 120ms", [
+    ["n2", "n3"],
+    ["n1", "n3"],
+    ["n1", "n2"],
+  ]],
   "crash stops a node, and what is sent to it is lost": [
     "crash n2\n run 120ms",
     [["n3"], [], ["n1"]],

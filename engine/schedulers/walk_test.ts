@@ -97,11 +97,14 @@ Deno.test("walk() sends a command without a node to a running node, and waits if
 });
 
 Deno.test("walk() ends all faults, and then counts the times of later commands from there", () => {
-  const { events, world } = run({
-    forMs: 95,
-    settleMs: 200,
-    commands: [planned("late", 50, { isAfterHealing: true }), planned("early", 10)],
-  }, { crashRate: 50, downMs: [10_000, 10_000] });
+  const { events, world } = run(
+    {
+      forMs: 95,
+      settleMs: 200,
+      commands: [planned("late", 50, { isAfterHealing: true }), planned("early", 10)],
+    },
+    { crashRate: 50, downMs: [10_000, 10_000] },
+  );
 
   const healedMs = events.find(({ kind }) => kind === "settle")!.timeMs;
   const late = events.find(({ payload }) => (payload as Command)?.id === "late")!;

@@ -29,11 +29,10 @@ Deno.test("a monitor gets the kinds that it names, and all if it names none", ()
 
   runWith(monitors);
 
-  assert.deepEqual(monitors.map(({ seen }) => seen), [["start", "crash"], [
-    "start",
-    "save",
-    "crash",
-  ]]);
+  assert.deepEqual(monitors.map(({ seen }) => seen), [
+    ["start", "crash"],
+    ["start", "save", "crash"],
+  ]);
 });
 
 Deno.test("combined monitors get the kinds that any of them names", () => {

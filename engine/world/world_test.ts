@@ -308,10 +308,10 @@ Deno.test("clockStartMs, clockDrift and clockJumpRate make clocks differ", () =>
 });
 
 Deno.test("timers ignore clock jumps, but delays follow a clock that drifts", () => {
-  const { events } = run({ clockJumpRate: 20, clockJumpMs: [1_000, 1_000] }, {
-    nodes: 1,
-    stepsMax: 300,
-  });
+  const { events } = run(
+    { clockJumpRate: 20, clockJumpMs: [1_000, 1_000] },
+    { nodes: 1, stepsMax: 300 },
+  );
   const slow = run({ clockDrift: 0.5 }, { nodes: 1, stepsMax: 50 });
 
   const fires = events.filter(({ kind }) => kind === "fire").map(({ timeMs }) => timeMs);

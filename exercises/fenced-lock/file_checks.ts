@@ -166,7 +166,8 @@ class NoLinesLost implements Monitor {
       return {
         message:
           `${STORAGE_ID} had confirmed the line ${formatValue(JSON.stringify(lostLine))} at step ` +
-          `${confirmedStep}. At step ${step}, it ` + (answer.type === "content"
+          `${confirmedStep}. At step ${step}, it ` +
+          (answer.type === "content"
             ? `sent ${worker} the file without this line.`
             : `confirmed a write of ${worker} that replaces the file with one without this line.`),
         steps: [confirmedStep, step],

@@ -48,24 +48,40 @@ const helpingPlans = [
     createCluster(["n1", "n2"], ["n3"]),
     `${scriptRequest("n3", 7)}\nrun 50ms`,
   ),
-  planAckingPeers("several requests at once", [
-    scriptRequest("n3", 7),
-    scriptRequest("n4", 7),
-    scriptRequest("n3", 8),
-    scriptRequest("n2", 7, "n4"),
-    "deliver all",
-  ], ["n2", "n3", "n4"]),
-  ...(["suspect", "dead"] as const).map((status) =>
-    planAckingPeers(`a request among ${status} peers`, [
-      scriptNews("n3", status, 0),
-      scriptMessage("n4", { type: "ping", seq: 0, news: [{ node: "n2", status, incarnation: 0 }] }),
-      `${BARE_REQUEST}\nexchange n1 n3`,
-    ], ["n2", "n3", "n4"])
+  planAckingPeers(
+    "several requests at once",
+    [
+      scriptRequest("n3", 7),
+      scriptRequest("n4", 7),
+      scriptRequest("n3", 8),
+      scriptRequest("n2", 7, "n4"),
+      "deliver all",
+    ],
+    ["n2", "n3", "n4"],
   ),
-  planAckingPeers("an ack from before a restart", [
-    `${scriptRequest("n3", 7)}\ndeliver n1>n2 all\ncrash n1\nrestart n1`,
-    `${scriptRequest("n3", 8, "n4")}\ndeliver n2>n1 all\nexchange n1 n4`,
-  ], ["n2", "n3", "n4"]),
+  ...(["suspect", "dead"] as const).map((status) =>
+    planAckingPeers(
+      `a request among ${status} peers`,
+      [
+        scriptNews("n3", status, 0),
+        scriptMessage("n4", {
+          type: "ping",
+          seq: 0,
+          news: [{ node: "n2", status, incarnation: 0 }],
+        }),
+        `${BARE_REQUEST}\nexchange n1 n3`,
+      ],
+      ["n2", "n3", "n4"],
+    )
+  ),
+  planAckingPeers(
+    "an ack from before a restart",
+    [
+      `${scriptRequest("n3", 7)}\ndeliver n1>n2 all\ncrash n1\nrestart n1`,
+      `${scriptRequest("n3", 8, "n4")}\ndeliver n2>n1 all\nexchange n1 n4`,
+    ],
+    ["n2", "n3", "n4"],
+  ),
 ];
 
 const newsPlans = [
@@ -111,11 +127,11 @@ const suspicionPlans = [
     scriptNews("n3", "alive", 1),
     "run 3500ms",
   ]),
-  planAckingPeers("two suspects", [
-    ...scriptSuspicions([0]),
-    scriptNews("n4", "suspect", 0),
-    "run 3500ms",
-  ], ["n2", "n3", "n4"]),
+  planAckingPeers(
+    "two suspects",
+    [...scriptSuspicions([0]), scriptNews("n4", "suspect", 0), "run 3500ms"],
+    ["n2", "n3", "n4"],
+  ),
   planAckingPeers("the clock jumps", [
     scriptNews("n3", "suspect", 0),
     "skew n1 +60000ms\nrun 900ms",

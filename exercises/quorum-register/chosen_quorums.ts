@@ -177,10 +177,10 @@ function splitWrite(rounds: Rounds): void {
   rounds.play(write, nodes);
   rounds.ask(write, reached);
   for (
-    const [node, group] of [[reached[0], random.pick([reached, others])], [
-      others[0],
-      others,
-    ]] as const
+    const [node, group] of [
+      [reached[0], random.pick([reached, others])],
+      [others[0], others],
+    ] as const
   ) {
     const read = rounds.begin({ op: "read" }, node);
     for (let round = 0; round < 2; round++) rounds.play(read, group);

@@ -87,8 +87,7 @@ export function planChangingMinority(): Plan {
       return context.id === "n2" ? new FailingNode(context, register) : register;
     },
   };
-  const write = (number: number): string =>
-    `command n1 {"op":"write","value":"v${number}"}
+  const write = (number: number): string => `command n1 {"op":"write","value":"v${number}"}
     expect n1 reply within ${ANSWERED_WITHIN_MS}ms
     run 500ms\n`;
   return scriptedPlan(

@@ -113,10 +113,13 @@ class Run extends SteeredNetwork {
     this.shares = {};
     if (restartsBefore) { for (const group of [from, to]) this.restart(group); }
     this.#send([workload.moveBack()]);
-    const [sender, receiver] = random.pick([[from, to], [from, to], [to, from], [from, from], [
-      to,
-      to,
-    ]]);
+    const [sender, receiver] = random.pick([
+      [from, to],
+      [from, to],
+      [to, from],
+      [from, from],
+      [to, to],
+    ]);
     this.blockAfter(sender, receiver, { count: random.pick([0, 0, 1, 2]), withinMs: 500 });
     this.#runFor(random.pick([30, 250]));
     this.deliverLate();

@@ -70,12 +70,10 @@ Deno.test("a queue shows the item that left, and a click finds the step that add
   const layout = layOut([{ q: [] }, ...[["a"], ["a", "b"], ["b"]].map((q) => ({ fields: { q } }))]);
   const [gone, kept] = fillBoard(layout, 3).tables[0].rows[0].cells[0].values;
 
-  assert.deepEqual([gone.text, gone.change, kept.text, kept.change], [
-    "a",
-    "removed",
-    "b",
-    undefined,
-  ]);
+  assert.deepEqual(
+    [gone.text, gone.change, kept.text, kept.change],
+    ["a", "removed", "b", undefined],
+  );
   assert.deepEqual(kept.findOrigin(), { node: "n1", step: 2, place: "field", path: ["q", "1"] });
 });
 

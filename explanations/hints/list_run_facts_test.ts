@@ -25,19 +25,27 @@ const CASES: readonly (readonly [RunFact, runWith: Step[], similarRunWithout: St
   ["crash during recovery", [{ ...UNSAVED, kind: "restart" }], [UNSAVED]],
   ["unsynced write", [WRITE, CRASH], [WRITE, { effects: [{ kind: "sync" }] }, CRASH]],
   ["lost: Vote", [{ ...DELIVER, kind: "drop" }], [{ ...DELIVER, kind: "duplicate" }]],
-  ["reordering", [DELIVER, { ...DELIVER, message: "n2>n1#1" }], [DELIVER, {
-    ...DELIVER,
-    message: "n3>n1#1",
-  }]],
+  [
+    "reordering",
+    [DELIVER, { ...DELIVER, message: "n2>n1#1" }],
+    [DELIVER, {
+      ...DELIVER,
+      message: "n3>n1#1",
+    }],
+  ],
   ["idle timer", [{ effects: [{ kind: "note" }] }], [{ effects: [{ kind: "setTimer" }] }]],
   ["received: Vote", [{ kind: "command", payload: { body: VOTE } }], [SEND]],
   ["fails on: Vote", [SEND, DELIVER], [DELIVER, SEND]],
   ["fails sending: Vote", [DELIVER, SEND], [SEND, DELIVER]],
   ["long wait", [{ timeMs: 10_000 }], [{ timeMs: 9_999 }]],
-  ["large number", [{ kind: "command", payload: { body: [2 ** 31] } }], [{
-    kind: "command",
-    payload: { body: [9] },
-  }]],
+  [
+    "large number",
+    [{ kind: "command", payload: { body: [2 ** 31] } }],
+    [{
+      kind: "command",
+      payload: { body: [9] },
+    }],
+  ],
 ];
 
 for (const [fact, runWith, runWithout] of CASES) {

@@ -88,9 +88,8 @@ function addSharedCauseCounts<Check extends CheckResult>(
     MONITOR_MISTAKE_LABELS.find((label) => label === counterexample?.label);
   return checks.map((check) => {
     const kind = mistakeKindOf(check);
-    const otherCount = checks.filter((other) =>
-      other !== check && mistakeKindOf(other) === kind
-    ).length;
+    const otherCount =
+      checks.filter((other) => other !== check && mistakeKindOf(other) === kind).length;
     if (kind === undefined || otherCount === 0) return check;
     const otherChecks = otherCount === 1 ? "1 other check" : `${otherCount} other checks`;
     return appendNote(check, `The same mistake probably fails ${otherChecks}.`);

@@ -71,11 +71,10 @@ Deno.test("listClusterStates() keeps the disk after a crash, and only synced dat
 
   assert.deepEqual([...afterCrash.disk.keys()], ["term", "log"]);
   assert.deepEqual([...afterPowerFailure.disk.keys()], ["term"]);
-  assert.deepEqual([
-    afterPowerFailure.isRunning,
-    afterPowerFailure.fields,
-    afterPowerFailure.timers.size,
-  ], [false, { term: 3 }, 0]);
+  assert.deepEqual(
+    [afterPowerFailure.isRunning, afterPowerFailure.fields, afterPowerFailure.timers.size],
+    [false, { term: 3 }, 0],
+  );
 });
 
 Deno.test("listClusterStates() removes timers that fired or were cleared", () => {

@@ -121,10 +121,13 @@ Deno.test("findLog() gives no numbering if it is unsure", () => {
 });
 
 Deno.test("a log on the disk has no numbering without its offset", () => {
-  const log = find({ base: 0, list: [] }, [[install(5), { base: 5, list: [] }], [append(5, [c]), {
-    base: 5,
-    list: [c],
-  }]], true)!;
+  const log = find({ base: 0, list: [] }, [
+    [install(5), { base: 5, list: [] }],
+    [append(5, [c]), {
+      base: 5,
+      list: [c],
+    }],
+  ], true)!;
 
   assert.equal(log.read({ fields: { list: [c] } }), undefined);
 });

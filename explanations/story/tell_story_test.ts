@@ -171,10 +171,10 @@ Deno.test("a row shows all of its evidence, but only the size of other long data
     send(`n1>n2#${ordinal}`, { ...HEARTBEAT, entries })
   );
   for (
-    const [slug, size] of [["raft-replication", /entries 1 to 12 to n2/], [
-      "ring",
-      /\[12 items]/,
-    ]] as const
+    const [slug, size] of [
+      ["raft-replication", /entries 1 to 12 to n2/],
+      ["ring", /\[12 items]/],
+    ] as const
   ) {
     const rows = tell(
       createRun(slug, [{ effects: [other] }, { effects: [evidence] }, deliver(evidence)]),
@@ -372,9 +372,11 @@ const DECISIONS = {
   "a call from a timer": bury("primary-backup", {
     changes: [{ path: "acknowledged", before: 2, after: 3 }],
   }),
-  "a call that makes a wrapper send": bury("", { node: "n2", effects: [send("n2>n3#1", {})] }, {
-    n2: { field: "store", peer: "n3" },
-  }),
+  "a call that makes a wrapper send": bury(
+    "",
+    { node: "n2", effects: [send("n2>n3#1", {})] },
+    { n2: { field: "store", peer: "n3" } },
+  ),
   "a removed key": bury("", { changes: [remove("values.cart")] }),
   "a removed item": bury("", { changes: [{ path: "keys", before: ["cart"], after: [] }] }),
   "a smaller count": bury("", { changes: [{ path: "counts.cart", before: 2, after: 1 }] }),

@@ -137,8 +137,7 @@ const SCRIPTED_PEER_PLANS: readonly Plan[] = [
     HELPER_CLUSTER,
     Array.from(
       { length: 6 },
-      (_, seq) =>
-        `pause n2\n${scriptRequest("n3", seq)}\nrun 88ms\nresume n2\nrun 22ms
+      (_, seq) => `pause n2\n${scriptRequest("n3", seq)}\nrun 88ms\nresume n2\nrun 22ms
       # @expect n1 deliver {"from":"n2"}`,
     ).join("\n"),
   ),

@@ -264,12 +264,16 @@ const PLANS: readonly Plan[] = [
   SWARM_PLAN,
 ];
 
-const SEARCH_PLAN = planSearch("every order", { ...threeNodeScenario }, {
-  bounds: { timeouts: 0 },
-  boundsInWords: "one local event and three sendings to five receivers, in every order",
-  commands: SEARCHED_COMMANDS,
-  statesMax: 20_000,
-});
+const SEARCH_PLAN = planSearch(
+  "every order",
+  { ...threeNodeScenario },
+  {
+    bounds: { timeouts: 0 },
+    boundsInWords: "one local event and three sendings to five receivers, in every order",
+    commands: SEARCHED_COMMANDS,
+    statesMax: 20_000,
+  },
+);
 
 // ---- Properties -------------------------------------------------------------------------------
 

@@ -241,9 +241,10 @@ const HIDDEN_SUITE = crdtSuite(pncounter, {
     longScripts: [
       largestAmountsPlan,
       ...largestSumsPlans,
-      planManyUpdates("hundreds of updates", threeReplicaScenario, [{ increment: 2 }, {
-        decrement: 1,
-      }]),
+      planManyUpdates("hundreds of updates", threeReplicaScenario, [
+        { increment: 2 },
+        { decrement: 1 },
+      ]),
       planAmbiguousIds("eleven updates of n1, and one of n11", threeReplicaScenario, [
         { increment: 1 },
         { decrement: 20 },

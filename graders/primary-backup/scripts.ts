@@ -89,12 +89,12 @@ export const SCRIPTED_PLANS: readonly Plan[] = [
     cluster(3),
     `run 500ms\n${
       repeatAfterFailovers((primary) =>
-        UNUSUAL_NAMES.map(([key, id]) =>
-          `${request(primary, { id, op: "append", key, value: "+1" })}
+        UNUSUAL_NAMES.map((
+          [key, id],
+        ) => `${request(primary, { id, op: "append", key, value: "+1" })}
           run 150ms
           ${get(primary, `${id}-${primary}`, key)}
-          run 150ms`
-        ).join("\n")
+          run 150ms`).join("\n")
       )
     }`,
   ),
@@ -245,16 +245,20 @@ export const HISTORY_PLAN = scriptedPlan(
   `${FIRST_WRITE}
   ${append("n2", "c2", "+2")}
   ${
-    listLines(WORLD.commands.countMax - 10, (number) =>
-      `${request("n2", { id: `c${number + 10}`, op: "append", key: `k${number}`, value: "+1" })}
-      run ${number % 5 === 0 ? 600 : 0}ms`)
+    listLines(
+      WORLD.commands.countMax - 10,
+      (
+        number,
+      ) => `${
+        request("n2", { id: `c${number + 10}`, op: "append", key: `k${number}`, value: "+1" })
+      }
+      run ${number % 5 === 0 ? 600 : 0}ms`,
+    )
   }
   ${
-    repeatAfterFailovers((primary) =>
-      `${append(primary, "c1", "+1")}
+    repeatAfterFailovers((primary) => `${append(primary, "c1", "+1")}
       ${read(primary, `c3-${primary}`)}
       ${get(primary, `c4-${primary}`, `k${WORLD.commands.countMax - 10}`)}
-      run 500ms`
-    )
+      run 500ms`)
   }`,
 );

@@ -14,15 +14,18 @@ import { WORLD } from "@/exercises/quorum-register/world.ts";
 /** Clocks jump only before the first command, which the swarm's initial clock offsets cover. */
 const faults = WORLD.faults.filter((fault) => fault !== "clock jump");
 
-export const SWARM_PLAN: Plan = planSwarm({ ...WORLD, faults }, {
-  work: 120_000,
-  setUp(nodes, random): Cluster {
-    const silentCount = random.chance(0.15) ? (nodes.length - 1) >> 1 : 0;
-    const silentNodes = random.shuffle(nodes).slice(0, silentCount);
-    return withStandIns({ nodes, silentNodes, spawn }, silentNodes);
+export const SWARM_PLAN: Plan = planSwarm(
+  { ...WORLD, faults },
+  {
+    work: 120_000,
+    setUp(nodes, random): Cluster {
+      const silentCount = random.chance(0.15) ? (nodes.length - 1) >> 1 : 0;
+      const silentNodes = random.shuffle(nodes).slice(0, silentCount);
+      return withStandIns({ nodes, silentNodes, spawn }, silentNodes);
+    },
+    createClients,
   },
-  createClients,
-});
+);
 
 const UNIQUE_VALUES = { ...WORLD.values.value, isUnique: true };
 

@@ -13,7 +13,7 @@ function isViolated(watched: Monitor, events: readonly Event[]): boolean {
   const monitor = withCalmPeriods(watched);
   return events.some(([timeMs, node, observation], index) =>
     monitor.observe({ node, step: index + 1, timeMs, overdueMs: -Infinity }, observation) !==
-      undefined
+    undefined
   );
 }
 

@@ -49,11 +49,15 @@ export function inheritElectionChecks(own: readonly Check[], heir: ElectionHeir)
       filterPlans(check, ({ kind }) => kind === "script" || !SCRIPTS_ONLY.includes(check.name))
     );
   const { adaptMonitor = (monitor) => monitor } = heir;
-  return inheritChecks(own, { slug: suite.slug, checks }, {
-    ...heir,
-    adapt: (run) => adaptRun(run, heir),
-    adaptMonitor: (monitor, checkName) => adaptMonitor(adaptToInitialLog(monitor), checkName),
-  });
+  return inheritChecks(
+    own,
+    { slug: suite.slug, checks },
+    {
+      ...heir,
+      adapt: (run) => adaptRun(run, heir),
+      adaptMonitor: (monitor, checkName) => adaptMonitor(adaptToInitialLog(monitor), checkName),
+    },
+  );
 }
 
 /**

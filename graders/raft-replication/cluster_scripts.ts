@@ -114,8 +114,8 @@ const scriptManyOverwrittenEntries = (before: string, after: string) => `
 const TEN_ENTRIES_SCRIPT = `
   ${elect("n1", "n2")}
   ${
-  [1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `command n1 "${number}"\nexchange n1 n2\n`).join("")
-}
+    [1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `command n1 "${number}"\nexchange n1 n2\n`).join("")
+  }
   ${heartbeat("n1", "n2")}
   ${proposeUnreplicated("n1", "n2", "10")}
   ${proposeUnreplicated("n1", "n2", "11")}
@@ -128,8 +128,10 @@ const TWELVE_ENTRIES_SCRIPT = `
   ${replicate("n1", "n2 n3 n4 n5", "1")}
   ${replicate("n1", "n2 n3", "2")}
   ${
-  [3, 4, 5, 6, 7, 8, 9, 10, 11].map((number) => `command n1 "${number}"\nexchange n1 n2\n`).join("")
-}
+    [3, 4, 5, 6, 7, 8, 9, 10, 11].map((number) => `command n1 "${number}"\nexchange n1 n2\n`).join(
+      "",
+    )
+  }
   ${heartbeat("n1", "n2")}
 `;
 
@@ -214,10 +216,10 @@ function scriptCommands(count: number, first = 1): string {
 const LONG_LOG_SCRIPT = `
   ${elect("n1", "n2", "n3")}
   ${
-  [1, 36, 71].map((first) =>
-    scriptCommands(35, first) + dropInFlight("n1", "n2 n3") + heartbeat("n1", "n2 n3")
-  ).join("")
-}
+    [1, 36, 71].map((first) =>
+      scriptCommands(35, first) + dropInFlight("n1", "n2 n3") + heartbeat("n1", "n2 n3")
+    ).join("")
+  }
   ${elect("n2", "n1", "n3")}
   ${replicate("n2", "n1 n3", "last")}
 `;
@@ -472,11 +474,15 @@ export function planMostCommands(twoNodes: Scenario, faults = ""): Plan {
     (_, burst) => lines.slice(burst * BURST_SIZE, (burst + 1) * BURST_SIZE).join(""),
   );
   // Messages that overtake each other would make some leaders send their entries many times.
-  return planLongHistory("hundreds of commands", { ...twoNodes, faults: { delayMs: [5, 5] } }, {
-    commands: commands.with(0, `${elect("n1", "n2")}run 200ms\n${commands[0]}`),
-    waitMsMax: DONE_WITHIN_MS,
-    ending: faults + "settle",
-  });
+  return planLongHistory(
+    "hundreds of commands",
+    { ...twoNodes, faults: { delayMs: [5, 5] } },
+    {
+      commands: commands.with(0, `${elect("n1", "n2")}run 200ms\n${commands[0]}`),
+      waitMsMax: DONE_WITHIN_MS,
+      ending: faults + "settle",
+    },
+  );
 }
 
 /** Clients send commands to a leader that has led for a while. */

@@ -224,11 +224,12 @@ export const CONFLICTING_ENTRY_PLANS: readonly Plan[] = [
   createPlan(
     "cut twice",
     scriptFirstEntries(1, [a, b, c]),
-    scriptAppendEntries("n3", 2, [1, 1], [
-      createEntry(2, "x"),
-      createEntry(2, "y"),
-      createEntry(2, "z"),
-    ]),
+    scriptAppendEntries(
+      "n3",
+      2,
+      [1, 1],
+      [createEntry(2, "x"), createEntry(2, "y"), createEntry(2, "z")],
+    ),
     scriptAppendEntries("n2", 3, [2, 2], [createEntry(3, "u")]),
     scriptAppendEntries("n2", 3, [3, 3]),
     scriptAppendEntries("n3", 4, [4, 2]),

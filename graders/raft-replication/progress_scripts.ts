@@ -122,8 +122,11 @@ export const BUSY_LEADER_PLAN: Plan = scriptedPlan(
  * Returns script lines in which a leader that has just got a command, and a follower that has just
  * got an entry, hear of a later term.
  */
-const scriptInterruptedTerm = (leader: NodeId, follower: NodeId, rival: NodeId) =>
-  `${elect(leader, follower, rival)}${heartbeat(leader, `${follower} ${rival}`)}
+const scriptInterruptedTerm = (
+  leader: NodeId,
+  follower: NodeId,
+  rival: NodeId,
+) => `${elect(leader, follower, rival)}${heartbeat(leader, `${follower} ${rival}`)}
   urge ${rival} > ${leader}
   ${scriptCommand(leader, `first for ${leader}`)}urge ${leader} > ${follower}
   deliver ${leader}>${follower} all?

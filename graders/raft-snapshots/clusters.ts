@@ -231,8 +231,9 @@ const ROUND_TRIP_SCRIPT = "deliver n1>n2 all?\nawait n2 > n1\ndeliver n2>n1 all?
  * Returns script lines in which n1 leads, and gets a command. After some heartbeats, n1 and n2 hear
  * of a later term.
  */
-const scriptInterruptedTerm = (heartbeatCount: number) =>
-  `${scriptTakeOver("n1", "n2 n3")}urge n3 > n1\n${heartbeat("n1", "n2")}
+const scriptInterruptedTerm = (
+  heartbeatCount: number,
+) => `${scriptTakeOver("n1", "n2 n3")}urge n3 > n1\n${heartbeat("n1", "n2")}
   ${scriptCommands("n1", heartbeatCount + 1, 1)}await n1\n${ROUND_TRIP_SCRIPT}
   ${`urge n1 > n2\n${ROUND_TRIP_SCRIPT}`.repeat(heartbeatCount)}
   deliver n3>n1 all?\ndeliver n3>n2 all?\nexchange n1 n2 n3\n`;

@@ -22,8 +22,7 @@ const scriptOldLeader = (followers: readonly string[], message: LeaderMessage) =
     .join("");
 
 /** Returns script lines in which a node wins an election, and then reaches only one other node. */
-const scriptLeaderOfTwo = (leader: string, follower: string, number: number) =>
-  `urge ${leader} > n5
+const scriptLeaderOfTwo = (leader: string, follower: string, number: number) => `urge ${leader} > n5
   deliver ${leader}>n5 all\ndeliver ${leader}>${follower} all
   deliver n5>${leader} all?\ndeliver ${follower}>${leader} all?
   ${scriptCommands(leader, number, 1)}exchange ${leader} ${follower}

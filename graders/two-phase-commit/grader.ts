@@ -391,19 +391,22 @@ function drawParticipants(nodes: readonly NodeId[], random: Random): Scenario["s
 function createSwarm(name: string, faults: readonly Fault[], work: number): Plan {
   // With the largest backlog, one run of a program that repeats all its messages takes all the work.
   const commands = { ...WORLD.commands, backlogMax: SMALL_BACKLOG };
-  return planSwarm({ ...WORLD, faults, commands }, {
-    name,
-    work,
-    setUp: (nodes, random) => ({ nodes, spawn: drawParticipants(nodes, random) }),
-    createClients: ({ scenario, values }) => {
-      const log = new OutcomeLog(scenario.nodes);
-      return {
-        next: () => ({ node: "n1", id: values.text(WORLD.values.id), body: null }),
-        observe: (moment, observation) => log.observe(moment, observation),
-        countOpen: () => log.open.size,
-      };
+  return planSwarm(
+    { ...WORLD, faults, commands },
+    {
+      name,
+      work,
+      setUp: (nodes, random) => ({ nodes, spawn: drawParticipants(nodes, random) }),
+      createClients: ({ scenario, values }) => {
+        const log = new OutcomeLog(scenario.nodes);
+        return {
+          next: () => ({ node: "n1", id: values.text(WORLD.values.id), body: null }),
+          observe: (moment, observation) => log.observe(moment, observation),
+          countOpen: () => log.open.size,
+        };
+      },
     },
-  });
+  );
 }
 
 const LOSSLESS_SWARM = createSwarm(
@@ -467,10 +470,11 @@ const PLANS: readonly Plan[] = [
   ),
   planWalks(
     "five nodes, and everything goes wrong",
-    createScenario(FIVE_NODES, { ...CRASH_FAULTS, ...LOST_MESSAGE_FAULTS, crashRate: 30 }, {
-      transactionCount: 7,
-      commandsUntilMs: 800,
-    }),
+    createScenario(
+      FIVE_NODES,
+      { ...CRASH_FAULTS, ...LOST_MESSAGE_FAULTS, crashRate: 30 },
+      { transactionCount: 7, commandsUntilMs: 800 },
+    ),
     5,
   ),
   ...IDLE_RESTART_PLANS,

@@ -224,16 +224,20 @@ const SEARCHED_COMMANDS: readonly { node: string; body: ReplicaCommand }[] = [
 ];
 
 /** Every order in which three messages can be sent and delivered. */
-const SEARCH_PLAN = planSearch("every order", { ...fewEventsScenario, faults: {} }, {
-  bounds: { timeouts: 0 },
-  boundsInWords: "three writings, the first to both others, in every order",
-  commands: SEARCHED_COMMANDS.map(({ node, body }, index) => ({
-    atMs: 0,
-    node,
-    command: { id: `c${index + 1}`, client: "reader", body: body as never },
-  })),
-  statesMax: 20_000,
-});
+const SEARCH_PLAN = planSearch(
+  "every order",
+  { ...fewEventsScenario, faults: {} },
+  {
+    bounds: { timeouts: 0 },
+    boundsInWords: "three writings, the first to both others, in every order",
+    commands: SEARCHED_COMMANDS.map(({ node, body }, index) => ({
+      atMs: 0,
+      node,
+      command: { id: `c${index + 1}`, client: "reader", body: body as never },
+    })),
+    statesMax: 20_000,
+  },
+);
 
 // ---- Properties -------------------------------------------------------------------------------
 

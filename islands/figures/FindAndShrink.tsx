@@ -45,8 +45,7 @@ export default function FindAndShrink() {
       <ControlGroup label="Tests">
         <SmallButton onClick={runAtRandom}>Run at random</SmallButton>
         <SmallButton
-          onClick={() =>
-            setExperiment(searchAllRuns(version))}
+          onClick={() => setExperiment(searchAllRuns(version))}
         >
           Search all runs
         </SmallButton>
@@ -61,8 +60,7 @@ export default function FindAndShrink() {
       </div>
       <VersionChoice
         version={version}
-        onChange={(next) =>
-          setExperiment(runWithoutFaults(next))}
+        onChange={(next) => setExperiment(runWithoutFaults(next))}
       />
     </FigureFrame>
   );
@@ -94,8 +92,7 @@ function VersionChoice({ version, onChange }: {
             type="radio"
             name="bank-version"
             checked={each === version}
-            onChange={() =>
-              onChange(each)}
+            onChange={() => onChange(each)}
             class="h-4 w-4 accent-[rgb(var(--accent))]"
           />
           {VERSION_LABELS[each]}

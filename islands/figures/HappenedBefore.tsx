@@ -50,24 +50,33 @@ function listShownVerdicts(program: Program, world: World): Verdict[] {
 
 function listGoals(program: Program, isRight: boolean): Goal[] {
   if (program.kind === "exercise") {
-    return [{
-      text: "Your whole clock is running. Add events and messages, and try to fool it.",
-      isReached: ({ world }) =>
-        listEvents(world).length >= ATTACK_EVENT_COUNT &&
-        judgeEvents(program, listEvents(world))
-          .every(({ answer, isWrong }) => answer !== undefined && !isWrong),
-    }, { text: "Your clock orders every pair of these events just as the messages do." }];
+    return [
+      {
+        text: "Your whole clock is running. Add events and messages, and try to fool it.",
+        isReached: ({ world }) =>
+          listEvents(world).length >= ATTACK_EVENT_COUNT &&
+          judgeEvents(program, listEvents(world))
+            .every(({ answer, isWrong }) => answer !== undefined && !isWrong),
+      },
+      { text: "Your clock orders every pair of these events just as the messages do." },
+    ];
   }
   if (isRight) {
-    return [{
-      text: "Your function is running. Select three events, and look for a mistake.",
-      isReached: ({ world }) => new Set(listPicks(world)).size >= 3,
-    }, { text: "Your function finds every path, without seeing a single message." }];
+    return [
+      {
+        text: "Your function is running. Select three events, and look for a mistake.",
+        isReached: ({ world }) => new Set(listPicks(world)).size >= 3,
+      },
+      { text: "Your function finds every path, without seeing a single message." },
+    ];
   }
-  return [{
-    text: "Select an event, and catch the code giving a wrong answer.",
-    isReached: ({ world }) => listShownVerdicts(program, world).some(({ isWrong }) => isWrong),
-  }, { text: "The answers with a ✕ contradict the messages. Can you fix the code?" }];
+  return [
+    {
+      text: "Select an event, and catch the code giving a wrong answer.",
+      isReached: ({ world }) => listShownVerdicts(program, world).some(({ isWrong }) => isWrong),
+    },
+    { text: "The answers with a ✕ contradict the messages. Can you fix the code?" },
+  ];
 }
 
 function describeScene(program: Program, world: World): string {

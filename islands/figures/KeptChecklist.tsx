@@ -68,9 +68,7 @@ export default function KeptChecklist() {
           <li key={name} class="flex items-baseline justify-between gap-3">
             {name}
             <span class="shrink-0 tabular-nums text-muted">
-              {keys.filter((key) =>
-                checkedKeys.has(key)
-              ).length} of {keys.length}
+              {keys.filter((key) => checkedKeys.has(key)).length} of {keys.length}
             </span>
           </li>
         ))}

@@ -41,10 +41,11 @@ export async function followSubmission(
   };
   const onFailure = () => reportStatus({ isDisconnected: true });
   if (Source !== undefined) {
-    const submission = await listenToSubmission(id, { reportStatus, onFailure }, {
-      Source,
-      signal,
-    });
+    const submission = await listenToSubmission(
+      id,
+      { reportStatus, onFailure },
+      { Source, signal },
+    );
     if (submission !== undefined) return submission;
   }
   return await waitForVerdict(

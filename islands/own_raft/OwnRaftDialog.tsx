@@ -18,8 +18,7 @@ export function OwnRaftDialog({ onClose, children }: {
         </h2>
         <button
           type="button"
-          onClick={() =>
-            dialog.current!.close()}
+          onClick={() => dialog.current!.close()}
           class="touch rounded-md px-2 py-1 text-sm font-semibold text-muted hover:text-ink"
         >
           Close

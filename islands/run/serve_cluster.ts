@@ -57,10 +57,14 @@ function shortenClusterRun(
   try {
     const guest = loadRaft(runtime, source);
     const findViolationTime: FindViolationTime = (actions, untilMs) => {
-      const simulation = simulateCluster(guest, { ...run, actions }, {
-        monitors: () => property < 0 ? [] : [LAB_PROPERTIES[property].watch(run.servers)],
-        describe: () => "",
-      });
+      const simulation = simulateCluster(
+        guest,
+        { ...run, actions },
+        {
+          monitors: () => property < 0 ? [] : [LAB_PROPERTIES[property].watch(run.servers)],
+          describe: () => "",
+        },
+      );
       while (!isBroken(simulation.world) && simulation.nowMs < untilMs) {
         simulation.advanceTo(simulation.nowMs + SIMULATION_STEP_MS);
       }

@@ -176,8 +176,9 @@ function ActionSelect({ alternatives, choice, run, replacedEvent, onPick, hasPro
       value={choice === undefined ? "" : choiceKey(choice)}
       onPick={onPick}
     >
-      {alternatives === undefined && <option value="">{hasProgram ? "looking…" : "nothing"}
-      </option>}
+      {alternatives === undefined && (
+        <option value="">{hasProgram ? "looking…" : "nothing"}</option>
+      )}
       {alternatives?.length === 0 && <option value="">no alternatives</option>}
       <Choices choices={alternatives ?? []} run={run} replacedEvent={replacedEvent} />
     </SelectBox>

@@ -37,10 +37,7 @@ Deno.test("describeChoice() distinguishes a crash from a power failure", () => {
   const crash = (losesUnsynced: boolean) =>
     describeChoice({ kind: "crash", node: "n1", atMs: 0, losesUnsynced }, { messages });
 
-  assert.deepEqual([crash(false), crash(true)], [
-    "n1 crashes",
-    "n1 has a power failure",
-  ]);
+  assert.deepEqual([crash(false), crash(true)], ["n1 crashes", "n1 has a power failure"]);
 });
 
 Deno.test("describeChoice() says what differs if an event is replaced by itself", () => {
@@ -56,11 +53,10 @@ Deno.test("describeChoice() says what differs if an event is replaced by itself"
 
 Deno.test("describeBranch() names all choices, the latest one last", () => {
   const counterexample = createTestCounterexample([sendingEvent]);
-  const choicesText = describeBranch({ counterexample }, {
-    step: 1,
-    isInstead: true,
-    choice: NOTHING_HAPPENS,
-  });
+  const choicesText = describeBranch(
+    { counterexample },
+    { step: 1, isInstead: true, choice: NOTHING_HAPPENS },
+  );
   const crash: Action = { kind: "crash", node: "n1", atMs: 0 };
 
   assert.equal(choicesText, "instead of step 1, nothing happens");

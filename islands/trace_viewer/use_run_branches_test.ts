@@ -17,13 +17,17 @@ function explain(
     createTestCounterexample(
       Array.from({ length }, (_, index) => createTestEvent(index + 1, { effects })),
     );
-  return explainEarlyEnd({ counterexample: runOf(3) }, { isInstead: true, then }, {
-    counterexample: runOf(count),
-    judgements: [{ name: "a", promise: "", message: "", failedAt }],
-    lines: [],
-    start: [],
-    isCut: false,
-  });
+  return explainEarlyEnd(
+    { counterexample: runOf(3) },
+    { isInstead: true, then },
+    {
+      counterexample: runOf(count),
+      judgements: [{ name: "a", promise: "", message: "", failedAt }],
+      lines: [],
+      start: [],
+      isCut: false,
+    },
+  );
 }
 
 Deno.test("explainEarlyEnd() says why a branch is shorter than the run", () => {

@@ -103,10 +103,13 @@ Deno.test("a method sees its object's history", async () => {
   }`;
   const program = loadProgram(WARM_UP, source, "exercise");
   const read = (...amounts: number[]) =>
-    program.read({
-      construction: { name: "Tally", args: [10] },
-      history: amounts.map((amount) => ({ name: "add", args: [amount] })),
-    }, { name: "total", returns: SUM.returns, isResult: SUM.isResult });
+    program.read(
+      {
+        construction: { name: "Tally", args: [10] },
+        history: amounts.map((amount) => ({ name: "add", args: [amount] })),
+      },
+      { name: "total", returns: SUM.returns, isResult: SUM.isResult },
+    );
   read(1);
   read(1, 2);
   await waitForResults(program);

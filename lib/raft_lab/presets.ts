@@ -127,7 +127,7 @@ export const LAB_PRESETS = {
         text: "Keep crashing leaders until nobody can lead.",
         isReached: ({ world }) =>
           listNodeIndexes(world).filter((node) => world.isRunning(node)).length <
-            computeMajoritySize(world),
+          computeMajoritySize(world),
         nodeToClick: findLeader,
       },
       {

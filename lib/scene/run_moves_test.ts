@@ -17,19 +17,23 @@ const RAFT: RunSetup = {
 const node = fc.integer({ min: 0, max: 2 });
 const move: fc.Arbitrary<Move> = fc.oneof(
   fc.constant<Move>({ kind: "step" }),
-  fc.record({
-    kind: fc.constantFrom("crash", "restart", "pause", "resume", "fire", "command"),
-    node,
-  }, { noNullPrototype: true }),
-  fc.record({ kind: fc.constantFrom("cut", "heal", "mute"), from: node, to: node }, {
-    noNullPrototype: true,
-  }),
-  fc.record({
-    kind: fc.constantFrom("deliver", "drop"),
-    from: node,
-    to: node,
-    ordinal: fc.integer({ min: 1, max: 12 }),
-  }, { noNullPrototype: true }),
+  fc.record(
+    { kind: fc.constantFrom("crash", "restart", "pause", "resume", "fire", "command"), node },
+    { noNullPrototype: true },
+  ),
+  fc.record(
+    { kind: fc.constantFrom("cut", "heal", "mute"), from: node, to: node },
+    { noNullPrototype: true },
+  ),
+  fc.record(
+    {
+      kind: fc.constantFrom("deliver", "drop"),
+      from: node,
+      to: node,
+      ordinal: fc.integer({ min: 1, max: 12 }),
+    },
+    { noNullPrototype: true },
+  ),
 );
 const moves = fc.array(move, { maxLength: 60 });
 

@@ -88,10 +88,10 @@ async function checkPassword(
   const { db, accounts, tickets } = ctx.state.services;
   const { id, name, sessionId } = ctx.state.learner!;
   const refuse = (error: AuthError) =>
-    page<ConnectStep>({ step: "password", platform, name, email, error: error.message }, {
-      status: statusOfAuthError(error),
-      headers: headersOfAuthError(error),
-    });
+    page<ConnectStep>(
+      { step: "password", platform, name, email, error: error.message },
+      { status: statusOfAuthError(error), headers: headersOfAuthError(error) },
+    );
   const other = await accounts.signIn(email, password, readClientAddress(ctx));
   if ("message" in other) return refuse(other);
   const pair = { platformAccountId: id, passwordAccountId: other.id };

@@ -144,10 +144,10 @@ export const handler = define.handlers({
 
 /** Shows the page again with an error message. */
 async function renderWithError(ctx: Context<State>, authError: AuthError) {
-  return page({ ...await loadAccountPage(ctx), authError }, {
-    status: statusOfAuthError(authError),
-    headers: headersOfAuthError(authError),
-  });
+  return page(
+    { ...await loadAccountPage(ctx), authError },
+    { status: statusOfAuthError(authError), headers: headersOfAuthError(authError) },
+  );
 }
 
 /** Returns an error message if no roster of the learner's cohorts has this address. */

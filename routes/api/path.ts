@@ -3,8 +3,9 @@ import { define } from "@/server/site/define.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
-    return Response.json({ stops: await listLearnerStops(ctx.state) }, {
-      headers: { "Cache-Control": "no-store" },
-    });
+    return Response.json(
+      { stops: await listLearnerStops(ctx.state) },
+      { headers: { "Cache-Control": "no-store" } },
+    );
   },
 });

@@ -29,9 +29,10 @@ export const handler = define.handlers({
     const isMember = learner !== undefined && classWork.cohortNames.length > 0;
     const reminders = isMember ? await readReminders(db, learner) : undefined;
     // "Back" must ask the server again, since the learner may have passed an exercise.
-    return page({ contents, classWork, reminders }, {
-      headers: { "Cache-Control": "private, no-store" },
-    });
+    return page(
+      { contents, classWork, reminders },
+      { headers: { "Cache-Control": "private, no-store" } },
+    );
   },
 });
 

@@ -31,25 +31,28 @@ export const handler = define.handlers({
     const sections = await listSections();
     const stops = await listLearnerStops(ctx.state);
     const { work, task } = await loadExerciseWork(ctx.state, exercise, stops);
-    return page({
-      work,
-      section: findSectionLink(exercise.slug, stops, sections),
-      task: {
-        ...task,
-        news: unreadNotifications.filter(({ slug }) => slug === exercise.slug)
-          .map(({ id, kind, text, path }) => ({ id, kind, text, path })),
-        origin: relyingPartyOf(ctx).origin,
-        explainedIn: sections.filter(({ exercises }) => exercises?.includes(exercise.slug)),
-        didPass: work.attempts.some(({ standing }) => standing === "passed"),
-        solution: learner &&
-          await readSolutionAccess(db, {
-            learnerId: learner.id,
-            isStaff: ctx.state.isStaff,
-            slug: exercise.slug,
-          }),
+    return page(
+      {
+        work,
+        section: findSectionLink(exercise.slug, stops, sections),
+        task: {
+          ...task,
+          news: unreadNotifications.filter(({ slug }) => slug === exercise.slug)
+            .map(({ id, kind, text, path }) => ({ id, kind, text, path })),
+          origin: relyingPartyOf(ctx).origin,
+          explainedIn: sections.filter(({ exercises }) => exercises?.includes(exercise.slug)),
+          didPass: work.attempts.some(({ standing }) => standing === "passed"),
+          solution: learner &&
+            await readSolutionAccess(db, {
+              learnerId: learner.id,
+              isStaff: ctx.state.isStaff,
+              slug: exercise.slug,
+            }),
+        },
+        // Do not cache the page: "Back" would show it as it was before the learner's submission.
       },
-      // Do not cache the page: "Back" would show it as it was before the learner's submission.
-    }, { headers: { "Cache-Control": "no-store" } });
+      { headers: { "Cache-Control": "no-store" } },
+    );
   },
 });
 

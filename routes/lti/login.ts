@@ -32,12 +32,15 @@ async function startPlatformSignIn(
     ctx,
     NOT_CONNECTED_MESSAGE,
     () =>
-      launches.beginSignIn({
-        issuer: readField("iss"),
-        clientId: readField("client_id") || undefined,
-        loginHint: readField("login_hint"),
-        messageHint: readField("lti_message_hint") || undefined,
-      }, { redirectUri: ltiToolUrlsOf(ctx).launch, browserId }),
+      launches.beginSignIn(
+        {
+          issuer: readField("iss"),
+          clientId: readField("client_id") || undefined,
+          loginHint: readField("login_hint"),
+          messageHint: readField("lti_message_hint") || undefined,
+        },
+        { redirectUri: ltiToolUrlsOf(ctx).launch, browserId },
+      ),
   );
   const headers = { Location: location, "Set-Cookie": cookie, "Cache-Control": "no-store" };
   return new Response(null, { status: 303, headers });

@@ -320,9 +320,10 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
       1_000,
     ),
     remarks: listSchema(
-      objectSchema({ line: COUNT_SCHEMA, text: textSchema(20_000), createdAt: TIME_SCHEMA }, {
-        author: AUTHOR_SCHEMA,
-      }),
+      objectSchema(
+        { line: COUNT_SCHEMA, text: textSchema(20_000), createdAt: TIME_SCHEMA },
+        { author: AUTHOR_SCHEMA },
+      ),
       10_000,
     ),
   },
@@ -379,9 +380,10 @@ const FIELDS_BY_KIND: Readonly<Record<ArchiveLine["kind"], FieldSchemas>> = {
 const OPTIONAL_FIELDS_BY_KIND: Readonly<Partial<Record<string, FieldSchemas>>> = {
   cohort: {
     clockTimes: listSchema(
-      objectSchema({ at: TYPED_TIME_SCHEMA, offset: OFFSET_SCHEMA }, {
-        formerOffset: OFFSET_SCHEMA,
-      }),
+      objectSchema(
+        { at: TYPED_TIME_SCHEMA, offset: OFFSET_SCHEMA },
+        { formerOffset: OFFSET_SCHEMA },
+      ),
       100_000,
     ),
     lateRefusedSince: nullableSchema(TIME_SCHEMA),

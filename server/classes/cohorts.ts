@@ -386,7 +386,10 @@ export async function setCohortExercise(
   exercise: CohortExercise,
   actorId: string,
 ): Promise<void> {
-  await changeCohortExercises(db, exercise.cohort_id, { set: [exercise], removed: [] }, {
-    actorId,
-  });
+  await changeCohortExercises(
+    db,
+    exercise.cohort_id,
+    { set: [exercise], removed: [] },
+    { actorId },
+  );
 }

@@ -188,10 +188,12 @@ Deno.test("late work that was accepted keeps its score once late work is refused
     const due = { cohort_id: id, slug: "vector-clock", opens_at: null, due_at: at("12:00") };
     await setCohortExercise(db, due, "teacher");
     const change = (settings: Partial<CohortSettings>, time: string) =>
-      changeCohort(db, id, { ...SETTINGS, ...settings }, {
-        actorId: "teacher",
-        nowMs: Date.parse(at(time)),
-      });
+      changeCohort(
+        db,
+        id,
+        { ...SETTINGS, ...settings },
+        { actorId: "teacher", nowMs: Date.parse(at(time)) },
+      );
     const score = async () => (await standingsOf(db))[0].score;
 
     await attempt(db, { id: "s1", createdAt: at("13:00"), score: 80 });

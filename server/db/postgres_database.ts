@@ -31,8 +31,9 @@ export function createPostgresDialect(url: string, silenceMsMax?: number): Postg
     onConnect: (client) => prepareConnection(client as pg.Client, silenceMsMax),
     types: {
       // Parse 64-bit integers as numbers, as in SQLite: all counts and times are below 2^53.
-      getTypeParser: ((oid: number, format?: "text") =>
-        oid === INT8_TYPE_ID ? Number : pg.types.getTypeParser(oid, format)) as never,
+      getTypeParser:
+        ((oid: number, format?: "text") =>
+          oid === INT8_TYPE_ID ? Number : pg.types.getTypeParser(oid, format)) as never,
     },
   });
   // An error without a listener would end the process. The next statement reports it anyway.

@@ -140,8 +140,8 @@ export async function countRateLimitedAttempt(
   const { key, nowUs, attemptUs, burstUs } = request;
   const fullAtUs = sql<number>`case
     when limits.full_at_us > ${nowUs} and limits.full_at_us <= ${
-    nowUs + burstUs + CLOCK_SKEW_US_MAX
-  }
+      nowUs + burstUs + CLOCK_SKEW_US_MAX
+    }
     then limits.full_at_us else ${nowUs} end`;
   return await commitWithoutSync(db, async (connection) => {
     const counted = await connection.insertInto("limits")

@@ -69,11 +69,10 @@ Deno.test("readForm() returns the bytes of a multipart form's fields and files",
   const file = Uint8Array.of(0xff, 0x0d, 0x0a, 0x2d, 0x2d, 0x0d);
   const { bytes, type } = await encodeForm({ empty: "", größe: "ä", file: new Blob([file]) });
 
-  assert.deepEqual([...await readForm(post(bytes, type))], [
-    ["empty", new Uint8Array()],
-    ["größe", Uint8Array.of(0xc3, 0xa4)],
-    ["file", file],
-  ]);
+  assert.deepEqual(
+    [...await readForm(post(bytes, type))],
+    [["empty", new Uint8Array()], ["größe", Uint8Array.of(0xc3, 0xa4)], ["file", file]],
+  );
 });
 
 Deno.test("readForm() rejects an incomplete or invalid multipart form", async () => {

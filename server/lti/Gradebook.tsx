@@ -103,9 +103,7 @@ function ColumnNotes({ course, report, titleOf, nameOf }: ReportProps) {
             Each gets every student’s new scores, even if its link is for one group, so the exercise
             can count more than once in the course total. In the gradebook, let only one of them
             count, or copy the grades that teachers entered into one and delete the others.
-            {report.columns.some((each) =>
-              each.slug === slug && each.has_link === 0
-            ) && (
+            {report.columns.some((each) => each.slug === slug && each.has_link === 0) && (
               <>
                 {" Delete the one without a link, which Truthlab added."}
                 {course.makes_columns === 1 &&

@@ -26,8 +26,8 @@ export async function readRosterUpdateNotes(
       "They stay on the roster until you remove them.",
     namelessCount > 0 &&
     `The platform withholds the ${
-        namelessCount === 1 ? "name of 1 student" : `names of ${namelessCount} students`
-      }, so the roster shows numbers instead. Ask its administrator to share names with Truthlab, ` +
+      namelessCount === 1 ? "name of 1 student" : `names of ${namelessCount} students`
+    }, so the roster shows numbers instead. Ask its administrator to share names with Truthlab, ` +
       "then update again.",
     isCut &&
     "The course's list of participants is too long, so Truthlab read only its beginning. " +

@@ -142,10 +142,12 @@ test(["moodle"], "a grade entered between read and write stays", async (school, 
   assert.deepEqual(course.readPoints(course.ada, "gcounter"), [50]);
 });
 
-const FAILED_READS = [[500, "Error"], [403, ""], [200, "{}"], [
-  200,
-  '[{"resultScore":1}]',
-]] as const;
+const FAILED_READS = [
+  [500, "Error"],
+  [403, ""],
+  [200, "{}"],
+  [200, '[{"resultScore":1}]'],
+] as const;
 for (const [status, body] of FAILED_READS) {
   test(
     ["moodle"],

@@ -41,10 +41,11 @@ export function judgeDailyRun(
   return countStepsToFailure(
     actionsText,
     (actions) =>
-      simulateCluster(loadTaskProgram(task), { servers, seed: LAB_SEED, actions }, {
-        monitors: () => createCourseProgramMonitors(servers),
-        describe: () => "",
-      }),
+      simulateCluster(
+        loadTaskProgram(task),
+        { servers, seed: LAB_SEED, actions },
+        { monitors: () => createCourseProgramMonitors(servers), describe: () => "" },
+      ),
   );
 }
 

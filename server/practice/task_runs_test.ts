@@ -35,9 +35,8 @@ Deno.test("mergeLearners() keeps the better run of both learners", () =>
 
     await mergeLearners(db, "visitor", "ada");
 
-    assert.deepEqual(await stepsOf(db, "ada"), [["figure-8", 15, "15t1"], [
-      "two-leaders-one-term",
-      2,
-      "2t1",
-    ]]);
+    assert.deepEqual(await stepsOf(db, "ada"), [
+      ["figure-8", 15, "15t1"],
+      ["two-leaders-one-term", 2, "2t1"],
+    ]);
   }));

@@ -101,10 +101,14 @@ Deno.test("submit() stores programs that cannot be loaded, and explains why", ()
 Deno.test("submit() judges and stores a submission by the time of its arrival", () =>
   withDatabase(async (db, { dataDir }) => {
     const dueAt = "2020-01-10T12:00:00.000Z";
-    const cohortId = await createCohort(db, {
-      ...{ name: "Winter", timeZone: "UTC", lateRule: "refuse", latePercent: 0 },
-      ...{ hiddenNames: "all", solutionsOpen: "never" },
-    }, { actorId: "eve", slugs: [SLUG] });
+    const cohortId = await createCohort(
+      db,
+      {
+        ...{ name: "Winter", timeZone: "UTC", lateRule: "refuse", latePercent: 0 },
+        ...{ hiddenNames: "all", solutionsOpen: "never" },
+      },
+      { actorId: "eve", slugs: [SLUG] },
+    );
     const exercise = { cohort_id: cohortId, slug: SLUG, opens_at: null, due_at: dueAt };
     await setCohortExercise(db, exercise, "eve");
     await insertLearnerIfMissing(db, { id: "ada", name: "Ada", createdAt: dueAt });

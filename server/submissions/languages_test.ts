@@ -57,10 +57,15 @@ Deno.test("a Python program is graded and replayed as Python, and its verdict is
 Deno.test("submit() refuses a language that the class does not accept, but its draft is saved", () =>
   withGrading(0, async (grading, db) => {
     const id = await joinClass(db, "ada", { slug: SLUG, solutionsOpen: "never", dueAt: null });
-    await changeCohort(db, id, {
-      ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: 0 },
-      ...{ hiddenNames: "all", solutionsOpen: "never", languages: "python" },
-    }, { actorId: "teacher" });
+    await changeCohort(
+      db,
+      id,
+      {
+        ...{ name: "Autumn", timeZone: "UTC", lateRule: "mark", latePercent: 0 },
+        ...{ hiddenNames: "all", solutionsOpen: "never", languages: "python" },
+      },
+      { actorId: "teacher" },
+    );
 
     await assert.rejects(grading.submit("ada", SLUG, "let a;"), {
       status: 403,

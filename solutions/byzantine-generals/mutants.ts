@@ -102,10 +102,10 @@ const MAX_ENTRIES = 10;`,
     fails: "ic2",
     why: "Every message counts as a vote, so a traitor that repeats itself has several votes.",
     of: "variants/orders_as_numbers",
-    edits: [["Record<NodeId, Set<number>>", "Record<NodeId, number[]>"], [
-      "(this.said[from] ??= new Set()).add(",
-      "(this.said[from] ??= []).push(",
-    ]],
+    edits: [
+      ["Record<NodeId, Set<number>>", "Record<NodeId, number[]>"],
+      ["(this.said[from] ??= new Set()).add(", "(this.said[from] ??= []).push("],
+    ],
   },
   decides_before_last_relay: {
     fails: "ic1",
@@ -367,14 +367,17 @@ const LAST_PLEDGE_MS = 50 + GRACE_MS;`,
     fails: "ic1",
     why:
       "A lieutenant without an order votes to retreat, but the others take its silence for an attack.",
-    edits: [[
-      `      for (const other of others) this.context.send(other, this.order);
+    edits: [
+      [
+        `      for (const other of others) this.context.send(other, this.order);
 `,
-      `      for (const other of others) {
+        `      for (const other of others) {
         if (this.heard.has(COMMANDER)) this.context.send(other, this.order);
       }
 `,
-    ], ["this.heard.get(other))]", `this.heard.get(other) ?? "attack")]`]],
+      ],
+      ["this.heard.get(other))]", `this.heard.get(other) ?? "attack")]`],
+    ],
   },
   tells_only_one: {
     fails: "ic2",

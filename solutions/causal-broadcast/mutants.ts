@@ -943,9 +943,10 @@ const GAP_TIMEOUT_MS = 60_000;`,
   one_delivery_in_205_ms: {
     fails: "everybody-delivers",
     why: "The node delivers one post every 205 ms, which is just too slow for a backlog of 15.",
-    edits: [[
-      "    this.context.apply(this.place, post);",
-      `    if (this.queue.push([this.place, post]) === 1) this.context.setTimer("next", 205);
+    edits: [
+      [
+        "    this.context.apply(this.place, post);",
+        `    if (this.queue.push([this.place, post]) === 1) this.context.setTimer("next", 205);
   }
 
   private readonly queue: [number, Post][] = [];
@@ -953,7 +954,9 @@ const GAP_TIMEOUT_MS = 60_000;`,
   onTimer(): void {
     this.context.apply(...this.queue.shift()!);
     if (this.queue.length > 0) this.context.setTimer("next", 205);`,
-    ], ["  apply(place", "  setTimer(name: string, delayMs: number): void;\n  apply(place"]],
+      ],
+      ["  apply(place", "  setTimer(name: string, delayMs: number): void;\n  apply(place"],
+    ],
   },
   one_pass_after_a_delivery: {
     fails: "everybody-delivers",

@@ -427,10 +427,10 @@ export default {
   throws_on_a_read: {
     fails: "no-exception",
     why: "The storage copies the lines of every request, but a read has none.",
-    edits: [["lines = this.file.lines }", "lines }"], [
-      "this.file = { lines, token };",
-      "this.file = { lines: lines!.slice(), token };",
-    ]],
+    edits: [
+      ["lines = this.file.lines }", "lines }"],
+      ["this.file = { lines, token };", "this.file = { lines: lines!.slice(), token };"],
+    ],
   },
   token_changes_on_release_only: {
     fails: "larger-tokens",
@@ -454,20 +454,26 @@ export default {
   token_is_random: {
     fails: "larger-tokens",
     why: "The tokens are random numbers. They are different, but they do not grow.",
-    edits: [["token: this.lease.token + 1 }", "token: 1 + this.context.random() }"], [
-      "  load(key: string): unknown;",
-      `  load(key: string): unknown;
+    edits: [
+      ["token: this.lease.token + 1 }", "token: 1 + this.context.random() }"],
+      [
+        "  load(key: string): unknown;",
+        `  load(key: string): unknown;
   random(): number;`,
-    ]],
+      ],
+    ],
   },
   token_is_the_time: {
     fails: "larger-tokens",
     why: "The token is the time on the lock service's clock, which may jump back.",
-    edits: [["token: this.lease.token + 1 }", "token: 1 + this.context.now() }"], [
-      "  load(key: string): unknown;",
-      `  load(key: string): unknown;
+    edits: [
+      ["token: this.lease.token + 1 }", "token: 1 + this.context.now() }"],
+      [
+        "  load(key: string): unknown;",
+        `  load(key: string): unknown;
   now(): number;`,
-    ]],
+      ],
+    ],
   },
   token_never_changes: {
     fails: "larger-tokens",

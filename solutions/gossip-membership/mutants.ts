@@ -32,11 +32,14 @@ export default {
     fails: "spreads-news",
     why:
       "An accusation is dropped after three messages, so a node that restarts later never hears it.",
-    edits: [["if (left > 0 || isAccused)", "if (left > 0)"], [
-      `      const isAccused = node === to && opinion.status !== "alive";
+    edits: [
+      ["if (left > 0 || isAccused)", "if (left > 0)"],
+      [
+        `      const isAccused = node === to && opinion.status !== "alive";
 `,
-      "",
-    ]],
+        "",
+      ],
+    ],
   },
   ack_clears_suspicion: {
     fails: "newer-wins",

@@ -279,10 +279,14 @@ export class Monitor {`,
   reads_write: {
     fails: "own-copies",
     why: "It assumes that a read writes the value that it returns.",
-    edits: [[NEXT, `const next = call.op === "write" ? call.value : this.last;`], [
-      "const { node, id, value } = event;",
-      "const { node, id, value } = event;\n    this.last = value;",
-    ], ["private readonly open =", `private last = "";\n  private readonly open =`]],
+    edits: [
+      [NEXT, `const next = call.op === "write" ? call.value : this.last;`],
+      [
+        "const { node, id, value } = event;",
+        "const { node, id, value } = event;\n    this.last = value;",
+      ],
+      ["private readonly open =", `private last = "";\n  private readonly open =`],
+    ],
   },
   empty_name_is_no_write: {
     fails: "correct",

@@ -530,10 +530,13 @@ function keepLarger(mine: Counts, theirs: Counts): void {
   state_empties_decrements: {
     fails: "reading",
     why: "state() hands the decrements over, and the replica forgets them.",
-    edits: [["private readonly down", "private down"], [
-      "return { up: { ...this.up }, down: { ...this.down } };",
-      "const { down } = this;\n    this.down = {};\n    return { up: { ...this.up }, down };",
-    ]],
+    edits: [
+      ["private readonly down", "private down"],
+      [
+        "return { up: { ...this.up }, down: { ...this.down } };",
+        "const { down } = this;\n    this.down = {};\n    return { up: { ...this.up }, down };",
+      ],
+    ],
   },
   state_without_decrements: {
     fails: "counts-all",

@@ -63,16 +63,21 @@ export default {
     fails: "acknowledges",
     why:
       "The time between retries doubles up to 10 seconds, so the primary is late after a long outage.",
-    edits: [["  private next = 0;\n", "  private next = 0;\n  private delayMs = 20;\n"], [
-      '    this.context.setTimer("resend", RESEND_MS);\n',
-      '    this.context.setTimer("resend", this.delayMs);\n',
-    ], [
-      "  onTimer(): void {\n",
-      "  onTimer(): void {\n    this.delayMs = Math.min(10_000, 2 * this.delayMs);\n",
-    ], [
-      "    if (index !== this.next) return;\n",
-      "    if (index !== this.next) return;\n    this.delayMs = 20;\n",
-    ]],
+    edits: [
+      ["  private next = 0;\n", "  private next = 0;\n  private delayMs = 20;\n"],
+      [
+        '    this.context.setTimer("resend", RESEND_MS);\n',
+        '    this.context.setTimer("resend", this.delayMs);\n',
+      ],
+      [
+        "  onTimer(): void {\n",
+        "  onTimer(): void {\n    this.delayMs = Math.min(10_000, 2 * this.delayMs);\n",
+      ],
+      [
+        "    if (index !== this.next) return;\n",
+        "    if (index !== this.next) return;\n    this.delayMs = 20;\n",
+      ],
+    ],
   },
   backup_reads: {
     fails: "fresh-reads",
@@ -123,13 +128,17 @@ export default {
   goes_on_alone_after_a_while: {
     fails: "nothing-lost",
     why: "After 50 retries, the primary answers without its backup, which can still take over.",
-    edits: [["  private next = 0;\n", "  private next = 0;\n  private retries = 0;\n"], [
-      "  onTimer(): void {\n",
-      "  onTimer(): void {\n    if (this.next > 0 && this.queue.length > 0 && ++this.retries > 50) this.answerFirst();\n",
-    ], [
-      "    if (index !== this.next) return;\n",
-      "    if (index !== this.next) return;\n    this.retries = 0;\n",
-    ]],
+    edits: [
+      ["  private next = 0;\n", "  private next = 0;\n  private retries = 0;\n"],
+      [
+        "  onTimer(): void {\n",
+        "  onTimer(): void {\n    if (this.next > 0 && this.queue.length > 0 && ++this.retries > 50) this.answerFirst();\n",
+      ],
+      [
+        "    if (index !== this.next) return;\n",
+        "    if (index !== this.next) return;\n    this.retries = 0;\n",
+      ],
+    ],
   },
   index_wraps_in_replies: {
     fails: "answers",
@@ -188,24 +197,31 @@ export default {
   forgets_after_two_hours: {
     fails: "once",
     why: "A server forgets its answers after two quiet hours, but a retry can come even later.",
-    edits: [["  private next = 0;\n", "  private next = 0;\n  private lastMs = Infinity;\n"], [
-      "    const known = this.answers.get(command.id);\n",
-      `    if (this.context.now() > this.lastMs + 7_200_000) this.answers.clear();
+    edits: [
+      ["  private next = 0;\n", "  private next = 0;\n  private lastMs = Infinity;\n"],
+      [
+        "    const known = this.answers.get(command.id);\n",
+        `    if (this.context.now() > this.lastMs + 7_200_000) this.answers.clear();
     this.lastMs = this.context.now();
     const known = this.answers.get(command.id);\n`,
-    ]],
+      ],
+    ],
   },
   reads_under_a_lease: {
     fails: "fresh-reads",
     why:
       "The primary answers a get alone for 100 ms after the backup's last reply, but its clock may jump.",
-    edits: [["  private next = 0;\n", "  private next = 0;\n  private leaseEnd = -Infinity;\n"], [
-      "    this.queue.push(command);\n",
-      '    if (command.op === "get" && this.context.now() < this.leaseEnd) {\n      return this.context.reply(command.id, this.execute(command));\n    }\n    this.queue.push(command);\n',
-    ], [
-      "    if (index !== this.next) return;\n",
-      "    if (index !== this.next) return;\n    this.leaseEnd = this.context.now() + 100;\n",
-    ]],
+    edits: [
+      ["  private next = 0;\n", "  private next = 0;\n  private leaseEnd = -Infinity;\n"],
+      [
+        "    this.queue.push(command);\n",
+        '    if (command.op === "get" && this.context.now() < this.leaseEnd) {\n      return this.context.reply(command.id, this.execute(command));\n    }\n    this.queue.push(command);\n',
+      ],
+      [
+        "    if (index !== this.next) return;\n",
+        "    if (index !== this.next) return;\n    this.leaseEnd = this.context.now() + 100;\n",
+      ],
+    ],
   },
   replies_before_it_has_the_state: {
     fails: "nothing-lost",
@@ -227,12 +243,15 @@ export default {
     fails: "fresh-reads",
     why:
       "A restarted server backs a read from the newest view that it has seen, which may be over.",
-    edits: [["  private next = 0;\n", "  private next = 0;\n  private newest = 0;\n"], [
-      "    if (view !== this.view?.number) return;\n",
-      `    this.newest = Math.max(this.newest, view);
+    edits: [
+      ["  private next = 0;\n", "  private next = 0;\n  private newest = 0;\n"],
+      [
+        "    if (view !== this.view?.number) return;\n",
+        `    this.newest = Math.max(this.newest, view);
     const isRead = message.type === "forward" && message.command.op === "get";
     if (view !== (this.view?.number ?? (isRead ? this.newest : 0))) return;\n`,
-    ]],
+      ],
+    ],
   },
   retried_read_reuses_its_probe: {
     fails: "fresh-reads",

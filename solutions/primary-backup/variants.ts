@@ -19,19 +19,26 @@ export default {
   backs_off: {
     why:
       "Doubles its time between retries up to one second, and drops commands until the backup has the state.",
-    edits: [["  private next = 0;\n", "  private next = 0;\n  private delayMs = 20;\n"], [
-      '    this.context.setTimer("resend", RESEND_MS);\n',
-      '    this.context.setTimer("resend", this.delayMs);\n',
-    ], [
-      "  onTimer(): void {\n",
-      "  onTimer(): void {\n    this.delayMs = Math.min(1000, 2 * this.delayMs);\n",
-    ], [
-      "    if (index !== this.next) return;\n",
-      "    if (index !== this.next) return;\n    this.delayMs = 20;\n",
-    ], [
-      "    this.queue.push(command);\n",
-      "    if (this.next === 0 && this.view.backup !== null) return;\n    this.queue.push(command);\n",
-    ], ["    this.next = 0;\n", "    this.next = 0;\n    this.queue = [];\n"]],
+    edits: [
+      ["  private next = 0;\n", "  private next = 0;\n  private delayMs = 20;\n"],
+      [
+        '    this.context.setTimer("resend", RESEND_MS);\n',
+        '    this.context.setTimer("resend", this.delayMs);\n',
+      ],
+      [
+        "  onTimer(): void {\n",
+        "  onTimer(): void {\n    this.delayMs = Math.min(1000, 2 * this.delayMs);\n",
+      ],
+      [
+        "    if (index !== this.next) return;\n",
+        "    if (index !== this.next) return;\n    this.delayMs = 20;\n",
+      ],
+      [
+        "    this.queue.push(command);\n",
+        "    if (this.next === 0 && this.view.backup !== null) return;\n    this.queue.push(command);\n",
+      ],
+      ["    this.next = 0;\n", "    this.next = 0;\n    this.queue = [];\n"],
+    ],
   },
   relays_to_the_primary: {
     why:

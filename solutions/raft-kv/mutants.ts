@@ -101,14 +101,17 @@ export default {
   every_node_answers_reads: {
     fails: "fresh-reads",
     why: "Followers answer reads, too, although they may be behind.",
-    edits: [[
-      "    if (!this.context.isLeader()) return;\n",
-      `    if (command.op === "get") {
+    edits: [
+      [
+        "    if (!this.context.isLeader()) return;\n",
+        `    if (command.op === "get") {
       return this.context.reply(command.id, this.values.get(command.key) ?? 0);
     }
     if (!this.context.isLeader()) return;
 `,
-    ], ['    if (command.op === "get") this.startRead(command);\n    else if', "    if"]],
+      ],
+      ['    if (command.op === "get") this.startRead(command);\n    else if', "    if"],
+    ],
   },
   any_confirmation_is_enough: {
     fails: "fresh-reads",
@@ -322,10 +325,10 @@ const MAX_REMEMBERED_IDS = 512;`,
   new_leader_answers_too_early: {
     fails: "fresh-reads",
     why: "A new leader answers reads before it knows which of its entries are committed.",
-    edits: [[" || this.appliedTerm < term) continue", ") continue"], [
-      "const [id, { key, term, confirmedBy }]",
-      "const [id, { key, confirmedBy }]",
-    ]],
+    edits: [
+      [" || this.appliedTerm < term) continue", ") continue"],
+      ["const [id, { key, term, confirmedBy }]", "const [id, { key, confirmedBy }]"],
+    ],
   },
   trusts_a_lease: {
     fails: "fresh-reads",
@@ -522,13 +525,18 @@ const MAX_REMEMBERED_IDS = 512;`,
   one_value_for_all_keys: {
     fails: "one-copy",
     why: "All keys share one value.",
-    edits: [["this.values.set(key,", 'this.values.set("value",'], [
-      "const before = this.values.get(key) ?? 0;",
-      'const before = this.values.get("value") ?? 0;',
-    ], [
-      "this.context.reply(id, this.values.get(key) ?? 0);",
-      'this.context.reply(id, this.values.get("value") ?? 0);',
-    ], ["const [id, { key, term, confirmedBy }]", "const [id, { term, confirmedBy }]"]],
+    edits: [
+      ["this.values.set(key,", 'this.values.set("value",'],
+      [
+        "const before = this.values.get(key) ?? 0;",
+        'const before = this.values.get("value") ?? 0;',
+      ],
+      [
+        "this.context.reply(id, this.values.get(key) ?? 0);",
+        'this.context.reply(id, this.values.get("value") ?? 0);',
+      ],
+      ["const [id, { key, term, confirmedBy }]", "const [id, { term, confirmedBy }]"],
+    ],
   },
   zero_is_no_value: {
     fails: "one-copy",
@@ -555,12 +563,15 @@ const MAX_REMEMBERED_IDS = 512;`,
   cannot_read_the_empty_entry: {
     fails: "no-exception",
     why: "It does not handle the empty entry of a new leader.",
-    edits: [["    if (command !== null) {\n", '    if (command!.id !== "") {\n'], [
-      "      if (!this.done.has(command.id)) this.execute(command);\n" +
-      "      if (this.context.isLeader()) this.context.reply(command.id);",
-      "      if (!this.done.has(command!.id)) this.execute(command!);\n" +
-      "      if (this.context.isLeader()) this.context.reply(command!.id);",
-    ]],
+    edits: [
+      ["    if (command !== null) {\n", '    if (command!.id !== "") {\n'],
+      [
+        "      if (!this.done.has(command.id)) this.execute(command);\n" +
+        "      if (this.context.isLeader()) this.context.reply(command.id);",
+        "      if (!this.done.has(command!.id)) this.execute(command!);\n" +
+        "      if (this.context.isLeader()) this.context.reply(command!.id);",
+      ],
+    ],
   },
   leader_keeps_the_values: {
     fails: "fresh-reads",
@@ -608,13 +619,17 @@ const MAX_REMEMBERED_IDS = 512;`,
   repeated_get_has_no_value: {
     fails: "one-copy",
     why: "It treats an answered read like a finished write, so a copy of it gets no value.",
-    edits: [[
-      'if (command.op === "get") this.startRead',
-      'if (command.op === "get" && !this.done.has(command.id)) this.startRead',
-    ], [
-      "    else this.context.append(command);",
-      "    else this.context.append(command as Put | Add);",
-    ], ["      this.reads.delete(id);", "      this.reads.delete(id);\n      this.done.add(id);"]],
+    edits: [
+      [
+        'if (command.op === "get") this.startRead',
+        'if (command.op === "get" && !this.done.has(command.id)) this.startRead',
+      ],
+      [
+        "    else this.context.append(command);",
+        "    else this.context.append(command as Put | Add);",
+      ],
+      ["      this.reads.delete(id);", "      this.reads.delete(id);\n      this.done.add(id);"],
+    ],
   },
   takes_the_value_at_arrival: {
     fails: "fresh-reads",

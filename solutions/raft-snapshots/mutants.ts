@@ -885,10 +885,13 @@ export default {
   appends_what_it_has: {
     fails: "keeps-its-log",
     why: "A follower appends entries that its snapshot already includes.",
-    edits: [["if (index <= this.snapshot.index || this.termAt(index)", "if (this.termAt(index)"], [
-      "      this.log.length = index - this.snapshot.index - 1;\n",
-      "      this.log.length = Math.max(0, index - this.snapshot.index - 1);\n",
-    ]],
+    edits: [
+      ["if (index <= this.snapshot.index || this.termAt(index)", "if (this.termAt(index)"],
+      [
+        "      this.log.length = index - this.snapshot.index - 1;\n",
+        "      this.log.length = Math.max(0, index - this.snapshot.index - 1);\n",
+      ],
+    ],
   },
   starts_with_the_wrong_entry: {
     fails: "log-matching",

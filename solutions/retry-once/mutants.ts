@@ -41,10 +41,10 @@ export default {
   any_answer_confirms_the_oldest: {
     fails: "paid-means-charged",
     why: "The shop assumes that each answer belongs to its oldest open order.",
-    edits: [["this.open.find(({ body }) => body.number === number)", "this.open[0]"], [
-      "onMessage(_from: NodeId, number: string)",
-      "onMessage(_from: NodeId, _number: string)",
-    ]],
+    edits: [
+      ["this.open.find(({ body }) => body.number === number)", "this.open[0]"],
+      ["onMessage(_from: NodeId, number: string)", "onMessage(_from: NodeId, _number: string)"],
+    ],
   },
   bank_confirms: {
     fails: "confirmed",
@@ -500,10 +500,13 @@ const MAX_NODES = 9;`,
   shop_charges: {
     fails: "right-lines",
     why: "The shop writes into the bank's books itself.",
-    edits: [[
-      "this.context.reply(paid.id);",
-      "this.context.apply(1_000 + Math.floor(1e9 * this.context.random()), paid.body);",
-    ], ["  load(key: string): unknown;", "  load(key: string): unknown;\n  random(): number;"]],
+    edits: [
+      [
+        "this.context.reply(paid.id);",
+        "this.context.apply(1_000 + Math.floor(1e9 * this.context.random()), paid.body);",
+      ],
+      ["  load(key: string): unknown;", "  load(key: string): unknown;\n  random(): number;"],
+    ],
   },
   journal_is_cleared_first: {
     fails: "right-lines",

@@ -308,11 +308,11 @@ Deno.test("a stall is not explained by another order, or by messages that the no
   };
   const second = { ...pass("deliver"), message: { from: "n1", to: "n2", ordinal: 2, digest: 0 } };
   const orders = [command("c1"), pass("drop"), command("c2", "A2"), second];
-  const torn = [command("c1"), { ...pass("deliver"), torn: 0 }, {
-    kind: "restart",
-    node: "n2",
-    atMs: 0,
-  }];
+  const torn = [
+    command("c1"),
+    { ...pass("deliver"), torn: 0 },
+    { kind: "restart", node: "n2", atMs: 0 },
+  ];
   const tell = async (schedule) => (await open(program, schedule, awaited)).tell({ kind: "stall" });
 
   assert.match(await tell(orders), /No message with `"A1"` reached n2.*\n4 sent .* lost at step 2/);

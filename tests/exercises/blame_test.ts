@@ -58,9 +58,8 @@ Deno.test("deliveries without an id fail one check, and leave open whether posts
   const { checks } = await runHiddenSuite("causal-broadcast", program, only);
 
   const [broken, similar] = only.map((name) => checks.find((each) => each.name === name)!);
-  assert.deepEqual([broken.verdict, similar.verdict, similar.isUnreached], [
-    "failed",
-    "not run",
-    true,
-  ]);
+  assert.deepEqual(
+    [broken.verdict, similar.verdict, similar.isUnreached],
+    ["failed", "not run", true],
+  );
 });

@@ -57,13 +57,16 @@ Deno.test("a claim that something did not happen is false if it did", () => {
     timeMs: 0,
     message,
   });
-  const facts = new Facts([
-    send("n1", 1, { type: "Accept", ballot: 1, value: "a" }),
-    send("n2", 2, { type: "Accepted", ballot: 1 }),
-    send("n1", 3, { type: "Accept", ballot: 4, value: "a" }),
-    send("n1", 5, { type: "Accepted", ballot: 4 }),
-    { kind: "reply", node: "n1", step: 5, timeMs: 0, id: "c1", result: "a" },
-  ], ["n1", "n2", "n3"]);
+  const facts = new Facts(
+    [
+      send("n1", 1, { type: "Accept", ballot: 1, value: "a" }),
+      send("n2", 2, { type: "Accepted", ballot: 1 }),
+      send("n1", 3, { type: "Accept", ballot: 4, value: "a" }),
+      send("n1", 5, { type: "Accepted", ballot: 4 }),
+      { kind: "reply", node: "n1", step: 5, timeMs: 0, id: "c1", result: "a" },
+    ],
+    ["n1", "n2", "n3"],
+  );
   const isTrue = (text: string) =>
     listFalseClaims(CLAIMS, `At step 5, it then ${text}`, facts).length === 0;
 

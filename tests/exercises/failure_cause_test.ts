@@ -144,9 +144,10 @@ Deno.test("a stall from before exchanges were counted claims no copies of its la
   const old = { ...stall!, exchanges: undefined, losses: undefined, fromStep: undefined };
 
   assert.match(
-    formatFailure({ ...failure, counterexample: { ...failure.counterexample!, stall: old } }, {
-      hasColor: false,
-    }),
+    formatFailure(
+      { ...failure, counterexample: { ...failure.counterexample!, stall: old } },
+      { hasColor: false },
+    ),
     /Lock n1 gets \d+ requests for the lock from n3/,
   );
 });

@@ -38,10 +38,11 @@ Deno.test("the lab shows applied entries as committed, however a program keeps t
   const hidden = `let journal;\n${
     grown.replace("#journal: api.Entry[];", "").replaceAll("this.#journal", "journal")
   }`;
-  const programs = [...listCorrectPrograms(folders), { name: "private", text: grown }, {
-    name: "hidden",
-    text: hidden,
-  }];
+  const programs = [
+    ...listCorrectPrograms(folders),
+    { name: "private", text: grown },
+    { name: "hidden", text: hidden },
+  ];
   const readBody = (command) => command?.body ?? command ?? null;
   for (const { name, text } of programs) {
     const guest = createGuest(text, { RaftNode: "class" });

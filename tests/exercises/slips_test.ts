@@ -22,8 +22,7 @@ async function findFailure(slug: string, source: string, language?: LanguageName
   return runSuite(suite, guest, { seed: 1 }).checks.find(({ verdict }) => verdict === "failed")!;
 }
 
-const inPython = (line: string, head = "def on_command(self, command):") =>
-  `class PaxosNode:
+const inPython = (line: string, head = "def on_command(self, command):") => `class PaxosNode:
     def __init__(self, context):
         self.context = context
         self.value = None
@@ -33,8 +32,7 @@ const inPython = (line: string, head = "def on_command(self, command):") =>
     ${head}
         ${line}
 `;
-const inTypeScript = (line: string) =>
-  `export class PaxosNode {
+const inTypeScript = (line: string) => `export class PaxosNode {
   value = null;
   constructor(context) { this.context = context; }
   onCommand(command) {
@@ -67,8 +65,7 @@ Deno.test("each kind of exception gets its own hint, with a line or a name", asy
   }
 });
 
-const clocks = (increment: string, end = "") =>
-  `export function create() { return {}; }
+const clocks = (increment: string, end = "") => `export function create() { return {}; }
 export function increment(clock, node) { ${increment} }
 export function merge(one, other) { return { ...one, ...other }; }
 export function compare(one, other) { console.log("compared"); return "equal"; }

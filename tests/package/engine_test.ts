@@ -92,8 +92,7 @@ for (
 }
 
 /** Returns a test file that prints the output or error of each example, as JSON. */
-const createTestFile = (prelude: string) =>
-  `${prelude}
+const createTestFile = (prelude: string) => `${prelude}
 test("examples", async () => {
   const { log } = console;
   const outputs = [];

@@ -34,11 +34,10 @@ for (const kind of ["moodle", "canvas"] as const) {
 
     const { payload } = await verify({ claims: { aud: "another client" } });
 
-    assert.deepEqual([payload.sub, payload.nonce, payload.aud], [
-      ada.id,
-      "nonce",
-      "another client",
-    ]);
+    assert.deepEqual(
+      [payload.sub, payload.nonce, payload.aud],
+      [ada.id, "nonce", "another client"],
+    );
     await assert.rejects(verify({ signedBy: "another key" }), /signature/);
     await assert.rejects(verify({ signedBy: "nobody" }), /alg/);
   });

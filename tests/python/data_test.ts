@@ -173,9 +173,12 @@ Deno.test("a list that occurs twice stays one list, among few others and among m
   for (const count of [1, 100]) {
     const source = `(lambda row: [row, *([] for _ in range(${count})), row])([1])`;
     const rows = run("call", `=${source}`) as object[];
-    assert.deepEqual([rows[0], rows[1], rows.at(-1)], [{ "(shared 0)": [1] }, [], {
-      "(same 0)": [1],
-    }]);
+    assert.deepEqual(
+      [rows[0], rows[1], rows.at(-1)],
+      [{ "(shared 0)": [1] }, [], {
+        "(same 0)": [1],
+      }],
+    );
   }
 });
 

@@ -371,10 +371,10 @@ Deno.test("a learner can end a session from another browser, or all of them at o
     assert.equal((await two.get("/account")).status, 303);
     await two.post("/account/sign-in", { email, password });
     await one.post("/account/sessions", { end: "all" });
-    assert.deepEqual([(await one.get("/account")).status, (await two.get("/account")).status], [
-      303,
-      303,
-    ]);
+    assert.deepEqual(
+      [(await one.get("/account")).status, (await two.get("/account")).status],
+      [303, 303],
+    );
   }));
 
 Deno.test("a new password needs the old one, rotates this session and ends all others", () =>

@@ -24,14 +24,18 @@ async function asStudent(body: (student: Student) => Promise<void>): Promise<voi
   await withFakeSite(async (site) => {
     const { db, grading } = site;
     const { learner, cookie } = await site.sessions.newLearner(new Request("http://localhost/"));
-    const cohortId = await createCohort(db, {
-      name: "Autumn",
-      timeZone: "Europe/Berlin",
-      lateRule: "mark",
-      latePercent: 10,
-      hiddenNames: "all",
-      solutionsOpen: "passed",
-    }, { actorId: "eve", slugs: [SLUG] });
+    const cohortId = await createCohort(
+      db,
+      {
+        name: "Autumn",
+        timeZone: "Europe/Berlin",
+        lateRule: "mark",
+        latePercent: 10,
+        hiddenNames: "all",
+        solutionsOpen: "passed",
+      },
+      { actorId: "eve", slugs: [SLUG] },
+    );
     const createdAt = "2026-11-24T00:00:00.000Z";
     await insertLearnerIfMissing(db, { id: learner.id, name: "Ada", createdAt });
     await joinCohort(db, (await findCohort(db, cohortId))!.join_code, learner.id);
@@ -104,9 +108,12 @@ Deno.test("a learner is notified of a new grade and of their latest due time", (
     assert.equal(page.unread, 0);
 
     const extension = { slug: SLUG, days: 1, percent: null, due_at: null, reason: "Ill" };
-    await giveExtension(db, cohortId, { ...extension, learnerIds: [learnerId] }, {
-      actorId: "eve",
-    });
+    await giveExtension(
+      db,
+      cohortId,
+      { ...extension, learnerIds: [learnerId] },
+      { actorId: "eve" },
+    );
     assert.match((await open("/notifications")).text, /Now due 1 Dec 2026, 23:59/);
   }));
 

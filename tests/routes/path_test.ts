@@ -79,10 +79,14 @@ async function enroll(
   slug = FAKE_EXERCISE.slug,
 ) {
   const learnerId = decodeURIComponent(cookie).match(/learner:([\w-]+)/)![1];
-  const id = await createCohort(db, {
-    ...{ name: "Autumn", timeZone: "UTC", lateRule: "refuse", latePercent: 0 },
-    ...{ hiddenNames: "all", solutionsOpen: "passed", ...rules },
-  }, { actorId: "eve", slugs: [slug] });
+  const id = await createCohort(
+    db,
+    {
+      ...{ name: "Autumn", timeZone: "UTC", lateRule: "refuse", latePercent: 0 },
+      ...{ hiddenNames: "all", solutionsOpen: "passed", ...rules },
+    },
+    { actorId: "eve", slugs: [slug] },
+  );
   await setCohortExercise(
     db,
     { cohort_id: id, slug, opens_at: null, due_at: null, ...times },

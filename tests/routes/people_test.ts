@@ -71,10 +71,10 @@ Deno.test("the last owner cannot lose the role, and learners without a sign-in m
     assert.equal(rejected.status, 422);
     assert.match(rejected.text, /no way to sign in again/);
     assert.equal((await changeRole(site, owner, "code", "king")).status, 400);
-    assert.deepEqual([await roleOf(site, "olga"), await roleOf(site, "code")], [
-      "owner",
-      "learner",
-    ]);
+    assert.deepEqual(
+      [await roleOf(site, "olga"), await roleOf(site, "code")],
+      ["owner", "learner"],
+    );
   }));
 
 Deno.test("the token makes the first owner, who can search people by name", () =>

@@ -44,14 +44,18 @@ Deno.test("learners see points and their stored reason on pages only once they a
     assert.doesNotMatch(await read("/submissions/new"), /of 100|Thus\./);
     assert.match(await read("/api/submissions/new"), /"score":40,"scoreReason":"Thus\."/);
 
-    const id = await createCohort(db, {
-      name: "A",
-      timeZone: "UTC",
-      lateRule: "mark",
-      latePercent: 10,
-      hiddenNames: "all",
-      solutionsOpen: "passed",
-    }, { actorId: "t", slugs: [slug] });
+    const id = await createCohort(
+      db,
+      {
+        name: "A",
+        timeZone: "UTC",
+        lateRule: "mark",
+        latePercent: 10,
+        hiddenNames: "all",
+        solutionsOpen: "passed",
+      },
+      { actorId: "t", slugs: [slug] },
+    );
     await insertLearnerIfMissing(db, { id: learner.id, name: "Ada", createdAt });
     await joinCohort(db, (await findCohort(db, id))!.join_code, learner.id);
 

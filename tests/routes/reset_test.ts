@@ -191,9 +191,12 @@ Deno.test("a wrong code reveals nothing, and errors are shown next to their fiel
     assert.equal(shortPassword.status, 422);
     assert.match(shortPassword.html, /This password has 5/);
     assert.match(shortPassword.html, /Reset the password of ada/);
-    const fromOtherSite = await send(site, "/account/reset", { code, ...NEW_PASSWORD }, {
-      origin: "http://evil.example",
-    });
+    const fromOtherSite = await send(
+      site,
+      "/account/reset",
+      { code, ...NEW_PASSWORD },
+      { origin: "http://evil.example" },
+    );
     assert.equal(fromOtherSite.status, 403);
     assert.equal((await send(site, "/account/reset", { code, ...NEW_PASSWORD })).status, 303);
   }));

@@ -15,10 +15,14 @@ Deno.test("staff see a cohort's exercises as a student, who is no member, and co
   withFakeSite(async ({ db, dataDir, get, post }) => {
     const token = await createInstructorToken(dataDir);
     const signedIn = await post("/teach/open", { body: new URLSearchParams({ token }) });
-    const cohort = await createCohort(db, {
-      ...{ name: "Autumn", timeZone: "UTC", lateRule: "refuse", latePercent: 10 },
-      ...{ hiddenNames: "all", solutionsOpen: "passed" },
-    }, { actorId: "teacher", slugs: [SLUG] });
+    const cohort = await createCohort(
+      db,
+      {
+        ...{ name: "Autumn", timeZone: "UTC", lateRule: "refuse", latePercent: 10 },
+        ...{ hiddenNames: "all", solutionsOpen: "passed" },
+      },
+      { actorId: "teacher", slugs: [SLUG] },
+    );
     const due_at = "2027-01-31T23:59:00.000Z";
     await setCohortExercise(db, { cohort_id: cohort, slug: SLUG, opens_at: null, due_at }, "eve");
     const staff = cookiesOf(signedIn);

@@ -31,13 +31,16 @@ Deno.test("a submission arrives before the site looks up who sent it", () =>
 Deno.test("a submission arrives with the end of its body, not with its headers", () =>
   withFakeSite(async (site) => {
     let endId = "";
-    const body = new ReadableStream({
-      start: (controller) => controller.enqueue(new TextEncoder().encode(PROGRAM)),
-      pull(controller) {
-        endId = newId();
-        controller.close();
+    const body = new ReadableStream(
+      {
+        start: (controller) => controller.enqueue(new TextEncoder().encode(PROGRAM)),
+        pull(controller) {
+          endId = newId();
+          controller.close();
+        },
       },
-    }, { highWaterMark: 0 });
+      { highWaterMark: 0 },
+    );
 
     assert.ok((await submit(site, body)).id > endId);
   }));

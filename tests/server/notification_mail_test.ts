@@ -35,10 +35,14 @@ function variablesFor({ url }: MailServer) {
 
 /** A class with Ada, Bob and Cyd, of whom the roster has addresses for Ada and Bob. */
 async function makeClass(db: Database, cohortName = "Autumn"): Promise<string> {
-  const id = await createCohort(db, {
-    ...{ name: cohortName, timeZone: "UTC", lateRule: "mark", latePercent: 10 },
-    ...{ hiddenNames: "all", solutionsOpen: "passed" },
-  }, { actorId: "eve", slugs: ["gcounter"] });
+  const id = await createCohort(
+    db,
+    {
+      ...{ name: cohortName, timeZone: "UTC", lateRule: "mark", latePercent: 10 },
+      ...{ hiddenNames: "all", solutionsOpen: "passed" },
+    },
+    { actorId: "eve", slugs: ["gcounter"] },
+  );
   const entries = ["Ada", "Bob"].map((name) => ({ name, email: `${name}@uni.example` }));
   await importRoster(db, id, entries, "eve");
   for (const name of ["Ada", "Bob", "Cyd"]) {

@@ -62,10 +62,14 @@ export async function startProvider(options: ProviderOptions = {}): Promise<Test
       const { sub, name } = self.person;
       const claims = grant.scope.split(" ").includes("email") ? self.person : { sub, name };
       claimsByToken.set("Bearer a", claims);
-      const idToken = await makeToken(self, {
-        ...namesInToken ? claims : { sub: self.person.sub },
-        nonce: self.forgedPart === "nonce" ? "another" : grant.nonce,
-      }, { keys, others: otherKeys });
+      const idToken = await makeToken(
+        self,
+        {
+          ...namesInToken ? claims : { sub: self.person.sub },
+          nonce: self.forgedPart === "nonce" ? "another" : grant.nonce,
+        },
+        { keys, others: otherKeys },
+      );
       return Response.json({ access_token: "a", token_type: "Bearer", id_token: idToken });
     },
   };

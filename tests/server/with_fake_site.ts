@@ -85,8 +85,11 @@ export function createFakeGrading(): GradingService & { readonly all: Submission
       queueMicrotask(() => follower({ state: "queued", place: 1 }));
       return () => {};
     },
-    currentGraders:
-      () => [{ slug: FAKE_EXERCISE.slug, graderHash: "grader 2", engineHash: "engine 2" }],
+    currentGraders: () => [{
+      slug: FAKE_EXERCISE.slug,
+      graderHash: "grader 2",
+      engineHash: "engine 2",
+    }],
     wake: () => {},
     followCohort: (_, onRevision) => {
       queueMicrotask(() => onRevision(""));

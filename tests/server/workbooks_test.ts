@@ -6,10 +6,11 @@ import { startSite } from "./start_site.ts";
 
 /** Returns a workbook whose sheets each have two people, with XML before each given end tag. */
 async function makeWorkbook(sheetCount: number, endTag = "", moreXml = ""): Promise<Uint8Array> {
-  const rows = [["name", "email"], ["Ada Birch", "ada@example.org"], [
-    "Bob Elm",
-    "bob@example.org",
-  ]];
+  const rows = [
+    ["name", "email"],
+    ["Ada Birch", "ada@example.org"],
+    ["Bob Elm", "bob@example.org"],
+  ];
   const sheets = Array.from({ length: sheetCount }, (_, index) => ({ name: `S${index}`, rows }));
   const parts = unzipSync(await writeXlsx({ sheets }));
   for (const name of Object.keys(parts).filter((name) => name.endsWith(".xml"))) {

@@ -18,12 +18,15 @@ const counter = serviceSuite({
 const ME = "const me = this.context.id;";
 const RETRY = "if (this.waiting.size > 0) this.push();";
 const MERGE = "this.merge(table);";
-const COUNTS_SILENCE: readonly Edit[] = [["table = {};", "table = {};\n silence = {};"], [
-  RETRY,
-  `if (this.waiting.size === 0) return;
+const COUNTS_SILENCE: readonly Edit[] = [
+  ["table = {};", "table = {};\n silence = {};"],
+  [
+    RETRY,
+    `if (this.waiting.size === 0) return;
   for (const peer of this.context.peers) this.silence[peer] = (this.silence[peer] ?? 0) + 1;
   this.push();`,
-]];
+  ],
+];
 
 /** By what a program does: the check that it must fail, its points, and its edits. */
 const WRONG: Record<string, [string, number, readonly Edit[]]> = {

@@ -61,10 +61,10 @@ const FORGETS_REMOVALS: readonly Edit[] = [
 ];
 
 const WRONG: Record<string, [check: string, program: string, edits: readonly Edit[]]> = {
-  "sends each update only once": ["agree", "add_wins_set", [[GOSSIP, ""], [
-    SAVE,
-    `${SAVE} this.onTimer();`,
-  ]]],
+  "sends each update only once": ["agree", "add_wins_set", [
+    [GOSSIP, ""],
+    [SAVE, `${SAVE} this.onTimer();`],
+  ]],
   "gossips too rarely": ["agree", "add_wins_set", [["300", "3000"]]],
   "confirms before it saves": ["agree", "add_wins_set", [[SAVE, ""], [REPLY, REPLY + SAVE]]],
   "keeps its removals to itself": ["agree", "add_wins_set", [[

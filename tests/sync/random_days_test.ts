@@ -34,11 +34,14 @@ const EVENTS = {
 /** Each day has its own mix of events, so that some have few faults, and others many. */
 const days = fc.subarray(Object.keys(EVENTS), { minLength: 4 }).chain((names) =>
   fc.array(
-    fc.record({
-      name: fc.constantFrom("type", "type", "type", ...names),
-      at: fc.constantFrom("laptop", "phone", "lab", "lab"),
-      dice: fc.nat(9_999),
-    }, { noNullPrototype: true }),
+    fc.record(
+      {
+        name: fc.constantFrom("type", "type", "type", ...names),
+        at: fc.constantFrom("laptop", "phone", "lab", "lab"),
+        dice: fc.nat(9_999),
+      },
+      { noNullPrototype: true },
+    ),
     { maxLength: 60, size: "max" },
   )
 );

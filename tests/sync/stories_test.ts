@@ -42,14 +42,14 @@ Deno.test("after an offline edit and an online one, both devices ask, and one ch
     await campus.wait();
 
     for (const field of FIELDS) {
-      assert.deepEqual([phone.read(field), phone.read(field, OTHER_DRAFT)], [
-        offline[field],
-        online[field],
-      ]);
-      assert.deepEqual([laptop.read(field), laptop.read(field, OTHER_DRAFT)], [
-        online[field],
-        offline[field],
-      ]);
+      assert.deepEqual(
+        [phone.read(field), phone.read(field, OTHER_DRAFT)],
+        [offline[field], online[field]],
+      );
+      assert.deepEqual(
+        [laptop.read(field), laptop.read(field, OTHER_DRAFT)],
+        [online[field], offline[field]],
+      );
       await campus.choose(laptop, field, "other");
     }
     await campus.wait(CALM_MS);
@@ -228,10 +228,10 @@ Deno.test("after a restore, many saves on another device do not replace a text t
 
     const tab = await campus.open(campus.laptop);
 
-    assert.deepEqual([tab.read("Draft"), tab.read("Draft", OTHER_DRAFT)], [
-      lost.Draft,
-      phone.read("Draft"),
-    ]);
+    assert.deepEqual(
+      [tab.read("Draft"), tab.read("Draft", OTHER_DRAFT)],
+      [lost.Draft, phone.read("Draft")],
+    );
   }));
 
 Deno.test("Back shows what was written in the meantime", () =>

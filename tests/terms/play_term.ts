@@ -88,27 +88,30 @@ export interface TermPlan {
 /** Divisible by the usual numbers of options. */
 const choice = fc.nat(59);
 
-export const termPlans: fc.Arbitrary<TermPlan> = fc.record({
-  setup: fc.record<Setup>({
-    platform: fc.constantFrom("none", "moodle", "canvas"),
-    second: fc.constantFrom("none", "none", "own class", "same class"),
-    lateRule: fc.constantFrom("percent", "refuse", "mark"),
-    lateDays: fc.constantFrom(undefined, 1),
-    solutionRule: fc.constantFrom("due", "due", "passed and due", "passed"),
-  }),
-  steps: fc.array(
-    // Shrinking only leaves out steps. Trying other choices takes minutes, and explains nothing.
-    fc.noShrink(fc.tuple(
-      fc.constantFrom(
-        ...(Object.keys(STEPS) as StepName[]).flatMap((name) =>
-          Array<StepName>(WEIGHTS[name] ?? 1).fill(name)
+export const termPlans: fc.Arbitrary<TermPlan> = fc.record(
+  {
+    setup: fc.record<Setup>({
+      platform: fc.constantFrom("none", "moodle", "canvas"),
+      second: fc.constantFrom("none", "none", "own class", "same class"),
+      lateRule: fc.constantFrom("percent", "refuse", "mark"),
+      lateDays: fc.constantFrom(undefined, 1),
+      solutionRule: fc.constantFrom("due", "due", "passed and due", "passed"),
+    }),
+    steps: fc.array(
+      // Shrinking only leaves out steps. Trying other choices takes minutes, and explains nothing.
+      fc.noShrink(fc.tuple(
+        fc.constantFrom(
+          ...(Object.keys(STEPS) as StepName[]).flatMap((name) =>
+            Array<StepName>(WEIGHTS[name] ?? 1).fill(name)
+          ),
         ),
-      ),
-      ...Array.from({ length: 32 }, () => choice),
-    )),
-    { maxLength: 60, size: "max" },
-  ),
-}, { noNullPrototype: true });
+        ...Array.from({ length: 32 }, () => choice),
+      )),
+      { maxLength: 60, size: "max" },
+    ),
+  },
+  { noNullPrototype: true },
+);
 
 /**
  * Plays a term, and returns the number of steps that were possible.

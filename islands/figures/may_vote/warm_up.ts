@@ -9,8 +9,7 @@ type VoteArgs = [
 
 export const MAY_VOTE = describePredicate<VoteArgs>("mayVote");
 
-const writeFunction = (body: string) =>
-  `export function mayVote(
+const writeFunction = (body: string) => `export function mayVote(
   me: { term: number; votedFor: string | null },
   candidate: string,
   term: number,
@@ -19,8 +18,7 @@ ${body}
 }
 `;
 
-const writePythonFunction = (body: string) =>
-  `from api import Voter
+const writePythonFunction = (body: string) => `from api import Voter
 
 def may_vote(
     me: Voter,  # has term and voted_for

@@ -15,12 +15,15 @@ export const handler = define.handlers({
     const track = tracks.find(({ id }) => id === ctx.params.track);
     if (track === undefined) throw new HttpError(404, "There is no such track.");
     const ownStops = stops.filter((stop) => stop.track === track.id);
-    return page({
-      track,
-      otherTracks: tracks.filter((each) => each !== track),
-      renderedStops: stops,
-      achievements: learner === undefined ? [] : await listAchievements(db, learner.id, ownStops),
-    }, { headers: { "Cache-Control": "private, no-store" } });
+    return page(
+      {
+        track,
+        otherTracks: tracks.filter((each) => each !== track),
+        renderedStops: stops,
+        achievements: learner === undefined ? [] : await listAchievements(db, learner.id, ownStops),
+      },
+      { headers: { "Cache-Control": "private, no-store" } },
+    );
   },
 });
 

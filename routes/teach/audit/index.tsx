@@ -1,5 +1,5 @@
 import { type Context, page } from "fresh";
-import type { ComponentChildren } from "preact";
+import { Fragment, type ComponentChildren } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
@@ -312,12 +312,12 @@ function AuditDetails({ entry, names }: { entry: StoredAuditEntry; names: AuditN
             </>
           )}
           {values.map((text, index) => (
-            <>
+            <Fragment key={index}>
               {index > 0 && <span role="img" aria-label="became" class="mx-1.5">→</span>}
               <bdi>
                 <DetailValue text={text} names={names} />
               </bdi>
-            </>
+            </Fragment>
           ))}
         </p>
       ))}

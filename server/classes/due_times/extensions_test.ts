@@ -155,10 +155,10 @@ Deno.test("the extensions of an entry add to those that its member already has",
     await mergePeople(db, id, [people[0], people[1]], { actorId: "eve" });
 
     const extensions = await listExtensions(db, { cohortId: id });
-    assert.deepEqual(extensions.map(({ learner_id, days }) => [learner_id, days]), [["ada", 2], [
-      "ada",
-      1,
-    ]]);
+    assert.deepEqual(extensions.map(({ learner_id, days }) => [learner_id, days]), [
+      ["ada", 2],
+      ["ada", 1],
+    ]);
   }));
 
 Deno.test("an extended due time keeps its clock time in a new time zone", () =>

@@ -90,9 +90,7 @@ export function RivalClaims({ group: { entry, holder, claims }, values, mayRepla
             </p>
             <EntryChoice
               member={member}
-              choices={choices.filter(({ learner_id }) =>
-                mayReplace || learner_id === null
-              )}
+              choices={choices.filter(({ learner_id }) => mayReplace || learner_id === null)}
               value={values?.get(FIELD_PREFIX + member.id)}
             />
           </AccountCard>

@@ -72,7 +72,7 @@ export function findUnusedNameColumns(table: TableSample, used: RosterColumns): 
   return table.columns.filter((column) => !Object.values(used).includes(column)).filter((column) =>
     isNameTitle(table.titles[column] ?? "") ||
     nameLike.includes(column) && (!areNamesKnown && isVaried(table.values(column)) ||
-        occursInAddresses(table, column))
+      occursInAddresses(table, column))
   ).filter(addsWords);
 }
 

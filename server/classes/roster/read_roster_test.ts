@@ -103,10 +103,13 @@ Deno.test("readRoster() skips lines above the column titles, and reports them", 
   );
 
   assert.deepEqual(entries, [JOERG]);
-  assert.deepEqual([titleLine, skipped], [3, [{
-    line: 1,
-    message: "It is above the row of titles.",
-  }]]);
+  assert.deepEqual(
+    [titleLine, skipped],
+    [3, [{
+      line: 1,
+      message: "It is above the row of titles.",
+    }]],
+  );
 });
 
 Deno.test("readRoster() accepts all kinds of line breaks, also mixed", async () => {
@@ -182,11 +185,10 @@ Deno.test("readRoster() reports the line of each mistake, and reads the other li
     { line: 5, message: "It is the same as line 2." },
   ]);
   const unclosed = await read('name\nBob\n"Ada\nCy\n');
-  assert.deepEqual([unclosed.entries.length, unclosed.errors.length, unclosed.errors[0].line], [
-    1,
-    1,
-    3,
-  ]);
+  assert.deepEqual(
+    [unclosed.entries.length, unclosed.errors.length, unclosed.errors[0].line],
+    [1, 1, 3],
+  );
   assert.match(unclosed.errors[0].message, /quotation mark opens here and is never closed/);
 });
 

@@ -302,12 +302,10 @@ for (const [name, { lines, ...expected }] of Object.entries(CASES)) {
     const [errors, skipped, doubts] = [roster.errors, roster.skipped, roster.doubts]
       .map((notes) => notes.map(({ line }) => line));
     const people = roster.entries.map((entry) => Object.values(entry).filter(Boolean).join("|"));
-    assert.deepEqual({ people, errors, skipped, doubts }, {
-      errors: [],
-      skipped: [],
-      doubts: [],
-      ...expected,
-    });
+    assert.deepEqual(
+      { people, errors, skipped, doubts },
+      { errors: [], skipped: [], doubts: [], ...expected },
+    );
     // The preview's form sends the detected format back as the instructor's choices.
     assert.deepEqual((await readRoster(bytes, roster)).entries, roster.entries);
   });

@@ -32,8 +32,7 @@ export async function isStaffOfCohort(
 }
 
 function createStaffCondition(cohortId: unknown, learnerId: unknown) {
-  const isListedIn = (table: string) =>
-    sql`exists (select 1 from ${sql.table(table)} as staff
+  const isListedIn = (table: string) => sql`exists (select 1 from ${sql.table(table)} as staff
       where staff.cohort_id = ${cohortId} and staff.learner_id = ${learnerId})`;
   return sql<boolean>`(${isListedIn("cohort_instructors")} or ${isListedIn("cohort_assistants")}
     or (select role from learners as person where person.id = ${learnerId}) = 'owner')`;

@@ -105,9 +105,10 @@ async function copyLineItems(db: Kysely<never>): Promise<void> {
     from old_line_items as old join courses on courses.cohort_id = old.cohort_id
     order by courses.id, old.slug`.execute(db);
   for (const candidates of Map.groupBy(rows, (row) => `${row.cohort_id} ${row.slug}`).values()) {
-    const { id, url, slug } = candidates.find(({ url, line_items_url }) =>
-      line_items_url !== null && url.startsWith(line_items_url.replace(/\/?(\?.*)?$/, "/"))
-    ) ?? candidates[0];
+    const { id, url, slug } =
+      candidates.find(({ url, line_items_url }) =>
+        line_items_url !== null && url.startsWith(line_items_url.replace(/\/?(\?.*)?$/, "/"))
+      ) ?? candidates[0];
     await sql`insert into line_items (id, course_id, url, slug, has_link, was_listed)
       values (${newId()}, ${id}, ${url.replace(/\/+(?=\?|$)/, "")}, ${slug}, 0, 0)
       on conflict do nothing`.execute(db);

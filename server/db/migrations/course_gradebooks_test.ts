@@ -32,10 +32,10 @@ const RELEASED_ROWS = [
     first_at, last_at, failing_run, updated_at)
     select cohort_id, learner_id, 'lamport', 'failed', 80, 0, '${AT}', 1, '', '', 0, '${AT}'
     from memberships`,
-  ...[["1", "one"], ["2", "two"], ["3", "two"]].map(([id, cohort]) =>
-    `insert into courses values ('p', '1', '${id}', '${cohort}', '${id}',
-      '${URL}/${id}/lineitems?type_id=1', '${URL}/${id}/members')`
-  ),
+  ...[["1", "one"], ["2", "two"], ["3", "two"]].map((
+    [id, cohort],
+  ) => `insert into courses values ('p', '1', '${id}', '${cohort}', '${id}',
+      '${URL}/${id}/lineitems?type_id=1', '${URL}/${id}/members')`),
   `insert into line_items values ('one', 'lamport', '${URL}/1/lineitems/7/lineitem?type_id=1'),
     ('two', 'lamport', '${URL}/3/lineitems/8/lineitem?type_id=1')`,
   `insert into sent_scores select id, 'ada', 'lamport', 80, '${AT}', null, 0, 0 from cohorts`,

@@ -35,15 +35,18 @@ Deno.test("the migration keeps old programs as TypeScript, and lets cohorts acce
     await languages.up(untyped);
 
     const draft = await db.selectFrom("drafts").selectAll().executeTakeFirst();
-    assert.deepEqual({ ...draft }, {
-      learner_id: "ada",
-      slug: "x",
-      language: "typescript",
-      source: "let a;",
-      version: 7,
-      updated_at: "updated",
-      begun_at: "begun",
-    });
+    assert.deepEqual(
+      { ...draft },
+      {
+        learner_id: "ada",
+        slug: "x",
+        language: "typescript",
+        source: "let a;",
+        version: 7,
+        updated_at: "updated",
+        begun_at: "begun",
+      },
+    );
     const [submission] = await db.selectFrom("submissions").selectAll().execute();
     const [cohort] = await db.selectFrom("cohorts").selectAll().execute();
     assert.deepEqual([submission.language, cohort.languages], ["typescript", "all"]);

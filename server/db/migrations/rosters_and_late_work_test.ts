@@ -32,12 +32,10 @@ Deno.test("the migration keeps old rosters and cohorts, and leaves new columns e
     await rosters.up(db);
 
     const [after] = await stored.selectFrom("cohorts").selectAll().execute();
-    assert.deepEqual({ ...after }, {
-      ...cohort,
-      archived_at: null,
-      late_refused_since: null,
-      late_percent_before: null,
-    });
+    assert.deepEqual(
+      { ...after },
+      { ...cohort, archived_at: null, late_refused_since: null, late_percent_before: null },
+    );
     const [kept] = await stored.selectFrom("roster").selectAll().execute();
     assert.deepEqual({ ...kept }, { ...entry, learner_id: null, student_number: null });
   } finally {

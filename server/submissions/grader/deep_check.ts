@@ -37,9 +37,10 @@ export async function runSlice(
   const { run, job, summary } = grading;
   const reported = new Map<string, CheckResult>();
   const moreRuns = { seed: deriveSeed(job.seed, "deep check", slice), effort: SLICE_EFFORT };
-  const outcome = await run({ ...job, moreRuns, nonce: crypto.randomUUID() }, {
-    onCheck: (check) => check.counterexample !== null && reported.set(check.name, check),
-  });
+  const outcome = await run(
+    { ...job, moreRuns, nonce: crypto.randomUUID() },
+    { onCheck: (check) => check.counterexample !== null && reported.set(check.name, check) },
+  );
   if (
     outcome.kind === "played" || outcome.kind === "debugged" || outcome.kind === "signature" ||
     outcome.kind === "stage" ||

@@ -88,19 +88,24 @@ export async function gradeAndVerify(request: VerificationRequest): Promise<Veri
   const failures: CheckResult[] = [];
   let firstCpuMs = 0;
   let firstReport: Promise<void> | undefined;
-  const firstOutcome = await run({ ...job, firstLookMs, nonce: crypto.randomUUID() }, {
-    onAccepted: () => startupMs = performance.now() - startMs,
-    onCheck(check, cpuMs) {
-      onCheck?.(check);
-      const isNew = failures.every(({ name }) => name !== check.name);
-      if (check.verdict !== "failed" || check.counterexample === null || !isNew) return;
-      if (failures.length === 0) firstCpuMs = cpuMs;
-      failures.push(check);
+  const firstOutcome = await run(
+    { ...job, firstLookMs, nonce: crypto.randomUUID() },
+    {
+      onAccepted: () => startupMs = performance.now() - startMs,
+      onCheck(check, cpuMs) {
+        onCheck?.(check);
+        const isNew = failures.every(({ name }) => name !== check.name);
+        if (check.verdict !== "failed" || check.counterexample === null || !isNew) return;
+        if (failures.length === 0) firstCpuMs = cpuMs;
+        failures.push(check);
+      },
+      onSlow() {
+        if (failures.length > 0) {
+          firstReport ??= reportFirstFailure(request, failures[0], firstCpuMs);
+        }
+      },
     },
-    onSlow() {
-      if (failures.length > 0) firstReport ??= reportFirstFailure(request, failures[0], firstCpuMs);
-    },
-  });
+  );
   await firstReport;
   const startTimes = { ...NO_TIMES, start: startupMs };
   if (firstOutcome.kind === "played" || firstOutcome.kind === "debugged") {

@@ -33,11 +33,14 @@ export async function leaseRegradeJob(
     })
     .where("id", "=", (query) =>
       query.selectFrom("regrade_jobs as waiting")
-        .where("waiting.regrade_id", "in", (each) =>
-          each.selectFrom("regrades").where("state", "=", "running")
-            .$if(slugs !== undefined, (rows) =>
-              rows.where("slug", "in", slugs!))
-            .select("id"))
+        .where(
+          "waiting.regrade_id",
+          "in",
+          (each) =>
+            each.selectFrom("regrades").where("state", "=", "running")
+              .$if(slugs !== undefined, (rows) => rows.where("slug", "in", slugs!))
+              .select("id"),
+        )
         .where("waiting.state", "<>", DONE_STATE)
         .where((each) =>
           each.or([
@@ -50,8 +53,7 @@ export async function leaseRegradeJob(
         .orderBy("waiting.id")
         .limit(1)
         .select("waiting.id")
-        .$if(isPostgres(db), (rows) =>
-          rows.forUpdate().skipLocked()))
+        .$if(isPostgres(db), (rows) => rows.forUpdate().skipLocked()))
     .returning(["id", "submission_id", "deaths"])
     .executeTakeFirst();
   if (job === undefined) return undefined;

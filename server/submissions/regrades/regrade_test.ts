@@ -156,10 +156,14 @@ Deno.test("a dry run stores the new verdicts without changing the old ones", () 
   }));
 
 Deno.test("beginRegrade() takes all submissions, each learner's latest, or each one's best", async () => {
-  const cases = [["all", ["s1", "s2", "s3", "t1"]], ["latest", ["s3", "t1"]], ["best", [
-    "s2",
-    "t1",
-  ]]];
+  const cases = [
+    ["all", ["s1", "s2", "s3", "t1"]],
+    ["latest", ["s3", "t1"]],
+    ["best", [
+      "s2",
+      "t1",
+    ]],
+  ];
   for (const [scope, expected] of cases as [StoredRegrade["scope"], string[]][]) {
     await withDatabase(async (db) => {
       await grade(db, "s1", { verdict: "failed", score: 60 });

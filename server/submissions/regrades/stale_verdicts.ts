@@ -273,8 +273,11 @@ export function selectStaleSubmissions(
     readonly learners: RegradableLearners;
   },
 ): SubmissionsWithVerdicts {
-  const hasJob = (condition: RawBuilder<SqlBool>): RawBuilder<SqlBool> =>
-    sql`exists (select 1 from regrade_jobs join regrades on regrades.id = regrade_jobs.regrade_id
+  const hasJob = (
+    condition: RawBuilder<SqlBool>,
+  ): RawBuilder<
+    SqlBool
+  > => sql`exists (select 1 from regrade_jobs join regrades on regrades.id = regrade_jobs.regrade_id
       where regrade_jobs.submission_id = submissions.id and ${condition})`;
   const isKept = hasJob(
     sql`${isStillKept([grader])} and ${hasCurrentHashes("regrades", [grader])}`,

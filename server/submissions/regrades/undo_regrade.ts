@@ -127,10 +127,11 @@ async function undoJob(
     .where("decision", "=", "kept").execute();
   const { verdict, score, json, created_at } = restored;
   const cause = { regrade, actorId: regrade.undone_by!, reason: regrade.undo_reason! };
-  await changeVerdict(transaction, { submission_id, verdict, score, json, created_at }, {
-    ...cause,
-    final: restored === own ? final : undefined,
-  });
+  await changeVerdict(
+    transaction,
+    { submission_id, verdict, score, json, created_at },
+    { ...cause, final: restored === own ? final : undefined },
+  );
 }
 
 /** Undoes a job in the regrade's archived cohort, which has not taken the later regrade's verdict. */

@@ -5,12 +5,15 @@ export default {
   accepts_all: {
     fails: "own-copies",
     why: "It ignores the values that reads return.",
-    edits: [[
-      "story.results - {result})",
-      `frozenset(
+    edits: [
+      [
+        "story.results - {result})",
+        `frozenset(
                 each for each in story.results if each[0] != event.id
             ))`,
-    ], ["if result in story.results", "if event.id in dict(story.results)"]],
+      ],
+      ["if result in story.results", "if event.id in dict(story.results)"],
+    ],
   },
   expects_a_value_in_a_read: {
     fails: "no-exception",

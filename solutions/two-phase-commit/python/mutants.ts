@@ -34,10 +34,13 @@ export default {
   forgets_after_one_confirmation: {
     fails: "keeps-commits",
     why: "The coordinator deletes a transaction as soon as one participant has confirmed it.",
-    edits: [[
-      "transaction = self.transactions[message.id]",
-      "transaction = self.transactions.get(message.id)\n        if transaction is None:\n            return",
-    ], ["transaction.done.add(sender)", "del self.transactions[message.id]"]],
+    edits: [
+      [
+        "transaction = self.transactions[message.id]",
+        "transaction = self.transactions.get(message.id)\n        if transaction is None:\n            return",
+      ],
+      ["transaction.done.add(sender)", "del self.transactions[message.id]"],
+    ],
   },
   saves_its_function: {
     fails: "no-exception",

@@ -32,7 +32,7 @@ export class Coordinator {
       this.context.load(
         outcome === undefined ? `${id} vote of ${peer}` : `${id} heard by ${peer}`,
       ) ===
-        undefined
+      undefined
     );
     for (const peer of open) this.context.send(peer, [id, outcome ?? "can you?"]);
     if (open.length > 0) this.context.setTimer(id, 110);

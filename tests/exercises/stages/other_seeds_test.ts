@@ -19,13 +19,17 @@ Deno.test("a failure that needs another seed counts for the stage of its run", (
   );
   let nowMs = 0;
 
-  const { checks, failedSeed, stages } = runStages(suite, { stages: STAGES, current: 4 }, {
-    guest: createGuest(source, suite.exports),
-    now: () => nowMs++,
-    onProgress() {},
-    firstSeed: undefined,
-    startMs: undefined,
-  });
+  const { checks, failedSeed, stages } = runStages(
+    suite,
+    { stages: STAGES, current: 4 },
+    {
+      guest: createGuest(source, suite.exports),
+      now: () => nowMs++,
+      onProgress() {},
+      firstSeed: undefined,
+      startMs: undefined,
+    },
+  );
 
   assert.notEqual(failedSeed, undefined);
   assert.equal(stages.passedCount, 2);

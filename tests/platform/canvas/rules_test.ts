@@ -27,9 +27,11 @@ const ROLES: [Role, string[], string[]][] = [
   ["designer", ["membership#ContentDeveloper"], ["institution/person#Instructor"]],
   ["observer", ["membership#Mentor"], []],
   ["student", ["membership#Learner"], ["institution/person#Student"]],
-  ["test student", ["membership#Learner", "system/person#TestUser"], [
-    "institution/person#Student",
-  ]],
+  [
+    "test student",
+    ["membership#Learner", "system/person#TestUser"],
+    ["institution/person#Student"],
+  ],
 ];
 
 for (const [role, listed, further] of ROLES) {

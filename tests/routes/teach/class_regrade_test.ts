@@ -48,10 +48,10 @@ for (const scope of ["latest", "best"] as const) {
 
       await regrade(db, id, { score: 60, scope });
 
-      assert.deepEqual([await listScores(db, id), await listScores(db, later)], [
-        "ada 60",
-        "ada 90",
-      ]);
+      assert.deepEqual(
+        [await listScores(db, id), await listScores(db, later)],
+        ["ada 60", "ada 90"],
+      );
     },
   );
 }
@@ -95,10 +95,10 @@ test(
 
     await regrade(db, id, { score: 60, policy: "never lower" });
 
-    assert.deepEqual([await listScores(db, id), await listScores(db, other)], [
-      "ada 60",
-      "ada 100",
-    ]);
+    assert.deepEqual(
+      [await listScores(db, id), await listScores(db, other)],
+      ["ada 60", "ada 100"],
+    );
   },
 );
 
@@ -116,10 +116,10 @@ test(
 
     await regrade(db, other, { score: 100, ...CURRENT });
 
-    assert.deepEqual([await listScores(db, id), await listScores(db, other)], [
-      "ada 20",
-      "ada 100",
-    ]);
+    assert.deepEqual(
+      [await listScores(db, id), await listScores(db, other)],
+      ["ada 20", "ada 100"],
+    );
     assert.equal((await ask("/exports/grades?format=table")).status, 409);
     await regrade(db, id, { score: 100, scope: "best", ...CURRENT });
     assert.match((await ask("/exports/grades?format=table")).html, /^ada,,,100\r$/m);

@@ -83,10 +83,10 @@ Deno.test("the ZIP file has the programs that count, unchanged and under safe na
     const files = unzipSync(await (await get(path)).bytes());
 
     const bytes = new TextEncoder().encode(SOURCE);
-    assert.deepEqual({ ...files }, {
-      [`${slug}/Weiß_Jo_s0.ts`]: bytes,
-      [`${slug}/Weiß_Jo_s2.ts`]: bytes,
-    });
+    assert.deepEqual(
+      { ...files },
+      { [`${slug}/Weiß_Jo_s0.ts`]: bytes, [`${slug}/Weiß_Jo_s2.ts`]: bytes },
+    );
     assert.match(await read(`${path}?section=C`), /nothing to download/);
     assert.match(await read(`${path}?section=D`), /no such section/);
     assert.equal((await listAudit(site.db, { action: "program.export", limit: 9 })).length, 1);

@@ -254,11 +254,11 @@ Deno.test("a manual grade is shown with its reason until it is withdrawn", () =>
     );
     assert.match(await read(path), /Oral &lt;exam>/);
     assert.match(await read(path), /No hints were opened/);
-    await recordOpenedHint(db, { id: "ada", name: "Ada" }, {
-      slug: FAKE_EXERCISE.slug,
-      number: 1,
-      groups: [[1, 2, 3]],
-    });
+    await recordOpenedHint(
+      db,
+      { id: "ada", name: "Ada" },
+      { slug: FAKE_EXERCISE.slug, number: 1, groups: [[1, 2, 3]] },
+    );
     assert.match(await read(path), /Hint 1<[^]*opened/);
     await submit(site, "Ada", 60);
     assert.match(

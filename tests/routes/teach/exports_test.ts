@@ -11,14 +11,18 @@ import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 
 /** Creates a cohort with one member, whose name looks like a formula. */
 async function makeCohort({ db }: FakeSite, slugs = [FAKE_EXERCISE.slug]): Promise<string> {
-  const id = await createCohort(db, {
-    name: "Autumn",
-    timeZone: "UTC",
-    lateRule: "mark",
-    latePercent: 0,
-    hiddenNames: "all",
-    solutionsOpen: "never",
-  }, { actorId: "eve", slugs });
+  const id = await createCohort(
+    db,
+    {
+      name: "Autumn",
+      timeZone: "UTC",
+      lateRule: "mark",
+      latePercent: 0,
+      hiddenNames: "all",
+      solutionsOpen: "never",
+    },
+    { actorId: "eve", slugs },
+  );
   const { join_code } = (await findCohort(db, id))!;
   await insertLearnerIfMissing(db, {
     id: "ada",

@@ -8,6 +8,14 @@ import { FAKE_EXERCISE, withFakeSite } from "@/tests/server/with_fake_site.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
 
 const SLUG = FAKE_EXERCISE.slug;
+const SETTINGS = {
+  name: "Autumn",
+  timeZone: "Europe/Berlin",
+  lateRule: "refuse",
+  latePercent: 10,
+  hiddenNames: "all",
+  solutionsOpen: "passed",
+} as const;
 
 Deno.test("an instructor gives a learner more time, and the learner sees it with the reason", () =>
   withFakeSite(async (site) => {
@@ -15,14 +23,7 @@ Deno.test("an instructor gives a learner more time, and the learner sees it with
     const token = await createInstructorToken(site.dataDir);
     const signedIn = await site.post("/teach/open", { body: new URLSearchParams({ token }) });
     const cookie = signedIn.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
-    const id = await createCohort(db, {
-      name: "Autumn",
-      timeZone: "Europe/Berlin",
-      lateRule: "refuse",
-      latePercent: 10,
-      hiddenNames: "all",
-      solutionsOpen: "passed",
-    }, { actorId: "teacher", slugs: [SLUG] });
+    const id = await createCohort(db, SETTINGS, { actorId: "teacher", slugs: [SLUG] });
     const due = "2027-01-31T22:59:00.000Z";
     await setCohortExercise(db, { cohort_id: id, slug: SLUG, opens_at: null, due_at: due }, "eve");
     const ada = await site.sessions.newLearner(new Request("http://localhost:8000/"));

@@ -46,10 +46,10 @@ Deno.test("an excuse is stored once, and removing it ends it even after a merge"
     assert.equal(await unread("ada"), "");
     await ask(ACTIONS, EXCUSE);
     await ask(ACTIONS, { ...EXCUSE, [`learner-${pia.id}`]: "on", reason: "Away" });
-    await mergePeople(db, id, [{ entryId: pia.id, learnerId: null }, {
-      entryId: null,
-      learnerId: "ada",
-    }], { actorId: "owner" });
+    await mergePeople(db, id, [
+      { entryId: pia.id, learnerId: null },
+      { entryId: null, learnerId: "ada" },
+    ], { actorId: "owner" });
     const rows = await listExtensions(db, { learnerId: "ada" });
     assert.deepEqual(rows.map(({ reason }) => reason), ["Ill", "Away"]);
     assert.equal(await unread("ada"), "You are excused");

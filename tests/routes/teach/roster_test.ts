@@ -26,14 +26,18 @@ async function inCohort(body: (pages: RosterPages) => Promise<void>): Promise<vo
     const signedIn = await site.post("/teach/open", { body: new URLSearchParams({ token }) });
     const cookie = signedIn.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
     const headers = { cookie };
-    const id = await createCohort(site.db, {
-      name: "Autumn",
-      timeZone: "UTC",
-      lateRule: "mark",
-      latePercent: 10,
-      hiddenNames: "all",
-      solutionsOpen: "passed",
-    }, { actorId: "teacher", slugs: [] });
+    const id = await createCohort(
+      site.db,
+      {
+        name: "Autumn",
+        timeZone: "UTC",
+        lateRule: "mark",
+        latePercent: 10,
+        hiddenNames: "all",
+        solutionsOpen: "passed",
+      },
+      { actorId: "teacher", slugs: [] },
+    );
     await body({
       ...site,
       people: `/teach/cohorts/${id}/people`,

@@ -241,12 +241,10 @@ Deno.test("an old page of settings saves its own edits, and keeps a colleague's"
     await me.send(route, { ...readFormFields(html, "Save only my other changes"), keep });
 
     const { name, languages, late_percent, hidden_names } = (await findCohort(db, id))!;
-    assert.deepEqual([name, languages, late_percent, hidden_names], [
-      "Renamed",
-      "python",
-      30,
-      "none",
-    ]);
+    assert.deepEqual(
+      [name, languages, late_percent, hidden_names],
+      ["Renamed", "python", 30, "none"],
+    );
   }));
 
 Deno.test("of two forms that arrive at once, one is saved", () =>

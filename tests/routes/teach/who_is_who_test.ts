@@ -149,10 +149,11 @@ Deno.test("a learner who repeats the course sees when the exercise opens", () =>
     const { db } = course.site;
     await db.updateTable("cohorts").set({ late_rule: "refuse" }).execute();
     const ada = await course.join("Ada");
-    const id = await createCohort(db, { ...SETTINGS, name: "Again" }, {
-      actorId: "eve",
-      slugs: [],
-    });
+    const id = await createCohort(
+      db,
+      { ...SETTINGS, name: "Again" },
+      { actorId: "eve", slugs: [] },
+    );
     const times = { opens_at: "2999-01-01T12:00:00.000Z", due_at: null };
     await setCohortExercise(db, { cohort_id: id, slug: SLUG, ...times }, "eve");
     await course.send("/account", { code: (await findCohort(db, id))!.join_code }, ada.cookie);

@@ -125,13 +125,16 @@ class Frame {
 
   /** Returns a stand-in for the object of a field in a pattern, to see the value that it gets. */
   watch(site: number, assign: (...operands: unknown[]) => void, object: unknown): object {
-    return new Proxy({}, {
-      set: (_, key, value) => {
-        assign(object, key, value);
-        this.write(site, value);
-        return true;
+    return new Proxy(
+      {},
+      {
+        set: (_, key, value) => {
+          assign(object, key, value);
+          this.write(site, value);
+          return true;
+        },
       },
-    });
+    );
   }
 
   deleted(site: number, path: readonly string[], result: unknown): unknown {

@@ -25,13 +25,17 @@ export const handler = define.handlers({
     // Visitors without a cookie share one place in the queue, and more links give them no more.
     const crowd = { id: `visitors of ${share.learner_id}`, isCrowd: true };
     const asker = ctx.state.learner ? askerOf(ctx) : crowd;
-    const answer = await grading.replay(asker, { ...submission, isShared: true }, {
-      schedule,
-      ...await readJsonBody(ctx.req, REPLAY_REQUEST_BYTES_MAX),
-      check: resolveCheckName(submission, check),
-      source,
-      language,
-    });
+    const answer = await grading.replay(
+      asker,
+      { ...submission, isShared: true },
+      {
+        schedule,
+        ...await readJsonBody(ctx.req, REPLAY_REQUEST_BYTES_MAX),
+        check: resolveCheckName(submission, check),
+        source,
+        language,
+      },
+    );
     const visibleAnswer = run.submission === undefined ? answer : hideOtherChecks(answer, check);
     return ctx.json(visibleAnswer, { headers: { "Cache-Control": "no-store" } });
   },

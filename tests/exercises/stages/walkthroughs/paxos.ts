@@ -106,10 +106,10 @@ export default [{
     ["save the round.", `\nthis.context.save("round", this.round);`],
   ],
   slips: {
-    "saves after Promise": [[`this.save();\n${SEND_PROMISE}`, SEND_PROMISE], [
-      "this.accepted });",
-      "this.accepted }); this.save();",
-    ]],
+    "saves after Promise": [
+      [`this.save();\n${SEND_PROMISE}`, SEND_PROMISE],
+      ["this.accepted });", "this.accepted }); this.save();"],
+    ],
     "saves after Accepted": [`this.save();\n${SEND_ACCEPTED}`, `${SEND_ACCEPTED} this.save();`],
     "does not load its promise": ["[this.promised, this.accepted] =", "[, this.accepted] ="],
     "does not load its value": [", this.accepted] =", "] ="],

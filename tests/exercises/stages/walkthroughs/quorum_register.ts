@@ -106,10 +106,10 @@ export default [{
       "command, { ...newest, id: this.context.id })",
     ],
     "compares one digit of the ids": ["a.id > b.id", "a.id?.[1] > b.id?.[1]"],
-    "counts its writes": [["this.last = ", ""], [
-      "this.last ?? 0",
-      "(this.last ??= 0, this.last++)",
-    ]],
+    "counts its writes": [
+      ["this.last = ", ""],
+      ["this.last ?? 0", "(this.last ??= 0, this.last++)"],
+    ],
     "picks a number twice": ["this.last = ", ""],
   },
 }, {

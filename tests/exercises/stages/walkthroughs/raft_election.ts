@@ -84,18 +84,18 @@ export default [{
     "does not save its candidacy": ["\nthis.save();", ""],
     "saves only the term": [", votedFor: this.votedFor }", " }"],
     "loads nothing": ['context.load("state")', "{}"],
-    "votes before it saves": [["from;\n        this.save();", "from;"], [
-      "voteGranted,\n      });",
-      "voteGranted }); this.save();",
-    ]],
-    "answers a leader before it saves": [["null; \n      this.save();", "null;"], [
-      "}\n\n  private onVote",
-      "this.save(); }\n  private onVote",
-    ]],
-    "asks for votes before it saves": [["\nthis.save();", ""], [
-      "}\n\n  onMessage",
-      "this.save(); }\n  onMessage",
-    ]],
+    "votes before it saves": [
+      ["from;\n        this.save();", "from;"],
+      ["voteGranted,\n      });", "voteGranted }); this.save();"],
+    ],
+    "answers a leader before it saves": [
+      ["null; \n      this.save();", "null;"],
+      ["}\n\n  private onVote", "this.save(); }\n  private onVote"],
+    ],
+    "asks for votes before it saves": [
+      ["\nthis.save();", ""],
+      ["}\n\n  onMessage", "this.save(); }\n  onMessage"],
+    ],
   },
 }, {
   edits: [

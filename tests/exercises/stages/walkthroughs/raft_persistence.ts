@@ -56,19 +56,19 @@ export default [{
       [APPEND, `if (this.log.length > length) ${APPEND}`],
     ],
     "looks only at the first entry": [APPEND, `if (this.log.includes(entries[0])) ${APPEND}`],
-    "does not apply again": [["this.log }", "this.log, lastApplied: this.lastApplied }"], [
-      LOAD_LOG,
-      "Object.assign(this, saved);",
-    ]],
+    "does not apply again": [
+      ["this.log }", "this.log, lastApplied: this.lastApplied }"],
+      [LOAD_LOG, "Object.assign(this, saved);"],
+    ],
     "applies its whole log": [LOAD_LOG, `${LOAD_LOG} this.commitIndex = this.log.length;`],
   },
 }, {
   edits: [["stage 4:", `\n${LEAD}`]],
   slips: {
     "saves after its answer": [[LEAD, "//"], ["{ ok: true });", "{ ok: true }); this.persist();"]],
-    "saves before it appends": [[LEAD, "//"], [
-      "this.log.push({",
-      "this.persist(); this.log.push({",
-    ]],
+    "saves before it appends": [
+      [LEAD, "//"],
+      ["this.log.push({", "this.persist(); this.log.push({"],
+    ],
   },
 }] satisfies Walkthrough;

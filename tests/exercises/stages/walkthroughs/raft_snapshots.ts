@@ -141,9 +141,9 @@ export default [{
       GO_ON,
       `${GO_ON} this.matchIndex[from] = this.lastIndex();`,
     ],
-    "confirms only once": [["matchIndex = message.lastIncludedIndex;", ""], [
-      KEEP,
-      `${KEEP} matchIndex = index;`,
-    ]],
+    "confirms only once": [
+      ["matchIndex = message.lastIncludedIndex;", ""],
+      [KEEP, `${KEEP} matchIndex = index;`],
+    ],
   },
 }] satisfies Walkthrough;

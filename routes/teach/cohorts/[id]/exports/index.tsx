@@ -41,13 +41,16 @@ async function showGrades(ctx: Context<State>, refusal?: HttpError) {
   const courses = await listCourses(db, cohort.id);
   await markNotificationsRead(db, actorIdOf(ctx), ctx.url.pathname);
   const allExercises = await ctx.state.services.grading.exercises();
-  return page({
-    cohort,
-    downloads,
-    gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
-    allExercises,
-    error: refusal?.message,
-  }, { status: refusal?.status });
+  return page(
+    {
+      cohort,
+      downloads,
+      gradebooks: await Promise.all(courses.map((course) => readGradebook(db, course))),
+      allExercises,
+      error: refusal?.message,
+    },
+    { status: refusal?.status },
+  );
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
