@@ -63,6 +63,12 @@ const TEST_FLAGS = [
   "--allow-run=$deno,$setpriv,$git,$sandbox,$esbuild,$postgres",
 ];
 
+const GRADING_FLAGS = [
+  "--allow-read",
+  "--allow-env=GRADER_REQUIRE_OS_SANDBOX,PATH,$esbuildVariables",
+  "--allow-run=$deno,$sandbox",
+];
+
 /** @type {Readonly<Record<string, Command>>} */
 export const COMMANDS = {
   start: {
@@ -83,11 +89,7 @@ export const COMMANDS = {
     installed: { summary: "restore a backup", ignoresExercises: true },
   },
   grade: {
-    flags: [
-      "--allow-read",
-      "--allow-env=GRADER_REQUIRE_OS_SANDBOX,PATH,$esbuildVariables",
-      "--allow-run=$deno,$sandbox",
-    ],
+    flags: GRADING_FLAGS,
     build: "grader",
     installed: { summary: "grade a file with an exercise's hidden checks" },
   },
@@ -100,7 +102,7 @@ export const COMMANDS = {
     installed: { summary: "submit a file to a site" },
   },
   replay: {
-    flags: ["--allow-read", "--allow-env"],
+    flags: GRADING_FLAGS,
     build: "grader",
     installed: { summary: "print a counterexample, and run it again" },
   },

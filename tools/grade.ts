@@ -6,15 +6,14 @@ import { basename } from "node:path";
 import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LANGUAGE, findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
-import { GradingAbortedError, openGrader } from "@/server/submissions/grader/grader.ts";
+import { GradingAbortedError } from "@/server/submissions/grader/grader.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
-import { readBooleanSetting } from "@/server/site/settings.ts";
 import { checkDeeply, type DeepVerdict, describeDeepCheck } from "./grade/check_deeply.ts";
-import { describeSandboxGap } from "./grade/describe_sandbox_gap.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import { findSubmittedProgram } from "./grade/find_submitted_program.ts";
 import { type FormatOptions, formatVerdict } from "./grade/format_verdict.ts";
+import { openLocalGrader } from "./grade/open_local_grader.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
 import { readProgram } from "./grade/read_program.ts";
 import { toGradescope } from "./grade/to_gradescope.ts";
@@ -108,15 +107,8 @@ async function gradeSource(
     notices.push(notice);
     console.error(notice);
   };
-  const grader = await openGrader({
-    root: ROOT,
-    slugs: [slug],
-    requiresOsSandbox: readBooleanSetting("GRADER_REQUIRE_OS_SANDBOX"),
-    log: ({ reason }) => console.error(`The grader failed: ${reason}`),
-  });
+  const grader = await openLocalGrader(slug, notify);
   try {
-    const sandboxGap = describeSandboxGap(grader);
-    if (sandboxGap !== undefined) notify(sandboxGap);
     const usual = await grader.grade(slug, source, { seed, language, judgesAllChecks }).catch(
       throwCrashError,
     );

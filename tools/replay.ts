@@ -2,22 +2,15 @@
  * Tells the stories of counterexamples, replays them, and checks that the result is
  * identical. See `deno task replay --help`.
  */
-import { debugRun } from "@/debugger/debug_run.ts";
-import { isSameEvent } from "@/engine/counterexamples/abridge_events.ts";
-import { findPlan } from "@/engine/counterexamples/find_plan.ts";
-import { replayScenario } from "@/engine/schedulers/run_scenario.ts";
 import { toShiviz } from "@/engine/counterexamples/shiviz.ts";
-import { scenarioOfRun } from "@/engine/suite.ts";
-import type { CheckResult, Counterexample } from "@/engine/types.ts";
+import type { CheckResult } from "@/engine/types.ts";
 import { sha256 } from "@/files/hash_files.ts";
 import { ROOT } from "@/files/root.ts";
-import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
-import { loadHiddenSuite, loadPublicSuite } from "@/server/exercises/load_suites.ts";
-import { buildChildBundle, readChildHashes } from "@/sandbox/child_bundle.ts";
-import { hashGraders } from "@/server/submissions/grader/hash_graders.ts";
+import type { Grader } from "@/server/submissions/grader/grader.ts";
+import { openLocalGrader } from "./grade/open_local_grader.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
-import { loadGuest } from "./replay/load_guest.ts";
 import {
   type Failure,
   type FailureFile,
@@ -25,6 +18,7 @@ import {
   ReplayFileError,
   type VerdictHashes,
 } from "./replay/read_failures.ts";
+import { type Rerun, runAgain } from "./replay/run_again.ts";
 import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
 import { fitReport } from "./terminal/fit_report.ts";
 import { listCheckParts } from "./terminal/format_checks.ts";
@@ -47,35 +41,47 @@ const HELP = `Tells the story of a counterexample, and runs it again.
 docs/trace.md describes the format; other files are rejected. If the grader has changed since the
 verdict, the command says so on standard error.
 
-The file contains a program, which runs in this process, without the operating system's sandbox. To
-run a program that you don't trust in the complete sandbox, use \`deno task grade\`.
+The file contains a program, which runs in the same sandbox as with \`deno task grade\`.
 
 Exit code: 0 every run was identical, 1 a run differed, 64 wrong usage.`;
 
-interface ReplayReport {
-  readonly check: string;
-  readonly isSame: boolean;
-  /** The first step that differs, or null. */
-  readonly differsAt: number | null;
-}
+/** A failure from the file, and the result of running it again. */
+type Replay = Failure & Rerun;
 
 async function replayAll(
-  file: string,
+  path: string,
   { isJson, isShiviz, isUnfolded }: Readonly<Record<"isJson" | "isShiviz" | "isUnfolded", boolean>>,
 ): Promise<number> {
-  const replays: ReplayReport[] = [];
-  const failuresFile = await readFailuresFile(file);
-  await warnAboutChangedHashes(failuresFile);
-  for (const { counterexample } of failuresFile.failures) {
-    if (isShiviz) {
+  const file = await readFailuresFile(path);
+  if (isShiviz) {
+    for (const { counterexample } of file.failures) {
       console.log(escapeControlCharacters(toShiviz(counterexample.trace)));
-      continue;
     }
-    replays.push(await replayCounterexample(counterexample, failuresFile.language));
+    return 0;
   }
-  if (isJson) console.log(JSON.stringify(replays, null, 2));
-  else if (!isShiviz) await printReplays(failuresFile, replays, isUnfolded);
-  return replays.every(({ isSame }) => isSame) ? 0 : 1;
+  const slugs = file.failures.map(({ counterexample }) => counterexample.trace.slug);
+  const [unknown] = new Set(slugs).difference(new Set(await listExerciseSlugs(ROOT)));
+  if (unknown !== undefined) throw new UsageError(`There is no exercise "${unknown}" here`);
+  const grader = await openLocalGrader(slugs[0], console.error);
+  try {
+    await warnAboutChangedHashes(file, grader);
+    const replays: Replay[] = [];
+    for (const failure of file.failures) {
+      replays.push({
+        ...failure,
+        ...await runAgain(grader, failure.counterexample, file.language),
+      });
+    }
+    if (isJson) console.log(JSON.stringify(replays.map(toReport), null, 2));
+    else await printReplays(file, replays, isUnfolded);
+    return replays.every(({ differsAt }) => differsAt === null) ? 0 : 1;
+  } finally {
+    await grader.close();
+  }
+}
+
+function toReport({ counterexample: { check }, differsAt }: Replay): object {
+  return { check, isSame: differsAt === null, differsAt };
 }
 
 async function readText(file: string): Promise<string> {
@@ -105,13 +111,13 @@ async function readFailuresFile(file: string): Promise<FailureFile> {
  * Warns if the engine or the grader differ from those that produced the verdict. The replay may
  * still be identical.
  */
-async function warnAboutChangedHashes({ failures, hashes, language }: FailureFile): Promise<void> {
+async function warnAboutChangedHashes(
+  { failures, hashes, language }: FailureFile,
+  grader: Grader,
+): Promise<void> {
   if (hashes === undefined) return;
   const { slug } = failures[0].counterexample.trace;
-  const { engine, graders } = await hashGraders(ROOT, [slug], {
-    child: await readChildHashes(await buildChildBundle(ROOT)),
-    language: getLanguage(language),
-  });
+  const { engine, graders } = grader.hashesOf(language ?? DEFAULT_LANGUAGE.name);
   const submission = await sha256(failures[0].counterexample.program);
   const currentHashes: VerdictHashes = { submission, engine, grader: graders.get(slug) ?? "" };
   for (const name of ["submission", "grader", "engine"] as const) {
@@ -127,71 +133,31 @@ function shortenHash(hash: unknown): string {
   return String(hash).slice(0, 12);
 }
 
-async function replayCounterexample(
-  counterexample: Counterexample,
-  language: LanguageName | undefined,
-): Promise<ReplayReport> {
-  const { check: name, plan: planName, program, seed, schedule, trace } = counterexample;
-  const { check, plan, suite } = await findClaimedPlan(trace.slug, name, planName);
-  const { guest, translate } = await loadGuest(program, suite, language);
-  const stats = { schedules: 0, events: 0, states: 0 };
-  const context = { guest, seed, slug: trace.slug, stats };
-  const scenario = scenarioOfRun(plan, seed);
-  const monitor = check.monitor?.(context, scenario);
-  const run = replayScenario({ runContext: context, scenario, seed, schedule, monitor });
-  const events = translate(run.events);
-  const differingIndex = trace.events.findIndex((event, index) =>
-    !isSameEvent(event, events[index])
-  );
-  // A stored trace may leave out the last events of a long run.
-  const isSame = differingIndex < 0 && events.length >= trace.events.length;
-  return {
-    check: name,
-    isSame,
-    differsAt: isSame ? null : (differingIndex < 0 ? events.length : differingIndex + 1),
-  };
-}
-
-/** Finds the plan of a counterexample, in the public or the hidden suite. */
-async function findClaimedPlan(slug: string, checkName: string, planName: string) {
-  if (!(await listExerciseSlugs(ROOT)).includes(slug)) {
-    throw new UsageError(`There is no exercise "${slug}" here`);
-  }
-  for (const suite of [await loadHiddenSuite(slug), await loadPublicSuite(slug)]) {
-    const found = findPlan(suite, { check: checkName, plan: planName });
-    if (found !== undefined) return { ...found, suite };
-  }
-  throw new UsageError(`${slug} has no check "${checkName}" with a plan "${planName}"`);
-}
-
 async function printReplays(
-  { failures, language }: FailureFile,
-  replays: readonly ReplayReport[],
+  { language }: FailureFile,
+  replays: readonly Replay[],
   isUnfolded: boolean,
 ): Promise<void> {
-  const { program, trace: { slug } } = failures[0].counterexample;
+  const { slug } = replays[0].counterexample.trace;
   const format = { ...await readGuidance(slug, language), ...detectScreen(), isUnfolded };
-  const checks = await Promise.all(failures.map(toCheckResult));
-  const inspection = await inspectFailure(checks, async (request) => {
-    const { check, plan, seed } = request.claim;
-    // The values of a different run would not fit the story.
-    if (replays.some((replay) => replay.check === check && !replay.isSame)) return undefined;
-    const { suite } = await findClaimedPlan(slug, check, plan);
-    const { load } = await loadGuest(program, suite, language);
-    return debugRun(request, { suite, seed, load });
-  });
-  const comparison = wrapText(describeReplays(failures, replays), format, { head: "" });
+  const checks = replays.map(toCheckResult);
+  const inspection = await inspectFailure(
+    checks,
+    (request) =>
+      replays.find(({ counterexample }) => counterexample.check === request.claim.check)
+        ?.askDebugger(request),
+  );
+  const comparison = wrapText(describeReplays(replays), format, { head: "" });
   console.log(
     fitReport([...listCheckParts(checks, { ...format, inspection }), comparison], format),
   );
 }
 
-async function toCheckResult({ counterexample, message }: Failure): Promise<CheckResult> {
-  const { check: name, plan, trace, culprit } = counterexample;
-  const { check } = await findClaimedPlan(trace.slug, name, plan);
+function toCheckResult({ counterexample, message, promise }: Replay): CheckResult {
+  const { check: name, culprit } = counterexample;
   return {
     name,
-    promise: check.promise,
+    promise,
     verdict: "failed",
     // An older counterexample has no explanation outside of its verdict.
     message: message || `See step ${culprit}.`,
@@ -200,14 +166,16 @@ async function toCheckResult({ counterexample, message }: Failure): Promise<Chec
   };
 }
 
-function describeReplays(failures: readonly Failure[], replays: readonly ReplayReport[]): string {
-  const differences = replays.filter(({ isSame }) => !isSame)
-    .map(({ check, differsAt }) => `Run again: it differs at step ${differsAt} (${check}).`);
+function describeReplays(replays: readonly Replay[]): string {
+  const differences = replays.filter(({ differsAt }) => differsAt !== null)
+    .map(({ counterexample: { check }, differsAt }) =>
+      `Run again: it differs at step ${differsAt} (${check}).`
+    );
   if (differences.length > 0) {
     return joinLines([...differences, "The program, the grader or the engine has changed since."]);
   }
-  const steps = failures.flatMap(({ counterexample }) => counterexample.trace.events);
-  const runs = failures.length > 1 ? ` in ${failures.length} runs` : "";
+  const steps = replays.flatMap(({ counterexample }) => counterexample.trace.events);
+  const runs = replays.length > 1 ? ` in ${replays.length} runs` : "";
   return `Run again: the same, byte for byte (${formatCount(steps.length, "step")}${runs}).`;
 }
 
