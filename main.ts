@@ -49,7 +49,7 @@ export async function start(): Promise<void> {
       missing.length > 0 ? describeMissingExercises(missing) : [],
       describeLowFileLimit(Deno.env.get("OPEN_FILES_LIMIT")) ?? [],
     );
-    await serve(handler, { ...settings, warnings, grading });
+    await serve(handler, { ...settings, warnings, db, grading });
     await Promise.all(senders.map((sender) => sender?.close()));
     await db.destroy();
   });

@@ -14,8 +14,7 @@ export const handler = define.handlers({
     }
     const response = ctx.redirect(parseLocalPath(decodeUtf8(form.get("from"))) ?? "/", 303);
     const maxAge = 400 * 24 * 3600;
-    const secure = ctx.state.services.clientInfo.isSecure(ctx.req);
-    const cookie = serialize("theme", theme, { path: "/", sameSite: "Lax", maxAge, secure });
+    const cookie = serialize("theme", theme, { path: "/", sameSite: "Lax", maxAge });
     response.headers.append("Set-Cookie", cookie);
     return response;
   },

@@ -16,6 +16,8 @@ const LAYER_NAMES: Readonly<Record<OsSandboxPart, string>> = {
   limitsThreads: "thread limit",
 };
 
+const INSTALLATION_ADVICE = "run as root `apt-get install bubblewrap util-linux`";
+
 /** Steps that allow bubblewrap to work, by the message with which it fails. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
@@ -67,14 +69,14 @@ export function describeMissingSandbox(
 ): string | undefined {
   if (hasLimits && hasNamespaces) return undefined;
   if (os !== "linux") return "move the site to Linux before you open it to strangers";
+  const error = errors?.hasNamespaces;
   const advice = [];
-  if (!hasLimits) advice.push("install the package util-linux (prlimit)");
-  if (!hasNamespaces) advice.push(adviseOnBubblewrap(errors?.hasNamespaces));
+  if (!hasLimits || error === undefined) advice.push(INSTALLATION_ADVICE);
+  if (!hasNamespaces && error !== undefined) advice.push(adviseOnBubblewrap(error));
   return advice.join("; ");
 }
 
-function adviseOnBubblewrap(error: string | undefined): string {
-  if (error === undefined) return "install the package bubblewrap";
+function adviseOnBubblewrap(error: string): string {
   const remedy = REMEDIES.find(([pattern]) => pattern.test(error))?.[1];
   return `let bubblewrap create namespaces, since it fails with "${error}"` +
     `${remedy === undefined ? "" : `: ${remedy}`} (see "The sandbox" in docs/hosting.md)`;

@@ -36,7 +36,7 @@ Deno.test("a refused bubblewrap is reported with its message and the step that a
     const advice = describeMissingSandbox(await detectWithFailing("bwrap", error), "linux") ?? "";
 
     assert.ok(advice.includes(error) && advice.includes(step), advice);
-    assert.doesNotMatch(advice, /install the package/);
+    assert.doesNotMatch(advice, /install bubblewrap/);
   }
 });
 
@@ -79,7 +79,7 @@ Deno.test("requireOsSandbox() reports in one line that the required sandbox is m
 
   assert.throws(() => requireOsSandbox(noSandbox, true), {
     name: "OsSandboxError",
-    message: /missing: install the package util-linux .*; install the package bubblewrap; or unset/,
+    message: /missing: run as root `apt-get install bubblewrap util-linux`; or unset/,
   });
   assert.doesNotThrow(() => requireOsSandbox(noSandbox, false));
   assert.doesNotThrow(() => requireOsSandbox({ hasLimits: true, hasNamespaces: true }, true));

@@ -1,7 +1,8 @@
 /** Creates a new instructor token. The old one becomes invalid, and its sessions end. */
 import {
   createInstructorToken,
-  readInstructorTokenHash,
+  readInstructorToken,
+  TOKEN_LIFETIME_MINUTES,
 } from "@/server/accounts/instructor_token.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { readSettings } from "@/server/site/settings.ts";
@@ -12,14 +13,14 @@ const HELP = `Creates and prints a new instructor's token. The previous one stop
 
   deno task token
 
-It opens /teach of the site with its data in DATA_DIR.`;
+Enter it at /teach/open of the site with its data in DATA_DIR. It works once, within ${TOKEN_LIFETIME_MINUTES} minutes.`;
 
 await runCommand({
   help: HELP,
   async run() {
     const { dataDir } = readSettings();
     // Check that the folder belongs to a site: a token in the wrong folder would be useless.
-    if (await readInstructorTokenHash(dataDir) === undefined) {
+    if (await readInstructorToken(dataDir) === undefined) {
       throw new StartError(
         `There is no site data in ${dataDir}: set DATA_DIR to the site's data folder; ` +
           "its first start prints the first token",

@@ -1,9 +1,5 @@
 import { type Context, HttpError, page } from "fresh";
-import {
-  headersOfAuthError,
-  readClientAddress,
-  statusOfAuthError,
-} from "@/server/accounts/auth_errors.ts";
+import { headersOfAuthError, statusOfAuthError } from "@/server/accounts/auth_errors.ts";
 import type { AuthError } from "@/server/accounts/accounts.ts";
 import {
   connectAccounts,
@@ -15,7 +11,7 @@ import { summarizeAccount } from "@/server/accounts/connect/summarize_account.ts
 import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import { listPlatformsOfLearner } from "@/server/accounts/list_platforms_of_learner.ts";
 import { listSessions } from "@/server/accounts/session_queries.ts";
-import { readReturnPath } from "@/server/accounts/sign_in.ts";
+import { findAccountByPassword, readReturnPath } from "@/server/accounts/sign_in.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { define } from "@/server/site/define.ts";
 import type { State } from "@/server/site/state.ts";
@@ -85,14 +81,14 @@ async function checkPassword(
   email: string,
   password: string,
 ) {
-  const { db, accounts, tickets } = ctx.state.services;
+  const { db, tickets } = ctx.state.services;
   const { id, name, sessionId } = ctx.state.learner!;
   const refuse = (error: AuthError) =>
     page<ConnectStep>(
       { step: "password", platform, name, email, error: error.message },
       { status: statusOfAuthError(error), headers: headersOfAuthError(error) },
     );
-  const other = await accounts.signIn(email, password, readClientAddress(ctx));
+  const other = await findAccountByPassword(ctx, email, password);
   if ("message" in other) return refuse(other);
   const pair = { platformAccountId: id, passwordAccountId: other.id };
   const message = await findConnectionRefusal(db, pair);

@@ -244,9 +244,7 @@ export default define.page<typeof handler>(({ data, state }) => {
         </form>
       </div>
       {data.connection.hasLikelySecondAccount && <ConnectAccountsNote />}
-      {needsSignInMethod(data)
-        ? <SignedInByLinkNote />
-        : !canSignInAgain && <NoSignInMethodNote {...learner} />}
+      {needsSignInMethod(data) ? <SignedInByLinkNote /> : !canSignInAgain && <NoSignInMethodNote />}
       {resetLink !== undefined && <UnusedResetLinkNote {...resetLink} />}
       {state.isStranger && <p class="mt-8 font-medium">{describeWaysIn(state)}</p>}
       <OwnClaims claims={data.claims} error={errorOfField(data.authError, "email")} />
@@ -400,22 +398,12 @@ function SignedInByLinkNote() {
   );
 }
 
-/**
- * Asks for a sign-in method if the account has none. Without one, the account is lost when this
- * browser's session ends, unless the learner has the instructor's token.
- */
-function NoSignInMethodNote({ means }: Learner) {
-  const hasToken = means === "token";
+/** Asks for a sign-in method. Without one, the account ends with this browser's session. */
+function NoSignInMethodNote() {
   return (
-    <p
-      class={`mt-8 rounded-lg border-l-4 ${
-        hasToken ? "border-accent" : "border-warn"
-      } bg-panel px-4 py-3 text-[0.9375rem]`}
-    >
-      {hasToken
-        ? "You signed in with the instructor's token. To sign in without it, "
-        : "You can only use this account in this browser: if you sign out, you cannot sign in again. " +
-          "To change that, "}
+    <p class="mt-8 rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]">
+      You can only use this account in this browser: if you sign out, you cannot sign in again. To
+      change that,{" "}
       <a href="/account/password" class="font-semibold text-accent hover:underline">
         choose a password
       </a>{" "}

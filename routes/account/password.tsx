@@ -1,5 +1,5 @@
 import { type Context, page } from "fresh";
-import type { AuthError } from "@/server/accounts/accounts.ts";
+import { type AuthError, isRecovering } from "@/server/accounts/accounts.ts";
 import { FormError } from "@/components/Alert.tsx";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
@@ -14,15 +14,12 @@ import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
-import { readReturnPath } from "@/server/accounts/sign_in.ts";
+import PasskeyButton from "@/islands/PasskeyButton.tsx";
+import { readReturnPath, signInAndRedirect } from "@/server/accounts/sign_in.ts";
 
 interface PageData {
   readonly email: string;
   readonly hasPassword: boolean;
-  /**
-   * True if the form asks for the old password. False after a reset link, since the learner may
-   * have forgotten it.
-   */
   readonly needsOldPassword: boolean;
   readonly authError?: AuthError;
 }
@@ -50,11 +47,8 @@ export const handler = define.handlers({
       });
     }
     await sessions.end(learner.id, { exceptSession: learner.sessionId });
-    const { id: learnerId, role } = learner;
-    const response = ctx.redirect(readReturnPath(ctx), 303);
-    const cookie = await sessions.signIn(ctx.req, { learnerId, role, means: "password" });
-    response.headers.append("Set-Cookie", cookie);
-    return response;
+    const redirectPath = readReturnPath(ctx);
+    return await signInAndRedirect(ctx, learner, { means: "password", redirectPath });
   },
 });
 
@@ -62,17 +56,22 @@ async function loadPasswordPage({ state }: Context<State>): Promise<PageData> {
   const { learner, services: { db } } = state;
   const storedPassword = await findPasswordOfLearner(db, learner!.id);
   const hasPassword = storedPassword !== undefined;
-  const needsOldPassword = hasPassword && learner!.means !== "link";
+  const needsOldPassword = hasPassword && !isRecovering(learner!);
   return { email: storedPassword?.email ?? "", hasPassword, needsOldPassword };
 }
 
-export default define.page<typeof handler>(({ data }) => {
+export default define.page<typeof handler>(({ data, state, url }) => {
   const { email, hasPassword, needsOldPassword, authError } = data;
+  const hasUsedToken = state.learner!.means === "token";
+  const returnPath = readReturnPath({ url });
   return (
     <AccountPage
       pageTitle="Password"
       title={hasPassword ? "Change the password" : "Choose a password"}
-      introduction={hasPassword
+      introduction={hasUsedToken
+        ? "You are now an owner of this site. The token only works once, so choose how you will " +
+          "sign in next time."
+        : hasPassword
         ? "This signs you out in all other browsers."
         : "With your e-mail address and a password you can sign in from anywhere."}
     >
@@ -94,10 +93,15 @@ export default define.page<typeof handler>(({ data }) => {
         <NewPasswordField authError={authError} />
         <Button class="w-full">Save password</Button>
       </form>
+      {hasUsedToken && (
+        <div class="mt-3">
+          <PasskeyButton purpose="add" label="Add a passkey instead" nextUrl={returnPath} />
+        </div>
+      )}
       <SignInAlternatives>
         <p>
-          <a href="/account" class="font-semibold text-accent hover:underline">
-            Back to your account
+          <a href={returnPath} class="font-semibold text-accent hover:underline">
+            {returnPath === "/account" ? "Back to your account" : "Do this later"}
           </a>
         </p>
       </SignInAlternatives>

@@ -4,12 +4,9 @@ import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/Acco
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import PasskeyButton from "@/islands/PasskeyButton.tsx";
+import { headersOfAuthError, statusOfAuthError } from "@/server/accounts/auth_errors.ts";
 import {
-  headersOfAuthError,
-  readClientAddress,
-  statusOfAuthError,
-} from "@/server/accounts/auth_errors.ts";
-import {
+  findAccountByPassword,
   readReturnPath,
   readSignInPageProps,
   signInAndRedirect,
@@ -32,11 +29,7 @@ export const handler = define.handlers({
   async POST(ctx) {
     const form = await readForm(ctx.req);
     const [email, password] = ["email", "password"].map((name) => decodeUtf8(form.get(name)));
-    const result = await ctx.state.services.accounts.signIn(
-      email,
-      password,
-      readClientAddress(ctx),
-    );
+    const result = await findAccountByPassword(ctx, email, password);
     if ("message" in result) {
       const data: PageData = { ...readSignInPageProps(ctx), email, authError: result };
       return page(data, { status: statusOfAuthError(result), headers: headersOfAuthError(result) });

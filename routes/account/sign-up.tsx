@@ -16,6 +16,7 @@ import {
   statusOfAuthError,
 } from "@/server/accounts/auth_errors.ts";
 import {
+  findAccountByPassword,
   readReturnPath,
   readSignInPageProps,
   signInAndRedirect,
@@ -99,9 +100,9 @@ async function signInIfKnown(
   { email, password, code }: SignUpForm,
   redirectPath: string,
 ): Promise<Response | undefined> {
-  const { accounts, db } = ctx.state.services;
+  const { db } = ctx.state.services;
   if ((await listAccountsByEmail(db, normalizeEmail(email))).length === 0) return undefined;
-  const account = await accounts.signIn(email, password, readClientAddress(ctx));
+  const account = await findAccountByPassword(ctx, email, password);
   if ("message" in account) return undefined;
   const isRefused = code !== "" &&
     isAuthError(await limitAttempt(ctx, () => joinCohort(db, code, account.id, email)));

@@ -1,6 +1,8 @@
 import { HttpError, page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
+import { canSignIn } from "@/server/accounts/account_queries.ts";
+import { AccountReminders } from "@/server/accounts/AccountReminders.tsx";
 import { StaffNav } from "@/server/classes/StaffNav.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listVisibleCohorts, mayHaveSample } from "@/server/classes/cohort_staff.ts";
@@ -11,6 +13,7 @@ import {
 } from "@/server/submissions/regrades/upgrade_changes.ts";
 import { UpgradeNotice } from "@/server/submissions/regrades/UpgradeNotice.tsx";
 import { define } from "@/server/site/define.ts";
+import { listHostingWarnings } from "@/server/site/hosting_warnings.ts";
 import {
   hasRandomName,
   StaffNameField,
@@ -26,8 +29,9 @@ export const handler = define.handlers({
     return page({
       cohorts: cohorts.filter(({ is_sample }) => is_sample === 0),
       hasSample: cohorts.some(({ is_sample }) => is_sample === 1),
+      needsSignInMethod: !await canSignIn(db, ctx.state.learner!.id),
       needsName: isInstructor && await hasRandomName(ctx),
-      sandboxAdvice: isInstructor ? grading.sandboxAdvice : undefined,
+      warnings: isInstructor ? await listHostingWarnings(ctx) : [],
       changes: isInstructor
         ? await listUnseenChanges(db, ctx.state.learner!, grading.currentGraders())
         : [],
@@ -47,10 +51,14 @@ export const handler = define.handlers({
 });
 
 export default define.page<typeof handler>((
-  { data: { cohorts, hasSample, needsName, sandboxAdvice, changes, exercises }, state },
+  {
+    data: { cohorts, hasSample, needsName, needsSignInMethod, warnings, changes, exercises },
+    state,
+  },
 ) => (
   <Page title="Classes" padding="medium">
     <StaffNav currentPath="/teach" user={state.learner!} />
+    <AccountReminders needsRosterEntry={false} needsSignInMethod={needsSignInMethod} />
     {needsName && (
       <form
         method="post"
@@ -61,13 +69,16 @@ export default define.page<typeof handler>((
         <Button kind="secondary">Save name</Button>
       </form>
     )}
-    {sandboxAdvice && (
-      <p class="mt-8 rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]">
-        A part of the sandbox around submissions is missing on this server. Ask its administrator to
-        {" "}
-        {sandboxAdvice}, then to restart the site.
+    {warnings.map((warning) => (
+      <p
+        key={warning}
+        class="mt-8 break-words rounded-lg border-l-4 border-warn bg-panel px-4 py-3 text-[0.9375rem]"
+      >
+        {warning.split("`").map((part, index) =>
+          index % 2 === 0 ? part : <code key={index}>{part}</code>
+        )}
       </p>
-    )}
+    ))}
     <div class="mt-8 flex flex-wrap items-end justify-between gap-4">
       <h1 class="text-4xl font-semibold tracking-[-0.03em]">Classes</h1>
       {state.isInstructor && (

@@ -4,6 +4,7 @@ import { Button, ButtonLink } from "@/components/Button.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import InstructorToken from "@/islands/InstructorToken.tsx";
 import { toGuestWorkPath } from "@/lib/page_owner.ts";
+import { canSignIn } from "@/server/accounts/account_queries.ts";
 import { findGuestWork } from "@/server/accounts/guest_work.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
@@ -17,8 +18,12 @@ export const handler = define.handlers({
     const token = decodeUtf8((await readForm(ctx.req)).get("token"));
     const cookies = await ctx.state.services.sessions.signInAsOwner(ctx.req, token);
     if (cookies === undefined) return page({ isWrong: true }, { status: 403 });
+    // The token is used up, so the owner needs another way to sign in.
+    const { learner, services: { db } } = ctx.state;
+    const hasSignInMethod = learner !== undefined && await canSignIn(db, learner.id);
+    const path = hasSignInMethod ? "/teach" : "/account/password?from=/teach";
     const asksAboutGuest = await findGuestWork(ctx) !== undefined;
-    const response = ctx.redirect(asksAboutGuest ? toGuestWorkPath("/teach") : "/teach", 303);
+    const response = ctx.redirect(asksAboutGuest ? toGuestWorkPath(path) : path, 303);
     for (const cookie of cookies) response.headers.append("Set-Cookie", cookie);
     return response;
   },
@@ -41,10 +46,11 @@ export default define.page<typeof handler>(({ data, state: { learner } }) => (
         </ButtonLink>
       )}
     <form method="post" action="/teach/open" class="mt-12 border-t border-line pt-8">
-      <h2 class="text-xl font-semibold tracking-tight">Set up a new site</h2>
+      <h2 class="text-xl font-semibold tracking-tight">Set up or recover this site</h2>
       <p class="mt-2 text-[0.9375rem] text-muted">
-        The server printed the instructor's token when it first started. To make a new one, run{" "}
-        <code class="text-[0.9em] text-ink">truthlab token</code> on the server, or{" "}
+        The server printed the instructor's token when it first started. A token works once. To make
+        a new one, run <code class="text-[0.9em] text-ink">truthlab token</code> on the server, or
+        {" "}
         <code class="text-[0.9em] text-ink">deno task token</code> in a clone.
       </p>
       <label for="token" class="mt-5 block text-sm font-semibold">Token</label>
@@ -54,7 +60,7 @@ export default define.page<typeof handler>(({ data, state: { learner } }) => (
       </div>
       {data?.isWrong && (
         <FormError id="token-error" class="mt-3 text-[0.9375rem]">
-          This is not the current token. It begins with "teach-".
+          This token is wrong, used or expired. Make a new one as described above.
         </FormError>
       )}
     </form>

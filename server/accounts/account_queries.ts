@@ -148,16 +148,29 @@ async function countOwners(db: Database): Promise<number> {
 export async function findOwnerWithoutCredentials(
   db: Database,
 ): Promise<StoredLearner | undefined> {
-  return await db.selectFrom("learners")
-    .where("role", "=", "owner")
-    .where("account_since", "is not", null)
-    .where("id", "not in", db.selectFrom("passwords").select("learner_id"))
-    .where("id", "not in", db.selectFrom("passkeys").select("learner_id"))
-    .where("id", "not in", db.selectFrom("identities").select("learner_id"))
+  return await selectOwners(db).where("id", "not in", selectIdsWithCredentials(db))
     .orderBy("account_since")
     .orderBy("id")
-    .select(["id", "name", "role", "account_since"])
     .executeTakeFirst();
+}
+
+/** Returns whether any owner has a password, a passkey or a linked identity. */
+export async function canAnyOwnerSignIn(db: Database): Promise<boolean> {
+  const owner = await selectOwners(db).where("id", "in", selectIdsWithCredentials(db))
+    .executeTakeFirst();
+  return owner !== undefined;
+}
+
+function selectOwners(db: Database) {
+  return db.selectFrom("learners").where("role", "=", "owner")
+    .where("account_since", "is not", null)
+    .select(["id", "name", "role", "account_since"]);
+}
+
+function selectIdsWithCredentials(db: Database) {
+  return db.selectFrom("passwords").select("learner_id")
+    .unionAll(db.selectFrom("passkeys").select("learner_id"))
+    .unionAll(db.selectFrom("identities").select("learner_id"));
 }
 
 /** Returns whether the learner has a password, a passkey or a linked identity. */

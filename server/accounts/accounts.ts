@@ -19,6 +19,7 @@ import {
 import type { Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { findFamiliarAccount, type Place, rememberAddress } from "./familiar_places.ts";
 import { hashPassword, verifyPassword } from "./password_hash.ts";
 import type { ProviderIdentity } from "./provider.ts";
 import { createSignInLimiter, type LimitAttempt } from "./sign_in_limiter.ts";
@@ -49,9 +50,7 @@ export interface SignUpForm extends Omit<NewAccount, "id"> {
 export interface NewPassword {
   readonly email: string;
   readonly password: string;
-  /**
-   * Current password. Required if the account has one, except after signing in with a reset link.
-   */
+  /** Required if the account has a password, unless the learner `isRecovering`. */
   readonly currentPassword: string;
 }
 
@@ -64,7 +63,9 @@ export interface AccountService {
     ipAddress: string,
   ): Promise<SignedInLearner | AuthError>;
   /** Verifies an e-mail address and password. */
-  signIn(email: string, password: string, ipAddress: string): Promise<SignedInLearner | AuthError>;
+  signIn(email: string, password: string, place: Place): Promise<SignedInLearner | AuthError>;
+  /** Stores the address from which a learner has signed in. */
+  rememberAddress(learnerId: string, ipAddress: string): Promise<void>;
   changePassword(
     learner: Learner,
     form: NewPassword,
@@ -107,10 +108,15 @@ export function createAccountService(
         });
     },
 
-    signIn(text, password, ipAddress) {
+    async signIn(text, password, place) {
       const email = normalizeEmail(text);
-      return limitAttempt({ ipAddress, account: email }, () => signIn(db, email, password));
+      const familiar = await findFamiliarAccount({ db, limits }, email, place);
+      const attempter = { ipAddress: place.ipAddress, account: email, familiar };
+      return await limitAttempt(attempter, () => signIn(db, email, password));
     },
+
+    rememberAddress: (learnerId, ipAddress) =>
+      rememberAddress({ db, limits }, learnerId, ipAddress),
 
     changePassword: async (learner, form, ipAddress) =>
       checkNewPassword(form) ?? await limitAttempt(
@@ -149,12 +155,13 @@ async function signIn(
 
 async function changePassword(
   db: Database,
-  { id, means }: Learner,
+  learner: Learner,
   form: NewPassword,
   changedAt: string,
 ): Promise<AuthError | undefined> {
+  const { id } = learner;
   const currentPassword = await findPasswordOfLearner(db, id);
-  const needsCurrentPassword = currentPassword !== undefined && means !== "link";
+  const needsCurrentPassword = currentPassword !== undefined && !isRecovering(learner);
   if (
     needsCurrentPassword &&
     !(await verifyPassword(form.currentPassword, currentPassword.hash)).isCorrect
@@ -166,6 +173,11 @@ async function changePassword(
   const row = { learner_id: id, email: normalizeEmail(form.email), hash, changed_at: changedAt };
   const isSet = await inTransaction(db, (transaction) => setPassword(transaction, row));
   return isSet ? undefined : EMAIL_TAKEN_ERROR;
+}
+
+/** Returns whether a learner has signed in by a means that replaces a forgotten password. */
+export function isRecovering({ means }: Learner): boolean {
+  return means === "link" || means === "token";
 }
 
 /** Returns whether another account has this address and password. One would hide the other. */

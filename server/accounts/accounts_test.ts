@@ -78,15 +78,15 @@ Deno.test("AccountService.signIn() hashes a password again if its hash has an ou
     const oldHash = `scrypt$1024$8$1$${salt.toString("base64")}$${key.toString("base64")}`;
     await db.updateTable("passwords").set({ hash: oldHash }).execute();
 
-    const rejected = await accounts.signIn("ada@example.org", "wrong wrong", "a");
+    const rejected = await accounts.signIn("ada@example.org", "wrong wrong", { ipAddress: "a" });
     const hashes = async () =>
       (await db.selectFrom("passwords").select("hash").execute()).map(({ hash }) => hash);
     assert.ok("message" in rejected);
     assert.deepEqual(await hashes(), [oldHash]);
-    const signedIn = await accounts.signIn("ada@example.org", PASSWORD, "a");
+    const signedIn = await accounts.signIn("ada@example.org", PASSWORD, { ipAddress: "a" });
     assert.ok("id" in signedIn);
     assert.match((await hashes())[0], /^scrypt\$32768\$8\$3\$/);
-    assert.ok("id" in await accounts.signIn("ada@example.org", PASSWORD, "a"));
+    assert.ok("id" in await accounts.signIn("ada@example.org", PASSWORD, { ipAddress: "a" }));
   }));
 
 Deno.test("AccountService.signUp() accepts each e-mail address only once, and changes nothing else", () =>
@@ -102,5 +102,5 @@ Deno.test("AccountService.signUp() accepts each e-mail address only once, and ch
 
     assert.equal("field" in rejected && rejected.field, "email");
     assert.equal((await findLearner(db, "bob"))?.account_since ?? null, null);
-    assert.ok("id" in await accounts.signIn("ada@example.org", PASSWORD, "a"));
+    assert.ok("id" in await accounts.signIn("ada@example.org", PASSWORD, { ipAddress: "a" }));
   }));

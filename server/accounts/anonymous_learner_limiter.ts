@@ -14,6 +14,8 @@ import { deleteLearnerRows } from "./learner_record.ts";
  * address that starts at the same time.
  */
 const LEARNER_CREATION_LIMIT: RateLimit = { burst: 2_500, perMinute: 60 };
+/** Limit for all networks together, since a client may be able to make up its address. */
+const SITE_LIMIT = { name: "all new anonymous learners", burst: 25_000, perMinute: 600 };
 
 /** Number of new anonymous learners after which expired ones are deleted. */
 const LEARNERS_PER_CLEANUP = 20;
@@ -39,7 +41,8 @@ export function createAnonymousLearnerLimiter(
   let createdCount = 0;
   const countNewLearner = async (ipAddress: string) => {
     const limit = { name: "new anonymous learners", ...rate };
-    const waitSeconds = await limits.take(limit, rateLimitKeyOfAddress(ipAddress));
+    const waitSeconds = await limits.take(limit, rateLimitKeyOfAddress(ipAddress)) ||
+      await limits.take(SITE_LIMIT, "");
     if (waitSeconds > 0) return waitSeconds;
     if (createdCount++ % LEARNERS_PER_CLEANUP === 0) {
       const createdBefore = new Date(now() - LEARNER_COOKIE_SECONDS * 1000).toISOString();

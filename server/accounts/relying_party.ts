@@ -12,7 +12,7 @@ export interface RelyingParty {
 }
 
 /** Returns origin and domain of the site, as this visitor's browser sees them. */
-export function relyingPartyOf({ req, url, state }: AccountContext): RelyingParty {
-  const scheme = state.services.clientInfo.isSecure(req) ? "https" : "http";
-  return { origin: `${scheme}://${url.host}`, domain: url.hostname };
+export function relyingPartyOf({ req, state }: AccountContext): RelyingParty {
+  const origin = state.services.clientInfo.readOrigin(req);
+  return { origin, domain: new URL(origin).hostname };
 }

@@ -22,7 +22,7 @@ import { waitBriefly } from "@/server/db/wait_briefly.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";
 import { createClientInfo } from "@/server/http/client_info.ts";
 import { type CookieJar, createCookieJar } from "@/server/http/cookies.ts";
-import { isInstructorToken, readInstructorTokenHash } from "./instructor_token.ts";
+import { readInstructorToken, redeemInstructorToken } from "./instructor_token.ts";
 import { generateLearnerName, UNNAMED_OWNER } from "@/server/learners/learner_name.ts";
 import { openSigner, type Signer } from "@/server/http/signer.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
@@ -44,7 +44,7 @@ export interface SessionService {
   clearLearnerCookie(request: Request): string;
   /**
    * Signs in as owner with the instructor token. Returns the Set-Cookie headers, or undefined if
-   * the token is wrong.
+   * the token is wrong or no longer works.
    */
   signInAsOwner(request: Request, token: string): Promise<string[] | undefined>;
 }
@@ -91,7 +91,7 @@ export async function createSessionService(options: {
   readonly isSecure?: (request: Request) => boolean;
   readonly now?: () => number;
 }): Promise<SessionService> {
-  const { db, dataDir, isSecure = createClientInfo(false).isSecure, now = Date.now } = options;
+  const { db, dataDir, isSecure = createClientInfo().isSecure, now = Date.now } = options;
   const cookies = createCookieJar(isSecure);
   const services: SessionDependencies = {
     db,
@@ -134,7 +134,7 @@ async function findSignedInLearner(
   // A session that was opened with an instructor token ends when there is a new token.
   if (
     storedSession.token_hash !== null &&
-    storedSession.token_hash !== await readInstructorTokenHash(dataDir)
+    storedSession.token_hash !== (await readInstructorToken(dataDir))?.hash
   ) {
     return undefined;
   }
@@ -247,8 +247,11 @@ async function signInAsOwner(
   request: Request,
   token: string,
 ): Promise<string[] | undefined> {
-  const { db, dataDir } = services;
-  if (!await isInstructorToken(dataDir, token)) return undefined;
+  const { db, dataDir, now } = services;
+  const stored = await readInstructorToken(dataDir);
+  // Comparing hashes reveals nothing about the token.
+  if (stored?.hash !== await sha256(token.trim())) return undefined;
+  if (!await redeemInstructorToken(db, stored, now())) return undefined;
   const currentLearner = await findSignedInLearner(services, request) ??
     await findAnonymousLearner(services, request);
   const owner = currentLearner?.hasAccount
@@ -259,7 +262,7 @@ async function signInAsOwner(
     ? { learner: knownLearner, cookie: undefined }
     : await createAnonymousLearner(services, request);
   await makeOwner(services, learner);
-  const tokenHash = await readInstructorTokenHash(dataDir);
+  const tokenHash = stored.hash;
   const newSession = { learnerId: learner.id, role: "owner", means: "token", tokenHash } as const;
   const sessionCookie = await signIn(services, request, newSession);
   return cookie === undefined ? [sessionCookie] : [sessionCookie, cookie];

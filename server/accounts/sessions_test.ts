@@ -7,9 +7,10 @@ import type { Database } from "@/server/db/schema.ts";
 import {
   createFirstInstructorToken,
   createInstructorToken,
-  isInstructorToken,
+  readInstructorToken,
 } from "./instructor_token.ts";
 import { createSessionService, SESSIONS_PER_LEARNER_MAX, type SessionService } from "./sessions.ts";
+import { sha256 } from "@/files/hash_files.ts";
 
 interface SessionTest {
   readonly sessions: SessionService;
@@ -92,13 +93,13 @@ Deno.test("SessionService.signInAsOwner() makes a visitor an owner only if the t
   withSessions(async ({ sessions, dataDir }) => {
     const token = await createInstructorToken(dataDir);
 
+    assert.equal(await sessions.signInAsOwner(request(), `${token}x`), undefined);
+    assert.equal(await sessions.signInAsOwner(request(), ""), undefined);
     const cookies = await sessions.signInAsOwner(request(), ` ${token}\n`);
 
     const owner = await sessions.learner(request(cookies![0]));
     assert.equal(owner?.role, "owner");
     assert.equal(owner?.hasAccount, true);
-    assert.equal(await sessions.signInAsOwner(request(), `${token}x`), undefined);
-    assert.equal(await sessions.signInAsOwner(request(), ""), undefined);
   }));
 
 Deno.test("SessionService.signInAsOwner() makes the browser's current learner the owner", () =>
@@ -117,17 +118,64 @@ Deno.test("SessionService.signInAsOwner() makes the browser's current learner th
     );
   }));
 
+Deno.test("SessionService.signInAsOwner() takes a token once, even from browsers that race", () =>
+  withSessions(async (context) => {
+    const { sessions, dataDir, db } = context;
+    const first = (await createFirstInstructorToken(db, dataDir))!;
+    const countSignIns = async (token: string) => {
+      const attempts = Array.from({ length: 3 }, () => sessions.signInAsOwner(request(), token));
+      return (await Promise.all(attempts)).filter((cookies) => cookies !== undefined).length;
+    };
+
+    context.nowMs += 100 * 24 * 3600_000;
+    assert.equal(await countSignIns(first), 1);
+    context.nowMs += 1_000 * 24 * 3600_000;
+    assert.equal(await countSignIns(first), 0);
+    assert.equal(await countSignIns(await createInstructorToken(dataDir, context.nowMs)), 1);
+  }));
+
+Deno.test("SessionService.signInAsOwner() refuses a new token after 30 minutes", () =>
+  withSessions(async (context) => {
+    const token = await createInstructorToken(context.dataDir, context.nowMs);
+
+    context.nowMs += 30 * 60_000;
+    assert.equal(await context.sessions.signInAsOwner(request(), token), undefined);
+    context.nowMs -= 1;
+    assert.notEqual(await context.sessions.signInAsOwner(request(), token), undefined);
+  }));
+
+Deno.test("an earlier release's token opens its owner's account, unless an owner can sign in", () =>
+  withSessions(async ({ sessions, dataDir, db }) => {
+    await Deno.writeTextFile(`${dataDir}/instructor.sha256`, await sha256("teach-old"));
+    const owner = { name: "Ada", role: "owner", created_at: "", account_since: "2026" } as const;
+    await db.insertInto("learners").values([{ ...owner, id: "ada" }, { ...owner, id: "ben" }])
+      .execute();
+    const password = { learner_id: "ben", email: "ben@example.org", hash: "", changed_at: "" };
+    await db.insertInto("passwords").values(password).execute();
+
+    assert.equal(await sessions.signInAsOwner(request(), "teach-old"), undefined);
+    const otherMachine = `${dataDir}/other`;
+    await Deno.mkdir(otherMachine);
+    assert.equal(await createFirstInstructorToken(db, otherMachine), undefined);
+
+    await db.deleteFrom("passwords").execute();
+    const [session] = (await sessions.signInAsOwner(request(), "teach-old"))!;
+    assert.equal((await sessions.learner(request(session)))?.id, "ada");
+  }));
+
 Deno.test("SessionService.signInAsOwner() returns to the owner's account after a sign-out, but not if it lost its role", () =>
   withSessions(async ({ sessions, dataDir, db }) => {
-    const token = await createInstructorToken(dataDir);
     const { learner, cookie } = await sessions.newLearner(request());
-    const [session] = (await sessions.signInAsOwner(request(cookie), token))!;
+    const [session] =
+      (await sessions.signInAsOwner(request(cookie), await createInstructorToken(dataDir)))!;
     await sessions.signOut(request(session));
 
-    const [secondSession] = (await sessions.signInAsOwner(request(cookie), token))!;
+    const [secondSession] =
+      (await sessions.signInAsOwner(request(cookie), await createInstructorToken(dataDir)))!;
     await sessions.signOut(request(secondSession));
     await db.updateTable("learners").set({ role: "learner" }).execute();
-    const [another] = (await sessions.signInAsOwner(request(cookie), token))!;
+    const [another] =
+      (await sessions.signInAsOwner(request(cookie), await createInstructorToken(dataDir)))!;
 
     assert.equal((await sessions.learner(request(another)))?.role, "owner");
     assert.notEqual((await sessions.learner(request(another)))?.id, learner.id);
@@ -138,9 +186,9 @@ Deno.test("SessionService.signInAsOwner() returns to the owner's account after a
 
 Deno.test("SessionService.signInAsOwner() opens the same account in every browser, until it has a password", () =>
   withSessions(async ({ sessions, dataDir, db }) => {
-    const token = await createInstructorToken(dataDir);
     const open = async (cookie?: string) => {
-      const cookies = (await sessions.signInAsOwner(request(cookie), token))!;
+      const cookies =
+        (await sessions.signInAsOwner(request(cookie), await createInstructorToken(dataDir)))!;
       return { cookies, owner: (await sessions.learner(request(cookies[0])))! };
     };
     const { owner } = await open();
@@ -242,20 +290,20 @@ Deno.test("createInstructorToken() stores only the hash, in a file that only the
     const storedHash = await Deno.readTextFile(`${dataDir}/instructor.sha256`);
 
     assert(!storedHash.includes(token));
-    assert.match(storedHash, /^[0-9a-f]{64}$/);
+    assert.match(storedHash, /^[0-9a-f]{64} \d+$/);
     assert.equal((await Deno.stat(`${dataDir}/instructor.sha256`)).mode! & 0o777, 0o600);
   }));
 
 Deno.test("createFirstInstructorToken() returns a token to only one of several concurrent callers", () =>
-  withSessions(async ({ dataDir }) => {
+  withSessions(async ({ dataDir, db }) => {
     const tokens = await Promise.all(
-      Array.from({ length: 5 }, () => createFirstInstructorToken(dataDir)),
+      Array.from({ length: 5 }, () => createFirstInstructorToken(db, dataDir)),
     );
 
     const [token, ...others] = tokens.filter((each) => each !== undefined);
     assert.deepEqual(others, []);
-    assert(await isInstructorToken(dataDir, token));
-    assert.equal(await createFirstInstructorToken(dataDir), undefined);
+    assert.equal((await readInstructorToken(dataDir))?.hash, await sha256(token));
+    assert.equal(await createFirstInstructorToken(db, dataDir), undefined);
     const files = (await Array.fromAsync(Deno.readDir(dataDir))).map(({ name }) => name);
     assert.deepEqual(files.filter((name) => name.startsWith("instructor")), ["instructor.sha256"]);
   }));

@@ -4,8 +4,11 @@ import type { SignInMethod } from "@/server/db/schema.ts";
 import { parseLocalPath } from "@/server/http/parse_local_path.ts";
 import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import type { AccountContext } from "./account_context.ts";
-import type { SignedInLearner } from "./accounts.ts";
+import type { AuthError, SignedInLearner } from "./accounts.ts";
+import { readClientAddress } from "./auth_errors.ts";
+import { FAMILIAR_COOKIE } from "./familiar_places.ts";
 import { findGuestWork } from "./guest_work.ts";
+import { LEARNER_COOKIE_SECONDS } from "./sessions.ts";
 import { createSignOutNote } from "./sign_out.ts";
 
 export interface SignIn {
@@ -15,23 +18,36 @@ export interface SignIn {
   readonly asksAboutGuest: boolean;
 }
 
+/** Finds the account with an e-mail address and password, within the limits on guessing. */
+export async function findAccountByPassword(
+  ctx: AccountContext,
+  email: string,
+  password: string,
+): Promise<SignedInLearner | AuthError> {
+  const { accounts, tickets } = ctx.state.services;
+  const { owner } = await tickets.read(ctx.req, FAMILIAR_COOKIE) ?? {};
+  return await accounts.signIn(email, password, { ipAddress: readClientAddress(ctx), owner });
+}
+
 /** Signs a learner in. After a sign-up, `ctx.state.learner` must be the guest who became the account. */
 export async function signInLearner(
   ctx: AccountContext,
   account: SignedInLearner,
   means: SignInMethod,
 ): Promise<SignIn> {
-  const { learner: previous, services: { db, sessions } } = ctx.state;
+  const { learner: previous, services: { db, accounts, sessions, tickets } } = ctx.state;
   const { id, role } = account;
   const cookies = [await sessions.signIn(ctx.req, { learnerId: id, role, means })];
+  const owner = await createPageOwnerId({ id, hasAccount: true });
   const isSameLearner = previous?.id === id;
   if (isSameLearner && !previous.hasAccount) {
-    const owner = await createPageOwnerId({ id, hasAccount: true });
     cookies.push(sessions.clearLearnerCookie(ctx.req));
     cookies.push(formatBrowserNote({ event: "claimed", owner }));
   } else if (!isSameLearner && previous?.hasAccount) {
     cookies.push(await createSignOutNote(db, previous));
   }
+  cookies.push(await tickets.issue(ctx.req, FAMILIAR_COOKIE, { owner }, LEARNER_COOKIE_SECONDS));
+  await accounts.rememberAddress(id, readClientAddress(ctx));
   return {
     headers: new Headers(cookies.map((cookie): [string, string] => ["Set-Cookie", cookie])),
     asksAboutGuest: !isSameLearner && await findGuestWork(ctx) !== undefined,

@@ -11,7 +11,7 @@ import type { AuthError } from "./accounts.ts";
 
 /**
  * A whole class may share an address, and mistype. A single account gets fewer failures per address,
- * and also a limit for all addresses together, against distributed guessing.
+ * and also a limit for all addresses together, against distributed guessing and made-up addresses.
  */
 const ADDRESS_LIMIT = { name: "sign-in from an address", burst: 200, perMinute: 30 };
 const ACCOUNT_AND_ADDRESS_LIMIT = {
@@ -33,6 +33,11 @@ export interface Attempter {
   readonly ipAddress: string;
   /** The account whose password is tried, if any. */
   readonly account?: string;
+  /**
+   * Set if the account has signed in from this browser or address before. Such attempts have limits
+   * of their own, so that strangers' guesses cannot lock the owner out.
+   */
+  readonly familiar?: { readonly by: "browser" | "address"; readonly learnerId: string };
 }
 
 /**
@@ -54,13 +59,19 @@ export function createSignInLimiter(limits: RateLimiter): LimitAttempt {
       if (findStorageFault(error) === undefined) throw error;
     }
   };
-  return ({ ipAddress, account }, attempt) => {
-    const address = rateLimitKeyOfAddress(ipAddress);
-    return queues.run(address, async () => {
-      const failureCounts = listFailureCounts(address, account);
-      for (const [limit, key] of [...failureCounts, [ALL_ATTEMPTS_LIMIT, address] as Count]) {
+  return (attempter, attempt) => {
+    const { ipAddress, familiar } = attempter;
+    const source = familiar?.by === "browser"
+      ? `browser of ${familiar.learnerId}`
+      : rateLimitKeyOfAddress(ipAddress);
+    return queues.run(source, async () => {
+      const failureCounts = listFailureCounts(source, attempter);
+      const counts: Count[] = [...failureCounts, [ALL_ATTEMPTS_LIMIT, source]];
+      for (const [index, [limit, key]] of counts.entries()) {
         const retryAfterSeconds = await limits.take(limit, key);
         if (retryAfterSeconds === 0) continue;
+        // A refused attempt is no guess, and must not use up the limits that others share.
+        await giveBack(counts.slice(0, index));
         const message = `Too many attempts. Try again ${formatRetryDelay(retryAfterSeconds)}.`;
         return { message, retryAfterSeconds };
       }
@@ -77,15 +88,11 @@ export function isAuthError(result: unknown): result is AuthError {
 
 type Count = readonly [limit: NamedRateLimit, key: string];
 
-/**
- * The limit of the whole account comes last. Attempts that another limit refuses must not count for
- * it, since one address could then lock the owner out.
- */
-function listFailureCounts(address: string, account: string | undefined): Count[] {
-  if (account === undefined) return [[ADDRESS_LIMIT, address]];
+function listFailureCounts(source: string, { account, familiar }: Attempter): Count[] {
+  if (account === undefined) return [[ADDRESS_LIMIT, source]];
   return [
-    [ADDRESS_LIMIT, address],
-    [ACCOUNT_AND_ADDRESS_LIMIT, `${address} ${account}`],
-    [ACCOUNT_LIMIT, account],
+    [ACCOUNT_AND_ADDRESS_LIMIT, `${source} ${account}`],
+    [ACCOUNT_LIMIT, familiar === undefined ? account : `${familiar.by} of ${familiar.learnerId}`],
+    [ADDRESS_LIMIT, source],
   ];
 }

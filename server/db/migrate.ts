@@ -60,6 +60,7 @@ import * as ownClasses from "./migrations/0057_own_classes.ts";
 import * as exportsAndClockTimes from "./migrations/0058_exports_and_clock_times.ts";
 import * as classRecords from "./migrations/0059_class_records.ts";
 import * as rosterProof from "./migrations/0060_roster_proof.ts";
+import * as familiarAddress from "./migrations/0061_familiar_address.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -128,6 +129,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0058_exports_and_clock_times": exportsAndClockTimes,
   "0059_class_records": classRecords,
   "0060_roster_proof": rosterProof,
+  "0061_familiar_address": familiarAddress,
 };
 
 /** Number of this program's last migration. */

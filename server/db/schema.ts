@@ -106,6 +106,8 @@ export interface PasswordTable {
   /** Format: see `hashPassword`. */
   hash: string;
   changed_at: string;
+  /** Keyed hash of the network address of the last sign-in. */
+  address_hash?: string | null;
 }
 
 /** The public part of a passkey (W3C, Web Authentication Level 3, section 4). */
@@ -867,9 +869,9 @@ export interface RequestKeyTable {
   answer: string | null;
 }
 
-/** The last write of a health check, and the last sign of life of any process that grades. */
+/** When something last happened that all processes need to know: see `heartbeats.ts`. */
 export interface HeartbeatTable {
-  name: "storage" | "grader" | "rejected-verdict";
+  name: "storage" | "grader" | "rejected-verdict" | "outside-visit";
   at_ms: number;
   /** Text without meaning, which gives the write its size. */
   filler: string;

@@ -1,56 +1,78 @@
 import assert from "node:assert/strict";
-import { createClientInfo } from "./client_info.ts";
+import { type ClientInfoOptions, createClientInfo, isFromOutside } from "./client_info.ts";
 
-const PEER = { transport: "tcp", hostname: "10.0.0.9", port: 1 } as const;
+const FORWARDED = { "x-forwarded-proto": "https", "x-forwarded-for": "6.6.6.6, 1.2.3.4" };
+const LOCAL_URL = "http://127.0.0.1:8000";
 
-function request(headers: Record<string, string> = {}, url = "http://localhost/"): Request {
-  return new Request(url, { headers });
+function toPeer(hostname: string): Deno.Addr {
+  return { transport: "tcp", hostname, port: 1 };
 }
 
-Deno.test("createClientInfo() uses proxy headers only if the proxy is trusted", () => {
-  const forwarded = request({
-    "x-forwarded-proto": "https",
-    "x-forwarded-for": "6.6.6.6, 1.2.3.4",
-  });
-  const [withoutProxy, behindProxy] = [createClientInfo(false), createClientInfo(true)];
+/** Returns the origin and the address of a request from a peer. */
+function read(peer: string, headers: Record<string, string>, options?: ClientInfoOptions) {
+  const request = new Request(LOCAL_URL, { headers });
+  const clientInfo = createClientInfo(options);
+  clientInfo.accept(request, toPeer(peer));
+  const origin = clientInfo.readOrigin(request);
+  assert.equal(clientInfo.isSecure(request), origin.startsWith("https:"));
+  return [origin, clientInfo.readIpAddress(request, toPeer(peer))];
+}
 
-  assert.equal(withoutProxy.isSecure(forwarded), false);
-  assert.equal(withoutProxy.readIpAddress(forwarded, PEER), "10.0.0.9");
-  assert.equal(behindProxy.isSecure(forwarded), true);
-  assert.equal(
-    behindProxy.readIpAddress(forwarded, PEER),
-    "1.2.3.4",
-    "addresses sent by the client itself are ignored",
-  );
+Deno.test("createClientInfo() trusts a proxy on this machine, and others only if told to", () => {
+  const trusted = ["https://127.0.0.1:8000", "1.2.3.4"];
+
+  for (const peer of ["127.0.0.1", "127.0.1.1", "::1", "::ffff:127.0.0.1"]) {
+    assert.deepEqual(read(peer, FORWARDED), trusted);
+  }
+  assert.deepEqual(read("10.0.0.9", FORWARDED), [LOCAL_URL, "10.0.0.9"]);
+  assert.deepEqual(read("10.0.0.9", FORWARDED, { hostname: "10.0.0.9" }), trusted);
+  assert.deepEqual(read("10.0.0.9", FORWARDED, { trustsProxy: true }), trusted);
+  assert.deepEqual(read("10.0.0.9", {}, { trustsProxy: true }), [LOCAL_URL, "10.0.0.9"]);
 });
 
-Deno.test("createClientInfo() falls back to the connection if there are no proxy headers", () => {
-  const behindProxy = createClientInfo(true);
+Deno.test("createClientInfo() takes a hidden origin only from the site's own pages", () => {
+  const page = "https://truthlab.example.org";
 
-  assert.equal(behindProxy.isSecure(request()), false);
-  assert.equal(behindProxy.isSecure(request({}, "https://localhost/")), true);
-  assert.equal(behindProxy.readIpAddress(request(), PEER), "10.0.0.9");
+  for (const headers of [{ origin: page }, { referer: `${page}/teach` }]) {
+    assert.equal(read("::1", { ...headers, "sec-fetch-site": "same-origin" })[0], page);
+    assert.equal(read("::1", { ...headers, "sec-fetch-site": "cross-site" })[0], LOCAL_URL);
+    assert.equal(read("10.0.0.9", { ...headers, "sec-fetch-site": "same-origin" })[0], LOCAL_URL);
+  }
+  assert.equal(read("::1", { origin: "null", "sec-fetch-site": "same-origin" })[0], LOCAL_URL);
 });
 
 Deno.test("createClientInfo() reports ignored proxy headers only once", () => {
-  const reports: { trustsProxy: boolean }[] = [];
-  const forwarded = { headers: { "x-forwarded-for": "192.0.2.1" } };
-  for (const trustsProxy of [false, true]) {
-    const { isSecure } = createClientInfo(trustsProxy, () => reports.push({ trustsProxy }));
-    isSecure(new Request("http://site.test/"));
-    for (let times = 0; times < 2; times++) isSecure(new Request("http://site.test/", forwarded));
+  const reports: string[] = [];
+  for (const peer of ["10.0.0.9", "127.0.0.1"]) {
+    const { accept } = createClientInfo({ onIgnoredHeaders: () => reports.push(peer) });
+    for (const headers of [{}, FORWARDED, FORWARDED]) {
+      accept(new Request(LOCAL_URL, { headers }), toPeer(peer));
+    }
   }
 
-  assert.deepEqual(reports, [{ trustsProxy: false }]);
+  assert.deepEqual(reports, ["10.0.0.9"]);
 });
 
 Deno.test("createClientInfo() removes the port and brackets of a forwarded address", () => {
-  const read = (text: string) =>
-    createClientInfo(true).readIpAddress(request({ "x-forwarded-for": text }), PEER);
-
   for (const address of ["192.0.2.8", "2001:db8::8", "::ffff:192.0.2.8"]) {
     for (const text of [address, `${address}:50001`, `[${address}]`, `[${address}]:443`]) {
-      assert.equal(read(text), address);
+      assert.equal(read("::1", { "x-forwarded-for": text })[1], address);
     }
+  }
+});
+
+Deno.test("isFromOutside() tells other machines and proxies from a local browser", () => {
+  const isOutside = (headers: Record<string, string>, url = LOCAL_URL, peer = "127.0.0.1") =>
+    isFromOutside(new Request(url, { headers }), toPeer(peer));
+  const own = { "sec-fetch-site": "same-origin" };
+
+  assert.ok(!isOutside({ ...own, origin: LOCAL_URL }));
+  assert.ok(!isOutside({ ...own, referer: "http://localhost:9000/a" }, "http://localhost:9000"));
+  assert.ok(!isOutside({ "sec-fetch-site": "cross-site", origin: "https://example.org" }));
+  assert.ok(isOutside({ ...own, origin: "https://example.org" }));
+  assert.ok(isOutside({}, "http://truthlab.example.org"));
+  assert.ok(isOutside({}, LOCAL_URL, "10.0.0.9"));
+  for (const name of ["forwarded", "via", "x-forwarded-for", "x-real-ip"]) {
+    assert.ok(isOutside({ [name]: "a" }), name);
   }
 });

@@ -31,7 +31,10 @@ export interface NewCookie {
  * sibling subdomains cannot set them (RFC 6265bis, section 4.1.3.2). Browsers reject the prefix
  * without TLS.
  */
-export function createCookieJar(isSecure: (request: Request) => boolean): CookieJar {
+export function createCookieJar(usesTls: (request: Request) => boolean): CookieJar {
+  // A proxy may not mention TLS, but a browser that has kept a prefixed cookie must be using it.
+  const isSecure = (request: Request) =>
+    usesTls(request) || /(?:^|; )__Host-/.test(request.headers.get("cookie") ?? "");
   const nameOf = (request: Request, name: string) => isSecure(request) ? `__Host-${name}` : name;
   const findSentName = (request: Request, name: string) =>
     [nameOf(request, name), name].find((each) => findCookie(request, each) !== undefined) ??

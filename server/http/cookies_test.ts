@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { createClientInfo } from "./client_info.ts";
 import { createCookieJar } from "./cookies.ts";
 
 const {
@@ -7,10 +6,10 @@ const {
   read,
   readWithAnyPrefix,
   createSetCookieHeader,
-} = createCookieJar(createClientInfo(true).isSecure);
+} = createCookieJar(({ url }) => url.startsWith("https:"));
 
 function request(cookie: string, scheme = "https"): Request {
-  return new Request("http://site.test/", { headers: { cookie, "x-forwarded-proto": scheme } });
+  return new Request(`${scheme}://site.test/`, { headers: { cookie } });
 }
 
 Deno.test("createCookieJar() sets cookies with the __Host- prefix over HTTPS", () => {
@@ -49,5 +48,11 @@ Deno.test("createCookieJar() still reads and deletes cookies that were set befor
 
   assert.equal(readWithAnyPrefix(withoutPrefix, "session"), "early");
   assert.match(createDeletionHeader(withoutPrefix, "session"), /^session=; Max-Age=0/);
-  assert.equal(readWithAnyPrefix(request("__Host-session=x", "http"), "session"), undefined);
+});
+
+Deno.test("createCookieJar() keeps to the prefix if a proxy does not mention HTTPS", () => {
+  const unmarked = request("session=theirs; __Host-session=ours", "http");
+
+  assert.equal(read(unmarked, "session"), "ours");
+  assert.match(createDeletionHeader(unmarked, "session"), /^__Host-session=;.*; Secure/);
 });

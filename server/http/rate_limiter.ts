@@ -24,6 +24,8 @@ export interface RateLimiter {
   take(limit: NamedRateLimit, key: string): Promise<number>;
   /** Takes back an attempt that was counted. */
   giveBack(limit: NamedRateLimit, key: string): Promise<void>;
+  /** Hashes a key with the site's secret, as it would be stored for a limit of that name. */
+  hashKey(name: string, key: string): Promise<string>;
 }
 
 /**
@@ -56,6 +58,7 @@ export function createRateLimiter({ db, dataDir, now = Date.now }: {
   const hashKey = async (name: string, key: string): Promise<string> =>
     (await (signer ??= openSigner(dataDir))).digest(`${name} ${key}`);
   return {
+    hashKey,
     async giveBack({ name, perMinute }, key) {
       const keyHash = await hashKey(name, key);
       await commitWithoutSync(

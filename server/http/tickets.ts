@@ -10,7 +10,12 @@ import { openSigner } from "./signer.ts";
  */
 export interface TicketService {
   /** Returns a Set-Cookie header with a new ticket for one purpose. */
-  issue(request: Request, purpose: string, fields: TicketFields): Promise<string>;
+  issue(
+    request: Request,
+    purpose: string,
+    fields: TicketFields,
+    lifetimeSeconds?: number,
+  ): Promise<string>;
   /** Returns the fields of this browser's ticket for a purpose, if it has not expired. */
   read(request: Request, purpose: string): Promise<TicketFields | undefined>;
   /** Like `read`, but works only once. */
@@ -77,12 +82,9 @@ export async function createTicketService({ db, dataDir, isSecure, now = Date.no
     return await signer.sign(text);
   };
   return {
-    async issue(request, purpose, fields) {
-      const value = await issueText(purpose, fields);
-      return cookies.createSetCookieHeader(request, purpose, {
-        value,
-        maxAge: TICKET_LIFETIME_SECONDS,
-      });
+    async issue(request, purpose, fields, maxAge = TICKET_LIFETIME_SECONDS) {
+      const value = await issueText(purpose, fields, maxAge);
+      return cookies.createSetCookieHeader(request, purpose, { value, maxAge });
     },
     read: async (request, purpose) =>
       (await verifyTicket(cookies.read(request, purpose), purpose))?.fields,
@@ -110,7 +112,7 @@ function parseTicket(text: string): TicketContent | undefined {
  * @returns false if it was used before. Only one of several concurrent calls gets true, even across
  * processes.
  */
-async function markTicketUsed(
+export async function markTicketUsed(
   db: Database,
   ticket: UsedTicketTable,
   nowMs: number,

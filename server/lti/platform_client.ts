@@ -1,3 +1,5 @@
+import { isLoopback } from "@/server/http/is_loopback.ts";
+
 /** An error of a learning platform, or of its connection. The log shows the message. */
 export class PlatformError extends Error {
   override name = "PlatformError";
@@ -110,11 +112,9 @@ export function toPlainText(answer: string): string {
   return text.replace(/\s+/g, " ").trim();
 }
 
-/** Hosts at which a platform may use plain HTTP, for testing on one machine. */
-const LOOPBACK_HOSTS = ["127.0.0.1", "localhost", "[::1]"];
-
+/** Plain HTTP is for testing on one machine. */
 function isEncryptedOrLocal({ protocol, hostname }: URL): boolean {
-  return protocol === "https:" || (protocol === "http:" && LOOPBACK_HOSTS.includes(hostname));
+  return protocol === "https:" || (protocol === "http:" && isLoopback(hostname));
 }
 
 function hostWithPort({ hostname, port, protocol }: URL): string {

@@ -1,3 +1,4 @@
+import { isLoopback } from "@/server/http/is_loopback.ts";
 import { StartError } from "../start_error.ts";
 
 /** Settings of the mail server, and the sender and links of e-mails. */
@@ -83,8 +84,4 @@ function decodeCredential(text: string): string | undefined {
   } catch {
     throw new StartError(INVALID_URL_MESSAGE);
   }
-}
-
-function isLoopback(hostname: string): boolean {
-  return /^(?:localhost|127(?:\.\d{1,3}){3}|::1)$/i.test(hostname);
 }

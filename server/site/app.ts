@@ -8,6 +8,7 @@ import {
 } from "@/server/accounts/access_tokens.ts";
 import { serveBuiltFiles, servePrivateFiles } from "@/server/assets/serve_built_files.ts";
 import { readStudentView } from "@/server/classes/student_view.ts";
+import { isFromOutside } from "@/server/http/client_info.ts";
 import { receiveSubmissionsFirst } from "@/server/submissions/receive_submission.ts";
 import { isAtLeast } from "../roles.ts";
 import { enforceAccess } from "./access.ts";
@@ -28,7 +29,7 @@ import { limitStudyingStaff } from "@/server/classes/studying_staff.ts";
 /** Creates the site: middlewares for all requests, then the routes. */
 export function createApp(services: Services): App<State> {
   return new GuardedApp<State>()
-    .use(logRequests(services), securityHeaders, csp({ useNonce: true }))
+    .use(logRequests(services), acceptClient, securityHeaders, csp({ useNonce: true }))
     .use(reportPageOwner, errorPages, serveBuiltFiles(), csrf({ origin: isAllowedOrigin }))
     .use(trailingSlashes("never"), receiveSubmissionsFirst())
     .use(identifyLearner, answerRepeats(services), rejectUnknownToken)
@@ -36,6 +37,14 @@ export function createApp(services: Services): App<State> {
     .use(enforceAccess, enforceMethods(), enforceMembersOnly)
     .fsRoutes();
 }
+
+/** Decides whether to trust a request's proxy headers, and notices that the site is public. */
+const acceptClient: Middleware<State> = async (ctx) => {
+  const { req, info, state } = ctx;
+  state.services.clientInfo.accept(req, info.remoteAddr);
+  if (isFromOutside(req, info.remoteAddr)) state.services.grading.noteOutsideVisit();
+  return await ctx.next();
+};
 
 /**
  * Accepts forms from this site. The LTI pages and the page that stops e-mail accept them from every

@@ -44,7 +44,10 @@ export async function openServices(settings: Settings, database?: Database): Pro
   await followTimeZoneRules(db)
     .catch((error) => log({ level: "error", event: "cannot-store", error: String(error) }));
   const limits = createRateLimiter({ db, dataDir });
-  const clientInfo = createClientInfo(settings.trustsProxy, () => log(PROXY_IGNORED_LOG_LINE));
+  const clientInfo = createClientInfo({
+    ...settings,
+    onIgnoredHeaders: () => log(PROXY_IGNORED_LOG_LINE),
+  });
   const { isSecure } = clientInfo;
   const tickets = await createTicketService({ db, dataDir, isSecure });
   const grading = await startGradingService({ ...createGradingOptions(settings), db, limits, log });
@@ -83,6 +86,6 @@ export async function openServices(settings: Settings, database?: Database): Pro
 const PROXY_IGNORED_LOG_LINE = {
   level: "warn",
   event: "proxy-ignored",
-  reason: "A request came with X-Forwarded-For. If the site is behind a proxy, set " +
-    "TRUST_PROXY=1. Otherwise all visitors share the proxy's address and rate limits",
+  reason: "Another machine sent X-Forwarded-For. If that is your proxy, set TRUST_PROXY=1. " +
+    "Otherwise all visitors share the proxy's address and rate limits",
 };

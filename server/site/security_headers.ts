@@ -46,6 +46,16 @@ export const securityHeaders: Middleware<State> = async (ctx) => {
     headers.set(POLICY_HEADER, createFilePolicy(ctx.url.pathname, type));
   }
   allowPlatformFrames(ctx, headers);
-  if (isSecure) headers.set("Strict-Transport-Security", "max-age=31536000");
+  if (isSecure) requireTls(headers);
   return response;
 };
+
+/** Tells the browser to send the site's requests and cookies only over TLS. */
+function requireTls(headers: Headers): void {
+  headers.set("Strict-Transport-Security", "max-age=31536000");
+  const cookies = headers.getSetCookie();
+  headers.delete("Set-Cookie");
+  for (const cookie of cookies) {
+    headers.append("Set-Cookie", cookie.includes("; Secure") ? cookie : `${cookie}; Secure`);
+  }
+}

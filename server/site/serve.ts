@@ -1,11 +1,12 @@
 /** Start and graceful stop of the site, for `main.ts`. */
 import { createFirstInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { removeUrlSecrets } from "@/server/db/database_url.ts";
+import type { Database } from "@/server/db/schema.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import { StartError } from "../start_error.ts";
 import { listenForStop } from "./listen_for_stop.ts";
 import { isOutOfFiles, OUT_OF_FILES_LOG_LINE } from "./open_files.ts";
-import type { Settings } from "./settings.ts";
+import { isPublicSite, type Settings } from "./settings.ts";
 import { formatStartForLog, formatStartForTerminal } from "./start_message.ts";
 import { VERSION } from "../version.ts";
 import { writeLog } from "./write_log.ts";
@@ -53,13 +54,14 @@ export async function prepareDataDir(dataDir: string): Promise<void> {
 export async function serve(
   handler: Deno.ServeHandler,
   options: Settings & {
+    readonly db: Database;
     readonly grading: Pick<
       GradingService,
       "exercises" | "sandboxLayers" | "sandboxAdvice" | "endSubscriptions" | "close"
     >;
   },
 ): Promise<void> {
-  const { hostname, port, dataDir, databaseUrl, grading } = options;
+  const { hostname, port, dataDir, databaseUrl, db, grading } = options;
   const privateSlugs = (await grading.exercises()).filter(({ isPrivate }) => isPrivate)
     .map(({ slug }) => slug);
   let server = await closeIfOpeningFails(grading, () => listen(handler, { hostname, port }));
@@ -77,7 +79,7 @@ export async function serve(
   // Register signal handlers before the start message, since its reader may send a signal at once.
   using _signals = listenForStop(stop);
   // Only the first start can show the token. After that, only its hash is stored.
-  const token = await createFirstInstructorToken(dataDir);
+  const token = await createFirstInstructorToken(db, dataDir);
   const facts = {
     ...grading,
     url: formatServerUrl(server),
@@ -87,7 +89,7 @@ export async function serve(
     dataDir,
     warnings: options.warnings,
     privateSlugs,
-    isOpenToNetwork: !options.isMembersOnly && (options.trustsProxy || !isLoopback(server)),
+    isOpenToNetwork: !options.isMembersOnly && isPublicSite(options),
   };
   const text = Deno.stdout.isTerminal() ? formatStartForTerminal(facts) : formatStartForLog(facts);
   // Not `console.log`, whose output OpenTelemetry may send elsewhere: the token is only for this
@@ -170,10 +172,6 @@ function listen(
 /** Returns whether the site is reachable as localhost. Browsers reject passkeys at IP addresses. */
 function isReachableAsLocalhost({ addr }: Deno.HttpServer<Deno.NetAddr>): boolean {
   return ["127.0.0.1", "::1", "0.0.0.0", "::"].includes(addr.hostname);
-}
-
-function isLoopback({ addr }: Deno.HttpServer<Deno.NetAddr>): boolean {
-  return addr.hostname === "::1" || addr.hostname.startsWith("127.");
 }
 
 function formatServerUrl(server: Deno.HttpServer<Deno.NetAddr>): string {

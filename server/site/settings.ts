@@ -1,5 +1,6 @@
 import type { ProviderSettings } from "@/server/accounts/provider.ts";
 import { normalizeDatabaseUrl } from "@/server/db/database_url.ts";
+import { isLoopback } from "@/server/http/is_loopback.ts";
 import type { GradingServiceOptions } from "@/server/submissions/grading_service.ts";
 import { type MailSettings, readMailSettings } from "@/server/notifications/mail_settings.ts";
 import { DEFAULT_LEARNER_RATES, type LearnerRates } from "@/server/submissions/rates.ts";
@@ -12,8 +13,8 @@ export interface Settings {
   readonly hostname: string;
   readonly port: number;
   readonly dataDir: string;
-  /** True: submissions may only run inside the operating system's sandbox. */
-  readonly requiresOsSandbox: boolean;
+  /** Whether programs need the operating system's sandbox. Default: once the site is public. */
+  readonly requiresOsSandbox?: boolean;
   /** Rate limits per learner. */
   readonly rates: LearnerRates;
   /**
@@ -25,7 +26,7 @@ export interface Settings {
   readonly hasDeepCheck: boolean;
   /** URL of the PostgreSQL database. Default: a SQLite file in the data folder. */
   readonly databaseUrl?: string;
-  /** True if a trusted proxy sends the client's address and scheme in headers. */
+  /** True if a proxy on another machine sends the client's address and scheme in headers. */
   readonly trustsProxy: boolean;
   /** True if only members may run programs on the server and store work. */
   readonly isMembersOnly: boolean;
@@ -60,7 +61,9 @@ export function readSettings(env: Environment = Deno.env): Settings {
     hostname: readHostname(env.get("HOST")),
     port: Number(port),
     dataDir,
-    requiresOsSandbox: readBooleanSetting("GRADER_REQUIRE_OS_SANDBOX", env),
+    requiresOsSandbox: env.get("GRADER_REQUIRE_OS_SANDBOX")
+      ? readBooleanSetting("GRADER_REQUIRE_OS_SANDBOX", env)
+      : undefined,
     trustsProxy: readBooleanSetting("TRUST_PROXY", env),
     isMembersOnly: readBooleanSetting("MEMBERS_ONLY", env),
     graderCount: readGraders(env.get("GRADERS")),
@@ -137,9 +140,6 @@ function readDatabaseUrl(text: string | undefined): string | undefined {
   );
 }
 
-/** Hosts at which a provider may use plain HTTP, for testing on one machine. */
-const LOOPBACK_HOSTS = ["127.0.0.1", "localhost", "[::1]"];
-
 function readProvider(env: Environment): ProviderSettings | undefined {
   const [issuer, clientId, clientSecret] = ["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET"]
     .map((name) => env.get(name) ?? "");
@@ -150,8 +150,9 @@ function readProvider(env: Environment): ProviderSettings | undefined {
     );
   }
   const url = URL.parse(issuer);
+  // Plain HTTP is for testing on one machine.
   const isSafe = url?.protocol === "https:" ||
-    (url?.protocol === "http:" && LOOPBACK_HOSTS.includes(url.hostname));
+    (url?.protocol === "http:" && isLoopback(url.hostname));
   if (url === null || !isSafe) {
     throw new StartError(
       `OIDC_ISSUER is "${issuer}": set it to an address that starts with https://`,
@@ -175,6 +176,11 @@ function hostWithPort({ hostname, port, protocol }: URL): string {
   return `${hostname}:${port || (protocol === "https:" ? "443" : "80")}`;
 }
 
+/** Returns whether the settings show that other machines can reach the site. */
+export function isPublicSite({ hostname, trustsProxy }: Settings): boolean {
+  return trustsProxy || !isLoopback(hostname);
+}
+
 /** Returns the options for grading. */
 export function createGradingOptions(
   settings: Settings,
@@ -183,6 +189,7 @@ export function createGradingOptions(
   return {
     dataDir,
     requiresOsSandbox,
+    isPublic: isPublicSite(settings),
     rates,
     workers,
     hasDeepCheck: settings.hasDeepCheck,

@@ -31,7 +31,7 @@ export function formatStartForTerminal(facts: StartFacts): string {
   return joinLines([
     `Truthlab is ready: ${url}`,
     facts.token !== undefined &&
-    `To teach, open      ${url}teach/open#${facts.token}  (keep this link: it is shown once)`,
+    `To teach, open      ${url}teach/open#${facts.token}  (it works once, and is shown once)`,
     ...describePrivateExercises(url, facts.privateSlugs),
     `Sandbox: ${facts.sandboxLayers}`,
     facts.sandboxAdvice !== undefined && `To do: ${facts.sandboxAdvice}`,

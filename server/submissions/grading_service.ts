@@ -33,6 +33,11 @@ import { createReadinessCheck, type Readiness } from "./queue/readiness.ts";
 import { type Grader, type GraderOptions, openGrader } from "./grader/grader.ts";
 import { type ProgressFollower, SubmissionProgressHub } from "./queue/submission_progress_hub.ts";
 import { createReplayService, type ReplayService } from "./grader/replays.ts";
+import {
+  createSandboxGuard,
+  type SandboxGuard,
+  type SandboxGuardOptions,
+} from "./grader/sandbox_guard.ts";
 import { readFamilies } from "./mistakes/families.ts";
 import { NamingWorker } from "./mistakes/naming_worker.ts";
 import { DeepCheckWorker } from "./deep_checks/deep_check_worker.ts";
@@ -85,7 +90,7 @@ export interface Attempt
 export type { GradingStats };
 
 /** Everything that the site and the tools use for grading. */
-export interface GradingService extends ExerciseCatalog {
+export interface GradingService extends ExerciseCatalog, SandboxGuard {
   /**
    * Stores a submission for grading. Once it resolves, the submission cannot be lost. Throws
    * RequestError.
@@ -163,14 +168,12 @@ export interface GradingService extends ExerciseCatalog {
   close(): Promise<void>;
 }
 
-export interface GradingServiceOptions {
-  readonly db: Database;
+export interface GradingServiceOptions extends SandboxGuardOptions {
   readonly dataDir: string;
   /** Rate limiter for submissions, drafts and replays. */
   readonly limits: RateLimiter;
   /** The project's folder. Default: the current folder. */
   readonly root?: string;
-  readonly requiresOsSandbox?: boolean;
   /** Number of submissions graded at the same time in this process; 0: other processes grade. */
   readonly workers?: number;
   /** True if passing programs get the deep check. Default: false. */
@@ -181,8 +184,6 @@ export interface GradingServiceOptions {
   readonly connectPeers?: (
     onMessage: PeerConnectionOptions["onMessage"],
   ) => Promise<PeerConnection>;
-  /** Structured logger. */
-  readonly log?: (line: Record<string, unknown>) => void;
 }
 
 /** Starts the grading workers, and returns the interface that the site uses. */
@@ -190,10 +191,9 @@ export async function startGradingService(options: GradingServiceOptions): Promi
   const { db, dataDir, root = ROOT, log = () => {} } = options;
   const { workers: workerCount = defaultWorkerCount(), rates = DEFAULT_LEARNER_RATES } = options;
   const grader = await openWorkingGrader(options, workerCount);
-  const hub = new SubmissionProgressHub({ db, log });
-  const cohortFeed = new ChangeFeed({ read: (id) => readCohortRevision(db, id), log });
-  const readRegrade = async (id: string) => JSON.stringify(await readRegradeProgress(db, id));
-  const regradeFeed = new ChangeFeed({ read: readRegrade, log });
+  const guard = createSandboxGuard(options, grader.sandboxAdvice);
+  const mayRun = async () => await guard.findHoldReason() === undefined;
+  const { hub, regradeFeed, subscriptions } = openFeeds(db, log);
   const localHub = withChangeFeed(hub, regradeFeed);
   // A message may arrive before there are workers.
   let wakeWorkers = (): void => {};
@@ -201,27 +201,35 @@ export async function startGradingService(options: GradingServiceOptions): Promi
     handlePeerMessage(text, { hub: localHub, wake: wakeWorkers })
   );
   const sharedHub = withPeerBroadcast(localHub, peers);
-  const gradingWorkers = startGradingWorkers({ db, grader, hub: sharedHub, workerCount, log });
-  wakeWorkers = gradingWorkers.wake;
-  const heartbeat = startGraderHeartbeat(db, () => workerCount > 0 && grader.fault() === undefined);
-  const regradeApplier = startRegradeApplier({
+  const gradingWorkers = startGradingWorkers({
     db,
-    onProgress: () => regradeFeed.reportChange(),
+    grader,
+    hub: sharedHub,
+    workerCount,
+    mayRun,
     log,
   });
+  wakeWorkers = gradingWorkers.wake;
+  const heartbeat = startGraderHeartbeat(
+    db,
+    async () => workerCount > 0 && grader.fault() === undefined && await mayRun(),
+  );
+  const onProgress = () => regradeFeed.reportChange();
+  const regradeApplier = startRegradeApplier({ db, onProgress, log });
   const limits = createLearnerLimiter(options.limits, rates);
   const onStored = () => {
     gradingWorkers.wake();
     sharedHub.reportChange();
   };
-  const { isReplaying, ...replays } = openReplays(options, grader, limits);
+  const { isReplaying, ...replays } = openReplays(options, grader, limits, mayRun);
   const background = workerCount > 0
-    ? startBackgroundWork(listBackgroundWork(options, grader, isReplaying), log)
+    ? startBackgroundWork(listBackgroundWork(options, grader, isReplaying), log, mayRun)
     : undefined;
   return {
     ...createReadMethods(db, root, options.hasDeepCheck),
     ...createWriteMethods({ db, grader, limits, log, onStored }),
     ...replays,
+    ...guard,
     gradeSamples: createSampleGrader(db, toGraderOptions(options, workerCount)),
     sandboxLayers: grader.sandboxLayers,
     sandboxAdvice: grader.sandboxAdvice,
@@ -230,25 +238,41 @@ export async function startGradingService(options: GradingServiceOptions): Promi
       regradeApplier.wake();
       onStored();
     },
-    follow: (id, follower, onEnd) => hub.follow(id, follower, onEnd),
-    followCohort: (id, onRevision, onEnd) => cohortFeed.follow(id, onRevision, onEnd),
-    followRegrade: (id, onProgress, onEnd) =>
-      regradeFeed.follow(id, (text) => onProgress(JSON.parse(text)), onEnd),
-    endSubscriptions: () => [hub, cohortFeed, regradeFeed].forEach((each) => each.close()),
+    ...subscriptions,
     ready: createReadinessCheck({
       db,
       slugs: grader.slugs,
       findChildFault: workerCount > 0 ? grader.fault : undefined,
+      findHoldReason: guard.findHoldReason,
       findVerdictFault: gradingWorkers.findVerdictFault,
     }),
     stats: () => readGradingStats({ db, hub, grader, dataDir }),
     async close() {
-      [hub, cohortFeed, regradeFeed].forEach((each) => each.close());
+      subscriptions.endSubscriptions();
       const loops = [background, gradingWorkers, regradeApplier, heartbeat];
       await Promise.all(loops.map((loop) => loop?.stop()));
       await peers?.close();
     },
   };
+}
+
+/** Opens the feeds that pages subscribe to. */
+function openFeeds(db: Database, log: NonNullable<GradingServiceOptions["log"]>) {
+  const hub = new SubmissionProgressHub({ db, log });
+  const cohortFeed = new ChangeFeed({ read: (id) => readCohortRevision(db, id), log });
+  const readRegrade = async (id: string) => JSON.stringify(await readRegradeProgress(db, id));
+  const regradeFeed = new ChangeFeed({ read: readRegrade, log });
+  const subscriptions: Pick<
+    GradingService,
+    "follow" | "followCohort" | "followRegrade" | "endSubscriptions"
+  > = {
+    follow: (id, follower, onEnd) => hub.follow(id, follower, onEnd),
+    followCohort: (id, onRevision, onEnd) => cohortFeed.follow(id, onRevision, onEnd),
+    followRegrade: (id, onProgress, onEnd) =>
+      regradeFeed.follow(id, (text) => onProgress(JSON.parse(text)), onEnd),
+    endSubscriptions: () => [hub, cohortFeed, regradeFeed].forEach((each) => each.close()),
+  };
+  return { hub, regradeFeed, subscriptions };
 }
 
 function toGraderOptions(
@@ -285,9 +309,11 @@ function openReplays(
   { root = ROOT, requiresOsSandbox, log }: GradingServiceOptions,
   grader: Grader,
   limits: LearnerLimiter,
+  mayRun: () => Promise<boolean>,
 ): ReturnType<typeof createReplayService> {
   return createReplayService({
     root,
+    mayRun,
     log,
     run: grader.replay,
     makeQuestions: openQuestionMaker({ root, niceness: GRADING_NICENESS, requiresOsSandbox }),

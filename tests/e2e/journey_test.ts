@@ -8,13 +8,14 @@ import { openChapter } from "./chapter/open_chapter.ts";
 import { appendText, pasteProgram } from "./edit_program.ts";
 import { openSharedSite } from "./shared_site.ts";
 import { assertAccessible } from "./visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const SLUG = "vector-clock";
 const SOLUTION = removeTopComments(await Deno.readTextFile(`solutions/${SLUG}/solution.ts`));
 const WRONG = await readMutant(SLUG, "strictly_less_everywhere");
 const PYTHON_SOLUTION = await Deno.readTextFile(`solutions/${SLUG}/python/solution.py`);
 
-const { token } = await openSharedSite();
+const site = await openSharedSite();
 const chapter = await openChapter();
 
 Deno.test("in TypeScript, a learner reads, fails and passes, and the instructor sees both", async () => {
@@ -32,7 +33,10 @@ Deno.test("in TypeScript, a learner reads, fails and passes, and the instructor 
     await submitRight(page);
     await reload(page);
   }, { timezoneId: "Asia/Kathmandu" });
-  await chapter.on(`/teach/open#${token}`, teach);
+  await chapter.on("/healthz", async (page) => {
+    await openAsOwner(page, site);
+    await teach(page);
+  });
 });
 
 Deno.test("in Python, a learner runs the starter, and submits a program that passes", () =>

@@ -4,6 +4,7 @@ import { openChapter } from "./chapter/open_chapter.ts";
 import { openSharedSite } from "./shared_site.ts";
 import { passExercise } from "./pass_exercise.ts";
 import { assertAccessible } from "./visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const PUBLIC_PAGES = [
   "/",
@@ -15,7 +16,7 @@ const PUBLIC_PAGES = [
   "/teach/open",
 ];
 
-const { url, token } = await openSharedSite();
+const { url, dataDir } = await openSharedSite();
 const chapter = await openChapter();
 
 Deno.test("public pages pass axe", (t) =>
@@ -39,7 +40,7 @@ Deno.test("the list of submissions passes axe", () =>
   chapter.on("/healthz", async (page) => {
     // Its title is the longest, and must leave room for the time on a phone.
     await passExercise(page, "pncounter");
-    await page.goto(`${url}/teach/open#${token}`);
+    await openAsOwner(page, { url, dataDir });
     await page.getByRole("link", { name: "Submissions" }).click();
     await page.locator("tbody tr").first().waitFor();
     await assertAccessible(page);

@@ -6,8 +6,7 @@ import { openBrowser } from "./open_browser.ts";
 
 export interface SharedSite {
   readonly url: string;
-  /** The instructor's token. */
-  readonly token: string;
+  readonly dataDir: string;
   readonly browser: Browser;
 }
 
@@ -31,8 +30,8 @@ export function openSharedBrowser(): Promise<Browser> {
 /** Returns the shared site and browser, for tests that only use their own learners. */
 export async function openSharedSite(): Promise<SharedSite> {
   sharedSite ??= startSharedSite();
-  const [browser, { url, token }] = await Promise.all([openSharedBrowser(), sharedSite]);
-  return { url, token, browser };
+  const [browser, { url, dataDir }] = await Promise.all([openSharedBrowser(), sharedSite]);
+  return { url, dataDir, browser };
 }
 
 async function startBrowser(): Promise<Browser> {

@@ -189,7 +189,7 @@ Deno.test("/teach asks for the token, and then shows all submissions", () =>
     }
     const rejected = await post("/teach/open", form({ token: "teach-wrong" }));
     assert.equal(rejected.status, 403);
-    assert.match(await rejected.text(), /This is not the current token/);
+    assert.match(await rejected.text(), /This token is wrong, used or expired/);
 
     const headers = { cookie: cookieOf(await post("/teach/open", form({ token }))) };
     const list = await (await get("/teach/submissions", { headers })).text();

@@ -133,7 +133,7 @@ Deno.test("a damaged database is reported in one line, and not changed", () =>
 Deno.test("a start without bubblewrap names the package to install", async () => {
   const site = await startSite(undefined, { PATH: "/nowhere" });
 
-  assert.match(site.printed(), /The sandbox is incomplete: .*install the package bubblewrap/);
+  assert.match(site.printed(), /The sandbox is incomplete: .*apt-get install bubblewrap/);
   assert.equal(await site.stop(), 0);
 });
 

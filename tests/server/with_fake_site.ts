@@ -64,6 +64,8 @@ export function createFakeGrading(): GradingService & { readonly all: Submission
   return {
     all: submissions,
     sandboxLayers: "none",
+    noteOutsideVisit: () => {},
+    findHoldReason: () => Promise.resolve(undefined),
     submit(learnerId, slug, source, { language = "typescript" } = {}) {
       const text = typeof source === "string" ? source : new TextDecoder().decode(source);
       if (slug !== FAKE_EXERCISE.slug) {
@@ -176,7 +178,7 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
         now: () => FAKE_TIME_MS,
       }),
       accounts: createAccountService(db, limits, () => FAKE_TIME_MS),
-      clientInfo: createClientInfo(false),
+      clientInfo: createClientInfo(),
       passkeys: createPasskeyService(db),
       resetLinks: createResetLinkService(db),
       tickets: await createTicketService({ db, dataDir, isSecure: () => false }),

@@ -24,6 +24,7 @@ import { type Setup, startTerm } from "./start_term.ts";
 import { type Choose, type Consent, post, type Step, type Term } from "./term.ts";
 import type { TermSite } from "./term_site.ts";
 import { watchWrites } from "./watch_writes.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 
 const STEPS = {
   ...PEOPLE_STEPS,
@@ -201,7 +202,7 @@ function createSettler(term: Term): Term["settle"] {
     }
     if (clock.nowMs > signedInAtMs + 10 * HOUR_MS) {
       instructor.clearCookies();
-      await post(instructor, "/teach/open", { token: site.ownerToken });
+      await post(instructor, "/teach/open", { token: await createInstructorToken(site.dataDir) });
       signedInAtMs = clock.nowMs;
     }
     for (const student of students) {

@@ -17,6 +17,7 @@ import {
 } from "./model.ts";
 import { type Fields, pathOf, post, type Term } from "./term.ts";
 import { type Network, PLATFORM_URL, SITE_URL, type TermSite } from "./term_site.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 
 export interface Setup {
   readonly platform: "none" | "moodle" | "canvas";
@@ -67,7 +68,7 @@ export async function startTerm(site: TermSite, clock: Clock, setup: Setup) {
     settle: () => Promise.reject(new Error("The term has not begun")),
     story: [`A term with ${JSON.stringify(setup)}.`],
   };
-  await post(term.instructor, "/teach/open", { token: site.ownerToken });
+  await post(term.instructor, "/teach/open", { token: await createInstructorToken(site.dataDir) });
   if (platform !== undefined) await connectPlatform(site, platform);
   for (const name of setup.second === "none" ? ["A"] : ["A", "B"]) {
     if (platform !== undefined) await addCourse(term, name, setup, network);

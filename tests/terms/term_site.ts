@@ -1,7 +1,6 @@
 /** The real site in this process, which all terms use in turn. Only the verdicts are made up. */
 import assert from "node:assert/strict";
 import { Kysely, sql, SqliteDialect } from "kysely";
-import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { migrate } from "@/server/db/migrate.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { openSqlite } from "@/server/db/sqlite_database.ts";
@@ -24,7 +23,6 @@ export type Network = (request: Request) => Promise<Response>;
 export interface TermSite extends AsyncDisposable {
   readonly services: Services;
   readonly dataDir: string;
-  readonly ownerToken: string;
   readonly handle: Network;
   /** Number of times that each event has happened, in all terms. */
   readonly counts: Map<string, number>;
@@ -60,7 +58,6 @@ export async function openTermSite(): Promise<TermSite> {
   return {
     services,
     dataDir,
-    ownerToken: await createInstructorToken(dataDir),
     handle: (request) => handler(lastRequest = request),
     counts: new Map(),
     lastRequest: () => lastRequest,

@@ -1,3 +1,4 @@
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 import type { TestSite } from "@/tests/server/start_site.ts";
 
 /** Sends an instructor's request, as a POST if it has a body. Default: it follows redirects. */
@@ -8,10 +9,10 @@ export type SendRequest = (
 ) => Promise<Response>;
 
 /** Signs in as the instructor. */
-export async function signIn({ url, token }: TestSite): Promise<SendRequest> {
+export async function signIn({ url, dataDir }: TestSite): Promise<SendRequest> {
   const signedIn = await fetch(`${url}/teach/open`, {
     method: "POST",
-    body: new URLSearchParams({ token }),
+    body: new URLSearchParams({ token: await createInstructorToken(dataDir) }),
     headers: { origin: url },
     redirect: "manual",
   });

@@ -24,7 +24,7 @@ Deno.test("a complete sandbox gets no warning", () => {
 Deno.test("the warning names a missing layer, the risk and the remedy", () => {
   assert.match(
     describe({ hasNamespaces: false })!,
-    /Not active: namespaces\.\n.*could harm this machine.*install the package bubblewrap\.$/,
+    /Not active: namespaces\.\n.*could harm this machine.*apt-get install bubblewrap util-linux`\.$/,
   );
   assert.match(describe({ hasLimits: false }, "darwin")!, /don't trust, switch to Linux\.$/);
 });

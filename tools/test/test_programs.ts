@@ -29,6 +29,8 @@ export const TEST_PROGRAMS = {
     debianPackages: ["pgbouncer"],
     variable: "PGBOUNCER",
   },
+  nginx: { names: ["nginx", "../sbin/nginx"], debianPackages: ["nginx-light"], variable: "NGINX" },
+  caddy: { names: ["caddy"], debianPackages: ["caddy"], variable: "CADDY" },
   chromium: {
     // The build without a window takes half the CPU time for each page.
     names: ["chromium-headless-shell", "chromium", "chromium-browser"]

@@ -23,7 +23,7 @@ type Route = (run: number) => Response | Promise<Response>;
 function createSite(db: Database, route: Route = (run) => new Response(`run ${run}`)) {
   const services = {
     db,
-    clientInfo: createClientInfo(false),
+    clientInfo: createClientInfo(),
     log: () => {},
   } as unknown as Services;
   let runCount = 0;

@@ -27,6 +27,9 @@ export const REPLAY_REQUEST_BYTES_MAX = 1024 * 1024;
 /** Maximum length of a schedule: longer than any counterexample, with room for branches. */
 const ACTIONS_MAX = 2 * EVENTS_MAX;
 
+const NO_SANDBOX_MESSAGE =
+  "This site cannot run programs until its administrator completes the sandbox. Run still works.";
+
 /** Result of replaying a counterexample of a submission. */
 export type ReplayAnswer =
   | ({ readonly kind: "played" } & ReplayResult)
@@ -85,6 +88,8 @@ export interface ReplayServiceOptions {
   readonly run: Grader["replay"];
   readonly makeQuestions: MakeQuestions;
   readonly log?: GraderOptions["log"];
+  /** Returns false while no learner's program may run. Default: always true. */
+  readonly mayRun?: () => Promise<boolean>;
   /**
    * Counts a replay against the learner's rate limit. Throws RequestError if there are too many.
    */
@@ -92,14 +97,15 @@ export interface ReplayServiceOptions {
 }
 
 export function createReplayService(
-  { root, run, makeQuestions, log, countReplay }: ReplayServiceOptions,
+  { root, run, makeQuestions, log, countReplay, mayRun }: ReplayServiceOptions,
 ): ReplayService & { isReplaying(): boolean } {
   const queue = createReplayQueue();
   const cache = new ReplayCache<ReplayAnswer>();
   let requestCount = 0;
-  const runInQueue: typeof queue = (asker, work) => {
+  const runInQueue: typeof queue = async (asker, work) => {
+    if (await mayRun?.() === false) throw new RequestError(503, "no-sandbox", NO_SANDBOX_MESSAGE);
     requestCount++;
-    return queue(asker, work).finally(() => requestCount--);
+    return await queue(asker, work).finally(() => requestCount--);
   };
   return {
     isReplaying: () => requestCount > 0,

@@ -35,6 +35,7 @@ export interface BackgroundWork {
 export function startBackgroundWork(
   kinds: readonly BackgroundWork[],
   log: (line: Record<string, unknown>) => void,
+  mayRun: () => Promise<boolean> = () => Promise.resolve(true),
 ): { stop(): Promise<void> } {
   // The last errors, to log a repeated one only once.
   const lastErrors = new Map<string, string>();
@@ -42,7 +43,7 @@ export function startBackgroundWork(
     for (const { errorEvent: event, runNext } of kinds) {
       if (poller.isClosed) return;
       try {
-        const hasRun = await runNext(Date.now());
+        const hasRun = await mayRun() && await runNext(Date.now());
         lastErrors.delete(event);
         if (hasRun) return poller.reportChange();
       } catch (cause) {

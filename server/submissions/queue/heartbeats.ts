@@ -1,4 +1,4 @@
-/** Writes that tell the health checks of all processes about storage and grading. */
+/** Writes that tell all processes about storage, grading and visitors. */
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database, HeartbeatTable } from "@/server/db/schema.ts";
 import { DebouncedPoller } from "./debounced_poller.ts";
@@ -21,11 +21,14 @@ export function probeStorage(db: Database): Promise<void> {
 /** Tells all web processes that this process grades, as long as `canGrade` returns true. */
 export function startGraderHeartbeat(
   db: Database,
-  canGrade: () => boolean,
+  canGrade: () => Promise<boolean>,
 ): { stop(): Promise<void> } {
   let lastWrite = Promise.resolve();
+  const write = async () => {
+    if (await canGrade()) await writeHeartbeat(db, "grader");
+  };
   const poller = new DebouncedPoller({
-    poll: () => canGrade() ? lastWrite = writeHeartbeat(db, "grader") : Promise.resolve(),
+    poll: () => lastWrite = write(),
     hasSubscribers: () => true,
     // The workers log it if the database fails.
     onError: () => {},
@@ -53,6 +56,15 @@ export function reportRejectedVerdict(db: Database): Promise<void> {
 
 export function wasVerdictRejected(db: Database, nowMs: number): Promise<boolean> {
   return hasHeartbeatSince(db, "rejected-verdict", nowMs - REJECTION_REPORT_MS);
+}
+
+/** Records that a request has come from another machine, or through a proxy. */
+export function reportOutsideVisit(db: Database): Promise<void> {
+  return writeHeartbeat(db, "outside-visit");
+}
+
+export function hasHadOutsideVisit(db: Database): Promise<boolean> {
+  return hasHeartbeatSince(db, "outside-visit", 0);
 }
 
 async function hasHeartbeatSince(

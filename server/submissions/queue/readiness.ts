@@ -4,6 +4,7 @@ import {
 } from "@/server/classes/missing_exercises.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";
+import type { SandboxGuard } from "../grader/sandbox_guard.ts";
 import { isAnybodyGrading, probeStorage, wasVerdictRejected } from "./heartbeats.ts";
 import { measureQueue } from "./queue.ts";
 
@@ -15,7 +16,12 @@ export interface Readiness {
   /** The current fault of this process, if any. */
   readonly fault?: "cannot-store" | "cannot-grade";
   /** A long wait, a past fault, or one of other processes. This process should still get requests. */
-  readonly warning?: "no-grader" | "verdict-not-stored" | "long-wait" | "exercise-missing";
+  readonly warning?:
+    | "no-sandbox"
+    | "no-grader"
+    | "verdict-not-stored"
+    | "long-wait"
+    | "exercise-missing";
   /** Description of the fault or warning, and how the operator can fix it. */
   readonly reason?: string;
 }
@@ -26,6 +32,7 @@ export interface ReadinessOptions {
   readonly slugs?: readonly string[];
   /** Returns why child processes cannot start, if so. Undefined if this process does not grade. */
   readonly findChildFault?: () => string | undefined;
+  readonly findHoldReason?: SandboxGuard["findHoldReason"];
   /** Returns why a finished verdict of this process waits to be stored, if one does. */
   readonly findVerdictFault?: () => string | undefined;
   readonly now?: () => number;
@@ -39,7 +46,7 @@ const LONG_WAIT_MS = 120_000;
 
 /** Returns a function that checks whether submissions can be stored and graded. */
 export function createReadinessCheck(
-  { db, slugs, findChildFault, findVerdictFault, now = Date.now }: ReadinessOptions,
+  { db, slugs, findChildFault, findHoldReason, findVerdictFault, now = Date.now }: ReadinessOptions,
 ): () => Promise<Readiness> {
   let probedAtMs = -Infinity;
   const check = async (): Promise<Readiness> => {
@@ -52,6 +59,8 @@ export function createReadinessCheck(
         probedAtMs = now();
       }
       if (findChildFault?.() !== undefined) return { ok: false, waiting, ...CANNOT_GRADE };
+      const holdReason = await findHoldReason?.();
+      if (holdReason) return { ok: true, waiting, warning: "no-sandbox", reason: holdReason };
       const verdictFault = findVerdictFault?.();
       if (verdictFault !== undefined) return describeStorageFault(verdictFault, waiting);
       const isGrading = findChildFault !== undefined || await isAnybodyGrading(db, now());

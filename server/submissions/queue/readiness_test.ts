@@ -52,7 +52,7 @@ Deno.test("a process that only serves pages warns while no other process grades"
     const { ok, warning } = await check();
     assert.deepEqual([ok, warning], [true, "no-grader"]);
 
-    const heartbeat = startGraderHeartbeat(db, () => true);
+    const heartbeat = startGraderHeartbeat(db, () => Promise.resolve(true));
     await waitUntil("the warning ends", async () => (await check()).warning === undefined);
     await heartbeat.stop();
     aheadMs = GRADER_SILENCE_MS_MAX;

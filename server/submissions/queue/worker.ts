@@ -27,6 +27,8 @@ export interface WorkerOptions extends Omit<JobServices, "verdicts"> {
   readonly workerCount: number;
   /** Default: `SLOW_AFTER_MS`. Tests and benchmarks change it. */
   readonly slowAfterMs?: number;
+  /** Returns false while all jobs must stay in their queues. Default: always true. */
+  readonly mayRun?: () => Promise<boolean>;
 }
 
 export interface GradingWorkers {
@@ -66,7 +68,8 @@ export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
 }
 
 /** The state that the workers of one process share. */
-interface WorkerTeam extends Required<WorkerOptions>, JobServices {
+interface WorkerTeam extends WorkerOptions, JobServices {
+  readonly slowAfterMs: number;
   readonly workers: readonly Worker[];
 }
 
@@ -192,8 +195,8 @@ class Worker implements JobOwner {
   }
 
   async #claim(queues: readonly JobQueue[]): Promise<WorkerJob | undefined> {
-    const { db, grader: { slugs }, verdicts } = this.#team;
-    if (verdicts.isFull) return undefined;
+    const { db, grader: { slugs }, verdicts, mayRun } = this.#team;
+    if (verdicts.isFull || await mayRun?.() === false) return undefined;
     const isSlow = this.lane === "slow";
     // The last free worker skips the learners that the others are grading, so no learner takes all.
     const others = this.#listOthers("fast");

@@ -5,6 +5,7 @@ import { startProvider } from "@/tests/server/start_provider.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const PASSWORD = "a few plain words";
 
@@ -91,7 +92,7 @@ Deno.test("a learner who forgot the password gets back in with a reset link, onc
     await ada.page.getByRole("button", { name: "Create account" }).click();
     await account(ada.page, "Ada Byron");
 
-    await owner.page.goto(`${site.url}/teach/open#${site.token}`);
+    await openAsOwner(owner.page, site);
     await owner.page.getByRole("link", { name: "People and roles" }).click();
     await owner.page.getByRole("link", { name: "Ada Byron" }).waitFor();
     await assertAccessible(owner.page);

@@ -94,6 +94,7 @@ async function announce(page: Page, proxy: ReturnType<typeof startProxy>): Promi
   await page.goto(`${proxy.url}/teach/open`);
   await page.locator("[name=token]").fill(site.token);
   await page.getByRole("button", { name: "Open", exact: true }).click();
+  await page.getByRole("link", { name: "Do this later" }).click();
   await page.waitForURL("**/teach");
   await page.goto(`${proxy.url}/teach/cohorts/new`);
   await page.locator("[name=name]").fill("Autumn");

@@ -10,12 +10,13 @@ import { openDraftInLab, RAFT_LAB_ID } from "../open_draft_in_lab.ts";
 import { openFigure, scrollToFigure } from "../open_figure.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { countInView, LAPTOP } from "../workspace/assert_in_view.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 /** Time after a solution's last action by which a property is broken. */
 const WIN_DELAY_MS = 1_000;
 const CODE_LINES_MIN = 12;
 
-const { url, token } = await openSharedSite();
+const { url, dataDir } = await openSharedSite();
 const chapter = await openChapter();
 
 for (const [task, { run }] of Object.entries(BREAK_SOLUTIONS)) {
@@ -54,7 +55,8 @@ Deno.test("the lab needs no scrolling, with any tour or with a learner's seven s
 
 Deno.test("every puzzle opens with its code in view, in each of its languages", () =>
   // An instructor can open the puzzles that learners have to unlock.
-  chapter.on(`/teach/open#${token}`, async (page) => {
+  chapter.on("/healthz", async (page) => {
+    await openAsOwner(page, { url, dataDir });
     await page.getByRole("link", { name: "People and roles" }).waitFor();
     for (const { slug, tasks } of await listMistakeGroups()) {
       for (const [index, { translations }] of tasks.entries()) {

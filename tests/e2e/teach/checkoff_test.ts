@@ -3,6 +3,7 @@ import { startSite } from "@/tests/server/start_site.ts";
 import { passExercise } from "../pass_exercise.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const browser = await openSharedBrowser();
 /** A site for this file alone, since a cohort changes what learners without one may see. */
@@ -13,7 +14,7 @@ Deno.test("an instructor opens a checkoff from the list, and saves a mark", asyn
   const [teacher, learner] = [await visit(browser), await visit(browser)];
   try {
     const { page } = teacher;
-    await page.goto(`${site.url}/teach/open#${site.token}`);
+    await openAsOwner(page, site);
     await page.getByRole("link", { name: "New class" }).click();
     await page.getByLabel("Name", { exact: true }).fill("Autumn");
     await page.getByRole("button", { name: "Create class" }).click();

@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const SLUG = "vector-clock";
 const STARTER = await Deno.readTextFile(`exercises/${SLUG}/starter.ts`);
@@ -20,8 +21,7 @@ const IN_BERLIN = { timezoneId: "Europe/Berlin" };
 
 /** Creates a cohort in the instructor's page. */
 async function makeCohort(page: Page): Promise<{ home: string; code: string }> {
-  // The start message contains this link.
-  await page.goto(`${site.url}/teach/open#${site.token}`);
+  await openAsOwner(page, site);
   await page.getByRole("link", { name: "New class" }).click();
   await page.getByLabel("Name", { exact: true }).fill("Autumn");
   // The page suggests the browser's time zone.

@@ -1,5 +1,6 @@
 import type { FrameLocator, Page } from "playwright-core";
 import type { Platform } from "@/tests/platform/create_platform.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 /** Opens a page in the platform's frame. */
 export async function showInFrame(
@@ -17,9 +18,9 @@ export async function showInFrame(
 export async function connectPlatform(
   page: Page,
   platform: Platform,
-  site: { readonly url: string; readonly token: string },
+  site: { readonly url: string; readonly dataDir: string },
 ): Promise<void> {
-  await page.goto(`${site.url}/teach/open#${site.token}`);
+  await openAsOwner(page, site);
   await page.getByRole("link", { name: "Learning platforms" }).click();
   await page.getByRole("button", { name: "Create registration link" }).click();
   const link = await page.getByText(/^http.*\/lti\/register/).textContent();

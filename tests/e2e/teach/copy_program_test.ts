@@ -4,6 +4,7 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { passExercise } from "../pass_exercise.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const browser = await openSharedBrowser();
 const site = await startSite();
@@ -16,8 +17,7 @@ Deno.test("selecting, copying and downloading give the program without its comme
   const source = "// Größe: 100% <b> #1\n\n\n\tlet a;  \n  \nlet b;";
   const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
   try {
-    await page.goto(`${site.url}/teach/open#${site.token}`);
-    await page.getByRole("heading", { name: "Classes" }).waitFor();
+    await openAsOwner(page, site);
     await passExercise(page, "vector-clock", { source, language: "typescript" });
     await page.goto(`${site.url}/teach/submissions`);
     await page.getByRole("link", { name: "Vector clocks" }).click();

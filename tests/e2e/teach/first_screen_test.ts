@@ -5,6 +5,8 @@ import { readFormFields } from "@/tests/support/read_forms.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 
 const browser = await openSharedBrowser();
 const site = await startSite();
@@ -16,7 +18,7 @@ Deno.test("a laptop's first screen has eight people, and the buttons for grades"
   try {
     const { page } = teacher;
     await page.setViewportSize(LAPTOP);
-    await page.goto(`${site.url}/teach/open#${site.token}`);
+    await openAsOwner(page, site);
     await page.getByRole("button", { name: "Open a sample class" }).click();
     const tabs = page.getByRole("navigation", { name: /^Sample class/ });
     const wanted = {
@@ -58,7 +60,7 @@ for (const viewport of [LAPTOP, { width: 390, height: 650 }]) {
     try {
       await page.setViewportSize(viewport);
       const post = (url: string, form: Record<string, string>) => page.request.post(url, { form });
-      await post(`${site.url}/teach/open`, { token: site.token });
+      await post(`${site.url}/teach/open`, { token: await createInstructorToken(site.dataDir) });
       const created = await post(`${site.url}/teach/cohorts/new`, { name: "Fall", preset: "all" });
       const classUrl = created.url().replace(/\/people$/, "");
       const exercises = await page.request.get(`${classUrl}/exercises`);
@@ -102,7 +104,7 @@ Deno.test("an instructor chooses a roster's encoding by keyboard, on the first s
   try {
     await page.setViewportSize(LAPTOP);
     const post = (url: string, form: Record<string, string>) => page.request.post(url, { form });
-    await post(`${site.url}/teach/open`, { token: site.token });
+    await post(`${site.url}/teach/open`, { token: await createInstructorToken(site.dataDir) });
     const created = await post(`${site.url}/teach/cohorts/new`, { name: "Fall", preset: "all" });
     await page.goto(`${created.url()}/import`);
     const buffer = Buffer.from("Name\nJörg Weiß\n", "latin1");

@@ -8,11 +8,12 @@ import { openChapter } from "../chapter/open_chapter.ts";
 import { passExercise } from "../pass_exercise.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { countInView } from "../workspace/assert_in_view.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const PROJECTOR = { viewport: { width: 960, height: 540 } };
 const SCENE_PARTS = ".scene-task, .scene > svg, .scene-caption, .scene-timeline";
 
-const { url, token } = await openSharedSite();
+const { url, dataDir } = await openSharedSite();
 const chapter = await openChapter();
 
 async function assertAllInView(page: Page, selector: string): Promise<void> {
@@ -70,7 +71,8 @@ Deno.test("a figure takes a clicker's keys only while it is linked or has the fo
   }, PROJECTOR));
 
 Deno.test("“Show one” follows a clicker, fits the screen and hides printed output", () =>
-  chapter.on(`/teach/open#${token}`, async (page) => {
+  chapter.on("/healthz", async (page) => {
+    await openAsOwner(page, { url, dataDir });
     await page.getByRole("link", { name: "People and roles" }).waitFor();
     const source = (await readMutants(ROOT, "raft-election", {})).get("saves_under_first_term")!
       .replace(/onMessage\(.*\{/, `$& console.log("Ada Lovelace");`);

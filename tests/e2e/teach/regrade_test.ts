@@ -5,6 +5,7 @@ import { storeOldVerdicts } from "@/tests/server/store_old_verdicts.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const SLUG = "vector-clock";
 const solution = await Deno.readTextFile(`solutions/${SLUG}/solution.ts`);
@@ -20,8 +21,7 @@ const browser = await openSharedBrowser();
 const site = await startSite(dataDir);
 
 async function openTeaching(page: Page): Promise<void> {
-  await page.goto(`${site.url}/teach/open#${site.token}`);
-  await page.getByRole("heading", { name: "Classes" }).waitFor();
+  await openAsOwner(page, site);
 }
 
 Deno.test("an instructor tries a new grader, compares verdicts, and takes back a pass with a reason", async () => {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openSharedBrowser } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 const browser = await openSharedBrowser();
 const site = await startSite();
@@ -11,7 +12,7 @@ Deno.test.afterAll(async () => assert.equal(await site.stop(), 0));
 Deno.test("an edit of the settings outlasts every other button, until it is saved", async () => {
   const { page, errors, close } = await visit(browser);
   try {
-    await page.goto(`${site.url}/teach/open#${site.token}`);
+    await openAsOwner(page, site);
     await page.getByRole("link", { name: "New class" }).click();
     await page.getByLabel("Name", { exact: true }).fill("Autumn");
     await page.getByRole("button", { name: "Create class" }).click();

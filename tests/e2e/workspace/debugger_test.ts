@@ -8,6 +8,7 @@ import { pasteProgram } from "../edit_program.ts";
 import { waitForSelection } from "../locate_story.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
+import { openAsOwner } from "@/tests/e2e/open_as_owner.ts";
 
 /** A leader that waits for the wrong timer, whose name looks like markup. */
 const PROGRAM = writeUpToStage(5).replace("else this.lead", `if (name === "<i>") this.lead`);
@@ -131,8 +132,7 @@ test("a submission has values for its author, for staff, and in a link", async (
   try {
     await other.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
     await waitForStall(other.page);
-    await other.page.goto(`${site.url}/teach/open#${site.token}`);
-    await other.page.getByRole("heading", { name: "Classes" }).waitFor();
+    await openAsOwner(other.page, site);
     await other.page.goto(page.url().replace("/submissions", "/teach/submissions"));
     await waitForStall(other.page);
   } finally {

@@ -89,7 +89,7 @@ async function openServices(db: Database, dataDir: string, host: string) {
     sessions: await createSessionService({ db, dataDir, now }),
     accounts: createAccountService(db, limits, now),
     anonymousLearnerLimiter: createAnonymousLearnerLimiter({ db, limits, now }),
-    clientInfo: createClientInfo(false),
+    clientInfo: createClientInfo(),
     passkeys: createPasskeyService(db),
     resetLinks: createResetLinkService(db),
     tokens: createAccessTokenService(db, limits),

@@ -3,7 +3,9 @@ import { openDatabase } from "@/server/db/open_database.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import type { Benchmark } from "../benchmark.ts";
 import { simulateHall } from "../hall/simulate_hall.ts";
-import { startNginx } from "../hall/start_nginx.ts";
+import { startNginx } from "@/tests/proxies/start_proxies.ts";
+import { findTestProgram, TEST_PROGRAMS } from "../../test/test_programs.ts";
+import { MissingProgramError } from "../require_program.ts";
 import { readMemoryMb } from "../read_process.ts";
 import { runInBrowser } from "../run_in_browser.ts";
 
@@ -15,14 +17,16 @@ const METHOD = "300 learners at one address arrive within 150 seconds, behind th
   "submits Python. Each also leaves a download of Python unfinished.";
 
 export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
-  const site = await startSite(undefined, { TRUST_PROXY: "1" });
+  const found = await findTestProgram(TEST_PROGRAMS.nginx);
+  if ("advice" in found) throw new MissingProgramError(found.advice);
+  const site = await startSite();
   try {
     const paths = await runInBrowser<string[]>(
       "tools/bench/hall/record_first_visit.ts",
       site.url,
       SLUG,
     );
-    await using nginx = await startNginx(site.url);
+    await using nginx = await startNginx({ program: found.path, siteUrl: site.url });
     const source = await Deno.readTextFile(`solutions/${SLUG}/python/solution.py`);
     const program = { slug: SLUG, language: "python", source };
     const joinCode = await createClass(site.dataDir);

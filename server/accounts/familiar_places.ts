@@ -1,0 +1,50 @@
+/** Recognizes the browsers in which an account has signed in, and the address that it last used. */
+import type { Database } from "@/server/db/schema.ts";
+import { type RateLimiter, rateLimitKeyOfAddress } from "@/server/http/rate_limiter.ts";
+import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
+import type { Attempter } from "./sign_in_limiter.ts";
+
+/** Name of the cookie with the last account that has signed in. It outlasts a sign-out. */
+export const FAMILIAR_COOKIE = "familiar";
+
+/** Where an attempt to sign in comes from. */
+export interface Place {
+  readonly ipAddress: string;
+  /** The account that the browser's cookie names: see `createPageOwnerId`. */
+  readonly owner?: string;
+}
+
+interface Services {
+  readonly db: Database;
+  readonly limits: RateLimiter;
+}
+
+export async function rememberAddress(
+  { db, limits }: Services,
+  learnerId: string,
+  ipAddress: string,
+): Promise<void> {
+  await db.updateTable("passwords").set({ address_hash: await hashAddress(limits, ipAddress) })
+    .where("learner_id", "=", learnerId).execute();
+}
+
+/** Finds an account with an e-mail address that has signed in from a place before. */
+export async function findFamiliarAccount(
+  { db, limits }: Services,
+  email: string,
+  { ipAddress, owner }: Place,
+): Promise<Attempter["familiar"]> {
+  const accounts = await db.selectFrom("passwords").where("email", "=", email)
+    .select(["learner_id as id", "address_hash"]).orderBy("changed_at").execute();
+  for (const { id } of accounts) {
+    const isOwner = owner === await createPageOwnerId({ id, hasAccount: true });
+    if (isOwner) return { by: "browser", learnerId: id };
+  }
+  const addressHash = await hashAddress(limits, ipAddress);
+  const account = accounts.find(({ address_hash }) => address_hash === addressHash);
+  return account && { by: "address", learnerId: account.id };
+}
+
+function hashAddress(limits: RateLimiter, ipAddress: string): Promise<string> {
+  return limits.hashKey("familiar address", rateLimitKeyOfAddress(ipAddress));
+}

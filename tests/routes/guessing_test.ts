@@ -1,0 +1,64 @@
+/** Guessing one account's password, through a proxy that passes on the visitor's own header. */
+import assert from "node:assert/strict";
+import { type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
+
+const ADA = { name: "Ada", email: "ada@example.org", password: "a few plain words" };
+const HOME = "192.0.2.1";
+
+async function send(
+  site: FakeSite,
+  path: string,
+  { address, cookie = "", ...fields }: Record<string, string>,
+): Promise<{ status: number; cookie: string }> {
+  const response = await site.post(path, {
+    headers: { cookie, "x-forwarded-for": address },
+    body: new URLSearchParams({ ...ADA, ...fields }),
+  });
+  await response.body?.cancel();
+  // This cookie is the only one that outlasts a sign-out.
+  const kept = response.headers.getSetCookie().find((text) => text.startsWith("familiar="));
+  return { status: response.status, cookie: kept?.split(";")[0] ?? "" };
+}
+
+/** Returns how many of 250 guesses the site checks. */
+async function countGuesses(site: FakeSite, toAddress: (count: number) => string, cookie = "") {
+  let checked = 0;
+  for (let count = 0; count < 250; count++) {
+    const guess = { address: toAddress(count), cookie, password: "a wrong password" };
+    if ((await send(site, "/account/sign-in", guess)).status !== 429) checked++;
+  }
+  return checked;
+}
+
+Deno.test("made-up addresses get 50 guesses, and the owner still signs in where she did before", () =>
+  withFakeSite(async (site) => {
+    const { cookie } = await send(site, "/account/sign-up", { address: HOME });
+    const signIn = async (place: Record<string, string>) =>
+      (await send(site, "/account/sign-in", place)).status;
+
+    assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`), 50);
+
+    assert.equal(await signIn({ address: "203.0.113.1" }), 429, "the limit hides a right guess");
+    assert.equal(await signIn({ address: HOME }), 303);
+    assert.equal(await signIn({ address: "203.0.113.1", cookie }), 303);
+  }));
+
+Deno.test("guesses from the owner's own address stop neither her browser nor other people", () =>
+  withFakeSite(async (site) => {
+    const { cookie } = await send(site, "/account/sign-up", { address: HOME });
+
+    assert.equal(await countGuesses(site, () => HOME), 5);
+
+    assert.equal((await send(site, "/account/sign-in", { address: HOME, cookie })).status, 303);
+    const ben = { address: HOME, email: "ben@example.org" };
+    assert.equal((await send(site, "/account/sign-up", ben)).status, 303);
+  }));
+
+Deno.test("a stolen cookie, or that of another account, allows no unlimited guessing", () =>
+  withFakeSite(async (site) => {
+    const ada = await send(site, "/account/sign-up", { address: HOME });
+    const ben = await send(site, "/account/sign-up", { address: HOME, email: "ben@example.org" });
+
+    assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`, ada.cookie), 5);
+    assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`, ben.cookie), 50);
+  }));
