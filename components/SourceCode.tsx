@@ -1,4 +1,4 @@
-import { Fragment, type ComponentChildren } from "preact";
+import { type ComponentChildren, Fragment } from "preact";
 
 /** A comment on a line. */
 export interface SourceComment {

@@ -1,5 +1,5 @@
 import { type Context, page } from "fresh";
-import { Fragment, type ComponentChildren } from "preact";
+import { type ComponentChildren, Fragment } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
