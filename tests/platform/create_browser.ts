@@ -100,7 +100,8 @@ function crossesSites({ url, from, hasCrossedSites }: Navigation): boolean {
 
 function createRequest(navigation: Navigation): Request {
   const { url, body, from, frameOf } = navigation;
-  const ownSite = from === undefined ? "none" : "same-origin";
+  const isSameOrigin = from !== undefined && new URL(from).origin === new URL(url).origin;
+  const ownSite = from === undefined ? "none" : isSameOrigin ? "same-origin" : "same-site";
   const headers = {
     accept: "text/html",
     "sec-fetch-mode": "navigate",
