@@ -17,8 +17,8 @@ const HELP = `Runs the benchmarks of engine, grader and exercises, one at a time
 
   NAME    run only benchmarks whose names start with this, such as an exercise's slug, or "spin" for
           the comparison with Spin, or "real" for three real processes. Without names, each exercise
-          grades only a few programs, the load tests are half as long, and "archive" has a sixteenth
-          of the largest size
+          grades only a few programs, the load tests are half as long, "archive" has a sixteenth
+          of the largest size, and "staff-waits" has only the smaller class
   --json  print the results as JSON
   --submissions N
           only check that the server's memory stays constant over N submissions, ten per second
