@@ -14,7 +14,6 @@ import {
   type ImportIdentity,
   recordProgress,
 } from "./imported_cohorts.ts";
-import { letOthersRun } from "./let_others_run.ts";
 import { readCohortArchive } from "./read_cohort_archive.ts";
 import { refreshDeepChecks } from "@/server/submissions/deep_checks/refresh_deep_checks.ts";
 
@@ -67,7 +66,6 @@ async function runSteps(db: Database, cohortId: string, steps: AsyncIterable<Ste
       return true;
     });
     if (!hasRun) return false;
-    await letOthersRun();
   }
   return true;
 }

@@ -1,6 +1,5 @@
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { letOthersRun } from "./let_others_run.ts";
 
 /** Deletes a learner with all their data, as part of a transaction. */
 export type LearnerDeleter = (transaction: Database, learnerId: string) => Promise<void>;
@@ -34,7 +33,6 @@ export async function removeAbandonedImports(
       .select("learner_id").execute();
     for (const { learner_id } of members) {
       await inTransaction(db, (transaction) => deleteLearner(transaction, learner_id));
-      await letOthersRun();
     }
     await inTransaction(db, (transaction) => deleteCohortRows(transaction, id));
   }

@@ -187,7 +187,7 @@ const QUERIES: Readonly<Record<string, RunQuery>> = {
     const archive = writeCohortArchive(db, (await findCohort(db, cohort))!);
     for await (const _ of archive) { /* The archive's content has its own tests. */ }
   },
-  "a class's programs": (db) => listFinalPrograms(db, { slug, cohortId: cohort }),
+  "a class's programs": (db) => Array.fromAsync(listFinalPrograms(db, { slug, cohortId: cohort })),
   "what is old in a class": (db) => countStaleVerdicts(db, [NOW], COHORT),
   "what a trial of a class takes": selectForRegrade("all"),
   "each one's latest": selectForRegrade("latest"),

@@ -27,6 +27,15 @@ Deno.test("a query does not wait for a transaction, and sees only what is commit
     assert.deepEqual(await listIds(db), ["ada"]);
   }));
 
+Deno.test("a query in plain SQL does not wait for a transaction either", () =>
+  withDatabase((db) =>
+    inTransaction(db, async () => {
+      let hasAnswer = false;
+      sql`select 1`.execute(db).then(() => hasAnswer = true);
+      await waitUntil("the query has an answer", () => hasAnswer);
+    })
+  ));
+
 Deno.test("a write during a transaction is not rolled back with it", () =>
   withDatabase(async (db) => {
     let otherWrite: Promise<unknown> | undefined;

@@ -1,4 +1,3 @@
-import { setTimeout } from "node:timers/promises";
 import {
   type CompiledQuery,
   type DatabaseConnection,
@@ -7,27 +6,19 @@ import {
   type SqliteDatabase,
   SqliteDriver,
 } from "kysely";
+import { giveWay, mustGiveWay } from "@/server/give_way.ts";
 
 /** An open SQLite file, to which a second connection can be opened for reading. */
 export interface SqliteFile extends SqliteDatabase {
   openReader(): SqliteDatabase;
 }
 
-/** Time for which a transaction runs before the site attends to other requests. */
-const TIME_SLICE_MS = 10;
 /**
- * Length of the pause after it, as a share of the time that it ran. One turn of the event loop would
- * not do: a page that reads files needs dozens.
- */
-const PAUSE_SHARE = 0.5;
-const PAUSE_MS_MAX = 20;
-
-/**
- * A driver with which a long transaction holds up only other writers, as in PostgreSQL. Kysely's own
- * has one connection, whose statements are synchronous, so the whole site would wait.
+ * A driver with which other requests run between two statements, as in PostgreSQL. Kysely's own has
+ * one connection, whose statements are synchronous, so the whole site would wait for a long job.
  *
- * This one pauses between the statements of a long transaction. Meanwhile, queries use a second
- * connection, which sees the last committed state (https://sqlite.org/wal.html#concurrency).
+ * A transaction holds up only other writers. Meanwhile, queries use a second connection, which sees
+ * the last committed state (https://sqlite.org/wal.html#concurrency).
  */
 export class ConcurrentSqliteDriver extends SqliteDriver {
   readonly #file: SqliteFile;
@@ -47,8 +38,11 @@ export class ConcurrentSqliteDriver extends SqliteDriver {
     return new Session(writer, {
       waitForTurn: () => this.#waitForTurn(),
       read: async (query) => {
+        // Check right before the query, or all those of a `Promise.all` would pass together.
+        while (mustGiveWay()) await giveWay();
         if (this.#writerCount === 0) return await writer.executeQuery(query);
         const reader = await (await this.#openReader()).acquireConnection();
+        while (mustGiveWay()) await giveWay();
         return await reader.executeQuery(query);
       },
     });
@@ -98,7 +92,6 @@ interface SharedConnections {
  */
 class Session implements DatabaseConnection {
   #turn: Promise<() => void> | undefined;
-  #sliceStartMs: number | undefined;
 
   constructor(
     private readonly writer: DatabaseConnection,
@@ -106,16 +99,19 @@ class Session implements DatabaseConnection {
   ) {}
 
   async executeQuery<Row>(query: CompiledQuery): Promise<QueryResult<Row>> {
-    if (this.#turn === undefined && SelectQueryNode.is(query.query)) {
-      return await this.shared.read(query);
-    }
+    const isQuery = SelectQueryNode.is(query.query) || /^\s*select\b/.test(query.sql);
+    if (!isQuery) return await this.#executeInTurn(query);
+    const result = this.#turn === undefined
+      ? await this.shared.read<Row>(query)
+      : await this.#executeInTurn<Row>(query);
+    // The work on a large result often takes as long as its query.
+    await giveWay();
+    return result;
+  }
+
+  async #executeInTurn<Row>(query: CompiledQuery): Promise<QueryResult<Row>> {
     await (this.#turn ??= this.shared.waitForTurn());
-    this.#sliceStartMs ??= performance.now();
-    const sliceMs = performance.now() - this.#sliceStartMs;
-    if (sliceMs > TIME_SLICE_MS) {
-      await setTimeout(Math.min(sliceMs * PAUSE_SHARE, PAUSE_MS_MAX));
-      this.#sliceStartMs = performance.now();
-    }
+    await giveWay();
     return await this.writer.executeQuery(query);
   }
 

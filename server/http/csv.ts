@@ -25,11 +25,14 @@ export function writeCsvRows(rows: readonly CsvRow[], idColumns: readonly number
   return stringify([...rows], {
     cast: {
       boolean: (value) => value ? "yes" : "no",
-      string: (text, { index }) => ({
-        value: escapeInnerFormulas(text),
-        escape_formulas: text !== "-" && !(idColumns.includes(index) && LEARNER_ID.test(text)),
-      }),
+      string(text, { index }) {
+        const isSafe = text === "-" || (idColumns.includes(index) && LEARNER_ID.test(text));
+        // Options for a single cell are slow, so only a cell that needs them gets them.
+        const needsOptions = isSafe && text.startsWith("-");
+        return needsOptions ? { value: text, escape_formulas: false } : escapeInnerFormulas(text);
+      },
     },
+    escape_formulas: true,
     quoted_match: LINE_BREAK,
     record_delimiter: "\r\n",
   });

@@ -10,6 +10,7 @@ import type { Database, Schema, SubmissionTable } from "@/server/db/schema.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { isNotWithheldFrom } from "@/server/classes/studying_staff.ts";
 import { isRealLearner } from "@/server/people/made_up_learners.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 
 /** A submission with its learner's name and its verdict, if it has one. */
 export interface StoredSubmission
@@ -86,6 +87,8 @@ export interface NewestSubmissionsQuery extends SubmissionScope {
   readonly slugs?: readonly string[];
 }
 
+const LEARNERS_PER_QUERY = 200;
+
 /** Returns all learners' submissions, newest first. */
 export async function listNewestSubmissions(
   db: Database,
@@ -97,17 +100,22 @@ export async function listNewestSubmissions(
     : isWorkOfCohorts(selectCohortIdsOfStaff(db, staffId));
   const isShown = sql<boolean>`${isTheirs} and ${isNotWithheldFrom(db, options.studyingStaffId)}`;
   // An index has these ids. Sorting the whole rows of many learners takes far longer.
-  const selectIdsOf = (ids: readonly string[]) =>
-    db.selectFrom("submissions").where(isAmong(db, "learner_id", ids)).where(isShown)
+  const newestIds: string[] = [];
+  for (const ids of splitIntoBatches(learnerIds ?? [], LEARNERS_PER_QUERY)) {
+    const rows = await db.selectFrom("submissions").where(isAmong(db, "learner_id", ids)).where(
+      isShown,
+    )
       .$if(slugs !== undefined, (query) => query.where(isAmong(db, "slug", slugs!)))
       .$if(before !== undefined, (query) => query.where("id", "<", before!))
-      .orderBy("id", "desc").limit(limit).select("id");
+      .orderBy("id", "desc").limit(limit).select("id").execute();
+    newestIds.push(...rows.map(({ id }) => id));
+  }
   return await selectListedSubmissions(db)
     .where(isShown)
     .$if(learnerIds === undefined, (query) => query.where(isRealLearner("submissions.learner_id")))
     .$if(
       learnerIds !== undefined,
-      (query) => query.where("submissions.id", "in", selectIdsOf(learnerIds!)),
+      (query) => query.where(isAmong(db, "submissions.id", newestIds)),
     )
     .$if(before !== undefined, (query) => query.where("submissions.id", "<", before!))
     .orderBy("submissions.id", "desc")

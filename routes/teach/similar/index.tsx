@@ -4,9 +4,10 @@ import { SelectField } from "@/components/Field.tsx";
 import { Page } from "@/components/Page.tsx";
 import { CONTAINED_MIN } from "@/server/submissions/similarity/find_our_matches.ts";
 import {
+  PARTNERS_MAX,
+  selectClosestPairs,
   SIMILARITY_MIN,
   type SimilarPair,
-  sortPairs,
 } from "@/server/submissions/similarity/find_similar_pairs.ts";
 import { GUARANTEE_THRESHOLD, NOISE_THRESHOLD } from "@/server/submissions/similarity/winnow.ts";
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
@@ -28,6 +29,7 @@ import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
 
 const PAIRS_SHOWN_MAX = 100;
+const MATCHES_SHOWN_MAX = 500;
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -38,7 +40,7 @@ export const handler = define.handlers({
     const pairs = isTooSmall ? [] : comparisons.flatMap(({ pairs }) => pairs);
     const unreadable = comparisons.flatMap(({ unreadable }) => unreadable);
     const compared = programs.size - unreadable.length;
-    const similarPairs = sortPairs(pairs.filter(({ similarity }) => similarity >= SIMILARITY_MIN));
+    const similarPairs = pairs.filter(({ similarity }) => similarity >= SIMILARITY_MIN);
     const { db } = ctx.state.services;
     const cohort = await enterCohort(ctx);
     const sectionFilter = cohort && await readSectionFilter(db, cohort.id, ctx.url.searchParams);
@@ -48,14 +50,15 @@ export const handler = define.handlers({
     const foundIds = search === ""
       ? undefined
       : new Set(await findPeople(db, search, query.cohort || undefined));
-    const isFound = (id: string) => {
-      const { learnerId } = programs.get(id)!;
-      return (foundIds?.has(learnerId) ?? true) &&
-        (!sections || sections.get(learnerId) === section);
-    };
+    const found = new Set(
+      programs.values().filter(({ learnerId }) =>
+        (foundIds?.has(learnerId) ?? true) && (!sections || sections.get(learnerId) === section)
+      ).map(({ id }) => id),
+    );
     // One learner of a pair is enough, since people also copy from other sections.
-    const foundPairs = similarPairs.filter(({ one, other }) => isFound(one) || isFound(other));
+    const foundPairs = similarPairs.filter(({ one, other }) => found.has(one) || found.has(other));
     const matches = comparisons.flatMap(({ ourMatches }) => ourMatches);
+    const foundMatches = matches.filter(({ one }) => found.has(one));
     const nameOf = (id: string) => ours.get(id)?.title ?? programs.get(id)!.learnerName;
     const toRow = ({ one, other, shared, similarity }: SimilarPair): PairRow => ({
       label: `${nameOf(one)} and ${nameOf(other)}`,
@@ -72,6 +75,8 @@ export const handler = define.handlers({
       unreadable: unreadable.length,
       untouched: report.untouchedCount,
       matches: matches.length,
+      foundMatches: foundMatches.length,
+      hasAllPairs: comparisons.every(({ hasAllPairs }) => hasAllPairs),
     };
     const form = { query, exercises, cohorts, mayCompareAll, sectionFilter };
     return page({
@@ -80,8 +85,8 @@ export const handler = define.handlers({
       query: { ...query, section },
       search,
       counts,
-      rows: foundPairs.slice(0, PAIRS_SHOWN_MAX).map(toRow),
-      ourRows: sortPairs(matches.filter(({ one }) => isFound(one))).map(toRow),
+      rows: (await selectClosestPairs(foundPairs, PAIRS_SHOWN_MAX)).map(toRow),
+      ourRows: (await selectClosestPairs(foundMatches, MATCHES_SHOWN_MAX)).map(toRow),
       isTooSmall,
     });
   },
@@ -108,12 +113,13 @@ export default define.page<typeof handler>(({ data, state }) => {
         {`${formatCount(counts.compared, "program")} compared`}
         {isTooSmall
           ? "."
-          : `, ${
+          : `, ${counts.hasAllPairs || counts.pairs === 0 ? "" : "at least "}${
             counts.pairs === 1
               ? "one pair shares"
               : `${counts.pairs.toLocaleString("en")} pairs share`
           } ${SIMILARITY_MIN * 100} % or more.`}
         {` Close to one of ours: ${formatCount(counts.matches, "program")}.`}
+        {counts.foundMatches > ourRows.length && ` The first ${ourRows.length} are shown.`}
         {counts.unreadable > 0 &&
           ` ${counts.unreadable} could not be read because of syntax errors.`}
         {counts.untouched > 0 &&
@@ -220,7 +226,8 @@ function MethodExplanation() {
         Wilkerson and Aiken, 2003): shared passages of {GUARANTEE_THRESHOLD}{" "}
         tokens are always found, passages of fewer than {NOISE_THRESHOLD}{" "}
         never. Code from the starter and hints, or from those of earlier parts, does not count. A
-        program is only compared with programs in the same language.
+        program is compared with up to {PARTNERS_MAX}{" "}
+        others in the same language: those that share its rarest passages.
       </p>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         Between learners, the percentage refers to the shorter program. With ten or more programs in

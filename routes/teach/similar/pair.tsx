@@ -1,45 +1,26 @@
-import { HttpError, page } from "fresh";
+import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { SourceWithMatches } from "@/components/SourceWithMatches.tsx";
-import { withRosterNames } from "@/server/people/roster_names.ts";
 import type { OurProgram } from "@/server/submissions/similarity/our_programs.ts";
-import { type FinalProgram, findPrograms } from "@/server/submissions/similarity/final_programs.ts";
-import {
-  findSharedLines,
-  type SharedLines,
-} from "@/server/submissions/similarity/compare_programs.ts";
+import type { FinalProgram } from "@/server/submissions/similarity/final_programs.ts";
+import type { SharedLines } from "@/server/submissions/similarity/compare_programs.ts";
 import { enterCohort, WorkHeader } from "@/server/site/WorkHeader.tsx";
 import ProgramButtons from "@/islands/ProgramButtons.tsx";
 import { createListUrl } from "@/server/http/list_url.ts";
 import { toFileName } from "@/server/people/to_file_name.ts";
 import { define } from "@/server/site/define.ts";
-import { findSimilarPrograms } from "@/server/submissions/similarity/read_similarity.ts";
+import { findSimilarPair } from "@/server/submissions/similarity/read_similarity.ts";
 
 export const handler = define.handlers({
   async GET(ctx) {
-    const { query, scope, title, ours, solutionAccess, comparisons } = await findSimilarPrograms(
+    const { query, exercise, one, other, shared, similarity, isTooSmall } = await findSimilarPair(
       ctx,
     );
-    const { db } = ctx.state.services;
-    const [oneId, otherId] = ["one", "other"].map((name) => ctx.url.searchParams.get(name) ?? "");
-    if (ours.has(otherId) && !solutionAccess.isOpen) {
-      throw new HttpError(403, `The solution is closed. ${solutionAccess.reason}`);
-    }
-    // A saved link keeps working when another submission counts by now.
-    const found = await findPrograms(db, scope, [oneId, otherId]);
-    const programs = await withRosterNames(db, found, scope.cohortId);
-    const one = programs.find(({ id }) => id === oneId);
-    const other = ours.get(otherId) ?? programs.find(({ id }) => id === otherId);
-    if (one === undefined || other === undefined || one.language !== other.language) {
-      throw new HttpError(404, "These two programs cannot be compared.");
-    }
-    const { language } = one;
-    const { givenHashes, commonHashes, isTooSmall } = comparisons.get(language)!;
-    const common = ours.has(otherId) ? givenHashes : commonHashes;
-    const shared = findSharedLines(one.source, other.source, { common, language });
     const section = ctx.url.searchParams.get("section") ?? "";
     const listUrl = createListUrl("/teach/similar", { ...query, section });
     const cohort = await enterCohort(ctx);
+    const share = similarity === undefined ? "" : `: ${Math.round(similarity * 100)}% shared`;
+    const title = exercise.title + share;
     const data = { cohort, listUrl, query, title, one, other, shared, isTooSmall };
     return page(data, { headers: { "Cache-Control": "no-store" } });
   },

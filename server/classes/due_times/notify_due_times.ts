@@ -7,6 +7,7 @@ import { storeNotifications } from "@/server/notifications/notifications.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
 import { memoize } from "./memoize.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 const EXCUSED = "excused";
 
@@ -40,16 +41,19 @@ export async function notifyOfNewDueTimes(
     return `You are no longer excused${due === null ? "" : `. ${describe(due)}`}`;
   };
   const hiddenSlugs = await listHiddenSlugs(transaction, cohortId);
-  const notifications = [...after].flatMap(([learnerId, times]) =>
-    [...times].filter(([slug, due]) => due !== (before.get(learnerId)?.get(slug) ?? null))
-      .filter(([slug]) => !hiddenSlugs.includes(slug))
-      .map(([slug, due]) => {
-        const text = describeChange(before.get(learnerId)?.get(slug), due);
-        const path = `/exercises/${slug}`;
-        return { learnerId, notification: { kind: "due", cohortId, slug, path, text } as const };
-      })
-  );
-  await storeNotifications(transaction, notifications);
+  for (const batch of splitIntoBatches([...after], MEMBERS_PER_BATCH)) {
+    await giveWay();
+    const notifications = batch.flatMap(([learnerId, times]) =>
+      [...times].filter(([slug, due]) => due !== (before.get(learnerId)?.get(slug) ?? null))
+        .filter(([slug]) => !hiddenSlugs.includes(slug))
+        .map(([slug, due]) => {
+          const text = describeChange(before.get(learnerId)?.get(slug), due);
+          const path = `/exercises/${slug}`;
+          return { learnerId, notification: { kind: "due", cohortId, slug, path, text } as const };
+        })
+    );
+    await storeNotifications(transaction, notifications);
+  }
 }
 
 async function readDueTimes(

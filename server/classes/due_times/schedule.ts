@@ -34,6 +34,9 @@ export interface Schedule {
   isExcused(personId: string, slug: string): boolean;
 }
 
+/** The fields of an extension that decide a due time. */
+const KIND_FIELDS = ["slug", "days", "percent", "due_at"];
+
 /** @param learnerIds the members to read. Default: every student, joined or not. */
 export async function readSchedule(
   db: Database,
@@ -57,6 +60,11 @@ export async function readSchedule(
   );
   const sections = await readSectionsOfPeople(db, cohortId, learnerIds);
   const extensions = await sumExtensions(db, cohortId, learnerIds);
+  // Calendar arithmetic is slow, and an extension for everybody gives most people the same times.
+  const kinds = new Map<string, string>();
+  const dueTimesByKind = new Map<string, Map<string, string | null>>();
+  const describeKind = (personId: string): string =>
+    JSON.stringify([sections.get(personId), extensions.get(personId)], KIND_FIELDS);
   const schedule: Schedule = {
     timeZone,
     exercises,
@@ -74,9 +82,13 @@ export async function readSchedule(
       ).toSorted().at(-1) ?? null,
     dueTimeOf(personId, slug, added) {
       const due_at = schedule.sectionDueTime(schedule.sectionOf(personId), slug);
+      if (due_at === null || (added === undefined && !extensions.has(personId))) return due_at;
       const own = [...extensions.get(personId) ?? [], ...added ? [added] : []];
-      if (due_at === null || own.length === 0) return due_at;
-      return learnerDueTime({ ...exercisesBySlug.get(slug)!, due_at }, timeZone, own);
+      const compute = () =>
+        learnerDueTime({ ...exercisesBySlug.get(slug)!, due_at }, timeZone, own);
+      if (added !== undefined) return compute();
+      const kind = kinds.getOrInsertComputed(personId, () => describeKind(personId));
+      return dueTimesByKind.getOrInsert(kind, new Map()).getOrInsertComputed(slug, compute);
     },
     closingTimeOf(personId, slug) {
       if (late_rule === "refuse") return schedule.dueTimeOf(personId, slug);

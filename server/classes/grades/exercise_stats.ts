@@ -1,8 +1,10 @@
+import { sql } from "kysely";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import type { FailureRow } from "@/components/FailureTable.tsx";
 import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
-import { selectStaffMemberIds } from "../roster/staff_members.ts";
+import { IS_STAFF_MEMBER, selectStaffMemberIds } from "../roster/staff_members.ts";
 import { selectSectionMemberIds } from "../sections/sections.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 
 /** Number of failures of a check on one day (UTC). */
 export interface DailyFailures {
@@ -11,25 +13,33 @@ export interface DailyFailures {
   readonly count: number;
 }
 
+const MEMBERS_PER_QUERY = 200;
+
 export async function countFailuresByDay(
   db: Database,
   cohortId: string,
   slug: string,
   section?: string,
 ): Promise<DailyFailures[]> {
-  const rows = await selectFailures(db, cohortId, slug)
-    .$if(section !== undefined, (query) => query.where("memberships.section", "=", section!))
-    .select((each) => [
-      each.fn<string>("substr", ["failures.created_at", each.lit(1), each.lit(10)]).as("day"),
-      "check_name as check",
-      each.fn.countAll().as("count"),
-    ])
-    .groupBy((each) => [
-      each.fn<string>("substr", ["failures.created_at", each.lit(1), each.lit(10)]),
-      "check_name",
-    ])
-    .execute();
-  return rows.map(({ count, ...row }) => ({ ...row, count: Number(count) }));
+  const members = await db.selectFrom("memberships")
+    .where("cohort_id", "=", cohortId)
+    .where(({ not }) => not(IS_STAFF_MEMBER))
+    .$if(section !== undefined, (query) => query.where("section", "=", section!))
+    .select("learner_id").execute();
+  const day = sql<string>`substr(created_at, 1, 10)`;
+  const totals = new Map<string, DailyFailures>();
+  for (const batch of splitIntoBatches(members.map((row) => row.learner_id), MEMBERS_PER_QUERY)) {
+    const rows = await db.selectFrom("failures")
+      .where("slug", "=", slug).where("learner_id", "in", batch)
+      .select(({ fn }) => [day.as("day"), "check_name as check", fn.countAll().as("count")])
+      .groupBy([day, "check_name"])
+      .execute();
+    for (const row of rows) {
+      const key = `${row.day} ${row.check}`;
+      totals.set(key, { ...row, count: Number(row.count) + (totals.get(key)?.count ?? 0) });
+    }
+  }
+  return [...totals.keys()].sort().map((key) => totals.get(key)!);
 }
 
 export type ExerciseStanding =
@@ -133,14 +143,6 @@ export function countFailuresByPeriod(
     total: counts.reduce((sum, count) => sum + count, 0),
   }));
   return { rows: rows.sort((one, other) => other.total - one.total), periods };
-}
-
-function selectFailures(db: Database, cohortId: string, slug: string) {
-  return db.selectFrom("memberships")
-    .innerJoin("failures", "failures.learner_id", "memberships.learner_id")
-    .where("memberships.cohort_id", "=", cohortId)
-    .where("memberships.learner_id", "not in", selectStaffMemberIds(db, cohortId))
-    .where("failures.slug", "=", slug);
 }
 
 /** Counts the values in each group. A group is given as its label and its largest value. */

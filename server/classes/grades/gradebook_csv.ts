@@ -2,9 +2,10 @@ import type { Person } from "../roster/list_people.ts";
 import type { Grade } from "./grades.ts";
 import type { CheckoffState, CheckoffStates } from "../checkoffs/checkoff_states.ts";
 import { columnTitleOf } from "@/server/exercises/gradebook_columns.ts";
-import { writeCsv } from "@/server/http/csv.ts";
+import { writeCsv, writeCsvRows } from "@/server/http/csv.ts";
 import type { Schedule } from "../due_times/schedule.ts";
 import { SCORE_MAX } from "./score_max.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 /** File formats for grades: those that Canvas and Moodle import, and a generic table. */
 export const GRADEBOOK_FORMATS = ["canvas", "moodle", "table"] as const;
@@ -26,14 +27,21 @@ export interface GradebookData {
 }
 
 /** Writes one row per person and one column per exercise, as the gradebook imports them. */
-export function writeGradebookCsv(gradebook: GradebookFormat, data: GradebookData): string {
+export async function writeGradebookCsv(
+  gradebook: GradebookFormat,
+  data: GradebookData,
+): Promise<string> {
   // In place of an erased score, a 0 or an empty cell would overwrite the real grade.
   const people = data.people.filter((person) =>
     !person.hasErasedScores ||
     !listScores({ ...data, countsMissingAsZero: false }, person, "").includes(undefined)
   );
-  const [titles, ...rows] = ROW_WRITERS[gradebook]({ ...data, people });
-  return writeCsv(titles, rows);
+  let text = "";
+  for (const row of ROW_WRITERS[gradebook]({ ...data, people })) {
+    await giveWay();
+    text += text === "" ? writeCsv(row) : writeCsvRows([row]);
+  }
+  return text;
 }
 
 export function gradeKey(learnerId: string, slug: string): string {
@@ -73,40 +81,40 @@ type Cell = string | number | null | undefined;
  */
 const MOODLE_NO_GRADE = "-";
 
-const ROW_WRITERS: Readonly<Record<GradebookFormat, (data: GradebookData) => Cell[][]>> = {
+const ROW_WRITERS: Readonly<Record<GradebookFormat, (data: GradebookData) => Generator<Cell[]>>> = {
   /**
    * Canvas finds people by its own id, otherwise by SIS id, login, and name. The second row has the
    * maximum scores. "EX" excuses a person (lib/gradebook_importer.rb).
    */
-  canvas: (data) => [
-    ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", ...listTitles(data)],
-    ["    Points Possible", "", "", "", "", ...listTitles(data).map(() => SCORE_MAX)],
-    ...data.people.map((person) => [
-      ...[person.name, "", person.studentNumber, person.email, person.section],
-      ...listScores(data, person, "EX"),
-    ]),
-  ],
-  moodle(data) {
-    const { identifier, peopleWithoutIt } = chooseMoodleIdentifier(data.people);
-    return [
-      ["Full name", identifier === "email" ? "Email address" : "ID number", ...listTitles(data)],
-      ...data.people.filter((person) => !peopleWithoutIt.includes(person)).map((person) => [
-        ...[person.name, person[identifier]],
-        ...listScores(data, person, MOODLE_NO_GRADE).map((score) => score ?? MOODLE_NO_GRADE),
-      ]),
-    ];
+  *canvas(data) {
+    yield ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", ...listTitles(data)];
+    yield ["    Points Possible", "", "", "", "", ...listTitles(data).map(() => SCORE_MAX)];
+    for (const person of data.people) {
+      const { name, studentNumber, email, section } = person;
+      yield [name, "", studentNumber, email, section, ...listScores(data, person, "EX")];
+    }
   },
-  table(data) {
+  *moodle(data) {
+    const { identifier } = chooseMoodleIdentifier(data.people);
+    yield [
+      "Full name",
+      identifier === "email" ? "Email address" : "ID number",
+      ...listTitles(data),
+    ];
+    for (const person of data.people.filter((each) => each[identifier])) {
+      const scores = listScores(data, person, MOODLE_NO_GRADE);
+      yield [person.name, person[identifier], ...scores.map((score) => score ?? MOODLE_NO_GRADE)];
+    }
+  },
+  *table(data) {
     const hasSections = data.people.some(({ section }) => section);
     const titles = ["Name", "Email address", "Student number", ...listTitles(data)];
-    return [
-      hasSections ? [...titles, "Section"] : titles,
-      ...data.people.map((person) => [
-        ...[person.name, person.email, person.studentNumber],
-        ...listScores(data, person, "Excused"),
-        ...hasSections ? [person.section] : [],
-      ]),
-    ];
+    yield hasSections ? [...titles, "Section"] : titles;
+    for (const person of data.people) {
+      const { name, email, studentNumber, section } = person;
+      const row = [name, email, studentNumber, ...listScores(data, person, "Excused")];
+      yield hasSections ? [...row, section] : row;
+    }
   },
 };
 

@@ -59,7 +59,7 @@ const EXCUSED = {
 const NO_ATTEMPTS = { attempts: 0, firstAt: null, lastAt: null, passedAt: null };
 
 /** Number of members per query. Limits memory, and the time that other requests wait. */
-const MEMBERS_PER_PAGE = 100;
+const MEMBERS_PER_PAGE = 25;
 
 /**
  * Returns a grade for every member and every exercise of a cohort, or for one exercise. The kept

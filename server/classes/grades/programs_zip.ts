@@ -6,9 +6,12 @@ import { toFileName } from "@/server/people/to_file_name.ts";
 import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
 import type { Person } from "../roster/list_people.ts";
 import { selectCountedSubmission } from "./grades.ts";
+import { giveWay } from "@/server/give_way.ts";
+import { isAmong } from "@/server/db/is_among.ts";
 
 /** Limits memory, and the time that other requests wait. */
 const PROGRAMS_PER_QUERY = 50;
+const MEMBERS_PER_QUERY = 25;
 
 /**
  * Finds the submission that counts for each person and exercise. Returns their paths without the
@@ -24,15 +27,17 @@ export async function listProgramPaths(
     people.map(({ member, name, studentNumber }) => [member?.id, toFileName(name, studentNumber)]),
   );
   const paths = new Map<string, string>();
-  for (const slug of slugs) {
+  const memberIds = people.flatMap(({ member }) => member?.id ?? []);
+  for (const learnerIds of splitIntoBatches(memberIds, MEMBERS_PER_QUERY)) {
     const rows = await db.selectFrom("standings")
-      .where("cohort_id", "=", cohortId).where("slug", "=", slug)
+      .where("cohort_id", "=", cohortId).where("learner_id", "in", learnerIds)
+      .where(isAmong(db, "slug", slugs))
       .where(({ not }) => not(IS_EXCUSED_STANDING))
-      .select(["learner_id", selectCountedSubmission(cohortId).select("submissions.id").as("id")])
+      .select(["learner_id", "slug"])
+      .select(selectCountedSubmission(cohortId).select("submissions.id").as("id"))
       .execute();
-    for (const { id, learner_id } of rows) {
-      const name = names.get(learner_id);
-      if (id !== null && name !== undefined) paths.set(id, `${slug}/${name}_${id}`);
+    for (const { id, learner_id, slug } of rows) {
+      if (id !== null) paths.set(id, `${slug}/${names.get(learner_id)}_${id}`);
     }
   }
   return paths;
@@ -52,6 +57,7 @@ export async function* writeProgramsZip(
     const programs = await db.selectFrom("submissions").where("id", "in", ids)
       .select(["id", "language", "source"]).execute();
     for (const { id, language, source } of programs) {
+      await giveWay();
       const file = new DeflatedFile(paths.get(id) + getLanguage(language).extension);
       zip.add(file);
       file.push(new TextEncoder().encode(source), true);

@@ -137,7 +137,7 @@ Deno.test("the time of submission counts, however late and in whatever order ver
     await storeVerdict(db, "s1", "slow", { verdict: "passed", score: 100, json: "{}", createdAt });
 
     assert.deepEqual(await describeStandings(db), ["Autumn bob clocks: passed 100, 2"]);
-    assert.equal((await listFinalPrograms(db, { slug: "clocks" }))[0].id, "s1");
+    assert.equal((await Array.fromAsync(listFinalPrograms(db, { slug: "clocks" })))[0].id, "s1");
   }));
 
 Deno.test("refreshStandings() requires a cohort or a learner", () =>

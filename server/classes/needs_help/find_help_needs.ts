@@ -11,6 +11,7 @@ import {
   type HelpReason,
   type UnfinishedWork,
 } from "./help_rule.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 /** The members of a group, by id, each with the reasons by the exercise's slug. */
 export type HelpNeeds = ReadonlyMap<string, ReadonlyMap<string, HelpReason>>;
@@ -61,6 +62,7 @@ export async function findHelpGroups(
   // Most members have no extension, so they share the reason for a missing exercise.
   const missingReasons = exercises.map(({ due_at }) => findHelpReason(undefined, due_at, nowMs));
   for (const { id, begunSlugs } of members) {
+    await giveWay();
     if (section !== undefined && schedule.sectionOf(id) !== section) continue;
     for (const [index, exercise] of exercises.entries()) {
       const work = unfinished.get(id)?.find(({ slug }) => slug === exercise.slug);

@@ -3,7 +3,8 @@ import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { findControlCharacter } from "@/server/learners/learner_name.ts";
 import { decodeRosterText, ROSTER_ENCODINGS } from "./decode_text.ts";
 import { assertNoMarkup, createWrongKindError, isBinary } from "./file_kinds.ts";
-import { pause, UnreadableFileError } from "./file_rows.ts";
+import { UnreadableFileError } from "./file_rows.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 export interface EncodingPreview {
   /** A key of `ROSTER_ENCODINGS`. */
@@ -45,7 +46,7 @@ async function previewEncodings(bytes: Uint8Array): Promise<EncodingPreview[]> {
   for (const encoding of Object.keys(ROSTER_ENCODINGS)) {
     const text = decodeRosterText(bytes, encoding);
     if (text !== undefined) previews.push({ encoding, cells: pickCells(text) });
-    await pause();
+    await giveWay();
   }
   return previews;
 }

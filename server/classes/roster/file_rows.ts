@@ -49,8 +49,3 @@ function cleanCell(cell: string): string {
   return normalizeName(cell.trim().slice(0, CELL_LENGTH_MAX)).replace(/^="(.*)"$/, "$1")
     .replace(/^'(?=[=+\-@\d])/, "");
 }
-
-/** Lets the site answer other requests during long work. */
-export function pause(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, 0));
-}

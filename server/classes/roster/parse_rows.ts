@@ -7,13 +7,13 @@ import {
   COLUMNS_MAX,
   createRow,
   LINES_MAX,
-  pause,
   type RosterFileRow,
   type RosterSheet,
   TOO_MANY_LINES,
 } from "./file_rows.ts";
 import { parseFreeText } from "./parse_free_text.ts";
 import { isMostly } from "./table_sample.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 /**
  * Possible separators. Of two that fit equally well, the earlier one wins: commas also occur in
@@ -178,6 +178,6 @@ async function* splitChunks(text: string): AsyncGenerator<Uint8Array> {
   const bytes = new TextEncoder().encode(text);
   for (let start = 0; start < bytes.length; start += CHUNK_LENGTH) {
     yield bytes.subarray(start, start + CHUNK_LENGTH);
-    await pause();
+    await giveWay();
   }
 }

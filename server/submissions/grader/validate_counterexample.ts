@@ -11,7 +11,7 @@ const LIST_LENGTH_MAX = 50_000;
 let validator: ValidateFunction | undefined;
 
 /** Compiles the schema when it is first needed, since that takes long. */
-function getValidator(): ValidateFunction {
+export function loadTraceValidator(): ValidateFunction {
   return validator ??= new Ajv2020({ strict: true, strictRequired: false })
     .compile(createLimitedSchema());
 }
@@ -22,7 +22,7 @@ function getValidator(): ValidateFunction {
  */
 export function validateCounterexample(data: unknown): string | undefined {
   if (!v.is(DATA, data)) return `it is nested more than ${DATA_DEPTH_MAX} levels deep`;
-  const validate = getValidator();
+  const validate = loadTraceValidator();
   return validate(data) ? undefined : describeError(findDeepestError(validate.errors ?? []));
 }
 

@@ -1,5 +1,4 @@
 /** Chooses the run with which "Show one" explains a mistake. */
-import { setImmediate } from "node:timers/promises";
 import type { CheckResult } from "@/engine/types.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -28,8 +27,6 @@ export async function findShortestExample(
 ): Promise<string | undefined> {
   let shortest = { id: ids.at(0), steps: Infinity };
   for (const id of ids) {
-    // A group can have hundreds of verdicts, and other requests must not wait for all of them.
-    await setImmediate();
     const submission = await grading.submission(id);
     const check = submission && await findShownCheck(db, submission);
     const steps = check?.counterexample?.trace.events.length ?? Infinity;

@@ -12,11 +12,6 @@ import { applyNextVerdicts } from "./regrade.ts";
  */
 const POLL_MS = 1_000;
 const DEBOUNCE_MS = 10;
-/**
- * Pause between two batches. SQLite answers within the same turn of the event loop: without a
- * pause, no request would be handled until the regrade is complete.
- */
-const BATCH_PAUSE_MS = 10;
 
 export interface RegradeApplierOptions {
   readonly db: Database;
@@ -52,7 +47,6 @@ export function startRegradeApplier(
     while (!isStopping && await applyNextVerdicts(db, workerId)) {
       lastError = "";
       onProgress();
-      await new Promise((resolve) => setTimeout(resolve, BATCH_PAUSE_MS));
     }
   };
   const poller = new DebouncedPoller({

@@ -1,11 +1,14 @@
+import { createHash } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import { DEFAULT_LANGUAGE, type LanguageName } from "@/languages/languages.ts";
-import { findOurMatches, isSmall } from "./find_our_matches.ts";
+import { findOurMatches, isSmall, measureMatch, removeCode } from "./find_our_matches.ts";
 import {
+  findCommonHashes,
   findGivenHashes,
   findSimilarPairs,
   type FingerprintedProgram,
   fingerprintProgram,
+  measurePair,
   type SimilarityComparison,
   type SimilarPair,
 } from "./find_similar_pairs.ts";
@@ -13,6 +16,7 @@ import { matchPassages } from "./match_passages.ts";
 import type { SourceToken } from "./source_token.ts";
 import { tokenizePython } from "./tokenize_python.ts";
 import { tokenizeTypeScript } from "./tokenize_typescript.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 const TOKENIZERS: Readonly<Record<LanguageName, (source: string) => SourceToken[]>> = {
   typescript: tokenizeTypeScript,
@@ -28,17 +32,28 @@ export interface ComparedProgram {
 export interface ProgramComparison extends SimilarityComparison {
   /** Pairs of a learner's program and one of ours, in that order. */
   readonly ourMatches: readonly SimilarPair[];
-  readonly givenHashes: ReadonlySet<number>;
   /** True if our solution is too small for likeness to mean anything. */
   readonly isTooSmall: boolean;
   /** Programs that cannot be compared, since they have syntax errors. */
   readonly unreadable: readonly string[];
 }
 
-/** An entry has no program if its source has a syntax error. */
-const cachedPrograms = new LRUCache<string, { program?: FingerprintedProgram }>({ max: 2_000 });
-/** Maximum time of uninterrupted work, so that other requests get their turn. */
-const UNINTERRUPTED_MS_MAX = 20;
+export interface ComparisonOptions {
+  readonly language?: LanguageName;
+  /** Our solution comes first. */
+  readonly ours?: readonly ComparedProgram[];
+}
+
+/** Number of programs that show which code is common. One pair is thus as quick in any class. */
+export const SAMPLE_SIZE = 200;
+
+/** Entries are by the hash of a source. One has no program if that has a syntax error. */
+const cachedPrograms = new LRUCache<string, { program?: FingerprintedProgram }>({
+  // Bytes, enough for about 5,000 Raft programs.
+  maxSize: 32 * 1024 * 1024,
+  sizeCalculation: ({ program }) =>
+    500 + (program ? program.fingerprints.byteLength + program.tokenRunHashes.byteLength : 0),
+});
 
 /**
  * Compares programs in one language with each other and with ours, ignoring the given code.
@@ -47,35 +62,67 @@ const UNINTERRUPTED_MS_MAX = 20;
 export async function comparePrograms(
   programs: readonly ComparedProgram[],
   givenTexts: readonly string[],
-  { language = DEFAULT_LANGUAGE.name, ours = [] }: {
-    readonly language?: LanguageName;
-    /** Our solution comes first. */
-    readonly ours?: readonly ComparedProgram[];
-  } = {},
+  options: ComparisonOptions = {},
 ): Promise<ProgramComparison> {
-  const fingerprintedPrograms: FingerprintedProgram[] = [];
-  const unreadable: string[] = [];
-  let lastPauseMs = performance.now();
-  for (const program of programs) {
-    const fingerprintedProgram = fingerprintWithCache(program, language);
-    if (fingerprintedProgram === undefined) unreadable.push(program.id);
-    else fingerprintedPrograms.push(fingerprintedProgram);
-    // Reading hundreds of programs takes a second. Let other requests run in between.
-    if (performance.now() - lastPauseMs < UNINTERRUPTED_MS_MAX) continue;
-    await new Promise((resolve) => setTimeout(resolve, 0));
-    lastPauseMs = performance.now();
-  }
-  const references = ours.flatMap((program) => fingerprintWithCache(program, language) ?? []);
-  const givenKinds = givenTexts.map((text) => readTokenKinds(text, language) ?? []);
-  const givenHashes = findGivenHashes(givenKinds, references);
+  const { language = DEFAULT_LANGUAGE.name, ours = [] } = options;
+  const { given, common, isTooSmall } = await findIgnoredCode(programs, givenTexts, options);
+  const readable = await fingerprintAll(programs, language);
+  const readableIds = new Set(readable.map(({ id }) => id));
+  const references = await fingerprintAll(ours, language);
   const sources = new Map([...programs, ...ours].map(({ id, source }) => [id, source]));
   return {
-    ...findSimilarPairs(fingerprintedPrograms, givenHashes),
-    ourMatches: findOurMatches(fingerprintedPrograms, references, { given: givenHashes, sources }),
-    givenHashes,
-    isTooSmall: references.length > 0 && isSmall(references[0], givenHashes),
-    unreadable,
+    ...await findSimilarPairs(readable, common),
+    ourMatches: await findOurMatches(readable, references, { given, sources }),
+    isTooSmall,
+    unreadable: programs.map(({ id }) => id).filter((id) => !readableIds.has(id)),
   };
+}
+
+export interface PairComparison extends Pick<ProgramComparison, "isTooSmall"> {
+  readonly shared: readonly SharedLines[];
+  /** The same as in `comparePrograms`. Undefined if a program has a syntax error. */
+  readonly similarity: number | undefined;
+}
+
+/**
+ * Compares two programs. The second may be one of ours.
+ *
+ * @param options `sample` has the first `SAMPLE_SIZE` programs that `comparePrograms` would get.
+ */
+export async function comparePair(
+  [one, other]: readonly [ComparedProgram, ComparedProgram],
+  givenTexts: readonly string[],
+  options: Required<ComparisonOptions> & { readonly sample: readonly ComparedProgram[] },
+): Promise<PairComparison> {
+  const { language, ours, sample } = options;
+  const isOurs = ours.includes(other);
+  const { common, isTooSmall } = await findIgnoredCode(isOurs ? [] : sample, givenTexts, options);
+  const [first, second] = (await fingerprintAll([one, other], language))
+    .map((program) => removeCode(program, common));
+  const measure = isOurs ? measureMatch : measurePair;
+  return {
+    similarity: second === undefined ? undefined : measure(first, second).similarity,
+    shared: findSharedLines(one.source, other.source, { common, language }),
+    isTooSmall,
+  };
+}
+
+/** `common` includes `given`. */
+async function findIgnoredCode(
+  programs: readonly ComparedProgram[],
+  givenTexts: readonly string[],
+  { language = DEFAULT_LANGUAGE.name, ours = [] }: ComparisonOptions,
+): Promise<{ given: Set<number>; common: Set<number>; isTooSmall: boolean }> {
+  const kinds: string[][] = [];
+  for (const text of [...givenTexts, ...ours.map(({ source }) => source)]) {
+    await giveWay();
+    kinds.push(readTokenKinds(text, language) ?? []);
+  }
+  const given = findGivenHashes(kinds.slice(0, givenTexts.length), kinds.slice(givenTexts.length));
+  const sample = await fingerprintAll(programs.slice(0, SAMPLE_SIZE), language);
+  const [solution] = await fingerprintAll(ours, language);
+  const isTooSmall = solution !== undefined && isSmall(solution, given);
+  return { given, common: await findCommonHashes(sample, given), isTooSmall };
 }
 
 /**
@@ -108,15 +155,20 @@ export function findSharedLines(
     }));
 }
 
-/** Fingerprints a program. The cache's key includes the source, since authors edit our programs. */
-function fingerprintWithCache(
-  { id, source }: ComparedProgram,
+/** Leaves out the programs that have syntax errors. */
+async function fingerprintAll(
+  programs: readonly ComparedProgram[],
   language: LanguageName,
-): FingerprintedProgram | undefined {
-  const key = `${id} ${source}`;
-  const entry = cachedPrograms.get(key) ?? { program: tryFingerprint(id, source, language) };
-  cachedPrograms.set(key, entry);
-  return entry.program;
+): Promise<FingerprintedProgram[]> {
+  const readable: FingerprintedProgram[] = [];
+  for (const { id, source } of programs) {
+    await giveWay();
+    const key = createHash("sha256").update(`${language} ${source}`).digest("base64");
+    const entry = cachedPrograms.get(key) ?? { program: tryFingerprint(id, source, language) };
+    cachedPrograms.set(key, entry);
+    if (entry.program !== undefined) readable.push({ ...entry.program, id });
+  }
+  return readable;
 }
 
 function tryFingerprint(

@@ -1,3 +1,4 @@
+import { sql } from "kysely";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isWorkOfCohorts } from "@/server/classes/cohort_staff.ts";
@@ -22,26 +23,49 @@ export interface ProgramScope {
   readonly cohortId?: string;
   /** Leaves out the programs that are withheld from this person. */
   readonly studyingStaffId?: string;
+  /** Default: all languages. */
+  readonly language?: LanguageName;
 }
 
+/** Number of programs that one statement reads. */
+const PROGRAMS_PER_BATCH = 50;
+
 /**
- * Returns the submission that counts for each member of a cohort. Without a cohort, that is each
+ * Yields the submission that counts for each member of a cohort. Without a cohort, that is each
  * learner's first one with their best score.
  */
-export async function listFinalPrograms(
+export async function* listFinalPrograms(
   db: Database,
   scope: ProgramScope,
-): Promise<FinalProgram[]> {
+): AsyncGenerator<FinalProgram> {
   const { slug, cohortId } = scope;
   const rows = cohortId === undefined
-    ? await selectGraded(db, scope).orderBy("verdicts.score", "desc").orderBy("submissions.id")
+    ? await db.selectFrom("submissions").where("slug", "=", slug)
+      .orderBy("learner_id").select("learner_id").distinct().execute()
+    : await db.selectFrom("standings").where("cohort_id", "=", cohortId).where("slug", "=", slug)
+      .orderBy("learner_id").select("learner_id").execute();
+  for (const batch of splitIntoBatches(rows.map((row) => row.learner_id), PROGRAMS_PER_BATCH)) {
+    yield* await findPrograms(db, scope, await listFinalIds(db, scope, batch));
+  }
+}
+
+async function listFinalIds(
+  db: Database,
+  scope: ProgramScope,
+  learnerIds: readonly string[],
+): Promise<string[]> {
+  const { slug, cohortId } = scope;
+  const rows = cohortId === undefined
+    ? await selectGraded(db, scope).where("submissions.slug", "=", slug)
+      .where("submissions.learner_id", "in", learnerIds)
+      .orderBy("verdicts.score", "desc").orderBy("submissions.id")
       .select(["submissions.learner_id", "submissions.id"]).execute()
     : await db.selectFrom("standings").where("cohort_id", "=", cohortId).where("slug", "=", slug)
+      .where("learner_id", "in", learnerIds)
       .select(["learner_id", selectCountedSubmission(cohortId).select("submissions.id").as("id")])
       .execute();
-  const ids = [...Map.groupBy(rows, (row) => row.learner_id).values()]
+  return [...Map.groupBy(rows, (row) => row.learner_id).values()]
     .flatMap(([first]) => first.id ?? []);
-  return await findPrograms(db, scope, ids);
 }
 
 /** Finds graded submissions by their ids. Omits those outside the scope. */
@@ -50,33 +74,34 @@ export async function findPrograms(
   scope: ProgramScope,
   ids: readonly string[],
 ): Promise<FinalProgram[]> {
-  const programs: FinalProgram[] = [];
-  for (const batch of splitIntoBatches(ids)) {
-    programs.push(
-      ...await selectGraded(db, scope)
-        .innerJoin("learners", "learners.id", "submissions.learner_id")
-        .where("submissions.id", "in", batch)
-        .orderBy("submissions.id")
-        .select([
-          "submissions.id",
-          "submissions.learner_id as learnerId",
-          "learners.name as learnerName",
-          "submissions.created_at as createdAt",
-          "verdicts.score",
-          "submissions.language",
-          "submissions.source",
-        ])
-        .execute(),
-    );
-  }
-  return programs;
+  if (ids.length === 0) return [];
+  return await selectGraded(db, scope)
+    .innerJoin("learners", "learners.id", "submissions.learner_id")
+    .where("submissions.id", "in", ids)
+    .$if(
+      scope.language !== undefined,
+      (query) => query.where("submissions.language", "=", scope.language!),
+    )
+    .orderBy("submissions.id")
+    .select([
+      "submissions.id",
+      "submissions.learner_id as learnerId",
+      "learners.name as learnerName",
+      "submissions.created_at as createdAt",
+      "verdicts.score",
+      "submissions.language",
+      "submissions.source",
+    ])
+    .execute();
 }
 
 function selectGraded(db: Database, { slug, cohortId, studyingStaffId }: ProgramScope) {
-  const graded = db.selectFrom("submissions")
+  const isOfLearners = cohortId === undefined
+    ? isRealLearner("submissions.learner_id")
+    : isWorkOfCohorts(cohortId);
+  return db.selectFrom("submissions")
     .innerJoin("verdicts", "verdicts.submission_id", "submissions.id")
-    .where("submissions.slug", "=", slug)
+    // Without `coalesce`, SQLite would go through the whole class to find a few ids.
+    .where(sql<boolean>`coalesce(submissions.slug = ${slug} and ${isOfLearners}, false)`)
     .where(isNotWithheldFrom(db, studyingStaffId));
-  if (cohortId === undefined) return graded.where(isRealLearner("submissions.learner_id"));
-  return graded.where(isWorkOfCohorts(cohortId));
 }

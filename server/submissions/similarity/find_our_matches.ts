@@ -1,4 +1,6 @@
 import { type FingerprintedProgram, type SimilarPair, sortPairs } from "./find_similar_pairs.ts";
+import { giveWay } from "@/server/give_way.ts";
+import { countShared, withoutHashes } from "./sorted_hashes.ts";
 
 /**
  * With fewer fingerprints beyond the given code, about 200 tokens, there are so few ways to write a
@@ -15,36 +17,59 @@ export const CONTAINED_MIN = { usual: 0.6, small: 0.9 };
 
 /** Returns whether a program adds too little to the given code for likeness to mean anything. */
 export function isSmall(program: FingerprintedProgram, given: ReadonlySet<number>): boolean {
-  return program.fingerprints.difference(given).size < MEANINGFUL_FINGERPRINTS_MIN;
+  return withoutHashes(program.fingerprints, given).length < MEANINGFUL_FINGERPRINTS_MIN;
 }
 
 /**
  * Pairs each program with the closest of ours, if one is close. The similarity is the fraction of
  * our program that it contains, so neither added code nor the classmates' copies hide a copy.
  */
-export function findOurMatches(
+export async function findOurMatches(
   programs: readonly FingerprintedProgram[],
   ours: readonly FingerprintedProgram[],
   { given, sources }: {
     readonly given: ReadonlySet<number>;
     readonly sources: ReadonlyMap<string, string>;
   },
-): SimilarPair[] {
+): Promise<SimilarPair[]> {
   const references = ours.map((program) => ({
-    id: program.id,
-    runs: program.tokenRunHashes.difference(given),
-    fingerprints: program.fingerprints.difference(given),
+    ...removeCode(program, given),
     similarityMin: isSmall(program, given) ? CONTAINED_MIN.small : CONTAINED_MIN.usual,
-  })).filter(({ runs }) => runs.size > 0);
+  }));
   // Imports are left out, since their paths differ between the repository and the site.
   const readText = (id: string): string => sources.get(id)!.replace(/^import .*|\s/gm, "");
-  return programs.flatMap(({ id: one, tokenRunHashes }) => {
-    const matches = references.flatMap(({ id: other, runs, fingerprints, similarityMin }) => {
-      const similarity = runs.intersection(tokenRunHashes).size / runs.size;
-      if (similarity < similarityMin) return [];
-      if (runs.size < OWN_RUNS_MIN && !readText(one).includes(readText(other))) return [];
-      return [{ one, other, similarity, shared: fingerprints.intersection(tokenRunHashes).size }];
+  const closestMatches: SimilarPair[] = [];
+  for (const program of programs) {
+    await giveWay();
+    const matches = references.flatMap((reference) => {
+      const match = measureMatch(program, reference);
+      if (match.similarity < reference.similarityMin) return [];
+      const isShort = reference.tokenRunHashes.length < OWN_RUNS_MIN;
+      return isShort && !readText(match.one).includes(readText(match.other)) ? [] : [match];
     });
-    return sortPairs(matches).slice(0, 1);
-  });
+    closestMatches.push(...sortPairs(matches).slice(0, 1));
+  }
+  return closestMatches;
+}
+
+export function removeCode(
+  { id, fingerprints, tokenRunHashes }: FingerprintedProgram,
+  ignored: ReadonlySet<number>,
+): FingerprintedProgram {
+  return {
+    id,
+    fingerprints: withoutHashes(fingerprints, ignored),
+    tokenRunHashes: withoutHashes(tokenRunHashes, ignored),
+  };
+}
+
+/** @param ours one of our programs, without the given code. */
+export function measureMatch(
+  program: FingerprintedProgram,
+  ours: FingerprintedProgram,
+): SimilarPair {
+  const runs = ours.tokenRunHashes;
+  const similarity = countShared(runs, program.tokenRunHashes) / Math.max(1, runs.length);
+  const shared = countShared(ours.fingerprints, program.tokenRunHashes);
+  return { one: program.id, other: ours.id, similarity, shared };
 }

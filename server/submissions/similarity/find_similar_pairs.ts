@@ -1,13 +1,13 @@
+import { giveWay } from "@/server/give_way.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
+import { countShared, type SortedHashes, sortHashes, withoutHashes } from "./sorted_hashes.ts";
 import { hashTokenRuns, NOISE_THRESHOLD, winnow } from "./winnow.ts";
 
-/** A program with its tokens and fingerprints. */
 export interface FingerprintedProgram {
   readonly id: string;
-  /** The kinds of its tokens, in order. */
-  readonly kinds: readonly string[];
-  readonly fingerprints: ReadonlySet<number>;
+  readonly fingerprints: SortedHashes;
   /** Hashes of all runs of `NOISE_THRESHOLD` tokens. The fingerprints are a selection of them. */
-  readonly tokenRunHashes: ReadonlySet<number>;
+  readonly tokenRunHashes: SortedHashes;
 }
 
 /** Two programs that share fingerprints. */
@@ -25,18 +25,18 @@ export interface SimilarPair {
 }
 
 export interface SimilarityComparison {
-  /** Sorted by similarity, highest first. */
+  /** In no particular order. */
   readonly pairs: readonly SimilarPair[];
-  /** Fingerprints to ignore: part of the starter, or present in most programs. */
-  readonly commonHashes: ReadonlySet<number>;
+  /** False if a program shares code with too many others to be paired with them all. */
+  readonly hasAllPairs: boolean;
 }
 
 /** Minimum similarity for a pair to be listed. Independent programs often share 20% to 45%. */
 export const SIMILARITY_MIN = 0.5;
 
 export function fingerprintProgram(id: string, kinds: readonly string[]): FingerprintedProgram {
-  const fingerprints = new Set(winnow(kinds).map(({ hash }) => hash));
-  return { id, kinds, fingerprints, tokenRunHashes: new Set(hashTokenRuns(kinds)) };
+  const fingerprints = sortHashes(winnow(kinds).map(({ hash }) => hash));
+  return { id, fingerprints, tokenRunHashes: sortHashes(hashTokenRuns(kinds)) };
 }
 
 /**
@@ -55,38 +55,66 @@ const COMMON_FRACTION = 0.5;
  */
 const DISTINCTIVE_FINGERPRINTS_MIN = 4;
 
+/** Maximum number of partners that one program looks for. It keeps time and memory linear. */
+export const PARTNERS_MAX = 100;
+
 /**
- * Compares all programs with each other. Ignores the hashes of `findGivenHashes`, and
- * those in more than half of the programs if there are at least ten. An index from
- * fingerprint to programs makes this fast, since programs that share nothing are never compared.
+ * Pairs each program with those that share its rarest fingerprints, since these give a copy away.
+ * Ignores the hashes of `findCommonHashes`.
  */
-export function findSimilarPairs(
+export async function findSimilarPairs(
   programs: readonly FingerprintedProgram[],
-  given: ReadonlySet<number>,
-): SimilarityComparison {
-  const programIdsByHash = new Map<number, string[]>();
-  for (const { id, fingerprints } of programs) {
-    for (const hash of fingerprints) {
-      const programIds = programIdsByHash.get(hash);
-      if (programIds) programIds.push(id);
-      else programIdsByHash.set(hash, [id]);
-    }
+  common: ReadonlySet<number>,
+): Promise<SimilarityComparison> {
+  const distinctive: DistinctiveCode[] = [];
+  const programsByHash = new Map<number, number[]>();
+  for (const { id, fingerprints: all } of programs) {
+    await giveWay();
+    const fingerprints = withoutHashes(all, common);
+    if (fingerprints.length < DISTINCTIVE_FINGERPRINTS_MIN) continue;
+    for (const hash of fingerprints) programsByHash.getOrInsert(hash, []).push(distinctive.length);
+    distinctive.push({ id, fingerprints });
   }
-  const common = findCommonHashes(programs, given);
-  const fingerprintCounts = new Map(programs.map(({ id, fingerprints }) => [
-    id,
-    [...fingerprints].filter((hash) => !common.has(hash)).length,
-  ]));
   const pairs: SimilarPair[] = [];
-  for (const [one, sharedCounts] of countSharedFingerprints(programIdsByHash, common)) {
-    for (const [other, shared] of sharedCounts) {
-      const smallerCount = Math.min(fingerprintCounts.get(one)!, fingerprintCounts.get(other)!);
-      if (smallerCount >= DISTINCTIVE_FINGERPRINTS_MIN) {
-        pairs.push({ one, other, shared, similarity: shared / smallerCount });
+  const partnersByProgram: number[][] = [];
+  for (const [index, program] of distinctive.entries()) {
+    await giveWay();
+    const partners = choosePartners(index, program.fingerprints, programsByHash);
+    partnersByProgram.push(partners);
+    for (const partner of partners) {
+      if (partner > index) pairs.push(measurePair(program, distinctive[partner]));
+      else if (!partnersByProgram[partner].includes(index)) {
+        pairs.push(measurePair(distinctive[partner], program));
       }
     }
   }
-  return { pairs: sortPairs(pairs), commonHashes: common };
+  return { pairs, hasAllPairs: partnersByProgram.every(({ length }) => length < PARTNERS_MAX) };
+}
+
+/** A program without the fingerprints of common code. */
+type DistinctiveCode = Pick<FingerprintedProgram, "id" | "fingerprints">;
+
+export function measurePair(one: DistinctiveCode, other: DistinctiveCode): SimilarPair {
+  const shared = countShared(one.fingerprints, other.fingerprints);
+  const smallerCount = Math.min(one.fingerprints.length, other.fingerprints.length);
+  return { one: one.id, other: other.id, shared, similarity: shared / Math.max(1, smallerCount) };
+}
+
+/** Programs are identified by their indexes here. */
+function choosePartners(
+  program: number,
+  fingerprints: SortedHashes,
+  programsByHash: ReadonlyMap<number, readonly number[]>,
+): number[] {
+  const groups = Array.from(fingerprints, (hash) => programsByHash.get(hash)!);
+  const partners = new Set<number>();
+  for (const group of groups.sort((one, other) => one.length - other.length)) {
+    for (const partner of group) {
+      if (partner !== program) partners.add(partner);
+      if (partners.size === PARTNERS_MAX) return [...partners];
+    }
+  }
+  return [...partners];
 }
 
 /**
@@ -95,10 +123,10 @@ export function findSimilarPairs(
  */
 export function findGivenHashes(
   givenKinds: readonly (readonly string[])[],
-  ours: readonly FingerprintedProgram[],
+  ourKinds: readonly (readonly string[])[],
 ): Set<number> {
   const given = new Set(givenKinds.flatMap((kinds) => hashTokenRuns(kinds)));
-  const joints = ours.flatMap(({ kinds }) => {
+  const joints = ourKinds.flatMap((kinds) => {
     const hashes = hashTokenRuns(kinds);
     const isTokenGiven = kinds.map(() => false);
     for (const [at, hash] of hashes.entries()) {
@@ -116,40 +144,37 @@ export function sortPairs(pairs: readonly SimilarPair[]): SimilarPair[] {
   );
 }
 
+/** Returns the first pairs in the order of `sortPairs`, without one long sort. */
+export async function selectClosestPairs(
+  pairs: readonly SimilarPair[],
+  count: number,
+): Promise<SimilarPair[]> {
+  let closest: SimilarPair[] = [];
+  for (const batch of splitIntoBatches(pairs)) {
+    await giveWay();
+    closest = sortPairs([...closest, ...batch]).slice(0, count);
+  }
+  return closest;
+}
+
 /**
- * Finds hashes to ignore. Counts all hashes and not only fingerprints, whose selection depends on
- * the surrounding code.
+ * Returns the hashes to ignore: the given ones, and those in more than half of the programs.
+ * Counts all hashes and not only fingerprints, whose selection depends on the surrounding code.
  */
-function findCommonHashes(
+export async function findCommonHashes(
   programs: readonly FingerprintedProgram[],
   given: ReadonlySet<number>,
-): Set<number> {
+): Promise<Set<number>> {
   const common = new Set(given);
   if (programs.length < COMMON_CODE_PROGRAMS_MIN) return common;
   const counts = new Map<number, number>();
   for (const { tokenRunHashes } of programs) {
-    for (const hash of tokenRunHashes) counts.set(hash, (counts.get(hash) ?? 0) + 1);
-  }
-  for (const [hash, count] of counts) {
-    if (count > programs.length * COMMON_FRACTION) common.add(hash);
-  }
-  return common;
-}
-
-function countSharedFingerprints(
-  index: ReadonlyMap<number, readonly string[]>,
-  common: ReadonlySet<number>,
-): Map<string, Map<string, number>> {
-  const counts = new Map<string, Map<string, number>>();
-  for (const [hash, ids] of index) {
-    if (common.has(hash)) continue;
-    for (let first = 0; first < ids.length; first++) {
-      const sharedCounts = counts.get(ids[first]) ?? new Map<string, number>();
-      counts.set(ids[first], sharedCounts);
-      for (let second = first + 1; second < ids.length; second++) {
-        sharedCounts.set(ids[second], (sharedCounts.get(ids[second]) ?? 0) + 1);
-      }
+    await giveWay();
+    for (const hash of tokenRunHashes) {
+      const count = (counts.get(hash) ?? 0) + 1;
+      counts.set(hash, count);
+      if (count > programs.length * COMMON_FRACTION) common.add(hash);
     }
   }
-  return counts;
+  return common;
 }

@@ -1,7 +1,15 @@
 import assert from "node:assert/strict";
 import * as fc from "fast-check";
-import { comparePrograms, findSharedLines } from "./compare_programs.ts";
-import { findSimilarPairs, fingerprintProgram } from "./find_similar_pairs.ts";
+import { comparePair, comparePrograms, findSharedLines, SAMPLE_SIZE } from "./compare_programs.ts";
+import {
+  findCommonHashes,
+  findSimilarPairs,
+  fingerprintProgram,
+  measurePair,
+  PARTNERS_MAX,
+  selectClosestPairs,
+  sortPairs,
+} from "./find_similar_pairs.ts";
 import { matchPassages } from "./match_passages.ts";
 import { tokenizeTypeScript } from "./tokenize_typescript.ts";
 import { GUARANTEE_THRESHOLD, hashTokenRuns, NOISE_THRESHOLD, winnow } from "./winnow.ts";
@@ -129,7 +137,7 @@ Deno.test("matchPassages() handles a file with two alternating tokens", () => {
   assert.equal(matchPassages(kinds, kinds, NOTHING)[0].length, 20_000);
 });
 
-Deno.test("findSimilarPairs() ranks a renamed copy first, and ignores the given code", () => {
+Deno.test("findSimilarPairs() ranks a renamed copy first, and ignores the given code", async () => {
   const starter = kindsOf("export function start(a, b) { if (a > b) return a; return b + 1; }");
   const copied = solution.replaceAll("merge", "unite").replaceAll("clock", "vector");
   const programs = [
@@ -143,13 +151,14 @@ Deno.test("findSimilarPairs() ranks a renamed copy first, and ignores the given 
     ),
   ];
 
-  const { pairs } = findSimilarPairs(programs, new Set(hashTokenRuns(starter)));
+  const found = await findSimilarPairs(programs, new Set(hashTokenRuns(starter)));
+  const pairs = await selectClosestPairs(found.pairs, 10);
 
   assert.deepEqual([pairs[0].one, pairs[0].other, pairs[0].similarity], ["original", "copy", 1]);
   assert.ok(!pairs.some(({ one, other }) => one === "starter" && other === "starter too"));
 });
 
-Deno.test("findSimilarPairs() ignores code that most programs share, if there are enough programs", () => {
+Deno.test("findSimilarPairs() ignores code that most programs share, if there are enough programs", async () => {
   const custom = [..."abcdefghabcdefghhgfedcbahgfedcba"];
   // Each program continues with its own tokens.
   const make = (index: number) =>
@@ -158,14 +167,84 @@ Deno.test("findSimilarPairs() ignores code that most programs share, if there ar
       ...Array.from({ length: 40 }, (_, each) => `${index} ${each}`),
     ]);
 
-  const threePrograms = findSimilarPairs([make(1), make(2), make(3)], NOTHING);
-  const twelvePrograms = findSimilarPairs(
-    Array.from({ length: 12 }, (_, index) => make(index)),
-    NOTHING,
-  );
+  const compare = async (length: number) => {
+    const programs = Array.from({ length }, (_, index) => make(index));
+    return await findSimilarPairs(programs, await findCommonHashes(programs, NOTHING));
+  };
+
+  const [threePrograms, twelvePrograms] = [await compare(3), await compare(12)];
 
   assert.equal(threePrograms.pairs.length, 3);
   assert.equal(twelvePrograms.pairs.length, 0);
+});
+
+/** Returns the tokens of a near copy of one of a dozen programs. */
+function createNearCopy(index: number, ownLength = 30): string[] {
+  const createKinds = (name: string, length: number) =>
+    Array.from({ length }, (_, each) => `${name} ${each}`);
+  return [...createKinds(`original ${index % 12}`, 150), ...createKinds(`own ${index}`, ownLength)];
+}
+
+Deno.test("findSimilarPairs() finds every pair in a small class", async () => {
+  const aClass = fc.array(fc.array(fc.constantFrom("a", "b"), { minLength: 60, maxLength: 90 }));
+  await fc.assert(fc.asyncProperty(aClass, async (all) => {
+    const programs = all.map((kinds, index) => fingerprintProgram(`${index}`, kinds))
+      .filter(({ fingerprints }) => fingerprints.length >= 4);
+    const expected = programs
+      .flatMap((one, at) => programs.slice(at + 1).map((other) => measurePair(one, other)))
+      .filter(({ shared }) => shared > 0);
+
+    const { pairs, hasAllPairs } = await findSimilarPairs(programs, NOTHING);
+
+    assert.deepEqual([new Set(pairs), hasAllPairs], [new Set(expected), true]);
+  }));
+});
+
+Deno.test("findSimilarPairs() ranks a copy first among thousands of near copies", async () => {
+  const programs = [...Array(2_400).keys(), 1_999]
+    .map((index, at) => fingerprintProgram(`p${at}`, createNearCopy(index)));
+
+  const { pairs, hasAllPairs } = await findSimilarPairs(programs, NOTHING);
+
+  const [first, second] = await selectClosestPairs(pairs, 2);
+  assert.deepEqual([first.one, first.other, first.similarity], ["p1999", "p2400", 1]);
+  assert.ok(second.similarity < 1 && !hasAllPairs);
+});
+
+Deno.test("findSimilarPairs() lists each of many identical programs, in few pairs", async () => {
+  const program = fingerprintProgram("", createNearCopy(0));
+  const programs = Array.from({ length: 1_000 }, (_, index) => ({ ...program, id: `p${index}` }));
+
+  const { pairs } = await findSimilarPairs(programs, NOTHING);
+
+  assert.ok(pairs.length <= programs.length * PARTNERS_MAX);
+  assert.equal(new Set(pairs.map(({ one, other }) => `${one} ${other}`)).size, pairs.length);
+  assert.equal(new Set(pairs.flatMap(({ one, other }) => [one, other])).size, programs.length);
+  assert.deepEqual(await selectClosestPairs(pairs, 100), sortPairs(pairs).slice(0, 100));
+});
+
+Deno.test("comparePair() gives the list's figure from a sample of a large class", async () => {
+  // This code is common in the sample, but not in the whole class.
+  const toSource = (index: number) => {
+    const terms = [...(7 ** 19 + (index % 150) * 987_654_321_987).toString(5)];
+    const own = `let a = 1 ${terms.map((digit) => `${"+-*/%"[+digit]} b`).join(" ")};`;
+    return `${index < SAMPLE_SIZE ? LOOP : ""}${own}`;
+  };
+  const programs = Array.from(
+    { length: 3 * SAMPLE_SIZE },
+    (_, index) => ({ id: `${index}`, source: toSource(index) }),
+  );
+  const ours = [{ id: "ours", source: `${LOOP}${solution}` }];
+  programs.push({ id: "600", source: solution });
+  const options = { language: "typescript", ours, sample: programs.slice(0, SAMPLE_SIZE) } as const;
+  const find = (id: string) => [...ours, ...programs].find((each) => each.id === id)!;
+
+  const { pairs, ourMatches } = await comparePrograms(programs, [], options);
+
+  assert.equal(ourMatches.length, 1);
+  for (const { one, other, similarity } of [...pairs.slice(0, 10), ...ourMatches]) {
+    assert.equal((await comparePair([find(one), find(other)], [], options)).similarity, similarity);
+  }
 });
 
 const LOOP = `export function sum(all: number[]) {

@@ -97,7 +97,7 @@ Deno.test("a sample class is in no list of the site, and goes when the grader ch
     assert.deepEqual(await findPeople(db, "example.edu", undefined), []);
     assert.deepEqual(await listCohorts(db), []);
     assert.deepEqual(await listSolutionRules(db, slug), []);
-    assert.deepEqual(await listFinalPrograms(db, { slug }), []);
+    assert.deepEqual(await Array.fromAsync(listFinalPrograms(db, { slug })), []);
     const stale = await countStaleVerdicts(db, NEW_GRADERS, { cohortId: null, instructorId: null });
     assert.equal(stale.get(slug)!.all, 0);
 

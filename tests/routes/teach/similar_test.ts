@@ -11,6 +11,8 @@ import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "@/tests/server/with_
 import { createVisitorHeaders } from "@/tests/server/visitors.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { storeGraded } from "@/tests/support/storage/store_graded.ts";
+import { COMPARISONS_MAX } from "@/server/submissions/similarity/read_similarity.ts";
+import { waitUntil } from "@/tests/support/wait_until.ts";
 
 /** An exercise that is large enough for likeness to mean something. */
 const SLUG = "raft-election";
@@ -61,6 +63,7 @@ Deno.test("/teach/similar ranks pairs of programs, and marks the shared parts si
     assert.match(html, /a hint, not a proof/);
     const [, path] = html.match(/href="(\/teach\/similar\/pair[^"]*other=s2)"/)!;
     const pair = await (await openPage(path.replaceAll("&amp;", "&"))).text();
+    assert.match(pair, /: 100% shared/);
     assert.match(pair, /id="one-1"/);
     assert.match(pair, /id="other-1"/);
     assert.match(pair, /<mark/);
@@ -69,6 +72,43 @@ Deno.test("/teach/similar ranks pairs of programs, and marks the shared parts si
       (await openPage(`/teach/similar/pair?slug=${SLUG}&which=latest&one=s1&other=s3`)).status,
       200,
     );
+  }));
+
+Deno.test("/teach/similar refuses too many lists at once, but still shows a pair", () =>
+  withFakeSite(async (site) => {
+    useRealExercises(site);
+    for (const id of ["ada", "bob"]) await submit(site, id, id, SOURCE);
+    const openPage = await openTeaching(site);
+    const readStatus = async (path: string) => {
+      const response = await openPage(`/teach/similar${path}`);
+      await response.text();
+      return response.status;
+    };
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
+    let isHolding = false;
+    // Holds up the first comparison, when it has read its programs.
+    const db = site.db.withPlugin({
+      transformQuery: ({ node }) => node,
+      async transformResult({ result }) {
+        if (!isHolding && result.rows.some((row) => "source" in row)) {
+          isHolding = true;
+          await held;
+        }
+        return result;
+      },
+    });
+    Object.assign(site.services, { db });
+
+    const lists = Array.from({ length: COMPARISONS_MAX + 1 }, () => readStatus(`?slug=${SLUG}`));
+
+    let firstStatus: number | undefined;
+    Promise.race(lists).then((status) => firstStatus = status);
+    assert.equal(await waitUntil("a list is refused", () => firstStatus), 429);
+    await waitUntil("a comparison is held up", () => isHolding);
+    assert.equal(await readStatus(`/pair?slug=${SLUG}&one=ada&other=bob`), 200);
+    release();
+    assert.deepEqual((await Promise.all(lists)).sort(), [...Array(COMPARISONS_MAX).fill(200), 429]);
+    assert.equal(await readStatus(`?slug=${SLUG}`), 200);
   }));
 
 Deno.test("/teach/similar answers 404 for unknown exercises, cohorts and pairs", () =>

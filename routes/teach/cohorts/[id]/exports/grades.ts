@@ -52,7 +52,7 @@ export const handler = define.handlers({
     });
     const pages = listGradePages(db, cohort.id, scope);
     if (gradebook !== undefined) {
-      const text = writeGradebookCsv(gradebook, {
+      const text = await writeGradebookCsv(gradebook, {
         ...scope,
         countsMissingAsZero: ctx.url.searchParams.get("missing") === "0",
         grades: await collectGrades(pages),
@@ -72,8 +72,6 @@ export const handler = define.handlers({
         writeGradesJson({ id, name: title, timeZone }, finalPages),
         "application/json; charset=utf-8",
       ];
-    // Stream the grades: a large cohort has 20,000 lines, and other requests must not wait for
-    // them.
     const body = ReadableStream.from(parts).pipeThrough(new TextEncoderStream());
     return createDownloadResponse(body, { name, type });
   },
