@@ -16,6 +16,8 @@ import { startMailSender } from "@/server/notifications/send_notifications.ts";
 import { readSettings } from "@/server/site/settings.ts";
 import { refuseArguments, serve } from "@/server/site/serve.ts";
 import { exitOnError } from "@/server/start_error.ts";
+import { watchEventLoop } from "@/server/submissions/event_loop_delay.ts";
+import { loadTraceValidator } from "@/server/submissions/grader/validate_counterexample.ts";
 
 const settings = await exitOnError(() => {
   refuseArguments(Deno.args);
@@ -32,9 +34,10 @@ if (import.meta.main) await start();
 export async function start(): Promise<void> {
   await exitOnError(async () => {
     const handler = app.handler();
-    // The first request waits until all routes are loaded. Send it, and load the chapter, before the
-    // port opens, so that no visitor has to wait.
+    // The first request waits until all routes are loaded. Send it, load the chapter and compile the
+    // schema of traces before the port opens, so that no visitor has to wait.
     const [health] = await Promise.all([handler(WARM_UP_REQUEST), listSections()]);
+    loadTraceValidator();
     await health.body?.cancel();
     const { platforms } = services;
     const { mail } = settings;
@@ -49,6 +52,7 @@ export async function start(): Promise<void> {
       missing.length > 0 ? describeMissingExercises(missing) : [],
       describeLowFileLimit(Deno.env.get("OPEN_FILES_LIMIT")) ?? [],
     );
+    using _delay = watchEventLoop();
     await serve(handler, { ...settings, warnings, db, grading });
     await Promise.all(senders.map((sender) => sender?.close()));
     await db.destroy();

@@ -18,7 +18,7 @@ import {
   type NewestSubmissionsQuery,
   type StoredSubmission,
 } from "./submissions.ts";
-import { type Arrival, chooseSubmissionId, stampArrival } from "./arrival.ts";
+import { type Arrival, chooseSubmissionId, chooseSubmissionTime, stampArrival } from "./arrival.ts";
 import { GRADING_NICENESS } from "@/sandbox/wrap_command.ts";
 import { startRegradeApplier } from "./regrades/apply_regrades.ts";
 import { assertLanguageAllowed, assertSubmissionsOpen } from "@/server/classes/cohort_rules.ts";
@@ -391,7 +391,7 @@ function createWriteMethods(
   return {
     async submit(learnerId, slug, source, { language = DEFAULT_LANGUAGE.name, arrival } = {}) {
       arrival ??= stampArrival();
-      const { atMs } = arrival;
+      const atMs = await chooseSubmissionTime(db, { learnerId, slug }, arrival);
       assertExerciseExists(slug, language);
       const text = decodeSource(source);
       await assertSubmissionsOpen(db, { learnerId, slug }, atMs);

@@ -124,6 +124,9 @@ Deno.test("submit() judges and stores a submission by the time of its arrival", 
 
       assert.equal((await grading.submission("s1"))?.createdAt, arrivedAt);
       await assert.rejects(grading.submit("ada", SLUG, starter), { code: "too-late" });
+      const delayed = { id: "s2", atMs: Date.now(), creditedAtMs: Date.parse(dueAt) };
+      await grading.submit("ada", SLUG, starter, { arrival: delayed });
+      assert.equal((await grading.submission("s2"))?.createdAt, dueAt);
     } finally {
       await grading.close();
     }
