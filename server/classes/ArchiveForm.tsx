@@ -7,6 +7,7 @@ import type { StoredCohort } from "./cohorts.ts";
 import { listMembersWithLaterChanges } from "./grades/final_grades.ts";
 import { listNamedMembers } from "./roster/members.ts";
 import { HAS_STAFF_ROLE } from "./roster/staff_members.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 
 /** Names of students whose work has changed, or who have joined the staff, since a cohort was archived. */
 interface LaterChanges {
@@ -14,19 +15,26 @@ interface LaterChanges {
   readonly staff: readonly string[];
 }
 
+const MEMBERS_PER_QUERY = 100;
+
 /** Finds the students whose grades would change if a cohort were restored. */
 export async function findLaterChanges(db: Database, cohort: StoredCohort): Promise<LaterChanges> {
   if (cohort.counts_until === null) return { submitters: [], staff: [] };
-  const submitters = await db.selectFrom("memberships")
-    .innerJoin("cohort_exercises", "cohort_exercises.cohort_id", "memberships.cohort_id")
-    .innerJoin("submissions", "submissions.learner_id", "memberships.learner_id")
-    .whereRef("submissions.slug", "=", "cohort_exercises.slug")
-    .where("memberships.cohort_id", "=", cohort.id)
-    .where("submissions.created_at", ">", cohort.counts_until)
-    .select("memberships.learner_id").distinct().execute();
+  const members = await listNamedMembers(db, cohort.id);
+  const slugs = db.selectFrom("cohort_exercises").where("cohort_id", "=", cohort.id).select("slug");
+  const submitters: { learner_id: string }[] = [];
+  for (const ids of splitIntoBatches(members.map(({ id }) => id), MEMBERS_PER_QUERY)) {
+    submitters.push(
+      ...await db.selectFrom("submissions").where("learner_id", "in", ids).where(
+        "slug",
+        "in",
+        slugs,
+      )
+        .where("created_at", ">", cohort.counts_until).select("learner_id").distinct().execute(),
+    );
+  }
   const staff = await db.selectFrom("memberships").where("cohort_id", "=", cohort.id)
     .where(HAS_STAFF_ROLE).select("learner_id").execute();
-  const members = await listNamedMembers(db, cohort.id);
   const toNames = (rows: readonly { learner_id: string }[]): string[] => {
     const ids = new Set(rows.map(({ learner_id }) => learner_id));
     return members.filter(({ id }) => ids.has(id)).map(({ name }) => name);

@@ -23,6 +23,7 @@ import {
 import type { Schedule } from "./schedule.ts";
 import { describeDueTimes, listSharedDueTimes } from "./shared_due_times.ts";
 import { describeHelpCount } from "@/lib/matrix_view.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 interface ExerciseListProps {
   readonly cohort: StoredCohort;
@@ -30,8 +31,7 @@ interface ExerciseListProps {
   readonly exercises: readonly ExerciseEntry[];
   readonly storedTimes: ReadonlyMap<string, ExerciseTimes>;
   readonly sections: readonly TimedSection[];
-  readonly schedule: Schedule;
-  readonly members: readonly { readonly id: string }[];
+  readonly groups: ReadonlyMap<string, ExerciseGroup>;
   readonly progress: Readonly<Record<string, { readonly passed: number; readonly stuck: number }>>;
   /** Times to show instead of the stored ones, by slug. */
   readonly unsavedTimes?: ReadonlyMap<string, ExerciseTimes>;
@@ -46,8 +46,31 @@ interface Row extends ExerciseEntry {
   readonly times: ExerciseTimes;
   readonly url: string;
   readonly progressText: string;
+  readonly extendedTimes: ExerciseGroup["extendedTimes"];
+}
+
+interface ExerciseGroup {
+  /** Number of members who are not excused. */
+  readonly total: number;
   /** The times that apply, if extensions have moved them for most of a cohort or section. */
   readonly extendedTimes: readonly string[];
+}
+
+/** Sums up the members' excuses and extensions, by slug. That would take too long while rendering. */
+export async function summarizeGroups(
+  schedule: Schedule,
+  members: readonly { readonly id: string }[],
+): Promise<Map<string, ExerciseGroup>> {
+  const groups = new Map<string, ExerciseGroup>();
+  for (const { slug } of schedule.exercises) {
+    await giveWay();
+    const total = members.filter(({ id }) => !schedule.isExcused(id, slug)).length;
+    const isExtended = listSharedDueTimes(schedule, slug).some(({ dueAt, sections }) =>
+      sections.some((section) => dueAt !== schedule.sectionDueTime(section, slug))
+    );
+    groups.set(slug, { total, extendedTimes: isExtended ? describeDueTimes(schedule, slug) : [] });
+  }
+  return groups;
 }
 
 /** Lists the exercises of a cohort, for staff who may not change them. */
@@ -116,15 +139,12 @@ export function ExerciseFields(props: ExerciseListProps & { readonly formId: str
 
 /** Returns the exercises by due time, and otherwise in the order of the course. */
 function listRows(props: ExerciseListProps): Row[] {
-  const { cohort, exercises, storedTimes, schedule, members, progress, unsavedTimes } = props;
+  const { cohort, exercises, storedTimes, groups, progress, unsavedTimes } = props;
   const rows = exercises.map((exercise): Row => {
     const { slug } = exercise;
     const place = PLACES.get(`exercise/${slug}`);
     const stored = storedTimes.get(slug);
-    const total = members.filter(({ id }) => !schedule.isExcused(id, slug)).length;
-    const isExtended = listSharedDueTimes(schedule, slug).some(({ dueAt, sections }) =>
-      sections.some((section) => dueAt !== schedule.sectionDueTime(section, slug))
-    );
+    const { total = 0, extendedTimes = [] } = groups.get(slug) ?? {};
     const { passed = 0, stuck = 0 } = progress[slug] ?? {};
     return {
       ...exercise,
@@ -135,7 +155,7 @@ function listRows(props: ExerciseListProps): Row[] {
       stored,
       times: unsavedTimes?.get(slug) ?? stored ?? UNUSED_EXERCISE_TIMES,
       url: `/teach/cohorts/${cohort.id}/exercises/${slug}`,
-      extendedTimes: isExtended ? describeDueTimes(schedule, slug) : [],
+      extendedTimes,
       progressText: stored === undefined || total === 0
         ? ""
         : `${passed} of ${total} passed${stuck > 0 ? `, ${describeHelpCount(stuck)}` : ""}`,

@@ -6,7 +6,6 @@
 import { sql } from "kysely";
 import { formatCount } from "@/lib/format_count.ts";
 import type { Outcome } from "@/lib/verdict_change.ts";
-import { isAmong } from "@/server/db/is_among.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { leaveHoldingsToAccount, releaseHoldings } from "../roster/entry_holdings.ts";
@@ -34,13 +33,17 @@ export async function assertGradesFinal(transaction: Database, cohortId: string)
     throw new RequestError(409, "open-claims", `${NOT_FINAL}. ${claims.text}`);
   }
   const learnerIds = (await listMembers(transaction, cohortId)).map(({ id }) => id);
-  const slugs = transaction.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
-    .select("slug");
+  const slugs = await transaction.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
+    .select("slug").execute();
+  const [assigned, members] = [new Set(slugs.map(({ slug }) => slug)), new Set(learnerIds)];
   // Unlike an export, archiving also waits for work that a manual grade or an excuse hides.
-  const queued = await transaction.selectFrom("submissions").where("state", "<>", sql.lit("done"))
-    .where(isAmong(transaction, "learner_id", learnerIds)).where("slug", "in", slugs)
-    .where(selectBrokenRule(cohortId), "is", null).select(["id", "slug"]).execute();
-  const assigned = new Set((await slugs.execute()).map(({ slug }) => slug));
+  const wholeQueue = await transaction.selectFrom("submissions").where(
+    "state",
+    "<>",
+    sql.lit("done"),
+  )
+    .where(selectBrokenRule(cohortId), "is", null).select(["id", "slug", "learner_id"]).execute();
+  const queued = wholeQueue.filter((row) => assigned.has(row.slug) && members.has(row.learner_id));
   const pending = (await listPendingWork(transaction, { cohortId, learnerIds }))
     .filter(({ slug }) => assigned.has(slug));
   const count = new Set([...queued, ...pending].map(({ id }) => id)).size;

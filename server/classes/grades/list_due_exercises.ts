@@ -3,6 +3,7 @@ import type { Database } from "@/server/db/schema.ts";
 import type { Schedule } from "../due_times/schedule.ts";
 import type { ExportedWork } from "./export_obstacles.ts";
 import { listEntryStandings } from "./standings.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 /**
  * Lists the exercises whose columns are complete: no section's due time is still ahead, and everybody
@@ -21,6 +22,7 @@ export async function listDueExercises<Exercise extends { readonly slug: string 
   const kept = await listEntryStandings(db, cohort.id);
   const dueExercises: Exercise[] = [];
   for (const exercise of exercises) {
+    await giveWay();
     const { slug } = exercise;
     const dueTimes = sections.map((section) => schedule.sectionDueTime(section, slug));
     if (dueTimes.some((dueAt) => dueAt !== null && !hasPassed(dueAt))) continue;

@@ -171,7 +171,7 @@ async function listCohortTerms(db: Database, { cohortId, learnerId, slug }: Stan
 }
 
 /** Number of members whose work is read at once. Other requests wait for one such batch. */
-const MEMBERS_PER_BATCH = { oneExercise: 100, allExercises: 10 };
+const MEMBERS_PER_BATCH = { oneExercise: 40, allExercises: 10 };
 
 interface MemberBatch {
   readonly cohortId: string;

@@ -25,6 +25,7 @@ import { memoize } from "../due_times/memoize.ts";
 import { respellSection } from "../sections/section_name.ts";
 import { listSections, readSectionTimes } from "../sections/sections.ts";
 import type { MemberKey } from "./members.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 /** A person as listed on a roster. */
 export interface RosterEntry {
@@ -184,11 +185,13 @@ async function createImportPlan(
   );
   const rows = (await listRoster(db, cohortId)).map(toRosterRow);
   const matches = matchPeople(entries, rows, areDifferentRosterEntries, haveOnlyNumberInCommon);
+  await giveWay();
   const index = indexRoster(rows);
   const plannedEntries = entries.map((entry) => {
     const row = matches.get(entry);
     return row === undefined ? planNewEntry(entry, index) : planKnownEntry(entry, row, index);
   });
+  await giveWay();
   const sections = new Map(rows.map(({ id, section }) => [id, section]));
   return {
     entries: plannedEntries.map(({ row, ...planned }) => {

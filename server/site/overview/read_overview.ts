@@ -28,6 +28,7 @@ import {
   type ExerciseCounts,
 } from "./current_exercises.ts";
 import { listWaitingWork, type OverviewScope, type WaitingWork } from "./waiting_work.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 // The page must fit a laptop's screen.
 const MISTAKES_MAX = 3;
@@ -123,12 +124,14 @@ async function countPeople(
   const members = new Set(await listMemberIds(db, cohortId)).intersection(new Set(people));
   const slugs = exercises.map(({ slug }) => slug);
   const drafts = await listUnsubmittedDrafts(db, cohortId, { schedule, slugs, section });
-  return exercises.map((exercise) => {
+  const counted: OverviewExercise[] = [];
+  for (const exercise of exercises) {
+    await giveWay();
     const { begun = 0, passed = 0 } = standings.find(({ slug }) => slug === exercise.slug) ?? {};
     const excused = new Set(people.filter((id) => schedule.isExcused(id, exercise.slug)));
     const dueTimes = listSharedDueTimes(schedule, exercise.slug, section);
     const shownTime = dueTimes.find(({ dueAt }) => !isLate(nowMs, dueAt)) ?? dueTimes.at(-1);
-    return {
+    counted.push({
       ...exercise,
       due_at: shownTime?.dueAt ?? null,
       dueTimes,
@@ -137,8 +140,9 @@ async function countPeople(
       drafts: drafts.filter(({ slug }) => slug === exercise.slug),
       members: members.difference(excused).size,
       excused: excused.size,
-    };
-  });
+    });
+  }
+  return counted;
 }
 
 async function findStagedExercise(

@@ -20,7 +20,8 @@ import {
 import { isAmong } from "@/server/db/is_among.ts";
 import { findPeople } from "@/server/people/find_people.ts";
 import { isInScopeOrNone, rosterName, type RosterScope } from "@/server/people/roster_names.ts";
-import { countCountableFindings, storeFindingsAsJobs } from "./count_findings.ts";
+import { storeFindingsAsJobs } from "./count_findings.ts";
+import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 
 export interface NewRegrade extends GraderVersion {
   readonly id: string;
@@ -39,10 +40,6 @@ export interface NewRegrade extends GraderVersion {
 export async function createRegrade(db: Database, regrade: NewRegrade): Promise<number> {
   const { id, slug, scope, learners, actorId, createdAt, graderHash, engineHash } = regrade;
   return await inTransaction(db, async (transaction) => {
-    const submissionCount = scope === "findings"
-      ? await countCountableFindings(transaction, regrade, learners)
-      : await countStaleSubmissions(transaction, regrade);
-    if (submissionCount === 0) return 0;
     await transaction.insertInto("regrades")
       .values({
         id,
@@ -66,6 +63,13 @@ export async function createRegrade(db: Database, regrade: NewRegrade): Promise<
       transaction,
       regrade,
     );
+    const { count } = await transaction.selectFrom("regrade_jobs").where("regrade_id", "=", id)
+      .select(({ fn }) => fn.countAll().as("count")).executeTakeFirstOrThrow();
+    const submissionCount = Number(count);
+    if (submissionCount === 0) {
+      await transaction.deleteFrom("regrades").where("id", "=", id).execute();
+      return 0;
+    }
     const cohort = learners.cohortId ?? undefined;
     const detail = { exercise: slug, scope, submissions: submissionCount, cohort };
     await recordAudit(transaction, { actorId, action: "regrade.try", subject: id, detail });
@@ -73,29 +77,31 @@ export async function createRegrade(db: Database, regrade: NewRegrade): Promise<
   });
 }
 
-async function countStaleSubmissions(db: Database, regrade: NewRegrade): Promise<number> {
-  const { count } = await selectStaleSubmissions(db, regrade, regrade)
-    .select((each) => each.fn.countAll().as("count")).executeTakeFirstOrThrow();
-  return Number(count);
-}
+/** Number of learners whose submissions one statement looks at. */
+const LEARNERS_PER_BATCH = 20;
 
 async function queueStaleSubmissions(transaction: Database, regrade: NewRegrade): Promise<void> {
   const { id, learners: { cohortId } } = regrade;
-  const staleSubmissions = selectStaleSubmissions(transaction, regrade, regrade);
-  await transaction.insertInto("regrade_jobs")
-    .columns(["id", "regrade_id", "submission_id", "state", "deaths", "old_verdict", "old_score"])
-    .expression(
-      staleSubmissions.select([
-        sql<string>`${sql.lit(`${id}-`)} || submissions.id`.as("id"),
-        sql.lit(id).as("regrade_id"),
-        "submissions.id as submission_id",
-        sql.lit("queued").as("state"),
-        sql.lit(0).as("deaths"),
-        selectClassResult(cohortId, "verdict").as("old_verdict"),
-        selectClassResult(cohortId, "score").as("old_score"),
-      ]),
-    )
-    .execute();
+  const rows = await transaction.selectFrom("submissions").where("slug", "=", regrade.slug)
+    .select("learner_id").distinct().execute();
+  for (const ids of splitIntoBatches(rows.map((row) => row.learner_id), LEARNERS_PER_BATCH)) {
+    const staleSubmissions = selectStaleSubmissions(transaction, regrade, regrade)
+      .where("submissions.learner_id", "in", ids);
+    await transaction.insertInto("regrade_jobs")
+      .columns(["id", "regrade_id", "submission_id", "state", "deaths", "old_verdict", "old_score"])
+      .expression(
+        staleSubmissions.select([
+          sql<string>`${sql.lit(`${id}-`)} || submissions.id`.as("id"),
+          sql.lit(id).as("regrade_id"),
+          "submissions.id as submission_id",
+          sql.lit("queued").as("state"),
+          sql.lit(0).as("deaths"),
+          selectClassResult(cohortId, "verdict").as("old_verdict"),
+          selectClassResult(cohortId, "score").as("old_score"),
+        ]),
+      )
+      .execute();
+  }
 }
 
 /** Cancels a dry run. Its results can still be viewed. Returns false if it was not running. */

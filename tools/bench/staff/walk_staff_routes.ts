@@ -5,6 +5,7 @@ import type { TestSite } from "@/tests/server/start_site.ts";
 import { SLUG } from "./large_class.ts";
 import type { Scene, Step } from "./staff_steps.ts";
 import { type Waits, watchWaits } from "./watch_waits.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
 
 export interface StepWaits extends Waits {
   readonly step: string;
@@ -19,7 +20,8 @@ export async function* walkStaffRoutes(
   steps: readonly Step[],
 ): AsyncGenerator<StepWaits> {
   const [owner, visitor] = [connectVisitor(site), connectVisitor(site)];
-  await owner.press("/teach/open", "form:has([name=token])", { token: site.token });
+  const token = await createInstructorToken(site.dataDir);
+  await owner.press("/teach/open", "form:has([name=token])", { token });
   // The first requests compile code, and make the visitor a learner.
   await watchWaits(site.pid, visitor, () => Promise.resolve());
   await using db = await openDatabase(site.dataDir);

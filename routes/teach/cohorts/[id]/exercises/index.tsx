@@ -13,7 +13,11 @@ import { listVisibleCohorts } from "@/server/classes/cohort_staff.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { CopyTimesForm, readCopiedTimes } from "@/server/classes/due_times/CopyTimesForm.tsx";
-import { ExerciseFields, ExerciseList } from "@/server/classes/due_times/ExerciseList.tsx";
+import {
+  ExerciseFields,
+  ExerciseList,
+  summarizeGroups,
+} from "@/server/classes/due_times/ExerciseList.tsx";
 import { readStoredTimes, toSeenTimes } from "@/server/classes/due_times/exercise_times.ts";
 import { ConfirmLoweredScores } from "@/server/classes/grades/LoweredScores.tsx";
 import {
@@ -80,8 +84,10 @@ async function loadExercisesPage(ctx: Context<State>, cohort: StoredCohort, show
     storedTimes,
     progress,
     sections: listTimedSections(await listSections(db, cohort.id), allTimes),
-    schedule: await readSchedule(db, cohort.id),
-    members: await listMembers(db, cohort.id),
+    groups: await summarizeGroups(
+      await readSchedule(db, cohort.id),
+      await listMembers(db, cohort.id),
+    ),
     seen: toSeenTimes(storedTimes),
     ...shown,
   };
