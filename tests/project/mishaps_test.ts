@@ -4,6 +4,7 @@ import { Buffer } from "node:buffer";
 import { serialize } from "node:v8";
 import { unpackTar } from "modern-tar";
 import { LANGUAGES } from "@/languages/languages.ts";
+import { PYTHON } from "@/languages/python/language.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 import { openProject, readSolutions } from "./run_project.ts";
 
@@ -114,3 +115,59 @@ for (const language of LANGUAGES) {
     assert.doesNotMatch(project.text(), /has stopped/);
   });
 }
+
+/** Makes asyncio raise whenever it closes a connection, as it can on Windows. */
+const WINDOWS_SCRIPT = `
+import runpy
+from asyncio.selector_events import _SelectorTransport as Transport
+close = Transport._call_connection_lost
+def close_and_raise(self, error):
+    close(self, error)
+    print("reset", flush=True)
+    raise ConnectionResetError()
+Transport._call_connection_lost = close_and_raise
+runpy.run_module("host", run_name="__main__")
+`;
+
+Deno.test("a Python node outlives an error from the connection to a dead peer", async () => {
+  await using project = await openProject(readSolutions(PYTHON));
+  await Deno.writeTextFile(`${project.cwd}/windows.py`, WINDOWS_SCRIPT);
+  await startNodes(project, ["n1", "n2"]);
+  const exit = project.run("python3 windows.py n3");
+  await waitUntil("n3 runs", () => project.text().includes("n3 is process"));
+  await ask(project, "n3", "sum");
+
+  await project.kill("n1");
+  await waitUntil("n3 loses a connection", () => project.text().includes("reset"));
+
+  await ask(project, "n3", "sum");
+  assert.doesNotMatch(project.text(), /has stopped/);
+  await project.kill();
+  await exit;
+});
+
+Deno.test("a Python node stops at a ConnectionError from its own code", async () => {
+  const solutions = readSolutions(PYTHON);
+  const raft = `${solutions.raft}\ndef fail(*_): raise ConnectionError()\nRaftNode.on_timer = fail`;
+  await using project = await openProject({ ...solutions, raft });
+
+  assert.equal(await project.start("n1")(), 1);
+  assert.match(project.text(), /ConnectionError\nn1 has stopped/);
+});
+
+/** Imitates macOS, first with a file system that has `F_FULLFSYNC`, and then with one that doesn't. */
+const MACOS_SCRIPT = `
+import fcntl, os, sys
+from host.system import Files
+def refuse(*_): raise OSError()
+sys.platform, fcntl.F_FULLFSYNC, os.fsync = "darwin", "full", lambda _: print("plain")
+for fcntl.fcntl in [lambda _, command: print(command), refuse]:
+    Files().fsync("cluster.json")
+`;
+
+Deno.test("on macOS, a Python node flushes the drive's cache if it can", async () => {
+  await using project = await openProject(readSolutions(PYTHON));
+  await Deno.writeTextFile(`${project.cwd}/macos.py`, MACOS_SCRIPT);
+
+  assert.deepEqual(await project.test("python3 macos.py"), { code: 0, output: "full\nplain\n" });
+});

@@ -6,6 +6,7 @@ import os
 import pickle
 import signal
 import sys
+import traceback
 from contextlib import suppress
 from io import TextIOWrapper
 from pathlib import Path
@@ -36,11 +37,14 @@ async def run_node(id: str, cluster: Cluster, secret: bytes) -> None:
         if replica.applied_index == 0:
             system.say(f"has applied no entry so far. {STALL_ADVICE}")
 
+    def on_error(_loop: asyncio.AbstractEventLoop, event: dict[str, Any]) -> None:
+        error = event.get("exception") or RuntimeError(event["message"])
+        if not is_lost_connection(error):
+            stop(id, error)
+
     sys.excepthook = lambda _type, error, _traceback: stop(id, error)
     loop = asyncio.get_running_loop()
-    loop.set_exception_handler(
-        lambda _loop, event: stop(id, event.get("exception") or RuntimeError(event["message"]))
-    )
+    loop.set_exception_handler(on_error)
     # Listen first. A second copy of this node then fails before it touches the first one's file.
     network = Network(id, cluster, secret)
     await network.listen(lambda packet: receive(*pickle.loads(packet)))
@@ -54,6 +58,13 @@ async def run_node(id: str, cluster: Cluster, secret: bytes) -> None:
     system.say(f"is process {os.getpid()}, at http://{host}:{port}")
     loop.call_later(FIRST_ENTRY_SECONDS_MAX, warn_if_stuck)
     await asyncio.gather(*map(network.stay_connected, cluster))
+
+
+def is_lost_connection(error: BaseException) -> bool:
+    """On Windows, asyncio can raise while it closes the connection to a dead peer."""
+    folders = [Path(frame.filename).parent for frame in traceback.extract_tb(error.__traceback__)]
+    # An error that has interrupted our own code leaves the node in an unknown state.
+    return isinstance(error, ConnectionError) and Path(__file__).parent not in folders
 
 
 async def run_child(id: str) -> None:

@@ -7,8 +7,10 @@ on both.
 import asyncio
 import os
 import random
+import sys
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
 from .network import Network
@@ -81,8 +83,19 @@ class System:
 
 def fsync(path: Path, flags: int) -> None:
     file = os.open(path, flags)
-    os.fsync(file)
+    flush_to_disk(file)
     os.close(file)
+
+
+def flush_to_disk(file: int) -> None:
+    if sys.platform == "darwin":
+        import fcntl
+
+        # On macOS, fsync leaves the bytes in the drive's cache. Some file systems have only fsync.
+        with suppress(OSError):
+            fcntl.fcntl(file, fcntl.F_FULLFSYNC)
+            return
+    os.fsync(file)
 
 
 def fsync_name(path: str) -> None:
