@@ -1549,8 +1549,6 @@ export declare class World {
 	get isOver(): boolean;
 	/** The calm period that lasts until now, if there is one. */
 	get currentCalm(): CalmPeriod | undefined;
-	/** True if the run ended because it had too many steps, or a handler too much data. */
-	get isTooLarge(): boolean;
 	/**
 	 * Work done so far, in steps. Starting a node and copying data count, too. It grows like the CPU
 	 * time, but is the same on every machine.
@@ -2707,7 +2705,7 @@ export declare function formatMs(ms: number): string;
  *
  * @param name the value's name in error messages: `message`, as in `message.vote`.
  * @throws TypeError if the value contains a function, a symbol, a typed array or a cycle,
- * RangeError if it has more than `DATA_PARTS_MAX` parts.
+ * RangeError if it is too large or too deep: see `markAsDataLimit`.
  */
 export declare function copyData(value: Data, name?: string): Data;
 /**

@@ -854,6 +854,22 @@ var CalmPeriod = class _CalmPeriod {
   }
 };
 
+// engine/world/data_limit.ts
+var dataLimitErrors = /* @__PURE__ */ new WeakSet();
+function markAsDataLimit(error) {
+  dataLimitErrors.add(error);
+  return error;
+}
+function isDataLimit(thrown) {
+  return dataLimitErrors.has(thrown);
+}
+function createDataLimitError(problem, line) {
+  const where = line === void 0 ? "" : ` in line ${line}`;
+  const position = line === void 0 ? void 0 : { line };
+  const message = `Your program exceeded a limit${where}: ${problem}.`;
+  return new LimitExceededError("output", message.toWellFormed(), position);
+}
+
 // engine/world/copy_data.ts
 var DATA_DEPTH_MAX = 100;
 var DATA_PARTS_MAX = 1e5;
@@ -864,6 +880,7 @@ var partsLeftToCopy = DATA_PARTS_MAX;
 var copiedParts = 0;
 var rootName = "";
 var currentPath = Object.setPrototypeOf([], null);
+var currentContainers = Object.setPrototypeOf([], null);
 var KEY_OF_MAP = { text: " (one of its keys)" };
 var RESULT_OF_TO_JSON = { text: ".toJSON()" };
 var ITEM_OF_SET = { text: " (one of its items)" };
@@ -879,19 +896,20 @@ function copyData(value, name = "the value") {
     copiedParts += DATA_PARTS_MAX - partsLeftToCopy;
     return copy;
   } catch (error) {
-    throw error instanceof NotData ? new error.type(error.message) : error;
+    if (!(error instanceof NotData)) throw error;
+    throw error.isLimit ? markAsDataLimit(new RangeError(error.message)) : new TypeError(error.message);
   }
 }
 function countCopiedParts() {
   return copiedParts;
 }
 var NotData = class {
-  constructor(message, type = TypeError) {
+  constructor(message, isLimit = false) {
     this.message = message;
-    this.type = type;
+    this.isLimit = isLimit;
   }
   message;
-  type;
+  isLimit;
 };
 function copyPrimitive(value, depth) {
   if (typeof value === "function" || typeof value === "symbol") {
@@ -915,11 +933,8 @@ function formatLookup(key) {
   return `.get(${typeof key === "number" ? key : "\u2026"})`;
 }
 function copyObject(value, depth) {
-  if (depth > DATA_DEPTH_MAX) {
-    throw new NotData(
-      `${formatPath(depth)} is nested deeper than ${DATA_DEPTH_MAX} levels, or refers to itself`
-    );
-  }
+  currentContainers[depth] = value;
+  if (depth > DATA_DEPTH_MAX) throw createTooDeepError(depth);
   if (--partsLeftToCopy < 0) throw createTooManyPartsError();
   if (Array.isArray(value)) return copyArray(value, depth);
   const prototype = Object.getPrototypeOf(value);
@@ -928,9 +943,15 @@ function copyObject(value, depth) {
   }
   return copyFields(value, depth);
 }
+function createTooDeepError(depth) {
+  const path = formatPath(depth);
+  const isCycle = new Set(Array.from(currentContainers)).size <= depth;
+  if (isCycle) return new NotData(`${path} refers to itself`);
+  return new NotData(`${path} is nested deeper than ${DATA_DEPTH_MAX} levels`, true);
+}
 function createTooManyPartsError() {
   const message = `${rootName} has more than ${DATA_PARTS_MAX} parts: send or save less at once`;
-  return new NotData(message, RangeError);
+  return new NotData(message, true);
 }
 function copyArray(value, depth) {
   const length = value.length;
@@ -1367,9 +1388,8 @@ function freezeWithMethods(context) {
 }
 function addEffect(effects, effect) {
   if (effects.length >= EFFECTS_PER_HANDLER_MAX) {
-    throw new RangeError(
-      `One handler may send, save and set at most ${EFFECTS_PER_HANDLER_MAX} things`
-    );
+    const message = `one handler may send, save and set at most ${EFFECTS_PER_HANDLER_MAX} things`;
+    throw markAsDataLimit(new RangeError(message));
   }
   effects.push(effect);
 }
@@ -1464,7 +1484,6 @@ var IN_FLIGHT_MAX = 2e4;
 var SETTLE_STEPS_MAX = 15e4;
 var BUSY_STEPS_MAX = 75e3;
 var STEPS_PER_START = 4;
-var TOO_MUCH_DATA = /One handler may send|parts: send or save less|is nested deeper than/;
 var World = class {
   nodes;
   states;
@@ -1579,10 +1598,6 @@ var World = class {
   get currentCalm() {
     const { calm } = this.#moment;
     return this.#isFaultless && calm.endMs === this.nowMs ? calm : void 0;
-  }
-  /** True if the run ended because it had too many steps, or a handler too much data. */
-  get isTooLarge() {
-    return this.cutOff !== void 0 || TOO_MUCH_DATA.test(this.exception?.message ?? "");
   }
   /**
    * Work done so far, in steps. Starting a node and copying data count, too. It grows like the CPU
@@ -4248,8 +4263,14 @@ function trustedGuest(evaluate, source = "") {
     },
     leave() {
     },
-    explain: (thrown) => thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown)
+    explain(thrown) {
+      if (isDataLimit(thrown)) throw createDataLimitError(thrown.message);
+      return describeThrown(thrown);
+    }
   };
+}
+function describeThrown(thrown) {
+  return thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
 }
 
 // engine/check/bytes.ts
@@ -4451,25 +4472,27 @@ var Protocol = class {
     const ids = this.ids = Object.keys(settings.nodes);
     const classes = ids.map((id) => guard.wrapClass(settings.nodes[id]));
     this.neverTrue = new Set(Object.keys(settings.sometimes));
-    this.#unknownNodes = new Proxy({}, {
-      get(target, name) {
-        if (typeof name === "symbol" || name === "toJSON" || name in target) {
-          return Reflect.get(target, name);
+    this.#unknownNodes = new Proxy(
+      {},
+      {
+        get(target, name) {
+          if (typeof name === "symbol" || name === "toJSON" || name in target) {
+            return Reflect.get(target, name);
+          }
+          throw new TypeError(`There is no node "${name}": the nodes are ${ids.join(", ")}`);
         }
-        throw new TypeError(`There is no node "${name}": the nodes are ${ids.join(", ")}`);
       }
-    });
+    );
     const spawn = (context) => {
       const index = ids.indexOf(context.id);
       return this.running[index] = new classes[index](guard.wrapContext(context));
     };
     this.scenario = { nodes: ids, spawn, stepsMax: settings.random.steps };
-    const trusted = trustedGuest(() => ({}));
     const guest = {
-      ...trusted,
+      ...trustedGuest(() => ({})),
       enter: () => guard.enterHandler(),
       leave: () => guard.leaveHandler(),
-      explain: (thrown) => trusted.explain(this.thrown = thrown)
+      explain: (thrown) => describeThrown(this.thrown = thrown)
     };
     const stats = { schedules: 0, events: 0, states: 0 };
     this.runContext = { guest, seed: settings.random.seed, slug: "", stats };
@@ -10503,7 +10526,7 @@ var SwarmRuns = class {
         createClients: (context) => createClients?.({ ...context, scenario }) ?? NO_CLIENTS
       });
       run.run();
-      return isLarge && run.world.isTooLarge ? void 0 : run;
+      return isLarge && run.world.cutOff !== void 0 ? void 0 : run;
     } catch (error) {
       if (isLarge && error instanceof LimitExceededError) return void 0;
       throw error;
@@ -14891,7 +14914,7 @@ ${history.ending}`);
   const { violations, exception, step, miss } = world;
   stats.schedules++;
   stats.events += step;
-  if (world.isTooLarge) return skipped;
+  if (world.cutOff !== void 0) return skipped;
   const run = { seed, schedule: recorder.schedule };
   const found = violations.map((violation) => violation && run);
   return { found, exception: exception && run, miss };
@@ -15031,7 +15054,7 @@ ${history.ending}`);
       stats.schedules++;
       stats.events += world.step;
     }
-    if (world.isTooLarge) return;
+    if (world.cutOff !== void 0) return;
     this.#runCount++;
     const failingRun = { seed, schedule: recorder.schedule };
     world.violations.forEach((violation, index) => this.#found[index] ??= violation && failingRun);

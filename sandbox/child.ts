@@ -1,5 +1,4 @@
 import type { CheckResult } from "@/engine/types.ts";
-import type { Limit } from "@/engine/world/guest.ts";
 import { DEFAULT_LIMITS, type ProcessLimits } from "./limits.ts";
 import { measureCpuMs } from "./measure_cpu.ts";
 import {
@@ -8,7 +7,7 @@ import {
   createChildEnv,
   type OsSandbox,
 } from "./os_sandbox.ts";
-import type { ChildJob, ChildMessage } from "./protocol.ts";
+import type { ChildJob, ChildMessage, RanOut } from "./protocol.ts";
 import { parseChildMessage } from "./parse_child_message.ts";
 import { probeTool } from "./probe_os_sandbox.ts";
 import { ShapeError, TooLongError } from "./parse_shape.ts";
@@ -18,7 +17,7 @@ import { createLowerPriorityCommand } from "./wrap_command.ts";
 export type JobOutcome =
   | Exclude<ChildMessage, { kind: "accepted" | "check" | "slow" }>
   /** The process exceeded one of its limits. */
-  | { readonly kind: "ran out"; readonly limit: Limit; readonly reason: string }
+  | RanOut
   /** The process crashed or stalled, and no limit explains it. */
   | { readonly kind: "died"; readonly reason: string }
   /** The process could not start or accept the job. The learner's program is not to blame. */

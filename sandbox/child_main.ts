@@ -69,8 +69,11 @@ export async function serveOneJob(graders: Graders): Promise<void> {
     else if (job.play !== undefined) replayJob(suite, loadedJob, send);
     else gradeJob(suite, loadedJob, send);
   } catch (error) {
-    if (error instanceof GuestError || error instanceof LimitExceededError) {
-      send("not gradable", { reason: describeLoadFailure(error), ...readPositionField(error) });
+    if (error instanceof GuestError) {
+      send("not gradable", { reason: shortenReason(error.message), ...readPositionField(error) });
+    } else if (error instanceof LimitExceededError) {
+      const reason = `The file cannot be loaded. ${error.message}`;
+      send("ran out", { limit: error.limit, reason, ...readPositionField(error) });
     } else {
       send("our fault", {
         reason: shortenReason(error instanceof Error ? error.message : String(error)),
@@ -199,12 +202,6 @@ function shortenReason(reason: string): string {
   return reason.length > REASON_LENGTH_MAX
     ? `${reason.slice(0, REASON_LENGTH_MAX)}…`.toWellFormed()
     : reason;
-}
-
-function describeLoadFailure(error: GuestError | LimitExceededError): string {
-  return error instanceof LimitExceededError
-    ? `The file cannot be loaded. ${error.message}`
-    : shortenReason(error.message);
 }
 
 /** Returns the CPU time of this process since its start, including all threads. */

@@ -104,6 +104,13 @@ const MESSAGES = {
     reason: TEXT,
     position: v.optional(POSITION),
   }),
+  "ran out": v.object({
+    nonce: NONCE,
+    kind: v.literal("ran out"),
+    limit: v.picklist(["fuel", "depth", "memory", "output"]),
+    reason: TEXT,
+    position: v.optional(POSITION),
+  }),
   "our fault": v.object({
     nonce: NONCE,
     kind: v.literal("our fault"),

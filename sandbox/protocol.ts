@@ -4,7 +4,7 @@ import type { CounterexampleRef } from "@/engine/counterexamples/reproduce_failu
 import type { MoreRuns } from "@/engine/run_suite.ts";
 import type { Sample } from "@/engine/suite.ts";
 import type { CheckResult, Outcome, SourcePosition, Stats } from "@/engine/types.ts";
-import type { ProgramWarning } from "@/engine/world/guest.ts";
+import type { Limit, ProgramWarning } from "@/engine/world/guest.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 
@@ -85,6 +85,14 @@ export interface ChildTimes {
   readonly shrink: number;
 }
 
+/** The outcome of a job that a limit has ended. */
+export interface RanOut {
+  readonly kind: "ran out";
+  readonly limit: Limit;
+  readonly reason: string;
+  readonly position?: SourcePosition;
+}
+
 /** One line of a child process's output. */
 export type ChildMessage =
   /** The first message: the process is ready. Any later crash is the program's fault. */
@@ -130,5 +138,7 @@ export type ChildMessage =
     /** The place in the program that `reason` names. */
     readonly position?: SourcePosition;
   }
+  /** The program exceeded a limit while it loaded. */
+  | ({ readonly nonce: string } & RanOut)
   /** The engine or a check threw an exception. */
   | { readonly nonce: string; readonly kind: "our fault"; readonly reason: string };

@@ -70,3 +70,8 @@ Deno.test("a message that refers to itself is refused, even if it holds bytes", 
   });
   assertBothThrow({ nodes: { a } }, /^At step 1, a threw TypeError: message/);
 });
+
+Deno.test("a message that is too large is reported with its run and the limit", () => {
+  const a = createNode(({ context }) => context.send("a", Array(100_001).fill(0)));
+  assertBothThrow({ nodes: { a } }, /^At step 1, a threw RangeError: message has more than 100000/);
+});

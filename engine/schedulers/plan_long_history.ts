@@ -99,7 +99,7 @@ function runOnce(
   const { violations, exception, step, miss } = world;
   stats.schedules++;
   stats.events += step;
-  if (world.isTooLarge) return skipped;
+  if (world.cutOff !== undefined) return skipped;
   const run = { seed, schedule: recorder.schedule };
   const found = violations.map((violation) => violation && run);
   return { found, exception: exception && run, miss };

@@ -315,7 +315,7 @@ class SwarmRuns<Setup extends SwarmSetup> {
         createClients: (context) => createClients?.({ ...context, scenario }) ?? NO_CLIENTS,
       });
       run.run();
-      return isLarge && run.world.isTooLarge ? undefined : run;
+      return isLarge && run.world.cutOff !== undefined ? undefined : run;
     } catch (error) {
       if (isLarge && error instanceof LimitExceededError) return undefined;
       throw error;

@@ -264,6 +264,6 @@ for (const [what, waste] of Object.entries(WASTES)) {
     };
 
     equal(gradeFrom(20), "passed");
-    equal(gradeFrom(2), "failed");
+    equal(gradeFrom(2), "ran out");
   });
 }

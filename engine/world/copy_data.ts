@@ -1,7 +1,8 @@
 import type { Data } from "../types.ts";
+import { markAsDataLimit } from "./data_limit.ts";
 import { mirrors } from "./foreign.ts";
 
-/** Maximum depth of a value. A deeper one is probably a cycle. */
+/** Maximum depth of a value. */
 export const DATA_DEPTH_MAX = 100;
 /** Maximum number of parts of one value. A larger one is probably a mistake. */
 export const DATA_PARTS_MAX = 100_000;
@@ -23,6 +24,8 @@ let rootName = "";
  * no prototype, since a frozen one makes every assignment slow.
  */
 const currentPath: Record<number, Place> = Object.setPrototypeOf([], null);
+/** The containers along `currentPath`, to tell a cycle from a deep value. */
+const currentContainers: object[] = Object.setPrototypeOf([], null);
 
 type Place = string | number | PathMarker;
 /** A fixed text, or the key of a Map's value, which is only formatted for an error. */
@@ -38,7 +41,7 @@ const ITEM_OF_SET: PathMarker = { text: " (one of its items)" };
  *
  * @param name the value's name in error messages: `message`, as in `message.vote`.
  * @throws TypeError if the value contains a function, a symbol, a typed array or a cycle,
- * RangeError if it has more than `DATA_PARTS_MAX` parts.
+ * RangeError if it is too large or too deep: see `markAsDataLimit`.
  */
 export function copyData(value: Data, name = "the value"): Data {
   if (typeof value === "string" || typeof value === "number") return value;
@@ -54,7 +57,10 @@ export function copyData(value: Data, name = "the value"): Data {
   } catch (error) {
     // Create the error here and not inside the recursion: stack traces are limited to the innermost
     // calls, and must include the program's line.
-    throw error instanceof NotData ? new error.type(error.message) : error;
+    if (!(error instanceof NotData)) throw error;
+    throw error.isLimit
+      ? markAsDataLimit(new RangeError(error.message))
+      : new TypeError(error.message);
   }
 }
 
@@ -65,10 +71,7 @@ export function countCopiedParts(): number {
 
 /** Thrown for a value that cannot be copied. `copyData` turns it into an ordinary error. */
 class NotData {
-  constructor(
-    readonly message: string,
-    readonly type: typeof TypeError | typeof RangeError = TypeError,
-  ) {}
+  constructor(readonly message: string, readonly isLimit = false) {}
 }
 
 /**
@@ -107,11 +110,8 @@ function formatLookup(key: Data): string {
 }
 
 function copyObject(value: object, depth: number): Data {
-  if (depth > DATA_DEPTH_MAX) {
-    throw new NotData(
-      `${formatPath(depth)} is nested deeper than ${DATA_DEPTH_MAX} levels, or refers to itself`,
-    );
-  }
+  currentContainers[depth] = value;
+  if (depth > DATA_DEPTH_MAX) throw createTooDeepError(depth);
   if (--partsLeftToCopy < 0) throw createTooManyPartsError();
   if (Array.isArray(value)) return copyArray(value, depth);
   const prototype = Object.getPrototypeOf(value);
@@ -121,9 +121,16 @@ function copyObject(value: object, depth: number): Data {
   return copyFields(value, depth);
 }
 
+function createTooDeepError(depth: number): NotData {
+  const path = formatPath(depth);
+  const isCycle = new Set(Array.from(currentContainers)).size <= depth;
+  if (isCycle) return new NotData(`${path} refers to itself`);
+  return new NotData(`${path} is nested deeper than ${DATA_DEPTH_MAX} levels`, true);
+}
+
 function createTooManyPartsError(): NotData {
   const message = `${rootName} has more than ${DATA_PARTS_MAX} parts: send or save less at once`;
-  return new NotData(message, RangeError);
+  return new NotData(message, true);
 }
 
 function copyArray(value: readonly Data[], depth: number): Data[] {

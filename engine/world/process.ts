@@ -1,5 +1,6 @@
 import type { Context, Data, Effect, Node, NodeId } from "../types.ts";
 import { copyData } from "./copy_data.ts";
+import { markAsDataLimit } from "./data_limit.ts";
 import type { Random } from "./random.ts";
 
 /** Maximum number of effects of one handler. More indicates an endless loop. */
@@ -148,9 +149,8 @@ function freezeWithMethods(context: Context): Context {
 
 function addEffect(effects: Effect[], effect: Effect): void {
   if (effects.length >= EFFECTS_PER_HANDLER_MAX) {
-    throw new RangeError(
-      `One handler may send, save and set at most ${EFFECTS_PER_HANDLER_MAX} things`,
-    );
+    const message = `one handler may send, save and set at most ${EFFECTS_PER_HANDLER_MAX} things`;
+    throw markAsDataLimit(new RangeError(message));
   }
   effects.push(effect);
 }

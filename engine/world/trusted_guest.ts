@@ -1,3 +1,4 @@
+import { createDataLimitError, isDataLimit } from "./data_limit.ts";
 import type { Exports, Guest } from "./guest.ts";
 
 /**
@@ -10,7 +11,13 @@ export function trustedGuest(evaluate: () => Exports, source = ""): Guest {
     instantiate: () => evaluate(),
     enter() {},
     leave() {},
-    explain: (thrown) =>
-      thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown),
+    explain(thrown) {
+      if (isDataLimit(thrown)) throw createDataLimitError((thrown as Error).message);
+      return describeThrown(thrown);
+    },
   };
+}
+
+export function describeThrown(thrown: unknown): string {
+  return thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
 }

@@ -1,9 +1,10 @@
 import type { Data } from "@/engine/types.ts";
 import { DATA_DEPTH_MAX } from "@/engine/world/copy_data.ts";
+import { markAsDataLimit } from "@/engine/world/data_limit.ts";
 import { addTypeLabel, readTypeLabel } from "@/engine/world/foreign.ts";
 import { Aliases } from "./aliases.ts";
 import type { Pointer } from "./c_api.ts";
-import { NotDataError } from "./errors.ts";
+import { NotDataError, TooLargeError } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
 import { REFUSAL } from "./refusal.ts";
 import { hasExtras, hasKind, type PlainObject, type Shape, type Shapes } from "./shapes.ts";
@@ -39,6 +40,8 @@ export class DataReader extends ValueReader {
   readonly #aliases = new Aliases();
   /** Objects that were made for this value. They are held, so that no other gets their address. */
   readonly #temporaries: Pointer[] = [];
+  /** The object that is being read at each depth, to tell a cycle from a deep value. */
+  readonly #containers = new Uint32Array(DATA_DEPTH_MAX + 2);
 
   constructor(python: Interpreter, shapes: Shapes) {
     super(python);
@@ -61,6 +64,7 @@ export class DataReader extends ValueReader {
       this.begin();
       return this.readValue(pointer, 0) as Data;
     } catch (error) {
+      if (error instanceof TooLargeError) throw markAsDataLimit(error);
       throw error instanceof Refusal ? this.#explain(error, pointer, name) : error;
     } finally {
       this.#aliases.clear();
@@ -91,9 +95,11 @@ export class DataReader extends ValueReader {
 
   protected readObject(pointer: Pointer, type: Pointer, depth: number): unknown {
     const { types } = this;
+    this.#containers[depth] = pointer;
     if (depth > DATA_DEPTH_MAX) {
-      const reason = `refers to itself, or is nested deeper than ${DATA_DEPTH_MAX} levels`;
-      throw new Refusal(reason, pointer);
+      const isCycle = new Set(this.#containers.subarray(1)).size < depth;
+      if (isCycle) throw new Refusal("refers to itself", pointer);
+      throw new TooLargeError(`a value is nested deeper than ${DATA_DEPTH_MAX} levels`);
     }
     const shape = this.#shapes.ofType(type);
     if (shape !== undefined) {

@@ -1,11 +1,12 @@
 import type { Data } from "@/engine/types.ts";
+import { isDataLimit } from "@/engine/world/data_limit.ts";
 import { LimitExceededError } from "@/engine/world/guest.ts";
 import { LibraryRandom } from "../../library_random.ts";
 import { translateText } from "../translate.ts";
 import type { Pointer } from "./c_api.ts";
 import { type DataReader, toObject } from "./data_reader.ts";
 import type { DataWriter } from "./data_writer.ts";
-import { findException, isStackOverflow, NotDataError } from "./errors.ts";
+import { findException, isStackOverflow, NotDataError, StopError } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
 import type { LoadedProgram, Signature, Use } from "./load_program.ts";
 
@@ -120,6 +121,7 @@ export class EngineCalls {
   /** @param translate for the message of a context, which is written for TypeScript. */
   #raise(error: Error, translate = (message: string) => message): Pointer {
     if (findException(error) !== undefined) return this.#python.raiseAgain();
+    if (isDataLimit(error)) throw new StopError("output", translate(error.message));
     const type = error instanceof RangeError ? "ValueError" : "TypeError";
     return this.#python.raise(type, translate(error.message));
   }

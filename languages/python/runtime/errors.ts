@@ -1,4 +1,5 @@
 import type { SourcePosition } from "@/engine/types.ts";
+import { createDataLimitError } from "@/engine/world/data_limit.ts";
 import { type Limit, LimitExceededError } from "@/engine/world/guest.ts";
 import { MEMORY_BYTES_MAX, OutOfMemoryError } from "./machine.ts";
 
@@ -34,10 +35,14 @@ export function findException(thrown: unknown): PythonException | undefined {
 /** A value cannot cross between Python and the engine. Python sees a TypeError. */
 export class NotDataError extends TypeError {}
 
+/** A value is too large to leave Python. */
+export class TooLargeError extends NotDataError {}
+
 /** Thrown through Python by the host's functions, so that no `except` can catch it. */
 export class StopError extends Error {
-  constructor(readonly limit: Limit) {
-    super(limit);
+  /** @param problem for the limit "output": the value, and what is wrong with it. */
+  constructor(readonly limit: Limit, problem: string = limit) {
+    super(problem);
   }
 }
 
@@ -53,6 +58,7 @@ export function toLimitError(
   line: number | undefined,
 ): LimitExceededError {
   const limit = findLimit(error, hasFuel);
+  if (limit === "output") return createDataLimitError((error as StopError).message, line);
   const where = line === undefined ? "" : ` in line ${line}`;
   const message = limit === undefined
     ? `Python stopped${where}: ${error instanceof Error ? error.message : "it crashed"}.`

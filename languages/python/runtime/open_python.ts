@@ -1,3 +1,4 @@
+import { createDataLimitError, isDataLimit } from "@/engine/world/data_limit.ts";
 import { ForeignObject } from "@/engine/world/foreign.ts";
 import { type Exports, type Guest, LimitExceededError } from "@/engine/world/guest.ts";
 import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
@@ -117,6 +118,7 @@ function createGuest(program: RestartingProgram, listeners: ProgramListeners): G
     leave: () => program.running.leave(),
     explain(thrown) {
       if (thrown instanceof LimitExceededError) throw thrown;
+      if (isDataLimit(thrown)) throw createDataLimitError((thrown as Error).message);
       const description = describeException(thrown);
       program.hasMetRefusal ||= isAboutRefusal(description);
       return description;

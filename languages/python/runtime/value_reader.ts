@@ -1,7 +1,7 @@
 import { DATA_PARTS_MAX } from "@/engine/world/copy_data.ts";
 import { addTypeLabel } from "@/engine/world/foreign.ts";
 import { OFFSET, type Pointer } from "./c_api.ts";
-import { NotDataError } from "./errors.ts";
+import { TooLargeError } from "./errors.ts";
 import type { Interpreter } from "./interpreter.ts";
 
 /**
@@ -156,7 +156,7 @@ export abstract class ValueReader {
     const { strings } = python;
     const length = strings.measure(pointer);
     if (length > STRING_LENGTH_MAX) {
-      throw new NotDataError(`A string has more than ${STRING_LENGTH_MAX} characters`);
+      throw new TooLargeError(`a string has more than ${STRING_LENGTH_MAX} characters`);
     }
     python.charge(Math.floor(length / CHARACTERS_PER_PART));
     const text = strings.read(pointer);
@@ -182,9 +182,9 @@ export abstract class ValueReader {
   }
 }
 
-function createTooLargeError(): NotDataError {
-  return new NotDataError(
-    `A value has more than ${DATA_PARTS_MAX} parts, or more than ${READ_MAX.values} keys and ` +
+function createTooLargeError(): TooLargeError {
+  return new TooLargeError(
+    `a value has more than ${DATA_PARTS_MAX} parts, or more than ${READ_MAX.values} keys and ` +
       "values: use less at once",
   );
 }

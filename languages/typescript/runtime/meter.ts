@@ -1,3 +1,4 @@
+import { createDataLimitError, isDataLimit } from "@/engine/world/data_limit.ts";
 import { type Limit, LimitExceededError } from "@/engine/world/guest.ts";
 import { readOwn } from "./probe/value_describer.ts";
 import type { Realm } from "./realm.ts";
@@ -45,6 +46,8 @@ export class Meter {
   #exceededLimit: Limit | undefined;
   /** The line at which the program exceeded the limit, if known. */
   #limitLine: number | undefined;
+  /** The error that reported the limit. */
+  #limitError: unknown;
   readonly #errors: ErrorReader;
   readonly #onLine: (line: number) => void;
 
@@ -82,6 +85,7 @@ export class Meter {
     this.fuel = FUEL_PER_CALL;
     if (limit === undefined) return;
     const line = this.#limitLine;
+    if (limit === "output") throw createDataLimitError((this.#limitError as Error).message, line);
     const position = line === undefined ? undefined : { line };
     throw new LimitExceededError(limit, describeLimit(limit, line), position);
   }
@@ -131,11 +135,11 @@ export class Meter {
   }
 
   /**
-   * Records a limit as exceeded if the error means that the JavaScript engine hit one of its own
-   * limits.
+   * Records a limit as exceeded if the error means that the simulator or the JavaScript engine hit
+   * one of its own limits.
    */
   recordEngineLimit(error: unknown): void {
-    const limit = findEngineLimit(error);
+    const limit = isDataLimit(error) ? "output" : findEngineLimit(error);
     if (limit !== undefined) this.#recordExceededLimit(limit, error);
   }
 
@@ -229,6 +233,7 @@ export class Meter {
   #recordExceededLimit(limit: Limit, error: unknown): void {
     if (this.#exceededLimit === undefined) {
       this.#exceededLimit = limit;
+      this.#limitError = error;
       this.#limitLine = this.findLine(error);
     }
     this.fuel = -1;

@@ -473,8 +473,9 @@ function toGradingResult(outcome: VerifiedOutcome): GradingResult {
       return { ...emptyResult, verdict: kind, reason, position };
     }
     case "ran out": {
-      const { kind, reason, keptChecks: checks } = outcome;
-      return { ...emptyResult, verdict: checks ? "failed" : kind, reason, checks: checks ?? [] };
+      const { kind, reason, position, keptChecks: checks } = outcome;
+      if (checks !== undefined) return { ...emptyResult, verdict: "failed", reason, checks };
+      return { ...emptyResult, verdict: kind, reason, position };
     }
     case "stopped":
       throw new GradingAbortedError("postponed", "Grading stopped after a first look");
