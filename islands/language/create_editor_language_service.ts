@@ -1,4 +1,5 @@
 import type ts from "typescript";
+import { TYPESCRIPT_INVISIBLES } from "@/languages/invisible_characters.ts";
 import type {
   CompletionItem,
   Definition,
@@ -9,6 +10,7 @@ import type {
   SymbolDescription,
 } from "./protocol.ts";
 import { API_FILE_PATH, createLanguageHost, PROGRAM_FILE_PATH } from "./create_language_host.ts";
+import { diagnoseInvisibleCharacter } from "./diagnose_invisible_character.ts";
 import { dropAnnotationErrors } from "./drop_annotation_errors.ts";
 import { explainUnknownType } from "./explain_unknown_type.ts";
 import { findIneffectiveCode } from "./find_ineffective_code.ts";
@@ -43,7 +45,8 @@ export function createEditorLanguageService(
   const answers: {
     [Kind in LanguageQuestion["kind"]]: (question: never) => LanguageAnswers[Kind];
   } = {
-    diagnose: () => diagnose(context),
+    diagnose: ({ source }: { source: string }) =>
+      diagnoseInvisibleCharacter(source, TYPESCRIPT_INVISIBLES) ?? diagnose(context),
     complete({ source, offset }: { source: string; offset: number }) {
       const items = listCompletions(service, offset);
       if (!items.some(({ kind }) => kind === "string")) return items;

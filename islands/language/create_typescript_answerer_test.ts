@@ -22,3 +22,17 @@ export const globals = [console, structuredClone<Time>(performance.now())];`;
 
   assert.deepEqual(problems, []);
 });
+
+Deno.test("createTypeScriptAnswerer() names a zero-width space, which TypeScript skips", async () => {
+  const answer = createTypeScriptAnswerer({
+    typescript: () => Promise.resolve(typescript),
+    library: () => Promise.resolve({}),
+    types: {},
+  });
+  const question = { kind: "diagnose", source: 'export const a = \u200b"\u200b";' } as const;
+
+  const [problem, ...others] = await answer({ id: 1, slug: "clock", question });
+
+  assert.deepEqual([problem.from, problem.to, others], [17, 18, []]);
+  assert.match(problem.message, /U\+200B \(zero-width space\)/);
+});

@@ -20,7 +20,7 @@ const ENGINE_TYPES = "engine/types.ts";
  */
 export const bundleTypeChecker: BuildStep = {
   name: "language",
-  sources: ["islands/language", "lib", "languages/typescript", "engine"],
+  sources: ["islands/language", "lib", "languages", "engine"],
 
   async run(root) {
     const pyrightChunk = await copyPyright(root);

@@ -1,3 +1,5 @@
+import { PYTHON_INVISIBLES } from "@/languages/invisible_characters.ts";
+import { diagnoseInvisibleCharacter } from "../diagnose_invisible_character.ts";
 import { joinWrappedLines } from "../join_wrapped_lines.ts";
 import type {
   Answerer,
@@ -87,7 +89,10 @@ function answer(
   const { source } = question;
   pyright.write(API_FILE, api);
   pyright.write(PROGRAM_FILE, source);
-  if (question.kind === "diagnose") return diagnose(pyright, PROGRAM_FILE, source);
+  if (question.kind === "diagnose") {
+    const problems = diagnoseInvisibleCharacter(source, PYTHON_INVISIBLES);
+    return problems ? Promise.resolve(problems) : diagnose(pyright, PROGRAM_FILE, source);
+  }
   const place = { pyright, source, offset: question.offset };
   switch (question.kind) {
     case "complete":

@@ -1,3 +1,4 @@
+import { nameInvisibleCharacters, PYTHON_INVISIBLES } from "@/languages/invisible_characters.ts";
 import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Program } from "../../language.ts";
 import type { Pointer } from "./c_api.ts";
@@ -60,11 +61,13 @@ export function compileProgram(
 ): void {
   const { strings } = python;
   meter.guard(() => python.run("load_api", strings.write(api)), COMPILE_FUEL);
-  try {
-    meter.guard(() => python.run("compile_program", strings.write(source)), COMPILE_FUEL);
-  } catch (error) {
-    throw toLoadError(error);
-  }
+  nameInvisibleCharacters(source, PYTHON_INVISIBLES, () => {
+    try {
+      meter.guard(() => python.run("compile_program", strings.write(source)), COMPILE_FUEL);
+    } catch (error) {
+      throw toLoadError(error);
+    }
+  });
 }
 
 /**

@@ -9,6 +9,10 @@ import { findRefusals } from "./find_refusals.ts";
 import { findStateAccess, listTopLevelNames } from "./find_state_access.ts";
 import { instrument, type InstrumentOptions } from "./instrument.ts";
 import { isStateless } from "./is_stateless.ts";
+import {
+  nameInvisibleCharacters,
+  TYPESCRIPT_INVISIBLES,
+} from "@/languages/invisible_characters.ts";
 import { createSyntaxError, LoadError } from "@/languages/load_error.ts";
 import type { Probe } from "@/languages/probe.ts";
 import { attachProbe } from "./probe/attach_probe.ts";
@@ -49,7 +53,11 @@ export interface PreparedProgram {
  */
 export function prepare(source: string, options?: PrepareOptions): PreparedProgram {
   try {
-    return prepareText(source, options);
+    return nameInvisibleCharacters(
+      source,
+      TYPESCRIPT_INVISIBLES,
+      () => prepareText(source, options),
+    );
   } catch (error) {
     // All steps walk the syntax tree recursively, so a very deep tree overflows the stack.
     if (!(error instanceof GuestError) && isTooDeep(error)) {
