@@ -28,7 +28,8 @@ export const DATA_DEPTH_MAX = 250;
 /** Any JSON that is flat enough. The length of the JSON text limits its size. */
 export const DATA: Shape = v.custom((value) => isFlat(value, DATA_DEPTH_MAX), "is too deep");
 
-function isFlat(value: unknown, levelsLeft: number): boolean {
+/** Returns whether JSON data is nested at most this many levels deep. */
+export function isFlat(value: unknown, levelsLeft: number): boolean {
   if (typeof value !== "object" || value === null) return levelsLeft >= 0;
   return levelsLeft >= 0 && Object.values(value).every((part) => isFlat(part, levelsLeft - 1));
 }

@@ -1,6 +1,8 @@
 /** The progress that an account keeps for its browsers. Only the learner ever sees it. */
 import { isWarmUpKey, removeTexts } from "@/lib/progress_texts.ts";
+import { isFlat } from "@/lib/shapes.ts";
 import {
+  findNews,
   listValues,
   measureProgress,
   mergeProgress,
@@ -18,6 +20,8 @@ import { addDraftTexts, saveEntryTexts } from "./entry_texts.ts";
 
 /** A page saves at most once a second. */
 const SAVE_RATE = { name: "progress", burst: 120, perMinute: 60 };
+/** Maximum nesting of one value. Those that pages save have three levels at most. */
+const VALUE_DEPTH_MAX = 20;
 
 export interface ProgressService {
   /** Returns the marks and numbers. */
@@ -48,6 +52,7 @@ export function createProgressService(db: Database, limits: RateLimiter): Progre
       }
       await inTransaction(db, async (transaction) => {
         const marks = await readProgress(transaction, learnerId);
+        assertFlat(findNews(changes, marks));
         if (withTexts) await saveEntryTexts(transaction, learnerId, { marks, changes });
         const merged = mergeProgress(marks, removeTexts(changes));
         if (measureProgress(merged) > PROGRESS_BYTES_MAX) {
@@ -62,6 +67,13 @@ export function createProgressService(db: Database, limits: RateLimiter): Progre
       });
     },
   };
+}
+
+function assertFlat(progress: SyncedProgress): void {
+  const values = Object.values(listValues(progress));
+  if (values.every((json) => isFlat(JSON.parse(json), VALUE_DEPTH_MAX))) return;
+  const message = `A value is nested more than ${VALUE_DEPTH_MAX} levels deep. Send a flatter one.`;
+  throw new RequestError(413, "too-large", message);
 }
 
 /** Adds the progress of one account to that of another, as part of a transaction. */

@@ -55,6 +55,11 @@ const UNKNOWN_PASSKEY_ERROR: AuthError = {
   message: "No account here has this passkey: it was removed, or belongs to another site.",
 };
 
+const PASSKEYS_MAX = 20;
+const TOO_MANY_PASSKEYS_ERROR: AuthError = {
+  message: `An account can have at most ${PASSKEYS_MAX} passkeys. Remove one, and try again.`,
+};
+
 const EXPIRED_CHALLENGE_ERROR: AuthError = { message: "This took too long. Please try again." };
 
 /**
@@ -101,12 +106,10 @@ export function createPasskeyService(db: Database, now: () => number = Date.now)
       const public_key = credential.publicKey.toBase64({ alphabet: "base64url" });
       const times = { created_at: nowIso(), used_at: null };
       const passkey = { id, learner_id: learner.id, name: browser, public_key, counter, ...times };
-      return await inTransaction(db, async (transaction) => {
-        if (await findPasskey(transaction, passkey.id) !== undefined) return REJECTED_PASSKEY_ERROR;
-        await createAccountIfMissing(transaction, learner, passkey.created_at);
-        await insertPasskey(transaction, passkey);
-        return { id: learner.id, role: learner.role };
-      });
+      return await inTransaction(
+        db,
+        (transaction) => storeNewPasskey(transaction, learner, passkey),
+      );
     },
 
     createSignInOptions: generateSignInOptions,
@@ -134,6 +137,19 @@ export function createPasskeyService(db: Database, now: () => number = Date.now)
       return owner;
     },
   };
+}
+
+async function storeNewPasskey(
+  transaction: Database,
+  learner: Learner,
+  passkey: PasskeyTable,
+): Promise<SignedInLearner | AuthError> {
+  if (await findPasskey(transaction, passkey.id) !== undefined) return REJECTED_PASSKEY_ERROR;
+  const { length } = await listPasskeys(transaction, learner.id);
+  if (length >= PASSKEYS_MAX) return TOO_MANY_PASSKEYS_ERROR;
+  await createAccountIfMissing(transaction, learner, passkey.created_at);
+  await insertPasskey(transaction, passkey);
+  return { id: learner.id, role: learner.role };
 }
 
 export async function insertPasskey(db: Database, passkey: PasskeyTable): Promise<void> {

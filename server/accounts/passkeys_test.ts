@@ -73,6 +73,20 @@ Deno.test("Passkeys.add() rejects keys whose id is too long for the index", () =
     assert.ok("message" in await add("eve", 60_000));
   }));
 
+Deno.test("Passkeys.add() keeps at most 20 keys for an account", () =>
+  withDatabase(async (db) => {
+    const passkeys = createPasskeyService(db);
+    const add = async (hasAccount: boolean) => {
+      const { challenge } = await passkeys.createRegistrationOptions(ADA, SITE);
+      const response = await (await makeAuthenticator(SITE.origin)).create({ challenge });
+      return await passkeys.add({ ...ADA, hasAccount }, { response, challenge, site: SITE }, "x");
+    };
+
+    for (let count = 0; count < 20; count++) assert.ok("id" in await add(count > 0));
+
+    assert.match(JSON.stringify(await add(true)), /at most 20 passkeys/);
+  }));
+
 Deno.test("Passkeys requests discoverable keys for the site's domain, with user verification", () =>
   withDatabase(async (db) => {
     const passkeys = createPasskeyService(db);

@@ -1,5 +1,9 @@
+import { COHORT_PEOPLE_MAX } from "@/server/classes/roster/people_limit.ts";
 import { SECTIONS_MAX } from "@/server/classes/sections/section_name.ts";
 import type { ArchiveLine } from "./archive_line.ts";
+
+/** Earlier releases had no limit on a class's size, and their classes must still fit. */
+const PEOPLE_MAX = 2 * COHORT_PEOPLE_MAX;
 
 /**
  * Returns a function that checks an archive's lines, in order: ids must be unique, and references
@@ -33,6 +37,12 @@ export function createReferenceChecker(): (line: ArchiveLine) => string | undefi
     if (section !== undefined) sections.add(section);
     if (sections.size > SECTIONS_MAX) return `a class can have at most ${SECTIONS_MAX} sections`;
   };
+  let peopleCount = 0;
+  const countPerson = (isNew: boolean) => {
+    if (isNew && ++peopleCount > PEOPLE_MAX) {
+      return `an archive can have at most ${PEOPLE_MAX.toLocaleString("en")} people`;
+    }
+  };
   return (line) => {
     switch (line.kind) {
       case "exercise":
@@ -41,9 +51,10 @@ export function createReferenceChecker(): (line: ArchiveLine) => string | undefi
       case "section time":
         return refer("due time", line.slug) ?? define("due time", `${line.slug}, ${line.section}`);
       case "member":
-        return define("member", line.id) ?? countSection(line.section);
+        return define("member", line.id) ?? countSection(line.section) ?? countPerson(true);
       case "place":
         return define("roster entry", line.id) ?? countSection(line.section) ??
+          countPerson(line.member === null) ??
           refer("member", line.member, ...line.separatedMembers ?? []);
       case "submission":
         return define("submission", line.id) ?? refer("member", line.member);

@@ -1,8 +1,11 @@
+import { HttpError } from "fresh";
 import type { Selectable } from "kysely";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { AnnouncementTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
+import { assertWithinRate } from "@/server/http/rate_limiter.ts";
+import type { CommonServices } from "@/server/learners/request_context.ts";
 import { authorName } from "@/server/people/author_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
 import { newId } from "../new_id.ts";
@@ -21,6 +24,30 @@ export type NewAnnouncement = AnnouncementAudience & Pick<AnnouncementTable, "ti
 
 /** Page that shows announcements. */
 export const NOTIFICATIONS_PATH = "/notifications";
+
+/** Maximum number of announcements that a cohort keeps, including those to chosen people. */
+export const ANNOUNCEMENTS_MAX = 1_000;
+const SENDING_RATE = { name: "announcements", burst: 30, perMinute: 2 };
+
+/**
+ * Counts an announcement against the limits of its cohort and its sender.
+ *
+ * @throws HttpError or RequestError if it must not be sent.
+ */
+export async function countAnnouncement(
+  { db, limits }: Pick<CommonServices, "db" | "limits">,
+  cohortId: string,
+  actorId: string,
+): Promise<void> {
+  const { count } = await db.selectFrom("announcements").where("cohort_id", "=", cohortId)
+    .select(db.fn.countAll().as("count")).executeTakeFirstOrThrow();
+  if (Number(count) >= ANNOUNCEMENTS_MAX) {
+    const message = `A class keeps at most ${ANNOUNCEMENTS_MAX.toLocaleString("en")} ` +
+      "announcements. Delete old ones, and then send this one again.";
+    throw new HttpError(422, message);
+  }
+  await assertWithinRate(limits, SENDING_RATE, actorId);
+}
 
 /** Sends an announcement to members of a cohort. */
 export async function sendAnnouncement(

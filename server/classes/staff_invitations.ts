@@ -1,9 +1,11 @@
 /** Links that each make one person an assistant of a cohort. */
+import { HttpError } from "fresh";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 
 export const INVITATION_DAYS = 14;
+const OPEN_INVITATIONS_MAX = 100;
 
 export interface Invitation {
   readonly code: string;
@@ -28,12 +30,19 @@ export async function listInvitations(
     .execute();
 }
 
+/** @throws HttpError 422 if the cohort has too many unused invitations. */
 export async function createInvitation(
   db: Database,
   cohortId: string,
   actorId: string,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
+    const { length } = await listInvitations(transaction, "cohort_id", cohortId);
+    if (length >= OPEN_INVITATIONS_MAX) {
+      const message = `A class can have at most ${OPEN_INVITATIONS_MAX} unused invitations. ` +
+        "Use or revoke one first.";
+      throw new HttpError(422, message);
+    }
     await transaction.insertInto("staff_invitations").values({
       cohort_id: cohortId,
       code: crypto.getRandomValues(new Uint8Array(18)).toBase64({ alphabet: "base64url" }),

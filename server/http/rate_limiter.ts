@@ -1,6 +1,8 @@
 import { sql } from "kysely";
+import { formatRetryDelay } from "@/lib/format_retry_delay.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { commitWithoutSync } from "@/server/db/commit_without_sync.ts";
+import { RequestError } from "./request_error.ts";
 import { openSigner, type Signer } from "./signer.ts";
 
 /** A rate limit: `burst` attempts at once, then `perMinute` attempts per minute. */
@@ -92,6 +94,22 @@ export function createRateLimiter({ db, dataDir, now = Date.now }: {
       return toSeconds(waitUs);
     },
   };
+}
+
+/**
+ * Counts an attempt. The name of the limit must fit into "Too many …".
+ *
+ * @throws RequestError with status 429 if there are too many.
+ */
+export async function assertWithinRate(
+  limits: RateLimiter,
+  limit: NamedRateLimit,
+  key: string,
+): Promise<void> {
+  const retryAfterSeconds = await limits.take(limit, key);
+  if (retryAfterSeconds === 0) return;
+  const message = `Too many ${limit.name}. Try again ${formatRetryDelay(retryAfterSeconds)}.`;
+  throw new RequestError(429, "too-many", message, retryAfterSeconds);
 }
 
 /**

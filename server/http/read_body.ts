@@ -2,6 +2,7 @@ import { Buffer } from "node:buffer";
 import { HttpError } from "fresh";
 import { FORM_KEY_FIELD } from "@/lib/form_key.ts";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
+import { DATA_DEPTH_MAX, isFlat } from "@/lib/shapes.ts";
 import { createMultipartParser, keepBoundariesWhole } from "./multipart.ts";
 
 /**
@@ -15,6 +16,9 @@ export const BODY_BYTES_MAX = 8 * SOURCE_BYTES_MAX;
  * half a million is a denial of service.
  */
 const FIELDS_MAX = 10_000;
+
+/** Maximum nesting of a JSON body: a program's data, and the fields around it. */
+const JSON_DEPTH_MAX = DATA_DEPTH_MAX + 50;
 
 /** Room for the boundaries and headers that a form adds to an uploaded file. */
 const UPLOAD_OVERHEAD_BYTES = 16 * 1024;
@@ -118,7 +122,12 @@ export async function readJsonBody(
   if (readMediaType(request) !== "application/json") {
     throw new HttpError(415, "Send JSON as application/json.");
   }
-  const bytes = await readBody(request, bytesMax, BODY_TIMEOUT_MS);
+  const fields = parseJson(await readBody(request, bytesMax, BODY_TIMEOUT_MS));
+  if (isFlat(fields, JSON_DEPTH_MAX)) return fields;
+  throw new HttpError(400, `The JSON is nested too deeply: the limit is ${JSON_DEPTH_MAX} levels.`);
+}
+
+function parseJson(bytes: Uint8Array): Record<string, unknown> {
   try {
     return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)) ?? {};
   } catch {

@@ -1,6 +1,7 @@
 import type { Context } from "fresh";
 import type { Database, SignInMethod } from "@/server/db/schema.ts";
 import type { ClientInfo } from "@/server/http/client_info.ts";
+import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import type { TicketService } from "@/server/http/tickets.ts";
 import type { Role } from "../roles.ts";
 
@@ -18,6 +19,7 @@ export type RequestContext<Services = unknown> = Pick<
 export interface CommonServices {
   readonly db: Database;
   readonly clientInfo: ClientInfo;
+  readonly limits: RateLimiter;
   readonly tickets: TicketService;
   /** Writes a structured line to the log. */
   readonly log: (line: Record<string, unknown>) => void;

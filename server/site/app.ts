@@ -19,6 +19,7 @@ import { errorPages } from "./ErrorPage.tsx";
 import { GuardedApp } from "./guarded_app.ts";
 import { hidePrivateExercises } from "./hide_private_exercises.ts";
 import { isPlatformPage } from "./platform_pages.ts";
+import { limitCostlyRoutes } from "./limit_costly_routes.ts";
 import { logRequests } from "./log_requests.ts";
 import { enforceMembersOnly } from "./members_only.ts";
 import { answerRepeats } from "./repeats/answer_repeats.ts";
@@ -34,7 +35,7 @@ export function createApp(services: Services): App<State> {
     .use(trailingSlashes("never"), receiveSubmissionsFirst())
     .use(identifyLearner, answerRepeats(services), rejectUnknownToken)
     .use(rejectPagesOfOtherAccounts, hidePrivateExercises, servePrivateFiles())
-    .use(enforceAccess, enforceMethods(), enforceMembersOnly)
+    .use(enforceAccess, enforceMethods(), enforceMembersOnly, limitCostlyRoutes)
     .fsRoutes();
 }
 

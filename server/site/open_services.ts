@@ -55,6 +55,7 @@ export async function openServices(settings: Settings, database?: Database): Pro
     .catch((error) => log({ level: "error", event: "cannot-store", error: String(error) }));
   return {
     db,
+    limits,
     grading,
     sendsMail: settings.mail !== undefined,
     isMembersOnly: settings.isMembersOnly,

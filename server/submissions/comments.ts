@@ -1,3 +1,4 @@
+import { HttpError } from "fresh";
 import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { CommentTable, Database } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
@@ -8,12 +9,22 @@ import { newId } from "../new_id.ts";
 
 export type StoredComment = CommentTable & { readonly author: string | null };
 
-/** Adds a comment to a line of a submission, and notifies the learner. */
+const COMMENTS_MAX = 200;
+
+/**
+ * Adds a comment to a line of a submission, and notifies the learner.
+ *
+ * @throws HttpError 422 if the submission has too many.
+ */
 export async function addComment(
   db: Database,
   comment: Pick<CommentTable, "submission_id" | "line" | "text" | "author_id" | "cohort_id">,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
+    if ((await listComments(transaction, comment.submission_id)).length >= COMMENTS_MAX) {
+      const message = `A submission can have at most ${COMMENTS_MAX} comments. Delete one first.`;
+      throw new HttpError(422, message);
+    }
     const id = newId();
     await transaction.insertInto("remarks")
       .values({ id, ...comment, created_at: new Date().toISOString() })

@@ -168,6 +168,7 @@ export async function withFakeSite(body: (site: FakeSite) => Promise<void>): Pro
     const limits = createRateLimiter({ db, dataDir, now: () => FAKE_TIME_MS });
     const services: Services = {
       db,
+      limits,
       grading,
       sessions,
       sendsMail: false,

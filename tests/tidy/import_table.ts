@@ -126,6 +126,7 @@ const SUBJECTS: Readonly<Record<string, readonly string[] | "all">> = {
     "roster/members.ts",
     "roster/open_claims.ts",
     "roster/own_claims.ts",
+    "roster/people_limit.ts",
     "roster/roster.ts",
     "roster/roster_entries.ts",
     "roster/staff_members.ts",

@@ -2,7 +2,7 @@ import { TextField } from "@/components/Field.tsx";
 import { hasRandomName, storeStaffName } from "@/server/learners/StaffNameField.tsx";
 import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { AnnouncementFields, findMessageError, readMessageDraft } from "../AnnouncementFields.tsx";
-import { sendAnnouncement } from "../announcements.ts";
+import { countAnnouncement, sendAnnouncement } from "../announcements.ts";
 import { actorIdOf } from "../load_cohort.ts";
 import type { Person } from "../roster/list_people.ts";
 import type { ActionOutcome, ActionRequest } from "./action_request.ts";
@@ -18,7 +18,11 @@ export async function runWriteAction(request: ActionRequest): Promise<ActionOutc
   if (step === "save") {
     error = learnerIds.length === 0
       ? "Nothing was sent, because none of these people has joined. Write to them by e-mail."
-      : findMessageError(draft) ?? await storeStaffName(ctx, readField);
+      : findMessageError(draft);
+  }
+  if (step === "save" && error === undefined) {
+    await countAnnouncement(ctx.state.services, cohort.id, actorIdOf(ctx));
+    error = await storeStaffName(ctx, readField);
   }
   if (step === "save" && error === undefined) {
     const { title, text } = draft;

@@ -9,6 +9,12 @@ import { leaveGradesToEntry } from "../grades/roster_grades.ts";
 import { refreshStandings } from "../grades/standings.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { isEmailAddress, normalizeEmail } from "@/server/learners/email_address.ts";
+import {
+  assertPeopleLimit,
+  COHORT_PEOPLE_MAX,
+  countCohortPeople,
+  FULL_COHORT_MESSAGE,
+} from "./people_limit.ts";
 import { IS_STAFF_MEMBER, isStaffOfCohort } from "./staff_members.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
@@ -61,7 +67,11 @@ export async function findJoinRefusal(
       'see, open the class and choose "View as student".';
   }
   if (await isRemoved(db, { cohortId, learnerId })) return REMOVED_MESSAGE;
-  if (entry === undefined || entry.learnerId === learnerId) return undefined;
+  if (entry === undefined) {
+    const isFull = await countCohortPeople(db, cohortId) >= COHORT_PEOPLE_MAX;
+    return isFull && !await isMember(db, cohortId, learnerId) ? FULL_COHORT_MESSAGE : undefined;
+  }
+  if (entry.learnerId === learnerId) return undefined;
   if (entry.learnerId !== null) return USED_LINK_MESSAGE;
   const ownEntry = await findEntryOfMember(db, { cohortId, learnerId });
   return ownEntry && `This link is for ${entry.name}, but this account is on the class list as ` +
@@ -128,6 +138,7 @@ export async function updateMembership(
  *
  * @param claim links the new member to their roster entry. Not called if the learner is already a
  * member.
+ * @throws HttpError if the cohort is full, and the learner has no entry in it.
  */
 export async function addMember(
   transaction: Database,
@@ -140,8 +151,12 @@ export async function addMember(
     .onConflict((conflict) => conflict.columns(["cohort_id", "learner_id"]).doNothing())
     .executeTakeFirst();
   if (Number(insertion.numInsertedOrUpdatedRows ?? 0) === 0) return;
+  const countBefore = await countCohortPeople(transaction, cohortId) - 1;
   await excludeEarlierWork(transaction, { cohortId, learnerId }, joinedAt);
   await claim();
+  if (countBefore >= COHORT_PEOPLE_MAX) {
+    assertPeopleLimit(countBefore, await countCohortPeople(transaction, cohortId));
+  }
   await recordAudit(transaction, {
     actorId: learnerId,
     action: "member.add",

@@ -14,6 +14,7 @@ import {
   studentNumberKey,
 } from "./match_people.ts";
 import { linkVerifiedMembers } from "./link_entries.ts";
+import { assertPeopleLimit, countCohortPeople } from "./people_limit.ts";
 import { revokePersonalLink } from "./personal_links.ts";
 import { assertSectionCount } from "../sections/change_sections.ts";
 import {
@@ -192,6 +193,9 @@ async function createImportPlan(
     return row === undefined ? planNewEntry(entry, index) : planKnownEntry(entry, row, index);
   });
   await giveWay();
+  const added = plannedEntries.filter(({ change }) => change === "new").map(({ row }) => row);
+  const peopleCount = await countCohortPeople(db, cohortId);
+  assertPeopleLimit(peopleCount, peopleCount + added.length);
   const sections = new Map(rows.map(({ id, section }) => [id, section]));
   return {
     entries: plannedEntries.map(({ row, ...planned }) => {
@@ -204,7 +208,7 @@ async function createImportPlan(
         ...nameKey(row.name) !== nameKey(planned.entry.name) && { knownName: row.name },
       };
     }),
-    added: plannedEntries.filter(({ change }) => change === "new").map(({ row }) => row),
+    added,
     updated: plannedEntries.filter(({ change }) => change !== "new" && change !== "unchanged").map((
       { row },
     ) => row),

@@ -15,6 +15,7 @@ import {
 } from "@/server/classes/announcement_recipients.ts";
 import {
   type AnnouncementAudience,
+  countAnnouncement,
   listAnnouncements,
   type NewAnnouncement,
   removeAnnouncement,
@@ -82,6 +83,7 @@ export const handler = define.handlers({
         status: 422,
       });
     }
+    await countAnnouncement(ctx.state.services, id, actorIdOf(ctx));
     const error = await storeStaffName(ctx, readField);
     if (error !== undefined) {
       return page(await loadAnnouncementsPage(ctx, { ...draft, error }), { status: 422 });
