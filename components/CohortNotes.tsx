@@ -39,14 +39,17 @@ export function CohortNotes({ notes, grades }: {
       {notes.filter(({ sentences }) => sentences.length > 0).map(({ cohort, sentences }) => (
         <Note key={cohort}>
           <p class="whitespace-pre-line">
-            <span class="font-semibold">{cohort}</span>
+            <bdi class="font-semibold">{cohort}</bdi>
             {`: ${sentences.join(" ")}`}
           </p>
         </Note>
       ))}
       {grades.map(({ cohort, state, score, reason }) => (
         <Note key={cohort}>
-          <p class="font-semibold">{`${cohort}: set by hand to ${state}, ${score} of 100.`}</p>
+          <p class="font-semibold">
+            <bdi>{cohort}</bdi>
+            {`: set by hand to ${state}, ${score} of 100.`}
+          </p>
           <p class="whitespace-pre-line">{reason}</p>
         </Note>
       ))}

@@ -5,6 +5,7 @@
 import { basename } from "node:path";
 import { ROOT } from "@/files/root.ts";
 import { DEFAULT_LANGUAGE, findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
+import { escapeControlCharacters, toPrintableJson } from "@/lib/control_characters.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { GradingAbortedError } from "@/server/submissions/grader/grader.ts";
 import { RequestError } from "@/server/http/request_error.ts";
@@ -72,7 +73,7 @@ async function gradeFile(args: GradeArguments): Promise<number> {
       const verdict = createRejectedVerdict(slug, findLanguageOfFile(file).name, error);
       // The learner must know which of their files was chosen.
       const options = { title, fileName: file === path ? undefined : basename(file) };
-      console.log(JSON.stringify(format === "json" ? verdict : toGradescope(verdict, options)));
+      console.log(toPrintableJson(format === "json" ? verdict : toGradescope(verdict, options)));
     }
     throw error;
   }
@@ -83,7 +84,7 @@ async function gradeFile(args: GradeArguments): Promise<number> {
   else {
     const fileName = basename(file);
     const results = format === "json" ? verdict : toGradescope(verdict, { ...options, fileName });
-    console.log(JSON.stringify(results, null, 2));
+    console.log(toPrintableJson(results, 2));
   }
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
@@ -105,7 +106,7 @@ async function gradeSource(
   const notices: string[] = [];
   const notify = (notice: string) => {
     notices.push(notice);
-    console.error(notice);
+    console.error(escapeControlCharacters(notice));
   };
   const grader = await openLocalGrader(slug, notify);
   try {

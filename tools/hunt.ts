@@ -9,6 +9,7 @@ import { listCorrectPrograms } from "./mutants/correct_programs.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
 import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 
 const HELP = `Hunts for wrong programs that a grader passes, and for right ones that it rejects.
 
@@ -44,7 +45,7 @@ async function hunt(slugs: readonly string[], effort: string, variants: boolean)
       programs: listCorrectPrograms(folders),
       hasVariants: variants,
       survivors: await readSurvivors(folders),
-      print: console.log,
+      print: (line) => console.log(escapeControlCharacters(line)),
     });
   }
   return problemCount === 0 ? 0 : 1;

@@ -19,7 +19,7 @@ import {
   type VerdictHashes,
 } from "./replay/read_failures.ts";
 import { type Rerun, runAgain } from "./replay/run_again.ts";
-import { escapeControlCharacters } from "./terminal/escape_control_characters.ts";
+import { escapeControlCharacters, toPrintableJson } from "@/lib/control_characters.ts";
 import { fitReport } from "./terminal/fit_report.ts";
 import { listCheckParts } from "./terminal/format_checks.ts";
 import { inspectFailure } from "./terminal/inspect_failure.ts";
@@ -72,7 +72,7 @@ async function replayAll(
         ...await runAgain(grader, failure.counterexample, file.language),
       });
     }
-    if (isJson) console.log(JSON.stringify(replays.map(toReport), null, 2));
+    if (isJson) console.log(toPrintableJson(replays.map(toReport), 2));
     else await printReplays(file, replays, isUnfolded);
     return replays.every(({ differsAt }) => differsAt === null) ? 0 : 1;
   } finally {
@@ -122,10 +122,8 @@ async function warnAboutChangedHashes(
   const currentHashes: VerdictHashes = { submission, engine, grader: graders.get(slug) ?? "" };
   for (const name of ["submission", "grader", "engine"] as const) {
     if (hashes[name] === currentHashes[name]) continue;
-    console.error(
-      `The ${name} has changed since the verdict: ${shortenHash(hashes[name])} then, ` +
-        `${shortenHash(currentHashes[name])} now.`,
-    );
+    const change = `${shortenHash(hashes[name])} then, ${shortenHash(currentHashes[name])} now`;
+    console.error(escapeControlCharacters(`The ${name} has changed since the verdict: ${change}.`));
   }
 }
 

@@ -7,6 +7,7 @@ import { ROOT } from "@/files/root.ts";
 import { findLanguageOfFile, type LanguageName } from "@/languages/languages.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { toPrintableJson } from "@/lib/control_characters.ts";
 import { findExerciseFolder } from "./exercise/exercise_folder.ts";
 import { ANY_PROGRAM_FILE, findSubmittedFile } from "./exercise/program_file.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
@@ -100,7 +101,7 @@ async function submitAndWait(
   ]);
   const format = isJson ? undefined : { ...await readFormat(slug, language), isUnfolded, closing };
   const verdict = await awaitAndPrintVerdict(site, submission, format);
-  if (isJson) console.log(JSON.stringify({ ...verdict, submittedAs: owner }, null, 2));
+  if (isJson) console.log(toPrintableJson({ ...verdict, submittedAs: owner }, 2));
   return VERDICT_EXIT_CODES[verdict.verdict];
 }
 

@@ -4,6 +4,7 @@ import { findNextStop, trackAt } from "@/lib/path.ts";
 import { PROGRESS_EVENT } from "../chapter/progress.ts";
 import { watchStorage } from "../owner/watch_storage.ts";
 import { addBrowserMarks, recallServerMarks, saveServerMarks } from "../path/browser_marks.ts";
+import { cleanRenderedText } from "../clean_rendered_text.ts";
 import { supportTranslation } from "../translation/support_translation.ts";
 import { addBrowserResults } from "./add_browser_results.ts";
 import { Contents } from "./Contents.tsx";
@@ -20,6 +21,7 @@ export function showContents(root: HTMLElement, contents: ContentsData): void {
     render([h(Contents, props), h(DeleteProgress, null)], root);
   };
   supportTranslation();
+  cleanRenderedText();
   root.replaceChildren();
   update();
   const next = findNextStop(addBrowserMarks(serverEntries));

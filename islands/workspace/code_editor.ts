@@ -12,6 +12,7 @@ import { listProblems } from "../language/problem_list.ts";
 import type { Definition } from "../language/protocol.ts";
 import { loadModule } from "../lazy/load_module.ts";
 import { drawnSelectionTheme, editorTheme } from "./editor_theme.ts";
+import { showControlCharacters } from "./show_control_characters.ts";
 import { syntaxExtension } from "./syntax_extension.ts";
 import { typeOverSelection } from "./type_over_selection.ts";
 import { readHistory, writeHistory } from "./undo_history.ts";
@@ -133,6 +134,7 @@ function createExtensions(options: EditorOptions): Extension {
     ])),
     keymap.of([indentWithTab]),
     basicSetup,
+    showControlCharacters,
     options.parent.clientWidth < UNWRAPPED_WIDTH_MIN ? wrapLines : [],
     syntaxExtension(options.language),
     EditorView.cspNonce.of(options.page.nonce),

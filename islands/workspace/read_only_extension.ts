@@ -3,6 +3,7 @@ import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView, keymap, lineNumbers } from "@codemirror/view";
 import type { LanguageName } from "@/languages/languages.ts";
 import { editorTheme } from "./editor_theme.ts";
+import { showControlCharacters } from "./show_control_characters.ts";
 import { syntaxExtension } from "./syntax_extension.ts";
 
 /** Returns the editor extension for code that the learner reads and copies, but not edits. */
@@ -15,6 +16,7 @@ export function readOnlyExtension({ language, label, nonce }: {
 }): Extension {
   return [
     lineNumbers(),
+    showControlCharacters,
     syntaxExtension(language),
     EditorState.readOnly.of(true),
     EditorView.editable.of(false),

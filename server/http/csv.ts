@@ -3,12 +3,13 @@
  * (https://owasp.org/www-community/attacks/CSV_Injection).
  */
 import { stringify } from "csv-stringify/sync";
+import { cleanText } from "@/lib/control_characters.ts";
 
 export type CsvRow = readonly (string | number | boolean | null | undefined)[];
 
 /** Form of the ids that the site gives learners. Older ones may start with "-". */
 const LEARNER_ID = /^[\w-]{20}$/;
-const LINE_BREAK = /[\n\v\f\r\u0085\u2028\u2029]/;
+const LINE_BREAK = /[\n\r\u2028\u2029]/;
 
 /** Writes a file, or its beginning. The byte order mark tells spreadsheets that it is UTF-8. */
 export function writeCsv(titles: CsvRow, rows: readonly CsvRow[] = []): string {
@@ -29,7 +30,8 @@ export function writeCsvRows(rows: readonly CsvRow[], idColumns: readonly number
         const isSafe = text === "-" || (idColumns.includes(index) && LEARNER_ID.test(text));
         // Options for a single cell are slow, so only a cell that needs them gets them.
         const needsOptions = isSafe && text.startsWith("-");
-        return needsOptions ? { value: text, escape_formulas: false } : escapeInnerFormulas(text);
+        if (needsOptions) return { value: text, escape_formulas: false };
+        return escapeInnerFormulas(cleanText(text));
       },
     },
     escape_formulas: true,

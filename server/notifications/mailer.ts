@@ -1,4 +1,5 @@
 import MailComposer from "nodemailer/lib/mail-composer";
+import { cleanText } from "@/lib/control_characters.ts";
 import type { MailSettings } from "./mail_settings.ts";
 import { SMTP_TIMEOUTS, SmtpSession, type SmtpTimeouts } from "./smtp_session.ts";
 
@@ -77,9 +78,9 @@ function compileMail(
     };
   return new MailComposer({
     from,
-    to,
-    subject,
-    text,
+    to: { ...to, name: cleanText(to.name) },
+    subject: cleanText(subject),
+    text: cleanText(text),
     messageId: `<${id}@${new URL(siteUrl).hostname}>`,
     headers: {
       // RFC 3834: automatic replies should not answer.

@@ -1,3 +1,4 @@
+import { escapeControlCharacters, toPrintableJson } from "@/lib/control_characters.ts";
 import { StartError } from "../start_error.ts";
 
 type Line = Readonly<Record<string, unknown>>;
@@ -73,7 +74,7 @@ function createAppender(
 }
 
 function toJson(line: Line): string {
-  return JSON.stringify({ time: new Date().toISOString(), ...line });
+  return toPrintableJson({ time: new Date().toISOString(), ...line });
 }
 
 function writeToStdout(line: Line): void {
@@ -83,7 +84,6 @@ function writeToStdout(line: Line): void {
 function printProblem({ level, event, path, reason, error }: Line): void {
   if (level !== "error" && level !== "warn" && error === undefined) return;
   const time = new Date().toTimeString().slice(0, 8);
-  console.error(
-    [time, event, path, reason ?? error].filter((part) => part !== undefined).join(" "),
-  );
+  const parts = [time, event, path, reason ?? error].filter((part) => part !== undefined);
+  console.error(escapeControlCharacters(parts.join(" ")));
 }

@@ -1,4 +1,5 @@
 import { ROOT } from "@/files/root.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { readBooleanSetting } from "@/server/site/settings.ts";
 import { type Grader, openGrader } from "@/server/submissions/grader/grader.ts";
 import { describeSandboxGap } from "./describe_sandbox_gap.ts";
@@ -12,7 +13,7 @@ export async function openLocalGrader(
     root: ROOT,
     slugs: [slug],
     requiresOsSandbox: readBooleanSetting("GRADER_REQUIRE_OS_SANDBOX"),
-    log: ({ reason }) => console.error(`The grader failed: ${reason}`),
+    log: ({ reason }) => console.error(escapeControlCharacters(`The grader failed: ${reason}`)),
   });
   const sandboxGap = describeSandboxGap(grader);
   if (sandboxGap !== undefined) notify(sandboxGap);

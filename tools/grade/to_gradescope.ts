@@ -8,7 +8,7 @@ import { UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
 import { tellStory } from "@/explanations/story/tell_story.ts";
 import { formatCount } from "@/lib/format_count.ts";
-import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { writePart } from "../terminal/fit_report.ts";
 import { type FailureFormat, type Guidance, listFailureParts } from "../terminal/format_failure.ts";
 import { formatStalledNodes } from "../terminal/format_raw_data.ts";

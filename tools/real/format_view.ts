@@ -1,5 +1,5 @@
 import { formatCount } from "@/lib/format_count.ts";
-import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { countEntries, LOOPBACK, type NodeStatus, type Role } from "./protocol.ts";
 
 const LOG_WIDTH_MAX = 36;

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { REAL_RAFT_SLUGS, STORE_SLUG } from "@/lib/learn_command.ts";
 import type { LoadRuntime } from "../exercise/runtime_input.ts";
 import { VERDICT_EXIT_CODES } from "../grade/exit_codes.ts";
-import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { checkHistory, type HistoryVerdict } from "./check_history.ts";
 import { Cluster, type ClusterNode } from "./cluster.ts";
 import type { FoundProgram, FoundPrograms } from "./find_programs.ts";

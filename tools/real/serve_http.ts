@@ -3,6 +3,7 @@ import { ANSWER_MS_MAX, type Call } from "./client.ts";
 import type { Cluster, ClusterNode } from "./cluster.ts";
 import { listenOnLoopback } from "./endpoint.ts";
 import { assertNotFromWebPage, readHttpRequest, Refusal } from "./read_http_request.ts";
+import { toPrintableJson } from "@/lib/control_characters.ts";
 
 /** Name of the client that makes the HTTP requests. */
 export const CURL = "curl";
@@ -40,7 +41,7 @@ export async function serveHttp(cluster: Cluster, options: HttpOptions = {}): Pr
         "Content-Type": "application/json",
         "X-Content-Type-Options": "nosniff",
         ...status !== 200 && { Connection: "close" },
-      }).end(`${JSON.stringify(content)}\n`);
+      }).end(`${toPrintableJson(content)}\n`);
     })
   );
   const ports = await Promise.all(

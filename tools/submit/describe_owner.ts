@@ -1,5 +1,5 @@
 import type { TokenOwner } from "@/server/accounts/token_owner.ts";
-import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { SUBMIT_EXIT_CODES, SubmitError } from "./submit_error.ts";
 
 /** Returns the line that says which file was submitted in whose name. */

@@ -4,7 +4,7 @@ import { describeGradingStatus } from "@/islands/live/describe_grading_status.ts
 import type { GradingStatus } from "@/islands/live/follow_submission.ts";
 import type { SubmissionVerdict } from "@/server/submissions/grader/verdict.ts";
 import { type FormatOptions, formatVerdict } from "../grade/format_verdict.ts";
-import { escapeControlCharacters } from "../terminal/escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { REPORT_LINES_MAX } from "../terminal/fit_report.ts";
 import { formatFailure } from "../terminal/format_failure.ts";
 import { inspectFailure } from "../terminal/inspect_failure.ts";

@@ -2,7 +2,7 @@ import type { CheckResult } from "@/engine/types.ts";
 import { describeFailure } from "@/explanations/results/describe_failure.ts";
 import { UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
 import { sortChecks } from "@/explanations/results/sort_checks.ts";
-import { escapeControlCharacters } from "./escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import type { ReportPart } from "./fit_report.ts";
 import { type FailureFormat, listFailureParts } from "./format_failure.ts";
 import { type Color, createPaint } from "./paint.ts";

@@ -4,7 +4,7 @@ import {
   UNEXPLAINED_TEXT,
 } from "@/explanations/results/lay_out_operations.ts";
 import type { ClientOperation } from "@/engine/types.ts";
-import { escapeControlCharacters } from "./escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { type Screen, wrapText } from "./wrap_text.ts";
 
 /** Position of the last character of the time axis. */

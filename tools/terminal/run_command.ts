@@ -1,7 +1,7 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
 import { VERSION } from "@/server/version.ts";
 import { explainToOperator } from "@/server/start_error.ts";
-import { escapeControlCharacters } from "./escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { EXIT_USAGE, UsageError } from "./usage_error.ts";
 
 type Options = NonNullable<ParseArgsConfig["options"]>;

@@ -1,6 +1,6 @@
 import process from "node:process";
 import { stripVTControlCharacters } from "node:util";
-import { escapeControlCharacters } from "./escape_control_characters.ts";
+import { escapeControlCharacters } from "@/lib/control_characters.ts";
 import { type Color, createPaint } from "./paint.ts";
 
 /** Width of the terminal that is assumed to show the text of a pipe or a file. */

@@ -129,7 +129,11 @@ async function regrade({ db, grading }: FakeSite, cohortId: string): Promise<str
 }
 
 /** Signs in somebody whose role an owner has given them. */
-async function signIn({ db, get, sessions }: FakeSite, id: string, role: Role): Promise<Client> {
+export async function signIn(
+  { db, get, sessions }: FakeSite,
+  id: string,
+  role: Role,
+): Promise<Client> {
   await insertLearnerIfMissing(db, { id, name: id, createdAt: "" });
   await db.updateTable("learners").where("id", "=", id)
     .set({ role, site_role: null, account_since: "2026-11-24T00:00:00.000Z" }).execute();
