@@ -11,7 +11,8 @@ Deno.test("CSV escapes formulas, also after any separator of a spreadsheet progr
 });
 
 Deno.test("CSV quotes a cell with any kind of line break", () => {
-  for (const lineBreak of ["\r\n", ..."\n\r\v\f\u0085\u2028\u2029"]) {
+  for (const lineBreak of ["\r\n", ..."\n\r\u2028\u2029"]) {
     assert.equal(writeCell(`one${lineBreak}two`), `"one${lineBreak}two"`);
   }
+  for (const control of "\v\f\u0085") assert.equal(writeCell(`one${control}two`), '"one\ntwo"');
 });
