@@ -39,7 +39,9 @@ for (const [name, source] of Object.entries(PROGRAMS)) {
       }
       const json = await run("grade", "gcounter", file, "--json");
       assert.ok(JSON.stringify(JSON.parse(json)).includes("\x9b2J\u202e"));
-      await Deno.writeTextFile(verdictFile, json);
+      // A student can also edit the file before they hand it to an instructor.
+      const editedKeys = /"(message|label|promise|coverage|text|engine|type|name)":"/g;
+      await Deno.writeTextFile(verdictFile, json.replace(editedKeys, "$&\\u009b\\u001b\\u202e"));
       for (const flags of [[], ["--unfold"], ["--json"], ["--shiviz"]]) {
         await run("replay", verdictFile, ...flags);
       }

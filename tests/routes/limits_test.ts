@@ -148,6 +148,18 @@ Deno.test("a lecture hall without cookies can search, but not without end", () =
     assert.deepEqual([count, response.status], [10, 429]);
   }));
 
+Deno.test("visitors who change their address still share one limit on searches", () =>
+  withFakeSite(async (site) => {
+    // One attempt of this size uses up the whole burst.
+    const everything = { name: "requests from visitors", burst: 1, perMinute: 1_200 / 15_000 };
+    await site.services.limits.take(everything, "");
+
+    const { count, text } = await repeatUntilRefused(() => site.get("/search?q=raft"));
+
+    assert.equal(count, 0);
+    assert.match(text, /Too many requests from visitors/);
+  }));
+
 Deno.test("deeply nested JSON is refused, unless the account already has it", () =>
   withFakeSite(async (site) => {
     const headers = new Headers(await createVisitorHeaders(site, "assistant"));
