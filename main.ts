@@ -50,6 +50,7 @@ export async function start(): Promise<void> {
     const missing = await listMissingExercises(db, slugs, "all");
     const warnings = settings.warnings.concat(
       missing.length > 0 ? describeMissingExercises(missing) : [],
+      await grading.findHoldReason() ?? [],
       describeLowFileLimit(Deno.env.get("OPEN_FILES_LIMIT")) ?? [],
     );
     using _delay = watchEventLoop();
