@@ -24,9 +24,9 @@ export async function giveWay(): Promise<void> {
   while (mustGiveWay()) {
     // The request that runs next has not used up this slice, so it gets a new one.
     nextTick(endSlice);
+    const sliceMs = performance.now() - sliceStartMs!;
     // Paused jobs take turns. If they resumed together, a request would wait for them all.
-    const othersMs = pausedJobs++ * TIME_SLICE_MS * (1 + BREAK_SHARE);
-    const breakMs = (performance.now() - sliceStartMs!) * BREAK_SHARE + othersMs;
+    const breakMs = sliceMs * BREAK_SHARE + pausedJobs++ * sliceMs * (1 + BREAK_SHARE);
     await sleep(Math.min(breakMs, BREAK_MS_MAX));
     pausedJobs--;
   }

@@ -37,7 +37,7 @@ async function countQueriesPerTurn(work: (query: () => Promise<unknown>) => Prom
     return await countStepsPerTurn((step) => {
       StatementSync.prototype.all = function (this: StatementSync) {
         step();
-        return all.call(this);
+        return Reflect.apply(all, this, []);
       };
       return work(() => db.selectFrom("learners").select("id").execute());
     });

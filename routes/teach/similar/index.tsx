@@ -27,6 +27,7 @@ import { formatCount } from "@/lib/format_count.ts";
 import { findPeople } from "@/server/people/find_people.ts";
 import { PersonSearchForm } from "@/server/people/PersonSearch.tsx";
 import { readSearchText } from "@/server/people/search_text.ts";
+import { SAMPLE_SIZE } from "@/server/submissions/similarity/compare_programs.ts";
 
 const PAIRS_SHOWN_MAX = 100;
 const MATCHES_SHOWN_MAX = 500;
@@ -231,9 +232,11 @@ function MethodExplanation() {
       </p>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         Between learners, the percentage refers to the shorter program. With ten or more programs in
-        one language, code that more than half of them share does not count. It does count in the
-        comparison with our solution, its variants and the starters of later parts. There, a program
-        is listed if it contains {CONTAINED_MIN.usual * 100}% of one of ours, or{" "}
+        one language, code that more than half of them share does not count. In a large class, a
+        sample of {SAMPLE_SIZE}{" "}
+        decides that. It does count in the comparison with our solution, its variants and the
+        starters of later parts. There, a program is listed if it contains{" "}
+        {CONTAINED_MIN.usual * 100}% of one of ours, or{" "}
         {CONTAINED_MIN.small * 100}% of a small one. If ours is little more than the starter and
         hints, only a word-for-word copy is listed.
       </p>

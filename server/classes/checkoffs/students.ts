@@ -21,11 +21,9 @@ export async function listCheckoffStudents(
   slug: string,
   section?: string,
 ): Promise<CheckoffStudent[]> {
-  const [schedule, people, checkoffs] = await Promise.all([
-    readSchedule(db, cohortId),
-    listPeople(db, cohortId),
-    listCheckoffs(db, { cohort_id: cohortId, slug }),
-  ]);
+  const schedule = await readSchedule(db, cohortId);
+  const people = await listPeople(db, cohortId);
+  const checkoffs = await listCheckoffs(db, { cohort_id: cohortId, slug });
   const checkoffsById = Map.groupBy(checkoffs, ({ learner_id }) => learner_id);
   const checkoffsByEntry = Map.groupBy(checkoffs, ({ entry_id }) => entry_id);
   const states = (await readCheckoffStates(db, cohortId, { schedule, slug })).get(slug)!;

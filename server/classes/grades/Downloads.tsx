@@ -18,6 +18,7 @@ import { chooseMoodleIdentifier } from "./gradebook_csv.ts";
 import { listDueExercises } from "./list_due_exercises.ts";
 import { listExportedPeople } from "./list_exported_people.ts";
 import { DUE_EXERCISES, EXERCISES_WITH_DUE_TIME } from "./load_export_scope.ts";
+import { giveWay } from "@/server/give_way.ts";
 
 /** The notes cover the whole cohort, since each form can choose any section. */
 export async function readDownloads(ctx: CohortContext) {
@@ -26,16 +27,21 @@ export async function readDownloads(ctx: CohortContext) {
   const people = await listExportedPeople(db, cohort.id);
   const exercises = await listCohortExerciseEntries(ctx, cohort.id);
   const schedule = await readSchedule(db, cohort.id);
+  const excuses: { title: string; people: typeof people }[] = [];
+  for (const { slug, title } of exercises) {
+    await giveWay();
+    const excused = people.filter((each) =>
+      schedule.isExcused(each.member?.id ?? each.entryId!, slug)
+    );
+    if (excused.length > 0) excuses.push({ title, people: excused });
+  }
   return {
     cohort,
     exercises,
     dueExercises: await listDueExercises(db, { cohort, people, schedule }, exercises),
     obstacles: await listExportObstacles(db, { cohort, people, exercises }),
     sectionFilter: await readSectionFilter(db, cohort.id, ctx.url.searchParams),
-    excuses: exercises.map(({ slug, title }) => ({
-      title,
-      people: people.filter((each) => schedule.isExcused(each.member?.id ?? each.entryId!, slug)),
-    })).filter(({ people }) => people.length > 0),
+    excuses,
     moodle: chooseMoodleIdentifier(people),
     nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
     erasedNames: people.filter(({ hasErasedScores }) => hasErasedScores).map(({ name }) => name),

@@ -39,37 +39,38 @@ export interface NewRegrade extends GraderVersion {
  */
 export async function createRegrade(db: Database, regrade: NewRegrade): Promise<number> {
   const { id, slug, scope, learners, actorId, createdAt, graderHash, engineHash } = regrade;
+  // It counts as cancelled until it has all its jobs. One transaction would hold up other writes.
+  await db.insertInto("regrades")
+    .values({
+      id,
+      slug,
+      scope,
+      state: "cancelled",
+      created_at: createdAt,
+      created_by: actorId,
+      cohort_id: learners.cohortId,
+      grader_hash: graderHash,
+      engine_hash: engineHash,
+      policy: null,
+      reason: "",
+      applied_at: null,
+      applied_by: null,
+      lease_owner: null,
+      lease_until_ms: null,
+    })
+    .execute();
+  await (scope === "findings" ? storeFindingsAsJobs : queueStaleSubmissions)(db, regrade);
   return await inTransaction(db, async (transaction) => {
-    await transaction.insertInto("regrades")
-      .values({
-        id,
-        slug,
-        scope,
-        state: "running",
-        created_at: createdAt,
-        created_by: actorId,
-        cohort_id: learners.cohortId,
-        grader_hash: graderHash,
-        engine_hash: engineHash,
-        policy: null,
-        reason: "",
-        applied_at: null,
-        applied_by: null,
-        lease_owner: null,
-        lease_until_ms: null,
-      })
-      .execute();
-    await (scope === "findings" ? storeFindingsAsJobs : queueStaleSubmissions)(
-      transaction,
-      regrade,
-    );
     const { count } = await transaction.selectFrom("regrade_jobs").where("regrade_id", "=", id)
       .select(({ fn }) => fn.countAll().as("count")).executeTakeFirstOrThrow();
     const submissionCount = Number(count);
-    if (submissionCount === 0) {
+    if (submissionCount === 0 || await overlapsOtherRegrade(transaction, id)) {
+      await transaction.deleteFrom("regrade_jobs").where("regrade_id", "=", id).execute();
       await transaction.deleteFrom("regrades").where("id", "=", id).execute();
       return 0;
     }
+    await transaction.updateTable("regrades").set({ state: "running" }).where("id", "=", id)
+      .execute();
     const cohort = learners.cohortId ?? undefined;
     const detail = { exercise: slug, scope, submissions: submissionCount, cohort };
     await recordAudit(transaction, { actorId, action: "regrade.try", subject: id, detail });
@@ -78,16 +79,16 @@ export async function createRegrade(db: Database, regrade: NewRegrade): Promise<
 }
 
 /** Number of learners whose submissions one statement looks at. */
-const LEARNERS_PER_BATCH = 20;
+const LEARNERS_PER_BATCH = 10;
 
-async function queueStaleSubmissions(transaction: Database, regrade: NewRegrade): Promise<void> {
+async function queueStaleSubmissions(db: Database, regrade: NewRegrade): Promise<void> {
   const { id, learners: { cohortId } } = regrade;
-  const rows = await transaction.selectFrom("submissions").where("slug", "=", regrade.slug)
+  const rows = await db.selectFrom("submissions").where("slug", "=", regrade.slug)
     .select("learner_id").distinct().execute();
   for (const ids of splitIntoBatches(rows.map((row) => row.learner_id), LEARNERS_PER_BATCH)) {
-    const staleSubmissions = selectStaleSubmissions(transaction, regrade, regrade)
+    const staleSubmissions = selectStaleSubmissions(db, regrade, regrade)
       .where("submissions.learner_id", "in", ids);
-    await transaction.insertInto("regrade_jobs")
+    await db.insertInto("regrade_jobs")
       .columns(["id", "regrade_id", "submission_id", "state", "deaths", "old_verdict", "old_score"])
       .expression(
         staleSubmissions.select([
@@ -138,6 +139,11 @@ export async function resumeRegrade(db: Database, id: string, actorId: string): 
 
 async function overlapsOtherRegrade(db: Database, id: string): Promise<boolean> {
   const createdAt = db.selectFrom("regrades").where("id", "=", id).select("created_at");
+  const others = await db.selectFrom("regrades").where("id", "<>", id)
+    .where("slug", "=", db.selectFrom("regrades").where("id", "=", id).select("slug"))
+    .where((each) => each("state", "in", OPEN_REGRADE_STATES).or("applied_at", ">=", createdAt))
+    .select("id").execute();
+  if (others.length === 0) return false;
   const sharedJob = await db.selectFrom("regrade_jobs as own")
     .innerJoin("regrade_jobs as other", "other.submission_id", "own.submission_id")
     .innerJoin("regrades", "regrades.id", "other.regrade_id")

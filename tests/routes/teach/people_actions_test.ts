@@ -3,7 +3,7 @@ import { leaveRemainsToClasses } from "@/server/accounts/class_remains.ts";
 import { deleteLearnerRows } from "@/server/accounts/learner_record.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { listExtensions } from "@/server/classes/due_times/learner_due_time.ts";
-import { listRoster } from "@/server/classes/roster/roster.ts";
+import { importRoster, listRoster } from "@/server/classes/roster/roster.ts";
 import { mergePeople } from "@/server/classes/roster/roster_entries.ts";
 import { readStopNotes } from "@/server/path/stop_notes.ts";
 import { FAKE_EXERCISE } from "@/tests/server/with_fake_site.ts";
@@ -34,6 +34,20 @@ Deno.test("a message reaches only the members that its form showed, or only a se
 
     assert.deepEqual(await Promise.all(["ada", "bob", "cyd"].map(unread)), ["Hello,Hello", "", ""]);
     assert.match((await ask("/announcements")).html, /Section “Lab 1”, .*To ada</s);
+  }));
+
+Deno.test("an action also reaches the people who do not fit into its list", () =>
+  inClass(async ({ db, id, ask }) => {
+    const entries = Array.from({ length: 500 }, (_, index) => ({
+      name: `Student ${index}`,
+      email: null,
+    }));
+    await importRoster(db, id, entries, "owner");
+    const { html } = await ask(`${ACTIONS}?action=extend&all=on`);
+    const form = { ...readFormFields(html, "days"), days: "1", reason: "Outage", deed: "save" };
+
+    assert.match(html, /And 2 more/);
+    assert.match((await ask(ACTIONS, form)).to!, /count=502$/);
   }));
 
 Deno.test("an excuse is stored once, and removing it ends it even after a merge", () =>

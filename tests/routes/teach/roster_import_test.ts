@@ -129,3 +129,20 @@ Deno.test("a file in another encoding is imported after one choice, without a se
     });
     assert.deepEqual(await listStored(), ["Анна Петрова|null|null"]);
   }));
+
+Deno.test("the preview of a long list shows its changes first, and the import takes all of it", () =>
+  withRoster([ANN], async ({ send, listStored }) => {
+    const others = Array.from(
+      { length: 500 },
+      (_, index) => `Bo Ray,bo${index}@uni.example,${index + 1}`,
+    );
+    const text = ["name,email,student number", ...others, "Ann Roth,new@uni.example,700101"].join(
+      "\n",
+    );
+
+    const [, preview] = await send({ text });
+    assert.match(preview, /500 of 501 rows are shown.*changes from old@uni.example/s);
+    await send({ ...readFormFields(preview, "packed"), deed: "import" });
+
+    assert.equal((await listStored()).length, 501);
+  }));

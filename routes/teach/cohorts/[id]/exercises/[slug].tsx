@@ -53,19 +53,24 @@ export const handler = define.handlers({
     }
     const filter = await readSectionFilter(db, cohort.id, ctx.url.searchParams);
     const { section } = filter;
-    const [standings, stages, mistakes, help, failures, findings] = await Promise.all([
-      listExerciseStandings(db, cohort.id, slug, section),
-      exercise.isMissing ? [] : listClassStages(db, cohort.id, { slug, section }),
-      listClassMistakes(db, cohort.id, { slugs: [slug], section, namesMax: NAMES_PER_MISTAKE_MAX }),
-      listLearnersNeedingHelp(db, cohort.id, {
-        exercises: [exercise],
-        section,
-        limit: HELP_SHOWN_MAX,
-      }),
-      countFailuresByDay(db, cohort.id, slug, section),
-      listClassFindings(db, cohort.id, slug),
-    ]);
     const schedule = await readSchedule(db, cohort.id);
+    const standings = await listExerciseStandings(db, cohort.id, slug, section);
+    const stages = exercise.isMissing
+      ? []
+      : await listClassStages(db, cohort.id, { slug, section });
+    const mistakes = await listClassMistakes(db, cohort.id, {
+      slugs: [slug],
+      section,
+      namesMax: NAMES_PER_MISTAKE_MAX,
+    });
+    const help = await listLearnersNeedingHelp(db, cohort.id, {
+      exercises: [exercise],
+      section,
+      schedule,
+      limit: HELP_SHOWN_MAX,
+    });
+    const failures = await countFailuresByDay(db, cohort.id, slug, section);
+    const findings = await listClassFindings(db, cohort.id, slug);
     const isInSection = (id: string) => section === undefined || schedule.sectionOf(id) === section;
     const people = new Set(schedule.personIds.filter(isInSection));
     const excused = new Set([...people].filter((id) => schedule.isExcused(id, slug)));

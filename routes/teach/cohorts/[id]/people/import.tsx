@@ -43,6 +43,7 @@ const ROSTER_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Maximum number of notes of each kind in the preview. The rest is only counted. */
 const LINES_SHOWN_MAX = 200;
+const PEOPLE_SHOWN_MAX = 500;
 
 export const handler = define.handlers({
   async GET(ctx) {
@@ -315,9 +316,28 @@ function FileLines({ title, lines, areErrors = false }: {
   );
 }
 
+/** Changes to known people come first, then new people. */
+function rankChange({ change }: PlannedRosterEntry): number {
+  return ["new", "unchanged"].indexOf(change);
+}
+
 function PlannedEntries({ planned }: { planned: Preview["planned"] }) {
+  const isCut = planned.length > PEOPLE_SHOWN_MAX;
+  const shown = isCut
+    ? planned.toSorted((one, other) => rankChange(one) - rankChange(other)).slice(
+      0,
+      PEOPLE_SHOWN_MAX,
+    )
+    : planned;
   return (
     <table class="mt-6 w-full text-left text-[0.9375rem]">
+      {isCut && (
+        <caption class="pb-2 text-left text-muted">
+          {`${PEOPLE_SHOWN_MAX} of ${
+            formatCount(planned.length, "row")
+          } are shown, with changes first.`}
+        </caption>
+      )}
       <thead class="border-b-2 border-ink text-sm">
         <tr>
           <th scope="col" class="py-2 pr-6 font-semibold">Name</th>
@@ -327,7 +347,7 @@ function PlannedEntries({ planned }: { planned: Preview["planned"] }) {
         </tr>
       </thead>
       <tbody>
-        {planned.map((each, index) => (
+        {shown.map((each, index) => (
           <tr key={index} class="border-b border-line align-top">
             <td class="break-words py-2 pr-6">
               <bdi>{each.entry.name}</bdi>
