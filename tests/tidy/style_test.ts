@@ -104,6 +104,7 @@ Deno.test("all transactions use inTransaction()", async () => {
 /** Tests of SQLite's file or query plans. */
 const SQLITE_TESTS = [
   "server/db/full_disk_test.ts",
+  "server/give_way_test.ts",
   "server/db/open_database_test.ts",
   "tests/postgres/copy_tables_test.ts",
   "tests/server/backup_test.ts",

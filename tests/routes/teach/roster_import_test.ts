@@ -134,7 +134,7 @@ Deno.test("the preview of a long list shows its changes first, and the import ta
   withRoster([ANN], async ({ send, listStored }) => {
     const others = Array.from(
       { length: 500 },
-      (_, index) => `Bo Ray,bo${index}@uni.example,${index + 1}`,
+      (_, index) => `Bo Ray,bo${index}@uni.example,${800_000 + 7 * index}`,
     );
     const text = ["name,email,student number", ...others, "Ann Roth,new@uni.example,700101"].join(
       "\n",
