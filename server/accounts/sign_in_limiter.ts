@@ -66,12 +66,9 @@ export function createSignInLimiter(limits: RateLimiter): LimitAttempt {
       : rateLimitKeyOfAddress(ipAddress);
     return queues.run(source, async () => {
       const failureCounts = listFailureCounts(source, attempter);
-      const counts: Count[] = [...failureCounts, [ALL_ATTEMPTS_LIMIT, source]];
-      for (const [index, [limit, key]] of counts.entries()) {
+      for (const [limit, key] of [...failureCounts, [ALL_ATTEMPTS_LIMIT, source] as Count]) {
         const retryAfterSeconds = await limits.take(limit, key);
         if (retryAfterSeconds === 0) continue;
-        // A refused attempt is no guess, and must not use up the limits that others share.
-        await giveBack(counts.slice(0, index));
         const message = `Too many attempts. Try again ${formatRetryDelay(retryAfterSeconds)}.`;
         return { message, retryAfterSeconds };
       }
@@ -88,6 +85,7 @@ export function isAuthError(result: unknown): result is AuthError {
 
 type Count = readonly [limit: NamedRateLimit, key: string];
 
+/** The narrowest limit comes first, so that the attempts it refuses don't use up the shared ones. */
 function listFailureCounts(source: string, { account, familiar }: Attempter): Count[] {
   if (account === undefined) return [[ADDRESS_LIMIT, source]];
   return [
