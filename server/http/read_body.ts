@@ -33,7 +33,9 @@ export async function readBody(
   bytesMax = BODY_BYTES_MAX,
   timeoutMs = bytesMax === BODY_BYTES_MAX ? BODY_TIMEOUT_MS : LARGE_BODY_TIMEOUT_MS,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  return await new Blob(await Array.fromAsync(streamBody(request, bytesMax, timeoutMs))).bytes();
+  const chunks = await Array.fromAsync(streamBody(request, bytesMax, timeoutMs));
+  // A Blob would wait for another thread, and so delay the arrival of a submission.
+  return new Uint8Array(Buffer.concat(chunks));
 }
 
 /** Reads a body until it ends or exceeds `bytesMax`, and leaves all of it for the next reader. */

@@ -2,7 +2,7 @@
 
 export const TICK_MS = 20;
 /** A request takes several turns of the event loop, so a delay counts until this many ticks later. */
-export const COUNTED_TICKS = 5;
+export const COUNTED_TICKS = 10;
 
 /** Undefined while nothing is measured. */
 let lastTickMs: number | undefined;
