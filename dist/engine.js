@@ -5432,9 +5432,11 @@ var ViolationMinimizer = class {
     );
     const budget = { steps: Math.min(this.#stepsLeft, STEPS_PER_CHECK_MAX) };
     const stepsBefore = budget.steps;
-    const verdict = new History(model, [...strict, ...oneTimeWrites], [
-      ...repeatableWrites.values()
-    ]).check(budget);
+    const verdict = new History(
+      model,
+      [...strict, ...oneTimeWrites],
+      [...repeatableWrites.values()]
+    ).check(budget);
     this.#stepsLeft -= stepsBefore - Math.max(0, budget.steps) + strict.length + relaxed.length;
     return verdict === "illegal";
   }
@@ -13923,12 +13925,15 @@ function buildFailureReport(options) {
     ...firstNaN && { firstNaN },
     ...JSON.stringify(start).length <= START_LENGTH_MAX && { start }
   }, repeatable);
-  const trace2 = addCalls({
-    ...counterexample.trace,
-    nodes: listLanes(counterexample, namedNodes),
-    ...selectTraceFields(declaredWorld),
-    events: abridgeEvents(counterexample)
-  }, { ...repeatable, monitor, exports, violation });
+  const trace2 = addCalls(
+    {
+      ...counterexample.trace,
+      nodes: listLanes(counterexample, namedNodes),
+      ...selectTraceFields(declaredWorld),
+      events: abridgeEvents(counterexample)
+    },
+    { ...repeatable, monitor, exports, violation }
+  );
   const lastStep = trace2.events.length;
   const output = recordFailureOutput({ ...repeatable, monitor, exports, lastStep });
   return {
@@ -14226,19 +14231,22 @@ function reportEndlessRun(options) {
   const { name, promise } = check2;
   let last;
   const createRecorder = (seed2) => last = new InputRecorder(runContext.guest, seed2);
-  runPlan(options.suite, plan, { ...runContext, createRecorder }, {
-    isWanted: (each) => each.name === name
-  });
+  runPlan(
+    options.suite,
+    plan,
+    { ...runContext, createRecorder },
+    { isWanted: (each) => each.name === name }
+  );
   const loop = last?.world?.cutOff === void 0 ? void 0 : findLoop(last.inputs);
   if (last === void 0 || loop === void 0) return null;
   const { seed } = last;
   const base = { runContext, scenario: scenarioOfRun(plan, seed), seed };
   try {
     const events = recordEventsUntil(loop.nextStep + 1, { ...base, schedule: last.schedule });
-    const schedule = splitSchedule({ ...last, events, world: last.world }, {
-      step: loop.nextStep,
-      isInstead: false
-    }).before;
+    const schedule = splitSchedule(
+      { ...last, events, world: last.world },
+      { step: loop.nextStep, isInstead: false }
+    ).before;
     const violation = describeLoop(loop, reason);
     const run = { ...replayScenario({ ...base, schedule }), violation };
     const report = buildFailureReport({ ...options, check: { name, promise }, seed, run });
