@@ -1,4 +1,5 @@
 import type { App } from "fresh";
+import { describeLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { ROOT } from "@/files/root.ts";
 import type { State } from "@/server/site/state.ts";
 import { createApp } from "@/server/site/app.ts";
@@ -49,6 +50,7 @@ export async function start(): Promise<void> {
     const slugs = (await grading.exercises()).map(({ slug }) => slug);
     const missing = await listMissingExercises(db, slugs, "all");
     const warnings = settings.warnings.concat(
+      describeLeftOutExercises(ROOT),
       missing.length > 0 ? describeMissingExercises(missing) : [],
       await grading.findHoldReason() ?? [],
       describeLowFileLimit(Deno.env.get("OPEN_FILES_LIMIT")) ?? [],

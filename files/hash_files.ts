@@ -1,3 +1,5 @@
+import { readLeftOutExercises } from "./left_out_exercises.ts";
+
 /** Files that a Mac's Finder and Windows' Explorer leave in any folder that they show or copy. */
 const FILE_MANAGER_FILE = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|.*:Zone\.Identifier)$/;
 
@@ -13,11 +15,14 @@ export function listFolder(folder: string): Deno.DirEntry[] {
 }
 
 /**
- * Lists all files below some folders, sorted by path, without tests. Paths are relative to `root`.
+ * Lists all files below some folders, sorted by path, without tests and the exercises that are left
+ * out. Paths are relative to `root`.
  */
 export function listFiles(root: string, folders: readonly string[]): Promise<string[]> {
   const paths: string[] = [];
+  const leftOut = readLeftOutExercises(root);
   const visit = (folder: string): void => {
+    if (leftOut.has(folder.match(/^(?:exercises|graders|solutions)\/([^/]+)$/)?.[1] ?? "")) return;
     for (const entry of listFolder(`${root}/${folder}`)) {
       const path = `${folder}/${entry.name}`;
       if (entry.isDirectory) visit(path);

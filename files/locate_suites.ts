@@ -3,6 +3,7 @@
  * neither file: both suites follow from the description in `exercise.ts`. Paths start at the root.
  */
 import { listFolder } from "./hash_files.ts";
+import { readLeftOutExercises } from "./left_out_exercises.ts";
 
 /** The module that derives a service's hidden suite. */
 export const HIDDEN_SERVICE_SUITE = "engine/service/hidden_service_suite.ts";
@@ -28,7 +29,8 @@ export function listGradedSlugs(root: string, folder: string): string[] {
     return path.endsWith("/exercise.ts") && exists(`${root}/${path}`);
   });
   const others = list(folder).filter((slug) => locateGrader(root, slug, folder) !== undefined);
-  return [...new Set([...services, ...others])].sort();
+  const leftOut = readLeftOutExercises(root);
+  return [...new Set([...services, ...others])].filter((slug) => !leftOut.has(slug)).sort();
 }
 
 function exists(path: string): boolean {

@@ -1,4 +1,5 @@
 import process from "node:process";
+import { describeLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { build } from "./build/build.ts";
 import { stopBundler } from "./build/bundle.ts";
@@ -22,6 +23,9 @@ await runCommand({
     const completedSteps = await build(Deno.cwd()).finally(stopBundler).catch(explainBuildError);
     await Promise.all([analyzeBundle(locateProgram("start")), buildChildBundle(Deno.cwd())]);
     showProgressLine("", process.stderr);
+    for (const warning of describeLeftOutExercises(Deno.cwd())) {
+      console.error(`Warning: ${warning}`);
+    }
     if (completedSteps.length === 0) return;
     console.error(
       `Built ${completedSteps.join(", ")} in ${Math.round(performance.now() - startMs)} ms`,

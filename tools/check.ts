@@ -1,6 +1,7 @@
 /** Checks the chapter's sections and the exercises. See `deno task check --help`. */
 import { existsSync } from "node:fs";
 import { isService } from "@/engine/service/service_suite.ts";
+import { readLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { locateGrader, locatePublicSuite } from "@/files/locate_suites.ts";
 import { DEFAULT_LANGUAGE, LANGUAGES } from "@/languages/languages.ts";
 import { formatCount } from "@/lib/format_count.ts";
@@ -104,6 +105,11 @@ async function loadExercise(
 ): Promise<LoadedExercise | undefined> {
   const root = Deno.cwd();
   if (!existsSync(`exercises/${slug}/exercise.ts`)) return undefined;
+  const problem = readLeftOutExercises(root).get(slug);
+  if (problem !== undefined) {
+    complaints.push(`The site leaves out ${slug}: ${problem}`);
+    return undefined;
+  }
   try {
     const { default: exercise } = await import(`@/exercises/${slug}/exercise.ts`);
     const examples = await loadPublicSuite(slug);

@@ -2,6 +2,7 @@
  * Grades submissions from the queue, in addition to a site that uses the same database. See `deno
  * task grader --help`.
  */
+import { describeLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { ROOT } from "@/files/root.ts";
 import { createRateLimiter } from "@/server/http/rate_limiter.ts";
 import { waitForDatabase } from "@/server/site/wait_for_database.ts";
@@ -41,7 +42,8 @@ async function gradeUntilStopped(): Promise<void> {
   });
   await new Promise<void>((resolve) => {
     listenForStop(resolve);
-    for (const warning of settings.warnings) console.log(`Warning: ${warning}`);
+    const warnings = settings.warnings.concat(describeLeftOutExercises(ROOT));
+    for (const warning of warnings) console.log(`Warning: ${warning}`);
     // Print this last: a script that waits for the line may stop the process at once.
     const advice = grading.sandboxAdvice;
     if (advice !== undefined) console.log(`The sandbox is incomplete: ${advice}`);

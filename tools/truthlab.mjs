@@ -150,7 +150,9 @@ async function runWithoutSite(name, givenArgs, installation) {
       addDependencies(exercises, slugs).every((slug) => exercises.get(slug) === home);
     for (const folder of isBuiltIn ? [undefined, own] : [own]) {
       const root = locateBuild({ home, own: folder });
-      if (existsSync(root)) return runBundled(name, call, { root, deno });
+      // A workspace can say what is wrong with an exercise that the build has left out.
+      const hasAll = existsSync(root) && !slugs.some((slug) => listLeftOut(root).includes(slug));
+      if (hasAll) return runBundled(name, call, { root, deno });
     }
   }
   const workspace = openWorkspace(installation, slugs);
@@ -164,6 +166,11 @@ async function runWithoutSite(name, givenArgs, installation) {
   const child = start(name, call, { deno, flags, program, env, cwd, stderr: "pipe" });
   createInterface({ input: child.stderr })
     .on("line", (line) => console.error(showOriginalPaths(line, workspace, { home, exercises })));
+}
+
+/** See `files/left_out_exercises.ts`. */
+function listLeftOut(root) {
+  return JSON.parse(readFileSync(join(root, "_fresh/left_out.json"), "utf8")).map(([slug]) => slug);
 }
 
 function runBundled(name, call, { root, deno, cwd }) {

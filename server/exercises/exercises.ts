@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { isOwnExercise, rankInCourse } from "@/content/places.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
 import { importFile } from "@/files/import_file.ts";
+import { readLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { compareColumns } from "./gradebook_columns.ts";
 
 export interface ExerciseEntry extends Exercise {
@@ -43,11 +44,12 @@ export function listEarlierParts(
     : [part, ...listEarlierParts(exercises.filter((each) => each !== part), part)];
 }
 
-/** Lists the folders in `exercises/`, sorted by name. */
+/** Lists the folders in `exercises/`, sorted by name, without those that are left out. */
 export async function listExerciseSlugs(root: string): Promise<string[]> {
   const slugs: string[] = [];
+  const leftOut = readLeftOutExercises(root);
   for await (const folder of Deno.readDir(`${root}/exercises`)) {
-    if (folder.isDirectory) slugs.push(folder.name);
+    if (folder.isDirectory && !leftOut.has(folder.name)) slugs.push(folder.name);
   }
   return slugs.sort();
 }
@@ -68,8 +70,13 @@ export async function readExercise(root: string, slug: string): Promise<Exercise
 /** Returns whether an exercise is the host's own, and its author has not published it. */
 export function isPrivateExercise(root: string, slug: string, { isPublic }: Exercise): boolean {
   if (isPublic === true) return false;
+  return isOwnExercise(slug) || replacesBuiltIn(root, slug);
+}
+
+/** Returns whether the host has replaced a built-in exercise with another one of that name. */
+export function replacesBuiltIn(root: string, slug: string): boolean {
   // `tools/install/build_program.mjs` writes this file, since the name alone does not tell.
-  return isOwnExercise(slug) || existsSync(`${root}/exercises/${slug}/replaces_built_in`);
+  return existsSync(`${root}/exercises/${slug}/replaces_built_in`);
 }
 
 async function readEntry(root: string, slug: string): Promise<ExerciseEntry> {

@@ -6,6 +6,7 @@
  */
 import { existsSync } from "node:fs";
 import { hashFiles, sha256 } from "@/files/hash_files.ts";
+import { readLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { BUNDLED_FOLDERS, writeChildBundle } from "@/sandbox/child_bundle.ts";
 import type { BuildManifest, BuiltFile, OfflineList } from "@/server/assets/build_manifest.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
@@ -24,9 +25,11 @@ import { collectLicenses } from "./collect_licenses.ts";
 import { compileContent } from "./compile_content.ts";
 import { compileMistakes } from "./compile_mistakes.ts";
 import { compressImages } from "./compress_images.ts";
+import { leaveOutBrokenExercises } from "./leave_out_broken_exercises.ts";
 import { gradeExample } from "./grade_example.ts";
 import { listPrivateSlugs } from "./list_private_slugs.ts";
 import { listStaticFiles } from "./list_static_files.ts";
+import { writeJson } from "./write_json.ts";
 import { writeStyles } from "./write_styles.ts";
 
 /** Entries that a build step adds to `_fresh/manifest.json`, the server's list of built files. */
@@ -81,6 +84,7 @@ export async function build(
   knownHashes?: SourceHashes,
 ): Promise<string[]> {
   using _lock = await lockBuilds(root);
+  await leaveOutBrokenExercises(root);
   const activity = new BuildActivity(knownHashes === undefined);
   try {
     return await buildLocked(root, knownHashes, activity);
@@ -110,13 +114,14 @@ async function buildLocked(
   const isChildBundleCurrent = CHILD_BUNDLE_SOURCES.every((folder) => knownHashes.has(folder));
   // Each step also depends on the versions of its tools.
   const versions = await Deno.readTextFile(`${root}/deno.json`);
+  const leftOutSlugs = [...readLeftOutExercises(root).keys()];
   const hashStep = async ({ sources, salt }: Pick<BuildStep, "sources" | "salt">) => {
     const paths = ["files", "tools/build", ...sources];
     for (const path of paths) {
       if (!knownHashes.has(path)) knownHashes.set(path, hashSource(root, path));
     }
     const inputs = await Promise.all([salt?.(root), ...paths.map((path) => knownHashes.get(path))]);
-    return await sha256([versions, ...inputs].join("\n"));
+    return await sha256([versions, ...leftOutSlugs, ...inputs].join("\n"));
   };
   const runStep = async (step: BuildStep) =>
     await runIfChanged(step, { root, hash: await hashStep(step), activity });
@@ -204,18 +209,6 @@ async function readStoredStep(root: string, name: string): Promise<StoredStepRes
     // The step has never been completed.
     return undefined;
   }
-}
-
-/**
- * Writes a temporary file and renames it, so that a starting server never reads an incomplete one.
- * Writes nothing if the file is up to date.
- */
-async function writeJson(path: string, value: unknown): Promise<void> {
-  const text = JSON.stringify(value);
-  if (text === await Deno.readTextFile(path).catch(ignoreMissingFile)) return;
-  const temporaryPath = `${path}.${crypto.randomUUID()}`;
-  await Deno.writeTextFile(temporaryPath, text);
-  await Deno.rename(temporaryPath, path);
 }
 
 function ignoreMissingFile(error: unknown): void {

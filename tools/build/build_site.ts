@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import process from "node:process";
 import { sha256 } from "@/files/hash_files.ts";
+import { LEFT_OUT_FILE } from "@/files/left_out_exercises.ts";
 import { buildChildBundle } from "@/sandbox/child_bundle.ts";
 import { removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { copyProgram } from "../pack/copy_program.ts";
@@ -21,7 +22,7 @@ const COPIES_FOLDER = "_fresh/running";
  */
 async function copySite(): Promise<string> {
   using _lock = await lockBuilds(Deno.cwd());
-  const stamps = ["_fresh/site.json", "_fresh/manifest.json"].map((path) =>
+  const stamps = ["_fresh/site.json", "_fresh/manifest.json", LEFT_OUT_FILE].map((path) =>
     Deno.readTextFileSync(path)
   );
   const copy = `${COPIES_FOLDER}/${(await sha256(stamps.join())).slice(0, 12)}`;

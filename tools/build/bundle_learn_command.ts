@@ -106,7 +106,7 @@ async function bundlePrivateExercise(
   });
 }
 
-async function readSiteExercise(
+export async function readSiteExercise(
   root: string,
   { slug, title, unit, continues }: ExerciseEntry,
 ): Promise<SiteExercise> {

@@ -76,7 +76,7 @@ export const compileContent: BuildStep = {
     const passages = [
       ...await compileSections(root, shared, textCache, write),
       ...shared.glossary.map(createTermPassage),
-      ...await compileExercises(root, textCache, write),
+      ...await compileExercises(root, await listExerciseSlugs(root), textCache, write),
       ...await listPracticePassages(root),
     ];
     await write("search.json", makeSearchIndex(passages));
@@ -139,13 +139,14 @@ function createTermPassage({ id, term, is, also }: SharedContent["glossary"][num
   return { id: `/glossary#${id}`, title: "Glossary", heading: term, text, also };
 }
 
-async function compileExercises(
+export async function compileExercises(
   root: string,
+  slugs: readonly string[],
   textCache: CompiledTextCache,
   write: WriteFile,
 ): Promise<Passage[]> {
   const passages: Passage[] = [];
-  for (const slug of await listExerciseSlugs(root)) {
+  for (const slug of slugs) {
     for (const language of (await listLanguagesOf(root, slug)).map(getLanguage)) {
       const { task, hints } = await readExerciseTexts(root, slug, language);
       const isDefault = language === DEFAULT_LANGUAGE;

@@ -1,6 +1,7 @@
 import { parse } from "yaml";
 import type { Suite } from "@/engine/suite.ts";
 import { listFiles } from "@/files/hash_files.ts";
+import { readLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { locatePublicSuite } from "@/files/locate_suites.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
@@ -51,9 +52,9 @@ export async function readMistakeGroups(root: string): Promise<MistakeGroup[]> {
   const chosenMutants = parse(
     await Deno.readTextFile(`${root}/${CHOSEN_MISTAKES_FILE}`),
   ) as ChosenMutants;
-  const exercises = Object.entries(chosenMutants).map(([slug, explanations]) =>
-    readExercise(root, slug, explanations)
-  );
+  const exercises = Object.entries(chosenMutants)
+    .filter(([slug]) => !readLeftOutExercises(root).has(slug))
+    .map(([slug, explanations]) => readExercise(root, slug, explanations));
   const groups = [...puzzles.map(({ group }) => group), ...await Promise.all(exercises)];
   return groups.filter(({ tasks }) => tasks.length > 0);
 }

@@ -63,7 +63,8 @@ function nameOriginals(errors: string, originals: ReadonlyMap<string, string>): 
   return errors;
 }
 
-async function findTypeErrors(args: readonly string[]): Promise<string | undefined> {
+/** Runs `deno check`, and returns its errors, if there are any. */
+export async function findTypeErrors(args: readonly string[]): Promise<string | undefined> {
   const { success, stderr } = await new Deno.Command(Deno.execPath(), {
     args: ["check", "--quiet", ...args],
     env: { NO_COLOR: "1" },

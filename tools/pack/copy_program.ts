@@ -1,4 +1,5 @@
 import { listFolder } from "@/files/hash_files.ts";
+import { LEFT_OUT_FILE } from "@/files/left_out_exercises.ts";
 import { ROOT } from "@/files/root.ts";
 import { locateImage } from "@/languages/images.ts";
 import { getLanguage, LANGUAGES } from "@/languages/languages.ts";
@@ -22,6 +23,7 @@ const PROGRAM_FILES = [
   "_fresh/roster",
   "_fresh/styles",
   "_fresh/workers",
+  LEFT_OUT_FILE,
   "LICENSE",
   "debugger",
   "deno.json",

@@ -1,4 +1,5 @@
 import type { Mutants } from "@/engine/exercise_files.ts";
+import { readLeftOutExercises } from "@/files/left_out_exercises.ts";
 import { applyEdits, occursOnce } from "@/server/exercises/apply_edits.ts";
 import { removeTopComments } from "@/server/exercises/hidden_program.ts";
 import { importDefault } from "./import_changed.ts";
@@ -25,6 +26,8 @@ export async function readSolutionAndMutants(
   slug: string,
   base: string = slug,
 ): Promise<ExercisePrograms> {
+  const leftOut = readLeftOutExercises(root);
+  if (leftOut.has(slug) || leftOut.has(base)) return { correct: "", mutate: () => undefined };
   const correct = removeTopComments(
     await Deno.readTextFile(`${root}/solutions/${base}/solution.ts`),
   );
