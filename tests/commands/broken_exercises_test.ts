@@ -9,8 +9,8 @@ import { unpackRelease } from "@/tests/support/storage/released_data.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 
 const ORIGINAL = "judge-payments";
-/** A class of the release uses it, and so do the chapter and "Find it". */
-const REPLACED = "gcounter";
+/** A class of the release uses it, and so does the chapter. */
+const REPLACED = "vector-clock";
 
 /** A file, the text to append to it or null to delete it, and the problem that the start names. */
 const FAULTS: readonly (readonly [string, string | null, RegExp])[] = [

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { collectOutput } from "@/tests/server/start_site.ts";
 import { readManualLines } from "@/tests/support/read_manual_lines.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
+import { assertGrades } from "./try_installed_program.ts";
 
 const [NPX] = readManualLines("README.md", "Start", "task start").match(/.* task start/)!;
 const READY = /Truthlab is ready: (\S+)\/|Grading\. Sandbox/;
@@ -67,7 +67,7 @@ Deno.test("under nohup, the README's command outlasts the terminal", async () =>
   await command.signalGroup("HUP");
 
   await command.child.status;
-  // No event shows that the site has decided to stay. It checks twice a second.
-  await sleep(3_000);
+  // Together, these take longer than the site would need to notice that npx is gone.
+  for (const _round of [1, 2, 3]) await assertGrades(url);
   assert.equal((await (await fetch(`${url}/healthz`)).json()).ok, true);
 });
