@@ -19,7 +19,11 @@ const EXIT_INTERRUPTED = 130;
 /** After a hang-up, a terminal no longer counts as one. */
 const HAS_TERMINAL = hasTerminal();
 
-let child: Deno.ChildProcess | undefined;
+/** These start helpers, such as esbuild, which must end with them. So each gets a process group. */
+const BUILDING_TASKS = ["install", "build", "pack"];
+
+/** Id of the running program, or the negative id of its process group. */
+let signalTarget: number | undefined;
 let isStopping = false;
 
 /**
@@ -35,9 +39,12 @@ async function runProgram(
   const flags = ["run", "--no-prompt", ...await listPermissions(task)];
   const [command, args] = createLaunchCommand(Deno.execPath(), [...flags, ...programAndArgs]);
   if (isStopping) Deno.exit(EXIT_INTERRUPTED);
-  child = new Deno.Command(command, { args, stdin: "inherit", stdout }).spawn();
+  const detached = BUILDING_TASKS.includes(task) && Deno.build.os !== "windows";
+  const child = new Deno.Command(command, { args, stdin: "inherit", stdout, detached }).spawn();
+  signalTarget = detached ? -child.pid : child.pid;
   const output = stdout === "piped" ? await new Response(child.stdout).text() : "";
   const { code } = await child.status;
+  signalTarget = undefined;
   return code === 0 ? output.trim() : Deno.exit(code);
 }
 
@@ -46,9 +53,10 @@ function stop(signal: Deno.Signal): void {
   // The command runs under `nohup`: see `launch.sh`.
   if (signal === "SIGHUP" && !HAS_TERMINAL) return;
   isStopping = true;
+  if (signalTarget === undefined) return;
   try {
     // SIGQUIT would make a build dump its memory into the checkout.
-    child?.kill(signal === "SIGQUIT" ? "SIGTERM" : signal);
+    Deno.kill(signalTarget, signal === "SIGQUIT" ? "SIGTERM" : signal);
   } catch {
     // It got the same signal from the terminal, and has already ended.
   }
