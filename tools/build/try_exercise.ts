@@ -47,6 +47,8 @@ async function tryExercise(slug: string): Promise<void> {
     entryPoints: modules,
   };
   await bundleSources(bundleSite.sources, forServer);
+  // If the exercise ended this process, esbuild would print a stack trace in place of the problem.
+  await stopBundler();
 
   const exercise = (await readExercise(ROOT, slug))!;
   const { title, unit, summary, needs } = exercise;
