@@ -80,7 +80,8 @@ function updateSource({ home, own }, source) {
   const homeStamp = stampOf(home);
   if (!existsSync(stamp) || readFileSync(stamp, "utf8") !== homeStamp) {
     rmSync(source, { recursive: true, force: true });
-    const filter = (path) => path !== join(home, "node_modules") && path !== join(home, ".git");
+    const skipped = ["node_modules", ".git", "_fresh/running"].map((name) => join(home, name));
+    const filter = (path) => !skipped.includes(path);
     cpSync(home, source, { recursive: true, filter });
     writeFileSync(stamp, homeStamp);
   }
