@@ -25,9 +25,12 @@ interface SourceCodeProps {
   readonly commentFormState?: CommentFormState;
 }
 
+/** A browser and a language may disagree on whether these end a line, and so a comment. */
+const AMBIGUOUS_LINE_ENDS = /[\v\f\x85\u2028\u2029]/g;
+
 /** Splits a program into lines. Show an empty one as `<br>`: a character in it would be copied. */
 export function splitLines(source: string): string[] {
-  return source.replace(/\r?\n$/, "").split(/\r?\n/);
+  return source.replace(AMBIGUOUS_LINE_ENDS, "\ufffd").replace(/\r?\n$/, "").split(/\r?\n/);
 }
 
 /** A submitted program with line numbers, and comments below their lines. */

@@ -934,8 +934,7 @@ function formatLookup(key) {
 }
 function copyObject(value, depth) {
   currentContainers[depth] = value;
-  if (depth > DATA_DEPTH_MAX) throw createTooDeepError(depth);
-  if (--partsLeftToCopy < 0) throw createTooManyPartsError();
+  if (depth > DATA_DEPTH_MAX || --partsLeftToCopy < 0) throw createSizeError(depth);
   if (Array.isArray(value)) return copyArray(value, depth);
   const prototype = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) {
@@ -943,20 +942,17 @@ function copyObject(value, depth) {
   }
   return copyFields(value, depth);
 }
-function createTooDeepError(depth) {
+function createSizeError(depth) {
   const path = formatPath(depth);
-  const isCycle = new Set(Array.from(currentContainers)).size <= depth;
+  const isCycle = new Set(Array.from(currentContainers).slice(0, depth + 1)).size <= depth;
   if (isCycle) return new NotData(`${path} refers to itself`);
-  return new NotData(`${path} is nested deeper than ${DATA_DEPTH_MAX} levels`, true);
-}
-function createTooManyPartsError() {
-  const message = `${rootName} has more than ${DATA_PARTS_MAX} parts: send or save less at once`;
+  const message = depth > DATA_DEPTH_MAX ? `${path} is nested deeper than ${DATA_DEPTH_MAX} levels` : `${rootName} has more than ${DATA_PARTS_MAX} parts: send or save less at once`;
   return new NotData(message, true);
 }
 function copyArray(value, depth) {
   const length = value.length;
   partsLeftToCopy -= length;
-  if (partsLeftToCopy < 0) throw createTooManyPartsError();
+  if (partsLeftToCopy < 0) throw createSizeError(depth);
   const copy = [];
   for (let index = 0; index < length; index++) {
     const part = value[index];

@@ -36,6 +36,8 @@ const INVISIBLE = /(?![ \t\r\n])[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Poin
 const NAME_PART = /[\p{ID_Continue}\u200c\u200d]/u;
 /** After a Persian letter or an emoji, for example, they are part of the spelling. */
 const NON_ASCII = /\P{ASCII}/u;
+/** Ends an emoji that starts with an ASCII character and a variation selector. */
+const KEYCAP = "\u20e3";
 
 const NAMES: Readonly<Record<string, string>> = {
   "00A0": "no-break space",
@@ -68,7 +70,7 @@ export function listInvisibleCharacters(
   if (source.search(INVISIBLE) === -1) return [];
   const code = source.replace(text, (match) => " ".repeat(match.length));
   return [...code.matchAll(INVISIBLE)]
-    .filter(({ 0: character }) => !space.test(character))
+    .filter(({ 0: character, index }) => !space.test(character) && code[index + 1] !== KEYCAP)
     .filter(({ 0: character, index }) =>
       !NAME_PART.test(character) || !NON_ASCII.test(code.charAt(index - 1))
     )

@@ -111,8 +111,7 @@ function formatLookup(key: Data): string {
 
 function copyObject(value: object, depth: number): Data {
   currentContainers[depth] = value;
-  if (depth > DATA_DEPTH_MAX) throw createTooDeepError(depth);
-  if (--partsLeftToCopy < 0) throw createTooManyPartsError();
+  if (depth > DATA_DEPTH_MAX || --partsLeftToCopy < 0) throw createSizeError(depth);
   if (Array.isArray(value)) return copyArray(value, depth);
   const prototype = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) {
@@ -121,22 +120,21 @@ function copyObject(value: object, depth: number): Data {
   return copyFields(value, depth);
 }
 
-function createTooDeepError(depth: number): NotData {
+/** A value that contains itself passes one of the limits too, but is a mistake at any size. */
+function createSizeError(depth: number): NotData {
   const path = formatPath(depth);
-  const isCycle = new Set(Array.from(currentContainers)).size <= depth;
+  const isCycle = new Set(Array.from(currentContainers).slice(0, depth + 1)).size <= depth;
   if (isCycle) return new NotData(`${path} refers to itself`);
-  return new NotData(`${path} is nested deeper than ${DATA_DEPTH_MAX} levels`, true);
-}
-
-function createTooManyPartsError(): NotData {
-  const message = `${rootName} has more than ${DATA_PARTS_MAX} parts: send or save less at once`;
+  const message = depth > DATA_DEPTH_MAX
+    ? `${path} is nested deeper than ${DATA_DEPTH_MAX} levels`
+    : `${rootName} has more than ${DATA_PARTS_MAX} parts: send or save less at once`;
   return new NotData(message, true);
 }
 
 function copyArray(value: readonly Data[], depth: number): Data[] {
   const length = value.length;
   partsLeftToCopy -= length;
-  if (partsLeftToCopy < 0) throw createTooManyPartsError();
+  if (partsLeftToCopy < 0) throw createSizeError(depth);
   const copy: Data[] = [];
   for (let index = 0; index < length; index++) {
     const part = value[index];

@@ -140,6 +140,9 @@ Deno.test("copyData() rejects cycles, and values with too many parts", () => {
   for (let depth = 0; depth < DATA_DEPTH_MAX; depth++) deep = [deep];
 
   throws(() => copyData(cycle), /refers to itself/);
+  const large: Record<string, unknown> = { log: Array(1_100).fill(0) };
+  large.self = large;
+  throws(() => copyData(large), /refers to itself/);
   deepEqual(copyData(deep), deep);
   throws(() => copyData([deep, [deep]]), /nested deeper/);
   throws(() => copyData(Array.from({ length: DATA_PARTS_MAX + 1 }, () => 0)), RangeError);

@@ -87,3 +87,8 @@ Deno.test("a no-break space is white space in TypeScript, and is named in Python
 
   assertNames(() => LANGUAGES.Python.load("\na =\u00a01"), "U+00A0 (no-break space). Replace it");
 });
+
+Deno.test("a keycap emoji in a nested literal is legal", () => {
+  LANGUAGES.TypeScript.load("let a = `${[1].map((x) => { return `1\ufe0f\u20e3 ${x}`; })}`;");
+  LANGUAGES.Python.load('a = f"{"1\ufe0f\u20e3" if True else ""}"');
+});
