@@ -1,5 +1,5 @@
 import { type Context, page } from "fresh";
-import { type AuthError, isRecovering } from "@/server/accounts/accounts.ts";
+import { type AuthError, EMAIL_TAKEN_ERROR, isRecovering } from "@/server/accounts/accounts.ts";
 import { FormError } from "@/components/Alert.tsx";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
@@ -99,6 +99,14 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         </div>
       )}
       <SignInAlternatives>
+        {hasUsedToken && authError?.message === EMAIL_TAKEN_ERROR.message && (
+          <p>
+            To get back into the account with this address, create a reset link for it under{" "}
+            <a href="/teach/people" class="font-semibold text-accent hover:underline">
+              People and roles
+            </a>.
+          </p>
+        )}
         <p>
           <a href={returnPath} class="font-semibold text-accent hover:underline">
             {returnPath === "/account" ? "Back to your account" : "Do this later"}

@@ -6,7 +6,7 @@ import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import ResetCode from "@/islands/ResetCode.tsx";
 import {
   headersOfAuthError,
-  limitAttempt,
+  limitProof,
   statusOfAuthError,
 } from "@/server/accounts/auth_errors.ts";
 import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
@@ -40,7 +40,7 @@ export const handler = define.handlers({
       decodeUtf8(form.get(name))
     );
     const { resetLinks, db } = ctx.state.services;
-    const accountOrError = await limitAttempt(ctx, () => resetLinks.findAccount(code));
+    const accountOrError = await limitProof(ctx, () => resetLinks.findAccount(code));
     if ("message" in accountOrError) return showFormError({ authError: accountOrError });
     const { id, name } = accountOrError;
     if (deed !== "password" && deed !== "enter") {

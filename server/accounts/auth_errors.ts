@@ -1,5 +1,6 @@
 import type { AuthError } from "./accounts.ts";
 import { RequestError } from "@/server/http/request_error.ts";
+import { readBrowserOwner } from "./familiar_places.ts";
 import { isAuthError } from "./sign_in_limiter.ts";
 import type { AccountContext } from "./account_context.ts";
 
@@ -31,12 +32,27 @@ export function limitAttempt<Result>(
   return ctx.state.services.accounts.limitAttempt({ ipAddress: readClientAddress(ctx) }, attempt);
 }
 
-/** Like `limitAttempt`, but throws its errors as RequestError. */
+/**
+ * Like `limitAttempt`, for a proof that cannot be guessed, such as a passkey. A browser that has
+ * signed in before has limits of its own, which others at its address cannot use up.
+ */
+export async function limitProof<Result>(
+  ctx: AccountContext,
+  attempt: () => Promise<Result | AuthError>,
+): Promise<Result | AuthError> {
+  const owner = await readBrowserOwner(ctx);
+  const familiar = owner === undefined ? undefined : { by: "browser", accountId: owner } as const;
+  const attempter = { ipAddress: readClientAddress(ctx), familiar };
+  return await ctx.state.services.accounts.limitAttempt(attempter, attempt);
+}
+
+/** Like `limitAttempt` or `limitProof`, but throws its errors as RequestError. */
 export async function limitAttemptOrThrow<Result>(
   ctx: AccountContext,
   attempt: () => Promise<Result | AuthError>,
+  limit: typeof limitAttempt = limitAttempt,
 ): Promise<Result> {
-  const result = await limitAttempt(ctx, attempt);
+  const result = await limit(ctx, attempt);
   if (isAuthError(result)) throw toRequestError(result);
   return result;
 }

@@ -2,10 +2,12 @@
 import type { Database } from "@/server/db/schema.ts";
 import { type RateLimiter, rateLimitKeyOfAddress } from "@/server/http/rate_limiter.ts";
 import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
+import type { RequestContext } from "@/server/learners/request_context.ts";
+import { LEARNER_COOKIE_SECONDS } from "./sessions.ts";
 import type { Attempter } from "./sign_in_limiter.ts";
 
 /** Name of the cookie with the last account that has signed in. It outlasts a sign-out. */
-export const FAMILIAR_COOKIE = "familiar";
+const FAMILIAR_COOKIE = "familiar";
 
 /** Where an attempt to sign in comes from. */
 export interface Place {
@@ -17,6 +19,21 @@ export interface Place {
 interface Services {
   readonly db: Database;
   readonly limits: RateLimiter;
+}
+
+/** Returns the Set-Cookie header that marks a browser as one of an account's. */
+export async function rememberBrowser({ req, state }: RequestContext, id: string): Promise<string> {
+  const owner = await createPageOwnerId({ id, hasAccount: true });
+  return await state.services.tickets.issue(
+    req,
+    FAMILIAR_COOKIE,
+    { owner },
+    LEARNER_COOKIE_SECONDS,
+  );
+}
+
+export async function readBrowserOwner({ req, state }: RequestContext): Promise<Place["owner"]> {
+  return (await state.services.tickets.read(req, FAMILIAR_COOKIE))?.owner;
 }
 
 export async function rememberAddress(
@@ -38,11 +55,11 @@ export async function findFamiliarAccount(
     .select(["learner_id as id", "address_hash"]).orderBy("changed_at").execute();
   for (const { id } of accounts) {
     const isOwner = owner === await createPageOwnerId({ id, hasAccount: true });
-    if (isOwner) return { by: "browser", learnerId: id };
+    if (isOwner) return { by: "browser", accountId: id };
   }
   const addressHash = await hashAddress(limits, ipAddress);
   const account = accounts.find(({ address_hash }) => address_hash === addressHash);
-  return account && { by: "address", learnerId: account.id };
+  return account && { by: "address", accountId: account.id };
 }
 
 function hashAddress(limits: RateLimiter, ipAddress: string): Promise<string> {

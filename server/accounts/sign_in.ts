@@ -6,9 +6,8 @@ import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import type { AccountContext } from "./account_context.ts";
 import type { AuthError, SignedInLearner } from "./accounts.ts";
 import { readClientAddress } from "./auth_errors.ts";
-import { FAMILIAR_COOKIE } from "./familiar_places.ts";
+import { readBrowserOwner, rememberBrowser } from "./familiar_places.ts";
 import { findGuestWork } from "./guest_work.ts";
-import { LEARNER_COOKIE_SECONDS } from "./sessions.ts";
 import { createSignOutNote } from "./sign_out.ts";
 
 export interface SignIn {
@@ -24,9 +23,8 @@ export async function findAccountByPassword(
   email: string,
   password: string,
 ): Promise<SignedInLearner | AuthError> {
-  const { accounts, tickets } = ctx.state.services;
-  const { owner } = await tickets.read(ctx.req, FAMILIAR_COOKIE) ?? {};
-  return await accounts.signIn(email, password, { ipAddress: readClientAddress(ctx), owner });
+  const place = { ipAddress: readClientAddress(ctx), owner: await readBrowserOwner(ctx) };
+  return await ctx.state.services.accounts.signIn(email, password, place);
 }
 
 /** Signs a learner in. After a sign-up, `ctx.state.learner` must be the guest who became the account. */
@@ -35,18 +33,18 @@ export async function signInLearner(
   account: SignedInLearner,
   means: SignInMethod,
 ): Promise<SignIn> {
-  const { learner: previous, services: { db, accounts, sessions, tickets } } = ctx.state;
+  const { learner: previous, services: { db, accounts, sessions } } = ctx.state;
   const { id, role } = account;
   const cookies = [await sessions.signIn(ctx.req, { learnerId: id, role, means })];
-  const owner = await createPageOwnerId({ id, hasAccount: true });
   const isSameLearner = previous?.id === id;
   if (isSameLearner && !previous.hasAccount) {
+    const owner = await createPageOwnerId({ id, hasAccount: true });
     cookies.push(sessions.clearLearnerCookie(ctx.req));
     cookies.push(formatBrowserNote({ event: "claimed", owner }));
   } else if (!isSameLearner && previous?.hasAccount) {
     cookies.push(await createSignOutNote(db, previous));
   }
-  cookies.push(await tickets.issue(ctx.req, FAMILIAR_COOKIE, { owner }, LEARNER_COOKIE_SECONDS));
+  cookies.push(await rememberBrowser(ctx, id));
   await accounts.rememberAddress(id, readClientAddress(ctx));
   return {
     headers: new Headers(cookies.map((cookie): [string, string] => ["Set-Cookie", cookie])),

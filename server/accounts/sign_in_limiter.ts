@@ -37,7 +37,7 @@ export interface Attempter {
    * Set if the account has signed in from this browser or address before. Such attempts have limits
    * of their own, so that strangers' guesses cannot lock the owner out.
    */
-  readonly familiar?: { readonly by: "browser" | "address"; readonly learnerId: string };
+  readonly familiar?: { readonly by: "browser" | "address"; readonly accountId: string };
 }
 
 /**
@@ -62,7 +62,7 @@ export function createSignInLimiter(limits: RateLimiter): LimitAttempt {
   return (attempter, attempt) => {
     const { ipAddress, familiar } = attempter;
     const source = familiar?.by === "browser"
-      ? `browser of ${familiar.learnerId}`
+      ? `browser of ${familiar.accountId}`
       : rateLimitKeyOfAddress(ipAddress);
     return queues.run(source, async () => {
       const failureCounts = listFailureCounts(source, attempter);
@@ -90,7 +90,7 @@ function listFailureCounts(source: string, { account, familiar }: Attempter): Co
   if (account === undefined) return [[ADDRESS_LIMIT, source]];
   return [
     [ACCOUNT_AND_ADDRESS_LIMIT, `${source} ${account}`],
-    [ACCOUNT_LIMIT, familiar === undefined ? account : `${familiar.by} of ${familiar.learnerId}`],
+    [ACCOUNT_LIMIT, familiar === undefined ? account : `${familiar.by} of ${familiar.accountId}`],
     [ADDRESS_LIMIT, source],
   ];
 }

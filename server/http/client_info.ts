@@ -66,9 +66,23 @@ export function createClientInfo(options: ClientInfoOptions = {}): ClientInfo {
 
 /** Returns whether a request shows that other machines can reach the site. */
 export function isFromOutside(request: Request, peer: Deno.Addr): boolean {
-  return !isLoopback(toAddress(peer)) || !isLoopback(new URL(request.url).hostname) ||
+  return !isLoopback(toAddress(peer)) || !isLocalName(new URL(request.url).hostname) ||
     PROXY_HEADERS.some((name) => request.headers.has(name)) ||
-    findHiddenOrigin(request) !== undefined;
+    findHiddenOrigin(request) !== undefined || hidesPlainHttpOrigin(request);
+}
+
+/**
+ * Returns whether a proxy without TLS has replaced the `Host` header. Browsers send `Sec-Fetch-Site`
+ * to every local address, so this request was sent to another one.
+ */
+export function hidesPlainHttpOrigin({ url, headers }: Request): boolean {
+  const page = URL.parse(headers.get("origin") ?? headers.get("referer") ?? "");
+  return !headers.has("sec-fetch-site") && isLocalName(new URL(url).hostname) &&
+    page?.protocol === "http:" && !isLocalName(page.hostname);
+}
+
+function isLocalName(hostname: string): boolean {
+  return isLoopback(hostname) || hostname === "0.0.0.0" || hostname.endsWith(".localhost");
 }
 
 /**

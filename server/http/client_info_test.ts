@@ -70,6 +70,9 @@ Deno.test("isFromOutside() tells other machines and proxies from a local browser
   assert.ok(!isOutside({ ...own, referer: "http://localhost:9000/a" }, "http://localhost:9000"));
   assert.ok(!isOutside({ "sec-fetch-site": "cross-site", origin: "https://example.org" }));
   assert.ok(isOutside({ ...own, origin: "https://example.org" }));
+  assert.ok(!isOutside({}, "http://0.0.0.0:8000"));
+  assert.ok(!isOutside({}, "http://truthlab.localhost:8000"));
+  assert.ok(isOutside({ referer: "http://truthlab.example.org/" }));
   assert.ok(isOutside({}, "http://truthlab.example.org"));
   assert.ok(isOutside({}, LOCAL_URL, "10.0.0.9"));
   for (const name of ["forwarded", "via", "x-forwarded-for", "x-real-ip"]) {

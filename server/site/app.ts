@@ -1,4 +1,4 @@
-import { type App, csp, csrf, type Middleware, trailingSlashes } from "fresh";
+import { type App, csp, csrf, HttpError, type Middleware, trailingSlashes } from "fresh";
 import { parse } from "hono/utils/cookie";
 import { UNSUBSCRIBE_PATH } from "@/server/notifications/unsubscribe_link.ts";
 import {
@@ -8,7 +8,7 @@ import {
 } from "@/server/accounts/access_tokens.ts";
 import { serveBuiltFiles, servePrivateFiles } from "@/server/assets/serve_built_files.ts";
 import { readStudentView } from "@/server/classes/student_view.ts";
-import { isFromOutside } from "@/server/http/client_info.ts";
+import { hidesPlainHttpOrigin, isFromOutside } from "@/server/http/client_info.ts";
 import { receiveSubmissionsFirst } from "@/server/submissions/receive_submission.ts";
 import { isAtLeast } from "../roles.ts";
 import { enforceAccess } from "./access.ts";
@@ -18,6 +18,7 @@ import type { Services, State } from "./state.ts";
 import { errorPages } from "./ErrorPage.tsx";
 import { GuardedApp } from "./guarded_app.ts";
 import { hidePrivateExercises } from "./hide_private_exercises.ts";
+import { PROXY_ADVICE } from "./hosting_warnings.ts";
 import { isPlatformPage } from "./platform_pages.ts";
 import { limitCostlyRoutes } from "./limit_costly_routes.ts";
 import { logRequests } from "./log_requests.ts";
@@ -51,8 +52,13 @@ const acceptClient: Middleware<State> = async (ctx) => {
  * Accepts forms from this site. The LTI pages and the page that stops e-mail accept them from every
  * origin, since learning platforms and webmail post to them; they check a signature instead.
  */
-function isAllowedOrigin(origin: string, ctx: { readonly url: URL }): boolean {
-  return isOwnHost(origin, ctx) || isPlatformPage(ctx.url) || ctx.url.pathname === UNSUBSCRIBE_PATH;
+function isAllowedOrigin(
+  origin: string,
+  ctx: { readonly url: URL; readonly req: Request },
+): boolean {
+  if (isPlatformPage(ctx.url) || ctx.url.pathname === UNSUBSCRIBE_PATH) return true;
+  if (hidesPlainHttpOrigin(ctx.req)) throw new HttpError(403, PROXY_ADVICE);
+  return isOwnHost(origin, ctx);
 }
 
 /**

@@ -76,7 +76,7 @@ for (const [name, { start, ...options }] of Object.entries(PROXIES)) {
     assert.ok(overview.text.includes(`${url}/account/sign-up?code=`));
     assert.equal(typed.status, 200);
     assert.match(teach.text, /kept, but not graded.*apt-get install bubblewrap/);
-    assert.equal(teach.text.includes("Your proxy hides"), "config" in options);
+    assert.equal(teach.text.includes("Your proxy does not"), "config" in options);
 
     const statuses = [];
     for (let count = 0; count < 6; count++) {
@@ -85,5 +85,8 @@ for (const [name, { start, ...options }] of Object.entries(PROXIES)) {
     }
     assert.deepEqual(statuses, [422, 422, 422, 422, 422, 429]);
     assert.equal((await owner("/account/sign-in", OWNER)).status, 303);
+    // Only a proxy that names its visitors lets the site tell a new browser from the stranger.
+    const laptop = cleanup.use(openBrowser(url, certificates, "127.0.0.4")).request;
+    assert.equal((await laptop("/account/sign-in", OWNER)).status, "config" in options ? 429 : 303);
   });
 }

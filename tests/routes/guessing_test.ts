@@ -62,3 +62,19 @@ Deno.test("a stolen cookie, or that of another account, allows no unlimited gues
     assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`, ada.cookie), 5);
     assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`, ben.cookie), 50);
   }));
+
+Deno.test("wrong reset links from the owner's address do not stop her passkey or her own link", () =>
+  withFakeSite(async (site) => {
+    const { cookie } = await send(site, "/account/sign-up", { address: HOME });
+    for (let count = 0; count < 200; count++) {
+      await send(site, "/account/reset", { address: HOME, code: "none" });
+    }
+
+    for (const [sent, isLimited] of [["", true], [cookie, false]] as const) {
+      const headers = { cookie: sent, "x-forwarded-for": HOME, "content-type": "application/json" };
+      const passkey = await site.post("/api/passkeys/enter", { headers, body: "{}" });
+      await passkey.body?.cancel();
+      const reset = await send(site, "/account/reset", { address: HOME, cookie: sent, code: "a" });
+      assert.deepEqual([passkey.status === 429, reset.status === 429], [isLimited, isLimited]);
+    }
+  }));

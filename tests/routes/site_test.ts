@@ -254,3 +254,13 @@ Deno.test("/healthz reports whether submissions are accepted", () =>
 
     assert.equal((await get("/healthz")).status, 503);
   }));
+
+Deno.test("a form that is refused because a proxy hides the site's address says so", () =>
+  withFakeSite(async ({ post }) => {
+    const headers = { origin: "http://truthlab.example.org", accept: "text/html" };
+
+    const response = await post("/account/sign-out", { headers });
+
+    assert.equal(response.status, 403);
+    assert.match(await response.text(), /include proxy_params/);
+  }));

@@ -69,7 +69,10 @@ Deno.test("a site that is set up for other machines grades nothing without the s
     try {
       const request = connect({ ...site, url: site.url.replace("0.0.0.0", "127.0.0.1") });
 
+      const path = await submit(request);
+
       assert.equal((await request("/healthz")).warning, "no-sandbox");
+      assert.equal((await request(path)).state, "queued");
     } finally {
       await site.stop();
     }

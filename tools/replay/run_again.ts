@@ -20,7 +20,7 @@ export interface Rerun {
 
 /**
  * @param language Default: the first of the exercise's languages in which the program loads.
- * @throws UsageError if the program does not load, or the exercise has no such plan.
+ * @throws UsageError if the program cannot be run, or the exercise has no such plan.
  */
 export async function runAgain(
   grader: Grader,
@@ -50,7 +50,7 @@ export async function runAgain(
     };
     return { promise, differsAt: index < 0 ? null : index + 1, askDebugger };
   }
-  throw new UsageError(["The counterexample's program does not load.", ...reasons].join("\n"));
+  throw new UsageError(["The counterexample's program cannot be run.", ...reasons].join("\n"));
 }
 
 /** Finds the plan of a counterexample, in the hidden or the public suite. */

@@ -1,5 +1,5 @@
 import { HttpError } from "fresh";
-import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
+import { limitAttemptOrThrow, limitProof } from "@/server/accounts/auth_errors.ts";
 import {
   accountIdOf,
   convertProviderErrors,
@@ -23,6 +23,7 @@ export const handler = define.handlers({
     const identity = await limitAttemptOrThrow(
       ctx,
       () => convertProviderErrors(ctx, provider.finishSignIn(responseUrl, checks)),
+      limitProof,
     );
     // Redeem the ticket only after checking the response, so that a forged response cannot use it
     // up.

@@ -1,5 +1,5 @@
 import { HttpError } from "fresh";
-import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
+import { limitAttemptOrThrow, limitProof } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { signInLearner } from "@/server/accounts/sign_in.ts";
 import { define } from "@/server/site/define.ts";
@@ -16,7 +16,7 @@ export const handler = define.handlers({
       if (ticket === undefined) throw new HttpError(400, "This took too long. Please try again.");
       const { challenge } = ticket;
       return await passkeys.signIn({ response, challenge, site: relyingPartyOf(ctx) });
-    });
+    }, limitProof);
     const { headers, asksAboutGuest } = await signInLearner(ctx, learner, "passkey");
     headers.append("Set-Cookie", tickets.discard(ctx.req, "enter"));
     return ctx.json({ asksAboutGuest }, { headers });

@@ -2,6 +2,7 @@ import { HttpError } from "fresh";
 import { describeBrowser } from "@/server/accounts/describe_browser.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
+import { rememberBrowser } from "@/server/accounts/familiar_places.ts";
 import { limitAttemptOrThrow } from "@/server/accounts/auth_errors.ts";
 import { relyingPartyOf } from "@/server/accounts/relying_party.ts";
 import { signInLearner } from "@/server/accounts/sign_in.ts";
@@ -35,7 +36,7 @@ export const handler = define.handlers({
     });
     ctx.state.learner = learner;
     const headers = learner.hasAccount
-      ? new Headers()
+      ? new Headers({ "Set-Cookie": await rememberBrowser(ctx, learner.id) })
       : (await signInLearner(ctx, newPasskey, "passkey")).headers;
     headers.append("Set-Cookie", tickets.discard(ctx.req, "add"));
     const { code, email } = ticket;

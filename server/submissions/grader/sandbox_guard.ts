@@ -31,7 +31,8 @@ export function createSandboxGuard(
   let report: Promise<void> | undefined;
   let hasLogged = false;
   const reason = "Submissions are kept, but not graded: this site is public, and its sandbox is " +
-    `incomplete. To grade them, ${sandboxAdvice}, then restart the site.`;
+    `incomplete. To grade them, ${sandboxAdvice}, then restart the site.` +
+    (Deno.build.os === "linux" ? "" : " If only you use it, set GRADER_REQUIRE_OS_SANDBOX=0.");
   return {
     noteOutsideVisit() {
       isPublic = true;
