@@ -15,7 +15,6 @@ const REPLACED = "vector-clock";
 /** A file, the text to append to it or null to delete it, and the problem that the start names. */
 const FAULTS: readonly (readonly [string, string | null, RegExp])[] = [
   [`graders/${REPLACED}/grader.ts`, "export const half = (", /grader\.ts:\d+:\d+: Unexpected end/],
-  ["graders/types/grader.ts", 'export const count: number = "one";', /TS2322/],
   ["graders/no-grader/grader.ts", null, /grader\.ts is missing/],
   ["graders/exits/grader.ts", "Deno.exit(0);", /It ends the process/],
   ["exercises/throws/examples.ts", 'throw new Error("Oops");', /examples\.ts:\d+:\d+: Oops/],
@@ -116,9 +115,9 @@ Deno.test("broken own exercises are named and left out, and their work is kept",
   await waitUntil("the later submission is graded", () => !listWaiting().includes(ORIGINAL));
   assert.deepEqual([listWaiting(), readGrades()], [[REPLACED], grades]);
 
-  await using check = truthlab("check --quick types");
+  await using check = truthlab("check --quick no-grader");
   assert.equal((await check.child.status).code, 1);
-  await check.output.find(/TS2322/);
+  await check.output.find(/grader\.ts/);
 
   site.child.kill("SIGKILL");
   await waitUntil("no process of the site is left", site.output.hasEnded);

@@ -8,13 +8,11 @@ import { createBundleOptions } from "@/files/bundle_options.ts";
 import { locateGrader, locatePublicSuite } from "@/files/locate_suites.ts";
 import { ROOT } from "@/files/root.ts";
 import { isService } from "@/engine/service/service_suite.ts";
-import { UPGRADE_ADVICE } from "@/server/exercises/deleted_names.ts";
 import { readExercise, replacesBuiltIn } from "@/server/exercises/exercises.ts";
 import { loadPublicSuite } from "@/server/exercises/load_suites.ts";
 import { readStages } from "@/server/exercises/read_stages.ts";
 import { StartError } from "@/server/start_error.ts";
 import { readSuiteSummary } from "@/server/submissions/grader/suite_summary.ts";
-import { findTypeErrors } from "../check/check_types.ts";
 import { bundleSources, stopBundler } from "./bundle.ts";
 import { readSiteExercise } from "./bundle_learn_command.ts";
 import { bundleQuestions } from "./bundle_questions.ts";
@@ -68,9 +66,6 @@ async function tryExercise(slug: string): Promise<void> {
   await readSiteExercise(ROOT, exercise);
   // The games use these programs.
   if (replacesBuiltIn(ROOT, slug)) await readSolutionAndMutants(ROOT, slug);
-
-  const typeErrors = await findTypeErrors(modules);
-  if (typeErrors !== undefined) throw new StartError(`${typeErrors}\n${UPGRADE_ADVICE}`);
 }
 
 function describeProblem(error: unknown): string {

@@ -63,8 +63,7 @@ function nameOriginals(errors: string, originals: ReadonlyMap<string, string>): 
   return errors;
 }
 
-/** Runs `deno check`, and returns its errors, if there are any. */
-export async function findTypeErrors(args: readonly string[]): Promise<string | undefined> {
+async function findTypeErrors(args: readonly string[]): Promise<string | undefined> {
   const { success, stderr } = await new Deno.Command(Deno.execPath(), {
     args: ["check", "--quiet", ...args],
     env: { NO_COLOR: "1" },
