@@ -30,20 +30,21 @@ export async function runCohortChange(
   change: (transaction: Database) => Promise<void>,
 ): Promise<void> {
   await inTransaction(db, async (transaction) => {
-    const run = async () => {
-      await notifyOfNewDueTimes(transaction, cohortId, () => change(transaction));
-      await recordClockTimes(transaction, cohortId);
+    const runAndCheck = async () => {
+      if (mayLowerScores) return await change(transaction);
+      const previousScores = await readCohortScores(transaction, cohortId);
+      const previousSlugs = await listSlugs(transaction, cohortId);
+      await change(transaction);
+      const droppedSlugs = previousSlugs.difference(await listSlugs(transaction, cohortId));
+      const losses = [
+        ...await listDroppedExercises(transaction, cohortId, [...droppedSlugs]),
+        ...listLoweredScores(previousScores, await readCohortScores(transaction, cohortId)),
+      ];
+      assertLossesAgreed(losses, agreedLosses);
     };
-    if (mayLowerScores) return await run();
-    const previousScores = await readCohortScores(transaction, cohortId);
-    const previousSlugs = await listSlugs(transaction, cohortId);
-    await run();
-    const droppedSlugs = previousSlugs.difference(await listSlugs(transaction, cohortId));
-    const losses = [
-      ...await listDroppedExercises(transaction, cohortId, [...droppedSlugs]),
-      ...listLoweredScores(previousScores, await readCohortScores(transaction, cohortId)),
-    ];
-    assertLossesAgreed(losses, agreedLosses);
+    // The check comes first, so that a refused change spends no time on notifications.
+    await notifyOfNewDueTimes(transaction, cohortId, runAndCheck);
+    await recordClockTimes(transaction, cohortId);
   });
 }
 

@@ -1,3 +1,4 @@
+import { sql } from "kysely";
 import type { Database, NotificationTable } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { waitBriefly } from "@/server/db/wait_briefly.ts";
@@ -9,7 +10,7 @@ export interface NewNotification
   /** Id of the cohort that it is about; null if it is not about a single one. */
   readonly cohortId: string | null;
   readonly announcementId?: string;
-  /** Id of the notification, if there is a single learner. Default: a new id. */
+  /** Id of the notification, if there is one learner and one notification. Default: a new id. */
   readonly id?: string;
 }
 
@@ -23,69 +24,64 @@ const REPLACING_KINDS: readonly NotificationTable["kind"][] = [
 /** Time to wait before sending an e-mail, so that it can contain several notifications. */
 const MAIL_DELAY_MS = 2 * 60_000;
 
-/** Notifies learners. Call it in the transaction of the change that they should know about. */
+/** Number of rows that one statement adds. Other requests wait for one such batch. */
+const ROWS_PER_BATCH = 500;
+
+/**
+ * Gives each learner each of the notifications. Call it in the transaction of the change that they
+ * should know about.
+ */
 export async function notifyLearners(
   db: Database,
   learnerIds: readonly string[],
-  notification: NewNotification,
+  ...notifications: readonly NewNotification[]
 ): Promise<void> {
-  await storeNotifications(db, learnerIds.map((learnerId) => ({ learnerId, notification })));
-}
-
-/** A notification for one learner. */
-export interface AddressedNotification {
-  readonly learnerId: string;
-  readonly notification: NewNotification;
-}
-
-/**
- * Like `notifyLearners`, for notifications that differ between learners. It is fastest if those of
- * one learner are next to each other.
- */
-export async function storeNotifications(
-  db: Database,
-  notifications: readonly AddressedNotification[],
-): Promise<void> {
+  if (notifications.length === 0) return;
   const nowMs = Date.now();
   const [createdAt, mailAfter] = [nowMs, nowMs + MAIL_DELAY_MS]
     .map((ms) => new Date(ms).toISOString());
-  for (const batch of splitIntoBatches(notifications)) {
-    const rows = batch.map(({ learnerId, notification }): NotificationTable => ({
-      id: notification.id ?? newId(),
-      learner_id: learnerId,
-      kind: notification.kind,
-      slug: notification.slug,
-      path: notification.path,
-      text: notification.text,
-      cohort_id: notification.cohortId,
-      announcement_id: notification.announcementId ?? null,
-      created_at: createdAt,
-      read_at: null,
-      // A finding changes no grade, and may be about a program from a term that has long ended.
-      mail_after: notification.kind === "finding" ? null : mailAfter,
-    }));
-    await deleteReplacedNotifications(db, rows);
-    await db.insertInto("notifications").values(rows).execute();
+  const contents = notifications.map((notification, place) => {
+    const { kind, slug, path, text, cohortId, announcementId = null } = notification;
+    // A learner's further notifications extend the id of the first, so they stay in order.
+    const idSuffix = place === 0 ? "" : String(place).padStart(4, "0");
+    // A finding changes no grade, and may be about a program from a term that has long ended.
+    const mailTime = kind === "finding" ? null : mailAfter;
+    return sql`(${
+      sql.join([idSuffix, kind, slug, path, text, cohortId, announcementId, mailTime])
+    })`;
+  });
+  const batchSize = Math.ceil(ROWS_PER_BATCH / notifications.length);
+  for (const batch of splitIntoBatches(learnerIds, batchSize)) {
+    await deleteReplacedNotifications(db, batch, notifications);
+    const recipients = batch.map((id) => sql`(${notifications[0].id ?? newId()}, ${id})`);
+    // An extension for a large class adds 80,000 rows. Listing each one would take seconds.
+    await sql`with recipient (id, learner_id) as (values ${sql.join(recipients)}),
+      content (id_suffix, kind, slug, path, text, cohort_id, announcement_id, mail_after)
+        as (values ${sql.join(contents)})
+      insert into notifications
+        (id, learner_id, kind, slug, path, text, cohort_id, announcement_id, mail_after, created_at)
+      select id || id_suffix, learner_id, kind, slug, path, text, cohort_id, announcement_id,
+        mail_after, ${createdAt}
+      from recipient cross join content`.execute(db);
   }
 }
 
 async function deleteReplacedNotifications(
   db: Database,
-  newRows: readonly NotificationTable[],
+  learnerIds: readonly string[],
+  notifications: readonly NewNotification[],
 ): Promise<void> {
-  const replacing = newRows.filter(({ kind }) => REPLACING_KINDS.includes(kind));
-  if (replacing.length === 0) return;
-  const topicOf = (row: Pick<NotificationTable, "learner_id" | "kind" | "slug" | "cohort_id">) =>
-    `${row.learner_id} ${row.kind} ${row.slug} ${row.cohort_id}`;
-  const topics = new Set(replacing.map(topicOf));
-  const unread = await db.selectFrom("notifications")
-    .where("learner_id", "in", [...new Set(replacing.map(({ learner_id }) => learner_id))])
-    .where("slug", "in", [...new Set(replacing.map(({ slug }) => slug))])
-    .where("read_at", "is", null)
-    .select(["id", "learner_id", "kind", "slug", "cohort_id"])
-    .execute();
-  const ids = unread.filter((row) => topics.has(topicOf(row))).map(({ id }) => id);
-  if (ids.length > 0) await db.deleteFrom("notifications").where("id", "in", ids).execute();
+  const replacing = notifications.filter(({ kind }) => REPLACING_KINDS.includes(kind));
+  const groups = Map.groupBy(replacing, ({ kind, cohortId }) => `${kind} ${cohortId}`);
+  for (const group of groups.values()) {
+    await db.deleteFrom("notifications")
+      .where("learner_id", "in", learnerIds)
+      .where("read_at", "is", null)
+      .where("kind", "=", group[0].kind)
+      .where("cohort_id", "is not distinct from", group[0].cohortId)
+      .where("slug", "in", group.map(({ slug }) => slug))
+      .execute();
+  }
 }
 
 /** Deletes a learner's notifications about something that is no longer true. */

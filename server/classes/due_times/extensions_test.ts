@@ -12,7 +12,8 @@ import {
   storeVerdict,
 } from "@/server/submissions/queue/queue.ts";
 import { changeCohort, createCohort, findCohort, setCohortExercise } from "../cohorts.ts";
-import { giveExtension, removeExtension } from "./extensions.ts";
+import { giveExcuses, giveExtension, removeExtension } from "./extensions.ts";
+import { listUnreadNotifications } from "@/server/notifications/notifications.ts";
 import { LoweredScoresError } from "../grades/lowered_scores.ts";
 import { joinCohort } from "../roster/members.ts";
 import { importRoster, listRoster } from "../roster/roster.ts";
@@ -170,3 +171,26 @@ Deno.test("an extended due time keeps its clock time in a new time zone", () =>
 
     assert.equal((await listCohortRules(db, "ada", SLUG))[0].dueAt, on(25, "18:00"));
   }));
+
+Deno.test("members with the same extension each get their own latest notice per exercise", async () => {
+  await inCohort(async (db, id) => {
+    const other = { cohort_id: id, slug: "paxos", opens_at: null, due_at: on(24) };
+    await setCohortExercise(db, other, "eve");
+    const extension = { ...TWO_DAYS, learnerIds: ["ada", "bob"], reason: "" };
+    await giveExtension(db, id, extension, BY_EVE);
+    await giveExtension(db, id, { ...extension, slug: "" }, BY_EVE);
+    await giveExcuses(db, id, { personIds: ["bob"], slugs: [SLUG], reason: "" }, BY_EVE);
+
+    const listNotices = async (learnerId: string) =>
+      (await listUnreadNotifications(db, learnerId)).map(({ slug, text }) => `${slug}: ${text}`)
+        .join("\n");
+    assert.match(
+      await listNotices("ada"),
+      /^paxos: Now due .*\b26\b.*\ngcounter: Now due .*\b24\b.*$/,
+    );
+    assert.match(
+      await listNotices("bob"),
+      /^gcounter: You are excused\npaxos: Now due .*\b26\b.*$/,
+    );
+  });
+});

@@ -3,7 +3,7 @@ import { listExercises } from "@/server/exercises/exercises.ts";
 import { readSchedule } from "./schedule.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { formatInTimeZone } from "./zoned_time.ts";
-import { storeNotifications } from "@/server/notifications/notifications.ts";
+import { notifyLearners } from "@/server/notifications/notifications.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
 import { memoize } from "./memoize.ts";
@@ -11,11 +11,11 @@ import { giveWay } from "@/server/give_way.ts";
 
 const EXCUSED = "excused";
 
-/** Due time of each exercise, or `EXCUSED`, by member. */
-type DueTimes = ReadonlyMap<string, ReadonlyMap<string, string | null>>;
+/** Due time of each exercise, or `EXCUSED`. Members of the same kind share one such map. */
+type DueTimes = ReadonlyMap<string, string | null>;
 
 /** Number of members whose extensions are read at once. Other requests wait for one such batch. */
-const MEMBERS_PER_BATCH = 50;
+const MEMBERS_PER_BATCH = 200;
 
 /**
  * Runs a change of a cohort, and notifies members for whom an exercise is due at another time, or
@@ -41,18 +41,18 @@ export async function notifyOfNewDueTimes(
     return `You are no longer excused${due === null ? "" : `. ${describe(due)}`}`;
   };
   const hiddenSlugs = await listHiddenSlugs(transaction, cohortId);
-  for (const batch of splitIntoBatches([...after], MEMBERS_PER_BATCH)) {
-    await giveWay();
-    const notifications = batch.flatMap(([learnerId, times]) =>
-      [...times].filter(([slug, due]) => due !== (before.get(learnerId)?.get(slug) ?? null))
+  for (const [times, ids] of Map.groupBy(after.keys(), (id) => after.get(id)!)) {
+    for (const [oldTimes, recipientIds] of Map.groupBy(ids, (id) => before.get(id))) {
+      await giveWay();
+      const notifications = [...times]
+        .filter(([slug, due]) => due !== (oldTimes?.get(slug) ?? null))
         .filter(([slug]) => !hiddenSlugs.includes(slug))
         .map(([slug, due]) => {
-          const text = describeChange(before.get(learnerId)?.get(slug), due);
-          const path = `/exercises/${slug}`;
-          return { learnerId, notification: { kind: "due", cohortId, slug, path, text } as const };
-        })
-    );
-    await storeNotifications(transaction, notifications);
+          const text = describeChange(oldTimes?.get(slug), due);
+          return { kind: "due", cohortId, slug, path: `/exercises/${slug}`, text } as const;
+        });
+      await notifyLearners(transaction, recipientIds, ...notifications);
+    }
   }
 }
 
@@ -60,17 +60,19 @@ async function readDueTimes(
   db: Database,
   cohortId: string,
   onlyIds?: readonly string[],
-): Promise<DueTimes> {
+): Promise<Map<string, DueTimes>> {
   const learnerIds = onlyIds ?? await listMemberIds(db, cohortId);
-  const dueTimes = new Map<string, Map<string, string | null>>();
+  const timesByMember = new Map<string, DueTimes>();
+  const timesByKind = new Map<string, DueTimes>();
   for (const batch of splitIntoBatches(learnerIds, MEMBERS_PER_BATCH)) {
-    const { exercises, dueTimeOf, isExcused } = await readSchedule(db, cohortId, batch);
+    const { exercises, dueTimeOf, isExcused, kindOf } = await readSchedule(db, cohortId, batch);
     for (const id of batch) {
       const read = (slug: string) => isExcused(id, slug) ? EXCUSED : dueTimeOf(id, slug);
-      dueTimes.set(id, new Map(exercises.map(({ slug }) => [slug, read(slug)])));
+      const readAll = () => new Map(exercises.map(({ slug }) => [slug, read(slug)]));
+      timesByMember.set(id, timesByKind.getOrInsertComputed(kindOf(id), readAll));
     }
   }
-  return dueTimes;
+  return timesByMember;
 }
 
 async function listHiddenSlugs(db: Database, cohortId: string): Promise<string[]> {

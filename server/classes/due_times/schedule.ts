@@ -4,6 +4,7 @@ import type { Database } from "@/server/db/schema.ts";
 import { readSectionsOfPeople, readSectionTimes } from "../sections/sections.ts";
 import { isLate } from "./due_time.ts";
 import { type Extension, learnerDueTime, type TimedExercise } from "./learner_due_time.ts";
+import { memoize } from "./memoize.ts";
 import { addCalendarDays } from "./zoned_time.ts";
 
 /**
@@ -32,10 +33,12 @@ export interface Schedule {
   hasPassed(dueAt: string | null): boolean;
   /** An excuse changes no time, and takes precedence over any score. */
   isExcused(personId: string, slug: string): boolean;
+  /** Returns a key that people share only if they have the same due times and excuses. */
+  kindOf(personId: string): string;
 }
 
-/** The fields of an extension that decide a due time. */
-const KIND_FIELDS = ["slug", "days", "percent", "due_at"];
+/** The fields of an extension that decide a due time or an excuse. */
+const KIND_FIELDS = ["slug", "days", "percent", "due_at", "is_excuse"];
 
 /** @param learnerIds the members to read. Default: every student, joined or not. */
 export async function readSchedule(
@@ -61,14 +64,15 @@ export async function readSchedule(
   const sections = await readSectionsOfPeople(db, cohortId, learnerIds);
   const extensions = await sumExtensions(db, cohortId, learnerIds);
   // Calendar arithmetic is slow, and an extension for everybody gives most people the same times.
-  const kinds = new Map<string, string>();
+  const kindOf = memoize((personId: string) =>
+    JSON.stringify([sections.get(personId), extensions.get(personId)], KIND_FIELDS)
+  );
   const dueTimesByKind = new Map<string, Map<string, string | null>>();
-  const describeKind = (personId: string): string =>
-    JSON.stringify([sections.get(personId), extensions.get(personId)], KIND_FIELDS);
   const schedule: Schedule = {
     timeZone,
     exercises,
     personIds: [...sections.keys()],
+    kindOf,
     sectionOf: (personId) => sections.get(personId) ?? null,
     sectionDueTime(section, slug) {
       const exercise = exercisesBySlug.get(slug);
@@ -87,8 +91,10 @@ export async function readSchedule(
       const compute = () =>
         learnerDueTime({ ...exercisesBySlug.get(slug)!, due_at }, timeZone, own);
       if (added !== undefined) return compute();
-      const kind = kinds.getOrInsertComputed(personId, () => describeKind(personId));
-      return dueTimesByKind.getOrInsert(kind, new Map()).getOrInsertComputed(slug, compute);
+      return dueTimesByKind.getOrInsert(kindOf(personId), new Map()).getOrInsertComputed(
+        slug,
+        compute,
+      );
     },
     closingTimeOf(personId, slug) {
       if (late_rule === "refuse") return schedule.dueTimeOf(personId, slug);

@@ -1,6 +1,11 @@
+import { sql } from "kysely";
 import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
-import { listMembers, listNamedMembers } from "../roster/members.ts";
+import { rosterName } from "@/server/people/roster_names.ts";
+import { sortByName } from "@/server/people/compare_names.ts";
+import { listMemberIds } from "../roster/list_member_ids.ts";
+import { listMembers } from "../roster/members.ts";
+import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
 import { listEntryStandings } from "./standings.ts";
 
 /**
@@ -45,20 +50,39 @@ export function assertLossesAgreed(losses: readonly ScoreLoss[], agreed: readonl
   if (losses.some((loss) => !agreed.includes(nameLoss(loss)))) throw new LoweredScoresError(losses);
 }
 
-/** Scores of a cohort's members, by member and exercise. */
-type ScoresByExercise = Awaited<ReturnType<typeof readCohortScores>>;
+/** The scores of a member or of a roster entry. */
+interface PersonScores {
+  readonly name: string;
+  /** Such as "gcounter=80 paxos=100". One text is much quicker to read and compare than rows. */
+  readonly scores: string;
+  readonly isOfEntry?: true;
+}
 
-/** Lists the scores that are lower after a change than before. */
+/** Lists the scores that are lower after a change: members' by name, and then those of entries. */
 export function listLoweredScores(
-  before: ScoresByExercise,
-  after: ScoresByExercise,
+  before: ReadonlyMap<string, PersonScores>,
+  after: ReadonlyMap<string, PersonScores>,
 ): LoweredScore[] {
-  return [...before].flatMap(([key, { learner, slug, score, isOfEntry }]) => {
-    // A merge moves an entry's scores to another row.
-    if (isOfEntry && !after.has(key)) return [];
-    const newScore = after.get(key)?.score ?? 0;
-    return newScore < score ? [{ learner, slug, before: score, after: newScore }] : [];
+  const changed = [...before].filter(([id, { scores }]) => scores !== after.get(id)?.scores)
+    .map(([id, person]) => ({ ...person, id }));
+  const members = sortByName(changed.filter(({ isOfEntry }) => !isOfEntry));
+  const entries = changed.filter(({ isOfEntry }) => isOfEntry);
+  return [...members, ...entries].flatMap(({ id, name, scores, isOfEntry }) => {
+    const newScores = parseScores(after.get(id)?.scores ?? "");
+    return [...parseScores(scores)].flatMap(([slug, score]) => {
+      // A merge moves an entry's scores to another row.
+      if (isOfEntry && !newScores.has(slug)) return [];
+      const newScore = newScores.get(slug) ?? 0;
+      return newScore < score ? [{ learner: name, slug, before: score, after: newScore }] : [];
+    });
   });
+}
+
+/** Returns the scores by exercise, sorted by slug. */
+function parseScores(text: string): Map<string, number> {
+  const pairs = [...text.matchAll(/(\S+)=(\S+)/g)]
+    .map(([, slug, score]) => [slug, Number(score)] as const);
+  return new Map(pairs.toSorted(([one], [other]) => one < other ? -1 : 1));
 }
 
 /** Counts the results of exercises that have left a cohort. Leaves out those without any. */
@@ -83,28 +107,27 @@ export async function listDroppedExercises(
 }
 
 /** Number of members whose scores are read at once. Other requests wait for one such batch. */
-const MEMBERS_PER_BATCH = 100;
+const MEMBERS_PER_BATCH = 250;
 
-/** Returns the scores of a cohort's members, sorted by name, and then those that entries hold. */
-export async function readCohortScores(db: Database, cohortId: string) {
-  const scores = new Map<
-    string,
-    { learner: string; slug: string; score: number; isOfEntry?: true }
-  >();
-  for (const members of splitIntoBatches(await listNamedMembers(db, cohortId), MEMBERS_PER_BATCH)) {
-    const rows = await db.selectFrom("standings")
-      .where("cohort_id", "=", cohortId)
-      .where("learner_id", "in", members.map(({ id }) => id))
-      .orderBy("learner_id")
-      .orderBy("slug")
-      .select(["learner_id", "slug", "score"])
+/** Returns the scores of a cohort's students, by the id of the member or of the roster entry. */
+export async function readCohortScores(
+  db: Database,
+  cohortId: string,
+): Promise<Map<string, PersonScores>> {
+  const people = new Map<string, PersonScores>();
+  const scores = sql<string>`(select coalesce(string_agg(slug || '=' || score, ' '), '')
+    from standings where cohort_id = ${cohortId} and learner_id = memberships.learner_id)`;
+  const memberIds = (await listMemberIds(db, cohortId)).toSorted();
+  for (const batch of splitIntoBatches(memberIds, MEMBERS_PER_BATCH)) {
+    const members = await db.selectFrom("memberships")
+      .innerJoin("learners", "learners.id", "memberships.learner_id")
+      .where("memberships.cohort_id", "=", cohortId)
+      .where("memberships.learner_id", "in", batch)
+      .where(({ not }) => not(IS_STAFF_MEMBER))
+      .orderBy("memberships.learner_id")
+      .select(["learners.id", rosterName(cohortId).as("name"), scores.as("scores")])
       .execute();
-    const rowsByMember = Map.groupBy(rows, ({ learner_id }) => learner_id);
-    for (const { id, name } of members) {
-      for (const { slug, score } of rowsByMember.get(id) ?? []) {
-        scores.set(`${id} ${slug}`, { learner: name, slug, score });
-      }
-    }
+    for (const member of members) people.set(member.id, member);
   }
   const kept = await listEntryStandings(db, cohortId);
   const entries = kept.length === 0
@@ -112,8 +135,9 @@ export async function readCohortScores(db: Database, cohortId: string) {
     : await db.selectFrom("roster").where("cohort_id", "=", cohortId).select(["id", "name"])
       .execute();
   const names = new Map(entries.map(({ id, name }) => [id, name]));
-  for (const { learner_id: id, slug, score } of kept) {
-    scores.set(`${id} ${slug}`, { learner: names.get(id)!, slug, score, isOfEntry: true });
+  for (const [id, standings] of Map.groupBy(kept, ({ learner_id }) => learner_id)) {
+    const scores = standings.map(({ slug, score }) => `${slug}=${score}`).join(" ");
+    people.set(id, { name: names.get(id)!, scores, isOfEntry: true });
   }
-  return scores;
+  return people;
 }

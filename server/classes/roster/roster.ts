@@ -72,7 +72,7 @@ interface ImportPlan {
   /** New roster entries. */
   readonly added: readonly RosterRow[];
   /** Existing entries that the file changes, with their new data. */
-  readonly updated: readonly RosterRow[];
+  readonly updated: readonly PlannedRow[];
 }
 
 /** Returns what an import would change, without changing anything. */
@@ -118,8 +118,8 @@ export async function importRoster(
       await transaction.insertInto("roster").values(rows.slice(start, start + ROWS_PER_INSERT))
         .execute();
     }
-    for (const { id, name, email, studentNumber, section } of updated) {
-      await revokePersonalLink(transaction, id, email);
+    for (const { change, row: { id, name, email, studentNumber, section } } of updated) {
+      if (change === "new address") await revokePersonalLink(transaction, id, email);
       await transaction.updateTable("roster").where("id", "=", id)
         .set({ name, email, student_number: studentNumber, section }).execute();
     }
@@ -209,9 +209,7 @@ async function createImportPlan(
       };
     }),
     added,
-    updated: plannedEntries.filter(({ change }) => change !== "new" && change !== "unchanged").map((
-      { row },
-    ) => row),
+    updated: plannedEntries.filter(({ change }) => change !== "new" && change !== "unchanged"),
   };
 }
 

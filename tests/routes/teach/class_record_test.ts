@@ -76,7 +76,10 @@ test("a kept score keeps its extension, and follows a later one", async ({ db, i
   await deleteLearner(db, "ada");
 
   assert.equal(await listScores(db, id), "ada 80");
-  assert.partialDeepStrictEqual([...(await readCohortScores(db, id)).values()], [{ score: 80 }]);
+  assert.partialDeepStrictEqual(
+    [...(await readCohortScores(db, id)).values()],
+    [{ scores: `${slug}=80` }],
+  );
   await giveExtension(db, id, { ...extension, learnerIds: [await findEntryId(db, id)] }, ACTOR);
   assert.equal(await listScores(db, id), "ada 90");
 });
