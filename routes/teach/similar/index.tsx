@@ -225,8 +225,8 @@ function MethodExplanation() {
         Otherwise, it takes their first with the best score. It ignores types, comments, layout,
         names and literals, so renaming does not hide a copy. It uses winnowing (Schleimer,
         Wilkerson and Aiken, 2003): shared passages of {GUARANTEE_THRESHOLD}{" "}
-        tokens are always found, passages of fewer than {NOISE_THRESHOLD}{" "}
-        never. Code from the starter and hints, or from those of earlier parts, does not count. A
+        tokens always count, and passages of fewer than {NOISE_THRESHOLD}{" "}
+        never do. Code from the starter and hints, or from those of earlier parts, does not count. A
         program is compared with up to {PARTNERS_MAX}{" "}
         others in the same language: those that share its rarest passages.
       </p>

@@ -56,7 +56,7 @@ interface ExerciseGroup {
   readonly extendedTimes: readonly string[];
 }
 
-/** Sums up the members' excuses and extensions, by slug. That would take too long while rendering. */
+/** Summarizes the members' excuses and extensions in advance, since rendering cannot give way. */
 export async function summarizeGroups(
   schedule: Schedule,
   members: readonly { readonly id: string }[],

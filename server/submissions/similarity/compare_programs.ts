@@ -44,10 +44,10 @@ export interface ComparisonOptions {
   readonly ours?: readonly ComparedProgram[];
 }
 
-/** Number of programs that show which code is common. One pair is thus as quick in any class. */
+/** Number of programs that show which code is common. It keeps opening a pair quick in any class. */
 export const SAMPLE_SIZE = 200;
 
-/** Entries are by the hash of a source. One has no program if that has a syntax error. */
+/** Keyed by the source's hash. `program` is missing if the source has a syntax error. */
 const cachedPrograms = new LRUCache<string, { program?: FingerprintedProgram }>({
   // Bytes, enough for about 5,000 Raft programs.
   maxSize: 32 * 1024 * 1024,

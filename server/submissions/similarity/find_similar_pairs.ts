@@ -57,10 +57,12 @@ const DISTINCTIVE_FINGERPRINTS_MIN = 4;
 
 /** Maximum number of partners that one program looks for. It keeps time and memory linear. */
 export const PARTNERS_MAX = 100;
+/** Number of shared fingerprints after which a program stops looking for better partners. */
+const LOOKUPS_MAX = 1_000;
 
 /**
- * Pairs each program with those that share its rarest fingerprints, since these give a copy away.
- * Ignores the hashes of `findCommonHashes`.
+ * Pairs each program with those that share most of its rarest fingerprints, since these give a copy
+ * away. Ignores the hashes of `findCommonHashes`.
  */
 export async function findSimilarPairs(
   programs: readonly FingerprintedProgram[],
@@ -107,14 +109,18 @@ function choosePartners(
   programsByHash: ReadonlyMap<number, readonly number[]>,
 ): number[] {
   const groups = Array.from(fingerprints, (hash) => programsByHash.get(hash)!);
-  const partners = new Set<number>();
+  const hitsByPartner = new Map<number, number>();
+  let lookups = 0;
   for (const group of groups.sort((one, other) => one.length - other.length)) {
-    for (const partner of group) {
-      if (partner !== program) partners.add(partner);
-      if (partners.size === PARTNERS_MAX) return [...partners];
+    if (lookups >= LOOKUPS_MAX && hitsByPartner.size > PARTNERS_MAX) break;
+    for (const partner of group.slice(0, LOOKUPS_MAX)) {
+      hitsByPartner.set(partner, (hitsByPartner.get(partner) ?? 0) + 1);
     }
+    lookups += group.length;
   }
-  return [...partners];
+  hitsByPartner.delete(program);
+  return [...hitsByPartner].sort(([, one], [, other]) => other - one).slice(0, PARTNERS_MAX)
+    .map(([partner]) => partner);
 }
 
 /**

@@ -81,7 +81,7 @@ export async function findSimilarPrograms(ctx: SubmissionContext): Promise<Simil
   return await comparisonQueue.add(() => compareAll(ctx.state.services.db, selection));
 }
 
-/** Compares the two programs that the URL names. A link outlives a change of what counts. */
+/** Compares the two programs that the URL names. A saved link works even if they no longer count. */
 export async function findSimilarPair(ctx: SubmissionContext): Promise<PairReport> {
   const { db } = ctx.state.services;
   const selection = await readSelection(ctx);

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { sortHashes } from "./sorted_hashes.ts";
 import * as fc from "fast-check";
 import { comparePair, comparePrograms, findSharedLines, SAMPLE_SIZE } from "./compare_programs.ts";
 import {
@@ -287,4 +288,19 @@ Deno.test("findSharedLines() returns the matching lines of both programs", () =>
   assert.deepEqual([lines.one, lines.other, rest], [[1, 8], [4, 11], []]);
   assert.equal(lines.tokens, kindsOf(LOOP).length);
   assert.deepEqual(findSharedLines(LOOP, "export function (", options), []);
+});
+
+Deno.test("findSimilarPairs() finds a copy even if many programs share each of its passages", async () => {
+  // Programs 0 to 1,023 have every combination of five passages in four variants.
+  const programs = Array.from({ length: 1_025 }, (_, index) => {
+    const code = Math.min(index, 1_023);
+    const hashes = [0, 1, 2, 3, 4].map((place) => 4 * place + (code >> 2 * place) % 4);
+    const fingerprints = sortHashes(hashes);
+    return { id: `${index}`, fingerprints, tokenRunHashes: fingerprints };
+  });
+
+  const { pairs } = await findSimilarPairs(programs, new Set());
+
+  const copies = pairs.filter(({ similarity }) => similarity === 1);
+  assert.deepEqual(copies.map(({ one, other }) => [one, other]), [["1023", "1024"]]);
 });
