@@ -24,6 +24,7 @@ main() {
   systemctl daemon-reload
 
   systemctl stop truthlab
+  trap '[ $? = 0 ] || echo "The site is stopped. Fix the error, and run this script again." >&2' EXIT
   install "$(find /opt/deno -path '*/@deno/linux-*' -name deno -type f)" /usr/local/bin/deno
   /usr/local/bin/deno task build
   /usr/local/bin/deno cache --frozen main.ts tools/*.ts

@@ -2,6 +2,7 @@
 import { ROOT } from "@/files/root.ts";
 import { removeUrlSecrets } from "@/server/db/database_url.ts";
 import { quoteArgument } from "../quote_argument.ts";
+import { VERSION } from "../version.ts";
 import RELEASES from "./releases.json" with { type: "json" };
 
 export type Installation = "clone" | "npm" | "service" | "container";
@@ -17,27 +18,31 @@ export function describeWayBack(
   const { commit = "COMMIT", deno = Deno.version.deno } = releases.at(-1)?.[1] ?? {};
   const names = releases.map(([version, each]) => `Truthlab ${version} (commit ${each.commit})`);
   const version = names.join(" or ") || 'the COMMIT that you had (see "git reflog")';
-  const setting = `DATA_DIR=${quoteArgument(dataDir)}`;
   const restore = formatRestore(dataDir, backup, installation);
+  // The branch keeps any commits of the operator's own.
+  const reset = ["git branch --force before-going-back", `git reset --keep ${commit}`];
   const commands = {
-    clone: [restore, `git reset --keep ${commit}`, `${setting} ${formatTask(deno)} start`],
-    npm: [
-      restore,
-      `npm install --global --allow-git=all "git+file://$PWD#${commit}"`,
-      `${setting} truthlab start`,
-    ],
-    service: ["systemctl stop truthlab", restore, `deploy/install.sh ${commit}`],
+    clone: [restore, ...reset],
+    npm: [restore, `npm install --global --allow-git=all "git+file://$PWD#${commit}"`],
+    service: ["systemctl stop truthlab", restore, reset[0], `deploy/install.sh ${commit}`],
     container: [
       "podman stop truthlab",
       restore,
-      `git reset --keep ${commit}`,
+      ...reset,
       "podman-compose -f deploy/compose.yaml up --build --force-recreate -d",
     ],
   }[installation];
-  return `Upgraded the database. Its backup is ${backup}
+  const start = {
+    clone: `\nThen start it with your usual settings: ${formatTask(deno)} start`,
+    npm: "\nThen start it as usual.",
+    service: "",
+    container: "",
+  }[installation];
+  const date = new Date().toISOString().slice(0, "2027-01-31".length);
+  return `Upgraded the database to Truthlab ${VERSION} on ${date}. Its backup is ${backup}
 To go back to ${version}, stop the site and run this in your clone.
-The site then loses all work done since the upgrade.
-  ${commands.join(" &&\n  ")}`;
+The site then lacks all work done since that upgrade.
+  ${commands.join(" &&\n  ")}${start}`;
 }
 
 /** Returns the command that restores a backup. */

@@ -100,7 +100,10 @@ for (const installation of ["clone", "npm", "service", "container"] as const) {
       const output = await follow(text.replace(/^\S.*/gm, ""), host);
 
       assert.match(text, /^ .*af880499/m);
-      assert.match(output, /\nstarted\n$/);
+      // Only these two know their settings, so the others leave the start to the operator.
+      const isStarted = installation === "service" || installation === "container";
+      assert.equal(output.endsWith("\nstarted\n"), isStarted);
+      assert.equal(text.includes("Then start it"), !isStarted);
       assert.deepEqual(dumpDatabase(DATA_DIR), before);
     }
   });
