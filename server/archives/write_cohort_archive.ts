@@ -4,7 +4,7 @@ import { DEFAULT_LANGUAGE } from "@/languages/languages.ts";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listClockTimes } from "@/server/classes/due_times/clock_times.ts";
 import { listMembers } from "@/server/classes/roster/members.ts";
-import { inTransaction } from "@/server/db/in_transaction.ts";
+import { inSnapshot } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { isInScopeOrNone } from "@/server/people/roster_names.ts";
 import { selectRegradeReason } from "@/server/submissions/regrades/regrades.ts";
@@ -98,11 +98,11 @@ async function* listLines(db: Database, cohort: StoredCohort): AsyncGenerator<Ar
 }
 
 /**
- * Reads the lines that refer to members and roster entries. It takes one transaction, since somebody
+ * Reads the lines that refer to members and roster entries. It takes one snapshot, since somebody
  * may join or leave during the export.
  */
 function readPeople(db: Database, cohortId: string) {
-  return inTransaction(db, async (transaction) => {
+  return inSnapshot(db, async (transaction) => {
     const memberships = await listMemberships(transaction, cohortId);
     const studentIds = new Set((await listMembers(transaction, cohortId)).map(({ id }) => id));
     const staffIds = new Set(memberships.map(({ id }) => id)).difference(studentIds);

@@ -28,6 +28,15 @@ export async function inTransaction<Result>(
   );
 }
 
+/** Runs queries that all see the same state of the database, without holding up any writer. */
+export async function inSnapshot<Result>(
+  db: Database,
+  body: (snapshot: Database) => Promise<Result>,
+): Promise<Result> {
+  return await db.transaction().setIsolationLevel("repeatable read").setAccessMode("read only")
+    .execute(body);
+}
+
 async function inSavepoint<Result>(
   transaction: Database,
   body: (transaction: Database) => Promise<Result>,

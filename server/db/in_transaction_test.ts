@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { sql } from "kysely";
 import { withDatabase } from "@/tests/support/storage/test_storage.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
-import { inTransaction, isPostgres } from "./in_transaction.ts";
+import { inSnapshot, inTransaction, isPostgres } from "./in_transaction.ts";
 import { openDatabase } from "./open_database.ts";
 import type { Database } from "./schema.ts";
 import { waitBriefly } from "./wait_briefly.ts";
@@ -95,4 +95,21 @@ Deno.test("waitBriefly() returns during a transaction, and the write still happe
       await waitUntil("it has returned", () => hasReturned);
     });
     await waitUntil("Ada is stored", async () => (await listIds(db)).includes("ada"));
+  }));
+
+Deno.test("inSnapshot() keeps seeing one state while others write, and cannot write", () =>
+  withDatabase(async (db) => {
+    const insert = (into: typeof db, id: string) =>
+      into.insertInto("used_tickets").values({ id, until_ms: 0 }).execute();
+    const count = async (from: typeof db) =>
+      (await from.selectFrom("used_tickets").select("id").execute()).length;
+
+    const counts = await inSnapshot(db, async (snapshot) => {
+      const before = await count(snapshot);
+      await inTransaction(db, (transaction) => insert(transaction, "a"));
+      return [before, await count(snapshot), await count(db)];
+    });
+
+    assert.deepEqual(counts, [0, 0, 1]);
+    await assert.rejects(inSnapshot(db, (snapshot) => insert(snapshot, "b")), /read.?only/);
   }));

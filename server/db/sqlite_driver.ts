@@ -1,10 +1,11 @@
 import {
-  type CompiledQuery,
+  CompiledQuery,
   type DatabaseConnection,
   type QueryResult,
   SelectQueryNode,
   type SqliteDatabase,
   SqliteDriver,
+  type TransactionSettings,
 } from "kysely";
 import { giveWay, mustGiveWay } from "@/server/give_way.ts";
 
@@ -22,7 +23,7 @@ export interface SqliteFile extends SqliteDatabase {
  */
 export class ConcurrentSqliteDriver extends SqliteDriver {
   readonly #file: SqliteFile;
-  #reader: Promise<SqliteDriver> | undefined;
+  #reader: Promise<Reader> | undefined;
   /** Number of sessions that have the writing connection, or wait for it. */
   #writerCount = 0;
   /** Resolves when the last of these sessions ends. */
@@ -41,11 +42,21 @@ export class ConcurrentSqliteDriver extends SqliteDriver {
         // Check right before the query, or all those of a `Promise.all` would pass together.
         while (mustGiveWay()) await giveWay();
         if (this.#writerCount === 0) return await writer.executeQuery(query);
-        const reader = await (await this.#openReader()).acquireConnection();
+        const reader = await (this.#reader ??= connect(this.#file.openReader()));
         while (mustGiveWay()) await giveWay();
-        return await reader.executeQuery(query);
+        return await reader.connection.executeQuery(query);
       },
     });
+  }
+
+  /** A read-only transaction gets a connection of its own, since it keeps seeing an old state. */
+  override async beginTransaction(
+    session: DatabaseConnection,
+    settings?: TransactionSettings,
+  ): Promise<void> {
+    if (settings?.accessMode !== "read only") return await super.beginTransaction(session);
+    (session as Session).snapshot = await connect(this.#file.openReader());
+    await session.executeQuery(CompiledQuery.raw("begin deferred"));
   }
 
   override releaseConnection(session?: DatabaseConnection): Promise<void> {
@@ -56,7 +67,7 @@ export class ConcurrentSqliteDriver extends SqliteDriver {
   override async destroy(): Promise<void> {
     await this.#lastTurn;
     // Close the writer last: the last connection moves the write-ahead log into the file.
-    await (await this.#reader)?.destroy();
+    (await this.#reader)?.close();
     await super.destroy();
   }
 
@@ -71,12 +82,17 @@ export class ConcurrentSqliteDriver extends SqliteDriver {
       resolve();
     };
   }
+}
 
-  #openReader(): Promise<SqliteDriver> {
-    if (this.#reader !== undefined) return this.#reader;
-    const driver = new SqliteDriver({ database: this.#file.openReader() });
-    return this.#reader = driver.init().then(() => driver);
-  }
+interface Reader {
+  readonly connection: DatabaseConnection;
+  close(): void;
+}
+
+async function connect(database: SqliteDatabase): Promise<Reader> {
+  const driver = new SqliteDriver({ database });
+  await driver.init();
+  return { connection: await driver.acquireConnection(), close: () => database.close() };
 }
 
 interface SharedConnections {
@@ -91,6 +107,7 @@ interface SharedConnections {
  * is not a query until it ends.
  */
 class Session implements DatabaseConnection {
+  snapshot: Reader | undefined;
   #turn: Promise<() => void> | undefined;
 
   constructor(
@@ -99,6 +116,10 @@ class Session implements DatabaseConnection {
   ) {}
 
   async executeQuery<Row>(query: CompiledQuery): Promise<QueryResult<Row>> {
+    if (this.snapshot !== undefined) {
+      await giveWay();
+      return await this.snapshot.connection.executeQuery(query);
+    }
     const isQuery = SelectQueryNode.is(query.query) || /^\s*select\b/.test(query.sql);
     if (!isQuery) return await this.#executeInTurn(query);
     const result = this.#turn === undefined
@@ -120,6 +141,7 @@ class Session implements DatabaseConnection {
   }
 
   end(): void {
+    this.snapshot?.close();
     this.#turn?.then((endTurn) => endTurn());
   }
 }

@@ -6,7 +6,16 @@ import { findDoubles, listPeople, type Person } from "../roster/list_people.ts";
  * Lists a cohort's people with the addresses by which a gradebook finds them. Without a roster,
  * those are the addresses that members typed, except for any that two people have.
  */
-export async function listExportedPeople(db: Database, cohortId: string): Promise<Person[]> {
+export async function listExportedPeople(
+  db: Database,
+  cohortId: string,
+  section?: string,
+): Promise<Person[]> {
+  const people = await listAddressedPeople(db, cohortId);
+  return people.filter((person) => section === undefined || person.section === section);
+}
+
+async function listAddressedPeople(db: Database, cohortId: string): Promise<Person[]> {
   const people = await listPeople(db, cohortId);
   if (await countUnlistedMembers(db, cohortId) > 0) return people;
   const addressed = people.map((person) =>

@@ -27,8 +27,7 @@ export async function loadExportScope(ctx: CohortContext) {
   const section = ctx.url.searchParams.get("section") || undefined;
   const choice = ctx.url.searchParams.get("exercise") || undefined;
   const slug = choice === DUE_EXERCISES || choice === EXERCISES_WITH_DUE_TIME ? undefined : choice;
-  const people = (await listExportedPeople(db, cohort.id))
-    .filter((person) => section === undefined || person.section === section);
+  const people = await listExportedPeople(db, cohort.id, section);
   if (section !== undefined && people.length === 0) {
     throw new HttpError(404, "This class has no such section.");
   }

@@ -12,6 +12,10 @@ import {
   withholdPendingScores,
   writeGradesJson,
 } from "@/server/classes/grades/grades.ts";
+import { readSchedule } from "@/server/classes/due_times/schedule.ts";
+import { listExportedPeople } from "@/server/classes/grades/list_exported_people.ts";
+import { inSnapshot } from "@/server/db/in_transaction.ts";
+import type { Database } from "@/server/db/schema.ts";
 import { actorIdOf } from "@/server/classes/load_cohort.ts";
 import { loadExportScope } from "@/server/classes/grades/load_export_scope.ts";
 import { define } from "@/server/site/define.ts";
@@ -31,51 +35,74 @@ export const handler = define.handlers({
   async GET(ctx) {
     const { db } = ctx.state.services;
     const scope = await loadExportScope(ctx);
-    const { cohort, schedule, fileSuffix } = scope;
-    const format = ctx.url.searchParams.get("format") ?? "csv";
+    const { searchParams } = ctx.url;
+    const format = searchParams.get("format") ?? "csv";
     const gradebook = GRADEBOOK_FORMATS.find((each) => each === format);
     if (gradebook === undefined && format !== "csv" && format !== "json") {
       throw new HttpError(400, `Grades come as ${GRADEBOOK_FORMATS.join(", ")}, csv or json.`);
     }
-    // Detailed grades leave out the scores that are pending, and need not wait for them.
-    refuseExport(
-      gradebook === undefined
-        ? await listClaimObstacles(db, cohort.id)
-        : await listExportObstacles(db, scope),
+    const includesMarks = gradebook !== undefined && searchParams.get("checkoffs") === "on";
+    const countsMissingAsZero = searchParams.get("missing") === "0";
+    // Other requests change the class while the file is being written.
+    const parts = await inSnapshot(
+      db,
+      async (snapshot) =>
+        gradebook === undefined ? await writeDetails(snapshot, scope, format) : [
+          await writeGradebook(snapshot, scope, {
+            gradebook,
+            includesMarks,
+            countsMissingAsZero,
+          }),
+        ],
     );
-    const includesMarks = gradebook !== undefined && ctx.url.searchParams.get("checkoffs") === "on";
     await recordAudit(db, {
       actorId: actorIdOf(ctx),
       action: "grade.export",
-      subject: cohort.id,
+      subject: scope.cohort.id,
       detail: { format, ...scope.detail, ...includesMarks && { checkoffs: "included" } },
     });
-    const pages = listGradePages(db, cohort.id, scope);
-    if (gradebook !== undefined) {
-      const text = await writeGradebookCsv(gradebook, {
-        ...scope,
-        countsMissingAsZero: ctx.url.searchParams.get("missing") === "0",
-        grades: await collectGrades(pages),
-        checkoffs: includesMarks
-          ? await readCheckoffStates(db, cohort.id, { schedule })
-          : undefined,
-      });
-      const name = `grades-${gradebook}${fileSuffix}.csv`;
-      return createDownloadResponse(text, { name, type: "text/csv; charset=utf-8" });
-    }
-    const name = `grades${fileSuffix}.${format}`;
-    const { id, name: title, time_zone: timeZone } = cohort;
-    const finalPages = withholdPendingScores(db, id, pages);
-    const [parts, type] = format === "csv"
-      ? [writeGradesCsv(finalPages), "text/csv; charset=utf-8"]
-      : [
-        writeGradesJson({ id, name: title, timeZone }, finalPages),
-        "application/json; charset=utf-8",
-      ];
+    const extension = format === "json" ? "json" : "csv";
+    const name = `grades${gradebook ? `-${gradebook}` : ""}${scope.fileSuffix}.${extension}`;
+    const type = `${format === "json" ? "application/json" : "text/csv"}; charset=utf-8`;
     const body = ReadableStream.from(parts).pipeThrough(new TextEncoderStream());
     return createDownloadResponse(body, { name, type });
   },
 });
+
+type ExportScope = Awaited<ReturnType<typeof loadExportScope>>;
+
+async function writeGradebook(
+  db: Database,
+  scope: ExportScope,
+  { gradebook, includesMarks, countsMissingAsZero }: {
+    readonly gradebook: typeof GRADEBOOK_FORMATS[number];
+    readonly includesMarks: boolean;
+    readonly countsMissingAsZero: boolean;
+  },
+): Promise<string> {
+  const { cohort: { id }, section } = scope;
+  const schedule = await readSchedule(db, id);
+  const people = await listExportedPeople(db, id, section);
+  refuseExport(await listExportObstacles(db, { ...scope, people }));
+  return await writeGradebookCsv(gradebook, {
+    ...scope,
+    schedule,
+    people,
+    countsMissingAsZero,
+    grades: await collectGrades(listGradePages(db, id, scope)),
+    checkoffs: includesMarks ? await readCheckoffStates(db, id, { schedule }) : undefined,
+  });
+}
+
+/** Detailed grades leave out the scores that are pending, and need not wait for them. */
+async function writeDetails(db: Database, scope: ExportScope, format: string): Promise<string[]> {
+  const { id, name, time_zone: timeZone } = scope.cohort;
+  refuseExport(await listClaimObstacles(db, id));
+  const pages = withholdPendingScores(db, id, listGradePages(db, id, scope));
+  return await Array.fromAsync(
+    format === "csv" ? writeGradesCsv(pages) : writeGradesJson({ id, name, timeZone }, pages),
+  );
+}
 
 async function collectGrades(
   pages: AsyncIterable<readonly Grade[]>,
