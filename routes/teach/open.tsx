@@ -9,6 +9,8 @@ import { findGuestWork } from "@/server/accounts/guest_work.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
 
+const TOKEN_TASK = `npx --yes deno@${Deno.version.deno} task token`;
+
 export const handler = define.handlers({
   GET(ctx) {
     return ctx.state.isStaff ? ctx.redirect("/teach", 303) : page({ isWrong: false });
@@ -51,7 +53,7 @@ export default define.page<typeof handler>(({ data, state: { learner } }) => (
         The server printed the instructor's token when it first started. A token works once. To make
         a new one, run <code class="text-[0.9em] text-ink">truthlab token</code> on the server, or
         {" "}
-        <code class="text-[0.9em] text-ink">deno task token</code> in a clone.
+        <code class="text-[0.9em] text-ink">{TOKEN_TASK}</code> in a clone.
       </p>
       <label for="token" class="mt-5 block text-sm font-semibold">Token</label>
       <div class="mt-2 flex gap-3">

@@ -61,7 +61,7 @@ import * as exportsAndClockTimes from "./migrations/0058_exports_and_clock_times
 import * as classRecords from "./migrations/0059_class_records.ts";
 import * as rosterProof from "./migrations/0060_roster_proof.ts";
 import * as familiarAddress from "./migrations/0061_familiar_address.ts";
-import * as failuresOfLearner from "./migrations/0063_failures_of_learner.ts";
+import * as failuresOfLearner from "./migrations/0062_failures_of_learner.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -131,7 +131,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0059_class_records": classRecords,
   "0060_roster_proof": rosterProof,
   "0061_familiar_address": familiarAddress,
-  "0063_failures_of_learner": failuresOfLearner,
+  "0062_failures_of_learner": failuresOfLearner,
 };
 
 /** Number of this program's last migration. */

@@ -47,14 +47,15 @@ export function formatStartForLog(facts: StartFacts): string {
   return joinLines([
     `Truthlab is ready: ${url}`,
     localUrl !== undefined && `  For passkeys, open ${localUrl}`,
-    token !== undefined && `  Instructor's token, shown this once: ${token}  (${url}teach)`,
+    token !== undefined &&
+    `  To teach, open ${url}teach/open and enter this token, shown this once: ${token}`,
     ...describePrivateExercises(url, facts.privateSlugs).map((line) => `  ${line}`),
     `  Sandbox: ${facts.sandboxLayers}`,
     sandboxAdvice !== undefined && `  The sandbox is incomplete: ${sandboxAdvice}`,
     facts.isOpenToNetwork && `  ${OPEN_SITE_NOTE}`,
     ...facts.warnings?.map((warning) => `  Warning: ${warning}`) ?? [],
     database !== undefined && `  Database: ${database}`,
-    `  Data: ${facts.dataDir}. Stop with Ctrl-C.`,
+    `  The data is in "${facts.dataDir}". Stop with Ctrl-C.`,
   ]);
 }
 

@@ -107,6 +107,7 @@ await exitOnError(async () => {
   followChanges(services);
   await serve((request, info) => currentHandler(request, info), {
     ...settings,
+    db: services.db,
     grading: services.grading,
   });
   await services.db.destroy();

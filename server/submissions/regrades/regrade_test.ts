@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { rejectRows } from "@/tests/support/storage/reject_rows.ts";
 import {
   countStaleVerdicts,
   type GraderVersion,
@@ -21,6 +22,7 @@ import {
   listLostPasses,
   listPastVerdicts,
   listRegradeResults,
+  listRegrades,
   type RegradeApproval,
   resumeRegrade,
   type StoredRegrade,
@@ -491,6 +493,19 @@ Deno.test("two dry runs that start at once never share a submission", () =>
       .select("submission_id").execute();
     assert.deepEqual(jobs.map(({ submission_id }) => submission_id), ["s0", "s1", "s2"]);
     assert.ok(attempts.some(({ status }) => status === "rejected"));
+  }));
+
+Deno.test("a dry run that fails while it collects its submissions is not listed", () =>
+  withDatabase(async (db) => {
+    await grade(db, "s1", { verdict: "failed", score: 60 });
+    const accept = await rejectRows(db, "regrade_jobs", "submission_id = 's1'");
+
+    await assert.rejects(begin(db));
+    await accept();
+
+    assert.deepEqual(await listRegrades(db, { limit: 5 }), []);
+    const id = await begin(db);
+    assert.deepEqual((await listRegrades(db, { limit: 5 })).map((each) => each.id), [id]);
   }));
 
 Deno.test("a cancelled dry run cannot resume while another one has its submissions", () =>

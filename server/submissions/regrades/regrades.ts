@@ -31,6 +31,9 @@ export interface NewRegrade extends GraderVersion {
   readonly createdAt: string;
 }
 
+/** The `lease_owner` of a dry run that lacks some of its jobs. */
+const INCOMPLETE = "incomplete";
+
 /**
  * Stores a dry run of the current grader with all submissions in its scope. A submission can be in
  * only one active regrade, so that no two decide about the same verdict.
@@ -39,7 +42,7 @@ export interface NewRegrade extends GraderVersion {
  */
 export async function createRegrade(db: Database, regrade: NewRegrade): Promise<number> {
   const { id, slug, scope, learners, actorId, createdAt, graderHash, engineHash } = regrade;
-  // It counts as cancelled until it has all its jobs. One transaction would hold up other writes.
+  // One transaction would hold up other writes, so it stays hidden until it has all its jobs.
   await db.insertInto("regrades")
     .values({
       id,
@@ -55,12 +58,13 @@ export async function createRegrade(db: Database, regrade: NewRegrade): Promise<
       reason: "",
       applied_at: null,
       applied_by: null,
-      lease_owner: null,
+      lease_owner: INCOMPLETE,
       lease_until_ms: null,
     })
     .execute();
   await (scope === "findings" ? storeFindingsAsJobs : queueStaleSubmissions)(db, regrade);
   return await inTransaction(db, async (transaction) => {
+    await dropJobsOfOpenRegrades(transaction, id);
     const { count } = await transaction.selectFrom("regrade_jobs").where("regrade_id", "=", id)
       .select(({ fn }) => fn.countAll().as("count")).executeTakeFirstOrThrow();
     const submissionCount = Number(count);
@@ -69,13 +73,23 @@ export async function createRegrade(db: Database, regrade: NewRegrade): Promise<
       await transaction.deleteFrom("regrades").where("id", "=", id).execute();
       return 0;
     }
-    await transaction.updateTable("regrades").set({ state: "running" }).where("id", "=", id)
-      .execute();
+    await transaction.updateTable("regrades").set({ state: "running", lease_owner: null })
+      .where("id", "=", id).execute();
     const cohort = learners.cohortId ?? undefined;
     const detail = { exercise: slug, scope, submissions: submissionCount, cohort };
     await recordAudit(transaction, { actorId, action: "regrade.try", subject: id, detail });
     return submissionCount;
   });
+}
+
+/** Leaves out the submissions that another regrade has taken since this one collected them. */
+async function dropJobsOfOpenRegrades(db: Database, id: string): Promise<void> {
+  const open = db.selectFrom("regrades").where("state", "in", OPEN_REGRADE_STATES).select("id");
+  const taken = db.selectFrom("regrade_jobs").where("regrade_id", "in", open).select(
+    "submission_id",
+  );
+  await db.deleteFrom("regrade_jobs").where("regrade_id", "=", id)
+    .where("submission_id", "in", taken).execute();
 }
 
 /** Number of learners whose submissions one statement looks at. */
@@ -371,6 +385,7 @@ function selectRegrades(db: Database) {
   return db.selectFrom("regrades")
     .leftJoin("learners", "learners.id", "regrades.created_by")
     .leftJoin("cohorts", "cohorts.id", "regrades.cohort_id")
+    .where("regrades.lease_owner", "is distinct from", INCOMPLETE)
     .selectAll("regrades")
     .select(["learners.name as actor_name", "cohorts.name as cohort_name"])
     .orderBy("regrades.id", "desc");

@@ -38,7 +38,10 @@ async function readAllRows({ db }: FakeSite): Promise<string[]> {
   const texts: string[] = [];
   for (const { name } of await db.introspection.getTables()) {
     const { rows } = await sql`select * from ${sql.table(name)}`.execute(db);
-    if (name !== "sessions") texts.push(...rows.map((row) => name + JSON.stringify(row)));
+    // Sessions and rate limits belong to the instructor, and expire by themselves.
+    if (name !== "sessions" && name !== "limits") {
+      texts.push(...rows.map((row) => name + JSON.stringify(row)));
+    }
   }
   return texts.sort();
 }

@@ -83,6 +83,7 @@ async function openServices(db: Database, dataDir: string, host: string) {
   const exercises = [FAKE_EXERCISE, { ...FAKE_EXERCISE, slug: "gcounter", title: "Counters" }];
   return {
     db,
+    limits,
     tickets,
     grading: { ...createFakeGrading(), exercises: () => Promise.resolve(exercises) },
     platforms: await createPlatformIntegration({ db, dataDir, tickets, hosts: [host] }),
