@@ -32,7 +32,7 @@ export interface InvisibleCharacter {
 }
 
 const INVISIBLE = /(?![ \t\r\n])[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/gu;
-/** Both languages allow joiners and the like in a name, which then only looks like another. */
+/** Both languages allow joiners and the like in a name, so two different names can look the same. */
 const NAME_PART = /[\p{ID_Continue}\u200c\u200d]/u;
 /** After a Persian letter or an emoji, for example, they are part of the spelling. */
 const NON_ASCII = /\P{ASCII}/u;

@@ -3,7 +3,7 @@ import { nextTick } from "node:process";
 import { setImmediate } from "node:timers";
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** Time for which work may run without a break. */
+/** How long work may run without a break. */
 export const TIME_SLICE_MS = 10;
 /**
  * Length of the break, as a share of the time that the work ran. One turn of the event loop would

@@ -15,7 +15,7 @@ export interface SqliteFile extends SqliteDatabase {
 }
 
 /**
- * A driver with which other requests run between two statements, as in PostgreSQL. Kysely's own has
+ * A driver that lets other requests run between two statements, as in PostgreSQL. Kysely's own has
  * one connection, whose statements are synchronous, so the whole site would wait for a long job.
  *
  * A transaction holds up only other writers. Meanwhile, queries use a second connection, which sees

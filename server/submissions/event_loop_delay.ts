@@ -1,4 +1,4 @@
-/** Measures for how long the site has just been unable to read requests. */
+/** Measures how long the site was recently too busy to read requests. */
 
 export const TICK_MS = 20;
 /** A request takes several turns of the event loop, so a delay counts until this many ticks later. */

@@ -23,7 +23,6 @@ async function waitForDryRun(db: Database, count: number): Promise<void> {
 /** Sends a form as an owner, and returns the URL of the redirect. */
 async function send(
   site: TestSite,
-  token: string,
   [path, fields]: readonly [path: string, fields: Record<string, string>],
 ): Promise<string> {
   const post = (path: string, fields: Record<string, string>, cookie = "") =>
@@ -33,7 +32,7 @@ async function send(
       body: new URLSearchParams(fields),
       headers: { cookie, origin: site.url },
     });
-  const signedIn = await post("/teach/open", { token });
+  const signedIn = await post("/teach/open", { token: await createInstructorToken(site.dataDir) });
   const cookie = signedIn.headers.getSetCookie().map((text) => text.split(";")[0]).join("; ");
   await signedIn.body?.cancel();
   const response = await post(path, fields, cookie);
@@ -51,10 +50,9 @@ Deno.test("a dry run continues after a process was killed, and grades each progr
       source: `${starter}\n// ${index}\n`,
     }));
     await storeOldVerdicts({ dataDir, url }, SLUG, submissions);
-    const token = await createInstructorToken(dataDir);
     const settings: Record<string, string> = url === undefined ? {} : { DATABASE_URL: url };
     const first = await startSite(dataDir, settings);
-    await send(first, token, NEW_REGRADE);
+    await send(first, NEW_REGRADE);
     await waitForDryRun(db, 1);
     await first.kill();
 
@@ -101,13 +99,12 @@ Deno.test("applying a regrade continues after a process was killed, and replaces
       source: `// ${index}\n`,
     }));
     await storeOldVerdicts({ dataDir, url }, SLUG, submissions);
-    const token = await createInstructorToken(dataDir);
     const settings = { GRADERS: "0", ...url !== undefined && { DATABASE_URL: url } };
     const first = await startSite(dataDir, settings);
-    const path = await send(first, token, NEW_REGRADE);
+    const path = await send(first, NEW_REGRADE);
     await storeFailures(db);
     await damageResult(db);
-    await send(first, token, [path, { action: "apply", policy: "take passes", reason: "A hole." }]);
+    await send(first, [path, { action: "apply", policy: "take passes", reason: "A hole." }]);
     await waitUntil("a verdict is replaced", async () => (await countVerdicts(db))[1] > 0);
     await first.kill();
 

@@ -61,7 +61,7 @@ export const PARTNERS_MAX = 100;
 const LOOKUPS_MAX = 1_000;
 
 /**
- * Pairs each program with those that share most of its rarest fingerprints, since these give a copy
+ * Pairs each program with those that share the most of its rarest fingerprints, since these give a copy
  * away. Ignores the hashes of `findCommonHashes`.
  */
 export async function findSimilarPairs(
