@@ -38,9 +38,9 @@ Deno.test("an exercise's task passes axe, with the command for the learner's own
 
 Deno.test("the list of submissions passes axe", () =>
   chapter.on("/healthz", async (page) => {
+    await openAsOwner(page, { url, dataDir });
     // Its title is the longest, and must leave room for the time on a phone.
     await passExercise(page, "pncounter");
-    await openAsOwner(page, { url, dataDir });
     await page.getByRole("link", { name: "Submissions" }).click();
     await page.locator("tbody tr").first().waitFor();
     await assertAccessible(page);
