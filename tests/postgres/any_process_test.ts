@@ -94,14 +94,13 @@ async function statusOf(pending: Promise<Response>): Promise<number> {
   return response.status;
 }
 
-Deno.test("if two sites start at the same time, only one shows a token, and both accept it", async () => {
+Deno.test("if two sites start at the same time, only one shows a token, and it works once", async () => {
   const [token, ...others] = sites.map((site) => site.token).filter((text) => text !== "");
 
   assert.deepEqual(others, []);
-  for (const _ of sites) {
-    const init = { method: "POST", body: new URLSearchParams({ token }) };
-    assert.equal(await statusOf(browse()("/teach/open", init)), 303);
-  }
+  const init = { method: "POST", body: new URLSearchParams({ token }) };
+  const statuses = await Promise.all(sites.map(() => statusOf(browse()("/teach/open", init))));
+  assert.deepEqual(statuses.toSorted(), [303, 403]);
 });
 
 Deno.test("a learner's rate limit holds across all processes, and after a restart", async () => {
