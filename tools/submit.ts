@@ -8,6 +8,7 @@ import { findLanguageOfFile, type LanguageName } from "@/languages/languages.ts"
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { RequestError } from "@/server/http/request_error.ts";
 import { toPrintableJson } from "@/lib/control_characters.ts";
+import { isLoopback } from "@/server/http/is_loopback.ts";
 import { findExerciseFolder } from "./exercise/exercise_folder.ts";
 import { ANY_PROGRAM_FILE, findSubmittedFile } from "./exercise/program_file.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
@@ -44,9 +45,6 @@ as an argument, which other users of this machine can see.
 Exit code: 0 passed, 1 failed, 2 ran out, 3 not gradable, 4 grader error, 64 wrong usage, 69 site
 not reachable, 75 try again later, 77 token missing or not accepted, or submission refused.`;
 
-/** Hosts for which plain HTTP is safe. */
-const LOOPBACK_HOSTS = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/;
-
 interface SiteArguments {
   readonly server: URL;
   readonly tokenFile?: string;
@@ -61,7 +59,7 @@ interface SubmitArguments extends SiteArguments {
 
 async function readSiteLogin({ server, tokenFile }: SiteArguments): Promise<SiteLogin> {
   const token = await readToken({ env: Deno.env, file: tokenFile });
-  if (server.protocol === "http:" && !LOOPBACK_HOSTS.test(server.hostname)) {
+  if (server.protocol === "http:" && !isLoopback(server.hostname)) {
     console.error(
       `Your token is sent to ${server.host} unencrypted: use https:// if the site supports it`,
     );

@@ -18,7 +18,7 @@ export async function createLargeClass(dataDir: string, learners: number): Promi
 }
 
 /** Returns programs that each add a function of their own to one of our dozen correct ones. */
-export async function createNearCopies(count: number): Promise<string[]> {
+async function createNearCopies(count: number): Promise<string[]> {
   const { solution, variants } = (await readSolutions(SLUG, DEFAULT_LANGUAGE))!;
   const originals = [solution, ...variants];
   return Array.from({ length: count }, (_, index) => {
@@ -28,7 +28,7 @@ export async function createNearCopies(count: number): Promise<string[]> {
   });
 }
 
-export async function storeNearCopies(db: Database): Promise<void> {
+async function storeNearCopies(db: Database): Promise<void> {
   const rows = await db.selectFrom("standings").where("slug", "=", SLUG).select("learner_id")
     .execute();
   const sources = await createNearCopies(rows.length);
