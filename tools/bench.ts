@@ -23,9 +23,9 @@ const HELP = `Runs the benchmarks of engine, grader and exercises, one at a time
   --submissions N
           only check that the server's memory stays constant over N submissions, ten per second
   --against FOLDER
-          only compare with another checkout: the CPU time of passing and wrong programs, and the site
-          under load. Names select exercises, and leave out the load. The name "waits" compares
-          the waits behind slow programs instead
+          only compare with another checkout: the CPU time of passing and wrong programs, the site
+          under load, and a rush. Names select exercises, and leave out the last two. The name
+          "load" or "rush" selects that part, and "waits" compares the waits behind slow programs
 
 Ratios, counts and sizes have targets. Times and rates are only reported. A benchmark that misses a
 ratio runs once more. One that needs a missing program is skipped, and says what to install.
@@ -123,11 +123,12 @@ async function selectTasks(
     const slugs = (await listExerciseSlugs(Deno.cwd()))
       .filter((slug) => otherSlugs.includes(slug) && startsWithAny(slug, namePrefixes));
     const folder = await Deno.realPath(against);
-    if (namePrefixes.join() === "waits") {
-      return [["waits", ["against", folder, "waits", "gcounter"]]];
+    const [part] = namePrefixes;
+    if (namePrefixes.length === 1 && ["waits", "load", "rush"].includes(part)) {
+      return [[part, ["against", folder, part, "gcounter"]]];
     }
-    return COMPARISONS
-      .filter((part) => slugs.length > 0 && (part !== "load" || namePrefixes.length === 0))
+    if (slugs.length === 0) return [];
+    return (namePrefixes.length === 0 ? COMPARISONS : ["passing", "wrong"])
       .map((part) => [`against-${part}`, ["against", folder, part, ...slugs]]);
   }
   // A process can measure several results. It runs if one of them is selected.

@@ -35,6 +35,15 @@ interface Judged {
   readonly target?: Target;
 }
 
+/** Returns the ratio of two times, which shows both. */
+export function compareMs(
+  [oneMs, otherMs]: readonly number[],
+  method: string,
+): Measurement & Judged {
+  const unit = `times (${Math.round(oneMs)} ms / ${Math.round(otherMs)} ms)` as const;
+  return { unit, method, measure: () => oneMs / otherMs };
+}
+
 /** Returns the median, which ignores single slow runs on a busy machine. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((one, other) => one - other);

@@ -1,9 +1,9 @@
 import { readExerciseFolders } from "../check/exercise_folders.ts";
-import { listTestPrograms } from "../check/grade_programs.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { findPostgres, startPostgres } from "../test/start_postgres.ts";
 import { type Benchmark, median } from "./benchmark.ts";
 import type { Extent } from "./benchmark_exercise.ts";
+import { createProgramMix, PROGRAM_MIX_TEXT } from "./program_mix.ts";
 import { MissingProgramError } from "./require_program.ts";
 import {
   type LoadMeasurements,
@@ -14,15 +14,6 @@ import {
 const SLUG = "vector-clock";
 const SUBMISSION_COUNTS: Readonly<Record<Extent, number>> = { all: 200, sample: 100 };
 const SUBMISSIONS_PER_SECOND = 5;
-
-/**
- * Percentage of each kind of program among the submissions. Most programs of learners do not work
- * yet, and some (`unreadable`) do not even parse.
- */
-const PROGRAM_MIX = { starter: 25, unreadable: 15, wrong: 45, right: 15 };
-const PROGRAM_MIX_TEXT =
-  `${PROGRAM_MIX.starter}% the starter, ${PROGRAM_MIX.unreadable}% that do not parse, ` +
-  `${PROGRAM_MIX.wrong}% wrong programs, ${PROGRAM_MIX.right}% right ones, of ${SLUG}, drawn with a fixed seed`;
 
 /**
  * Measures the whole site under load: a server as `start` runs it, and simulated learners in
@@ -108,23 +99,14 @@ function createLongLoadBenchmarks(
 }
 
 async function createRealisticLoad(submissions: number): Promise<SimulatedLoad> {
-  const folders = await readExerciseFolders();
-  const programs = listTestPrograms(folders.find(({ slug }) => slug === SLUG)!);
-  const sourcesOf = (...kinds: string[]) =>
-    programs.filter(({ kind }) => kinds.includes(kind)).map(({ source }) => source);
-  const starter = await Deno.readTextFile(`exercises/${SLUG}/starter.ts`);
+  const [folders] = await readExerciseFolders([SLUG]);
   return {
     learners: 200,
     submissionsPerSecond: SUBMISSIONS_PER_SECOND,
     submissions,
     pagesPerSecond: 10,
     slug: SLUG,
-    mix: [
-      { part: PROGRAM_MIX.starter, sources: [starter] },
-      { part: PROGRAM_MIX.unreadable, sources: [`${starter}\nexport function (\n`] },
-      { part: PROGRAM_MIX.wrong, sources: sourcesOf("wrong") },
-      { part: PROGRAM_MIX.right, sources: sourcesOf("solution", "variant") },
-    ],
+    mix: createProgramMix(folders),
     seed: 20_131_101,
   };
 }
@@ -153,7 +135,8 @@ function createLoadBenchmarks(
   const { learners, submissionsPerSecond, submissions, pagesPerSecond } = load;
   const method =
     `${learners} simulated learners over loopback save a draft each before they submit, ` +
-    `${submissionsPerSecond} submissions a second, ${submissions} in all: ${PROGRAM_MIX_TEXT}; ` +
+    `${submissionsPerSecond} submissions a second, ${submissions} in all: ${PROGRAM_MIX_TEXT}, ` +
+    `of ${SLUG}, drawn with a fixed seed; ` +
     `${pagesPerSecond} pages a second are opened meanwhile. ${navigator.hardwareConcurrency} cores ` +
     "for server, graders and learners together.";
   const { verdictTimesMs, failureTimesMs, pageTimesMs, draftTimesMs } = measurements;

@@ -1,13 +1,14 @@
 import { ROOT } from "@/files/root.ts";
 import { readExerciseFolders } from "../check/exercise_folders.ts";
 import { listTestPrograms } from "../check/grade_programs.ts";
-import { type Benchmark, median } from "./benchmark.ts";
+import { type Benchmark, compareMs, median } from "./benchmark.ts";
 import type { BenchmarkResult } from "./benchmark_result.ts";
 import { compareWaits } from "./benchmarks/waits.ts";
+import { compareRushes } from "./compare_rushes.ts";
 import { runProgram } from "./run_program.ts";
 
 /** The parts of a comparison. Each runs in a process of its own. */
-export const COMPARISONS = ["passing", "wrong", "load"] as const;
+export const COMPARISONS = ["passing", "wrong", "load", "rush"] as const;
 
 /** "waits" runs only on request, since it needs a checkout of 1.4.0 or later. */
 export type Comparison = (typeof COMPARISONS)[number] | "waits";
@@ -28,14 +29,11 @@ export async function compareCheckouts(
   const warmUp = ["task", "--quiet", "grade", slugs[0], `solutions/${slugs[0]}/solution.ts`];
   for (const root of [ROOT, otherRoot]) await runProgram([Deno.execPath(), ...warmUp], root);
   if (comparison === "waits") return await compareWaits(otherRoot);
+  if (comparison === "rush") return await compareRushes(otherRoot);
   const programs = await listPrograms(slugs, comparison);
   const roundCount = Math.ceil(MEASUREMENTS_MIN / programs.length);
   const method = "CPU time of both child processes, here over there. The checkouts take turns; " +
     `median of ${roundCount}.`;
-  const compare = ([hereMs, thereMs]: readonly number[]) => {
-    const unit = `times (${hereMs} ms / ${thereMs} ms)` as const;
-    return { unit, method, measure: () => hereMs / thereMs };
-  };
   const benchmarks: [string, Benchmark][] = [];
   let totalsMs = [0, 0];
   for (const program of programs) {
@@ -45,10 +43,10 @@ export async function compareCheckouts(
     }
     const mediansMs = totalsMs.map((_, side) => median(rounds.map((times) => times[side])));
     totalsMs = totalsMs.map((ms, side) => ms + mediansMs[side]);
-    benchmarks.push([`against-${program.slug}-${program.name}`, compare(mediansMs)]);
+    benchmarks.push([`against-${program.slug}-${program.name}`, compareMs(mediansMs, method)]);
   }
   const target = { atMost: RATIO_MAX };
-  return [...benchmarks, [`against-${comparison}`, { ...compare(totalsMs), target }]];
+  return [...benchmarks, [`against-${comparison}`, { ...compareMs(totalsMs, method), target }]];
 }
 
 interface ComparedProgram {
@@ -100,7 +98,7 @@ async function measureMs(root: string, { slug, source }: ComparedProgram): Promi
 
 /** Runs each checkout's own benchmark `load`, one after the other. */
 async function compareLoad(otherRoot: string): Promise<[string, Benchmark][]> {
-  const names = ["verdict-p50", "page-p99"] as const;
+  const names = ["failing-run-p50", "verdict-p50", "verdict-p99", "page-p99"] as const;
   const task = ["task", "--quiet", "bench", "--json", ...names.map((name) => `load-${name}`)];
   const measure = async (cwd: string): Promise<BenchmarkResult[]> => {
     // Older checkouts have targets for these times, so the exit code says nothing.
@@ -109,11 +107,10 @@ async function compareLoad(otherRoot: string): Promise<[string, Benchmark][]> {
   };
   const sides = [await measure(ROOT), await measure(otherRoot)];
   return names.map((name, index) => {
-    const [hereMs, thereMs] = sides.map((figures) => Math.round(figures[index].value!));
-    return [`against-load-${name}`, {
-      unit: `times (${hereMs} ms / ${thereMs} ms)`,
-      method: `Here over there. ${sides[0][index].method}`,
-      measure: () => hereMs / thereMs,
-    }];
+    const timesMs = sides.map((figures) => figures[index].value!);
+    return [
+      `against-load-${name}`,
+      compareMs(timesMs, `Here over there. ${sides[0][index].method}`),
+    ];
   });
 }

@@ -12,6 +12,12 @@ export async function readCpuMs(pid: number): Promise<number> {
   return (Number(fields[11]) + Number(fields[12])) * MS_PER_TICK;
 }
 
+/** Returns the CPU time of the whole machine. A sandbox does not pass its own on to its parent. */
+export async function readMachineCpuMs(): Promise<number> {
+  const [, user, nice, system] = (await runProgram(["cat", "/proc/stat"])).split(/\s+/).map(Number);
+  return (user + nice + system) * MS_PER_TICK;
+}
+
 /** Returns the resident memory of a process. */
 export async function readMemoryMb(pid: number): Promise<{ now: number; peak: number }> {
   const status = await runProgram(["cat", `/proc/${pid}/status`]);

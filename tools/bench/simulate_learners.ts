@@ -1,6 +1,7 @@
 import { Random } from "@/engine/world/random.ts";
 import type { TestSite } from "@/tests/server/start_site.ts";
 import { readOwnCpuMs } from "./benchmark.ts";
+import { drawProgram, type ProgramMix } from "./program_mix.ts";
 import { readCpuMs, readMemoryMb } from "./read_process.ts";
 
 /** Requests of the simulated learners in a load test, and their rates. */
@@ -12,8 +13,7 @@ export interface SimulatedLoad {
   /** Page views per second, over all learners. */
   readonly pagesPerSecond: number;
   readonly slug: string;
-  /** Groups of programs to submit. `part` is a group's share, relative to the others. */
-  readonly mix: readonly { readonly part: number; readonly sources: readonly string[] }[];
+  readonly mix: ProgramMix;
   readonly seed: number;
 }
 
@@ -106,12 +106,6 @@ async function runAt(atMs: number, action: () => Promise<void>): Promise<void> {
   const delayMs = Math.max(0, atMs - performance.now());
   await new Promise((resolve) => setTimeout(resolve, delayMs));
   await action();
-}
-
-function drawProgram(mix: SimulatedLoad["mix"], random: Random): string {
-  let remainingShare = random.unit() * mix.reduce((sum, { part }) => sum + part, 0);
-  const chosen = mix.find(({ part }) => (remainingShare -= part) < 0) ?? mix[mix.length - 1];
-  return random.pick(chosen.sources);
 }
 
 class Learner {

@@ -4,8 +4,8 @@ import { SLOW_AFTER_MS } from "@/server/submissions/queue/worker.ts";
 import { STUCK_LINE } from "@/tests/support/stuck_program.ts";
 import type { Benchmark } from "../benchmark.ts";
 import { quantile } from "../benchmark_load.ts";
+import { measureWaits } from "../measure_waits.ts";
 import type { WaitScenario } from "../print_waits.ts";
-import { runProgram } from "../run_program.ts";
 
 const SLUG = "gcounter";
 /** The limits are divided by this, since a counter takes about a tenth of a Raft's time. */
@@ -30,13 +30,13 @@ export async function compareWaits(otherRoot: string): Promise<[string, Benchmar
   const wrong = solution.replace("Math.max", "Math.min");
   const ordinary = Array.from(
     { length: ORDINARY_COUNT },
-    (_, index) => index % 2 ? wrong : solution,
+    (_, index) => ({ slug: SLUG, source: index % 2 ? wrong : solution }),
   );
   const benchmarks: [string, Benchmark][] = [];
   for (const { name, stuckCount, gapMs, atMost } of SCENARIOS) {
-    const stuck = Array(stuckCount).fill(STUCK_LINE + solution);
+    const stuck = Array(stuckCount).fill({ slug: SLUG, source: STUCK_LINE + solution });
     const cpuSeconds = DEFAULT_LIMITS.cpuSeconds / SCALE;
-    const scenario = { slug: SLUG, stuck, ordinary, gapMs, cpuSeconds };
+    const scenario = { stuck, ordinary, gapMs, cpuSeconds };
     const hereMs = await measureP95Ms(ROOT, { ...scenario, slowAfterMs: SLOW_AFTER_MS / SCALE });
     const thereMs = await measureP95Ms(otherRoot, { ...scenario, slowAfterMs: NEVER_MS });
     benchmarks.push([`waits-${name}`, {
@@ -52,15 +52,5 @@ export async function compareWaits(otherRoot: string): Promise<[string, Benchmar
 }
 
 async function measureP95Ms(root: string, scenario: WaitScenario): Promise<number> {
-  const run = [
-    Deno.execPath(),
-    "run",
-    "--cached-only",
-    "--config=deno.json",
-    "-RWE",
-    "--allow-run",
-  ];
-  const program = [`${ROOT}/tools/bench/print_waits.ts`, JSON.stringify(scenario)];
-  const waitsMs: number[] = JSON.parse(await runProgram([...run, ...program], root));
-  return quantile(waitsMs, 0.95);
+  return quantile((await measureWaits(root, scenario)).waitsMs, 0.95);
 }
