@@ -19,7 +19,7 @@ x-truthlab: &truthlab
     # The default policies of AppArmor and SELinux forbid the sandbox's mounts.
     - apparmor=${APPARMOR_PROFILE:-unconfined}
     - label=type:${SELINUX_TYPE:-container_engine_t}
-  mem_limit: ${MEMORY_LIMIT:-6g}
+  mem_limit: ${MEMORY_LIMIT:-7g}
   pids_limit: ${PIDS_LIMIT:-4096}
   # Also waits for the database, which starts at the same time. After a reboot, Podman starts only
   # containers with this policy.
@@ -39,7 +39,7 @@ services:
       POSTGRES_USER: truthlab
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD}
     volumes: ["database:/var/lib/postgresql/data"]
-    mem_limit: ${MEMORY_LIMIT:-6g}
+    mem_limit: ${MEMORY_LIMIT:-7g}
     pids_limit: ${PIDS_LIMIT:-4096}
     restart: always
     logging: *logging

@@ -18,7 +18,7 @@ services:
       # The default policies of AppArmor and SELinux forbid the sandbox's mounts.
       - apparmor=${APPARMOR_PROFILE:-unconfined}
       - label=type:${SELINUX_TYPE:-container_engine_t}
-    mem_limit: ${MEMORY_LIMIT:-6g}
+    mem_limit: ${MEMORY_LIMIT:-7g}
     pids_limit: ${PIDS_LIMIT:-4096}
     # After a reboot, Podman starts only containers with this policy.
     restart: always

@@ -5,9 +5,9 @@
 set -eu
 SITE_BYTES=1000000000
 SITE_THREADS=256
-# Two gradings of up to 500 MB, and the child processes that wait for the next.
-GRADER_BYTES=1200000000
-GRADER_THREADS=128
+# Two gradings of up to 500 MB, 300 MB of paused ones, and the child processes that wait for a job.
+GRADER_BYTES=1500000000
+GRADER_THREADS=256
 GRADERS_MIN=2
 
 [ -r /proc/self/cgroup ] || [ $# -gt 0 ] || exit 0

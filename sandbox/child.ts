@@ -9,13 +9,14 @@ import {
 } from "./os_sandbox.ts";
 import type { ChildJob, ChildMessage, RanOut } from "./protocol.ts";
 import { parseChildMessage } from "./parse_child_message.ts";
+import { pauseSandbox, resumeSandbox } from "./pause_sandbox.ts";
 import { probeTool } from "./probe_os_sandbox.ts";
 import { ShapeError, TooLongError } from "./parse_shape.ts";
 import { createLowerPriorityCommand } from "./wrap_command.ts";
 
 /** Outcome of a child process's job: its result, or the reason why there is none. */
 export type JobOutcome =
-  | Exclude<ChildMessage, { kind: "accepted" | "check" | "slow" }>
+  | Exclude<ChildMessage, { kind: "accepted" | "check" | "plan" }>
   /** The process exceeded one of its limits. */
   | RanOut
   /** The process crashed or stalled, and no limit explains it. */
@@ -34,13 +35,19 @@ export interface ChildOptions extends ChildLaunch {
 /** Signals that make a job give way to others. They may be set before it starts. */
 export interface JobSignals {
   /** The job goes on at the lowest priority. */
-  readonly lowerPriority: AbortSignal;
+  readonly lowerPriority?: AbortSignal;
   /** The job ends as "abandoned". */
   readonly abandon: AbortSignal;
 }
 
 /** Returns the CPU time of a child process so far. Undefined if this machine cannot measure it. */
 export type CpuMeter = () => Promise<number | undefined>;
+
+/**
+ * Stops a child process, calls `wait` with its memory in MB, and continues it once that has settled.
+ * Does nothing if the process has ended.
+ */
+export type PauseChild = (wait: (memoryMb: number) => Promise<void>) => Promise<void>;
 
 /** The means to follow and control a child process's job. */
 export interface ChildHooks {
@@ -49,8 +56,13 @@ export interface ChildHooks {
   readonly onChild?: (meter: CpuMeter) => void;
   /** Called when the child process has read its job. */
   readonly onAccepted?: () => void;
-  /** Called when a check has failed, and the verdict is not coming soon. */
-  readonly onSlow?: () => void;
+  /**
+   * Called between two plans.
+   *
+   * @param cpuMs the CPU time of the checks so far.
+   * @param pause undefined if this machine cannot pause a process.
+   */
+  readonly onPlan?: (cpuMs: number, pause?: PauseChild) => void;
   /** @param cpuMs the CPU time of the process so far. */
   readonly onCheck?: (check: CheckResult, cpuMs: number) => void;
 }
@@ -139,11 +151,24 @@ export class ChildProcess {
     return measuredMs === undefined ? undefined : this.#cpuMs = Math.max(this.#cpuMs, measuredMs);
   }
 
+  async #pause(wait: Parameters<PauseChild>[0]): Promise<void> {
+    if (this.#hasEnded) return;
+    const { pid } = this.#process;
+    clearTimeout(this.#alarm);
+    try {
+      const memoryMb = await pauseSandbox(pid);
+      if (memoryMb !== undefined) await wait(memoryMb);
+    } finally {
+      if (!this.#hasEnded) this.#setAlarm(this.#wallMs);
+      if (!this.#hasEnded && !await resumeSandbox(pid)) this.abandon();
+    }
+  }
+
   /** A process obeys once it has accepted its job. Before that, it may not have its own session. */
   #obeySignals(signals: JobSignals | undefined): void {
     if (signals === undefined || !this.#hasAcceptedJob) return;
     if (signals.abandon.aborted) return this.abandon();
-    if (!signals.lowerPriority.aborted || !this.#hasCpuLimit || this.#priorityChange) return;
+    if (!signals.lowerPriority?.aborted || !this.#hasCpuLimit || this.#priorityChange) return;
     // If this fails, the process gets an equal share of the cores.
     this.#priorityChange = probeTool(
       createLowerPriorityCommand(this.#process.pid, this.#osSandbox),
@@ -233,7 +258,7 @@ export class ChildProcess {
   #handleLine(
     line: string,
     job: ChildJob,
-    { onAccepted, onCheck, onSlow, signals }: ChildHooks,
+    { onAccepted, onCheck, onPlan, signals }: ChildHooks,
   ): JobOutcome | undefined {
     let message: ChildMessage | undefined;
     try {
@@ -246,8 +271,11 @@ export class ChildProcess {
     }
     if (message && "cpuMs" in message) this.#cpuMs = Math.max(this.#cpuMs, message.cpuMs ?? 0);
     if (message?.kind === "check") onCheck?.(message.check, message.cpuMs ?? 0);
-    else if (message?.kind === "slow") onSlow?.();
-    else if (message?.kind !== "accepted") return message;
+    else if (message?.kind === "plan") {
+      // A stopped process that outlived the site would never end.
+      const pause = this.#osSandbox.diesWithParent ? this.#pause.bind(this) : undefined;
+      onPlan?.(message.checksCpuMs, pause);
+    } else if (message?.kind !== "accepted") return message;
     else {
       // Only the first message counts: a program that took over the process could repeat it.
       if (!this.#hasAcceptedJob) this.#setAlarm(this.#wallMs);

@@ -26,8 +26,6 @@ const READ_BYTES = 65_536;
 const NEWLINE = 10;
 const readTimeMs = performance.now.bind(performance);
 const REASON_LENGTH_MAX = 8_000;
-/** CPU time after which a verdict counts as slow, unless the job is a first look. */
-const QUICK_VERDICT_MS = 250;
 
 /** Graders by slug, loaded only when needed. */
 export type Graders = Readonly<
@@ -112,7 +110,9 @@ function gradeJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
   };
   const { confirm, seed, only, moreRuns, judgesAllChecks, workMax } = job;
   const onCheck = (check: CheckResult) => send("check", { check, cpuMs: readCpuMs() });
-  const onPlan = watchCpuTime(job, send);
+  const readyCpuMs = readCpuMs();
+  let planCount = 0;
+  const onPlan = () => planCount++ > 0 && send("plan", { checksCpuMs: readCpuMs() - readyCpuMs });
   const stopsWhenSettled = !judgesAllChecks && moreRuns === undefined;
   const options = confirm === undefined
     ? { seed, only, moreRuns, stopsWhenSettled, workMax, onCheck, onPlan, timeShrinking }
@@ -131,24 +131,6 @@ function gradeJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {
     cpuMs: readCpuMs(),
     times: { prepare: readyMs - startMs, run: runMs, shrink: shrinkMs },
   });
-}
-
-/**
- * Returns a function to call before each plan. Once the verdict is slow, it says that a failure should
- * not wait for it, and ends a first look.
- */
-function watchCpuTime({ firstLookMs }: ChildJob, send: SendAnswer): (hasFailed: boolean) => void {
-  const endMs = readCpuMs() + (firstLookMs ?? QUICK_VERDICT_MS);
-  let planCount = 0;
-  let hasSaidSlow = false;
-  return (hasFailed) => {
-    if (planCount++ === 0 || hasSaidSlow || readCpuMs() < endMs) return;
-    hasSaidSlow = hasFailed;
-    if (hasFailed) send("slow", {});
-    if (firstLookMs === undefined) return;
-    send("stopped", {});
-    exit(0);
-  };
 }
 
 function replayJob(suite: Suite, job: LoadedJob, send: SendAnswer): void {

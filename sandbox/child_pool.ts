@@ -14,8 +14,8 @@ export interface ChildCounts {
 const RETRY_MS = 2_000;
 
 /** Returns whether a job runs WebAssembly, but only for a small part of a suite. */
-function isBrief({ image, confirm, firstLookMs, play }: ChildJob): boolean {
-  return image !== undefined && (confirm ?? firstLookMs ?? play) !== undefined;
+function isBrief({ image, confirm, play }: ChildJob): boolean {
+  return image !== undefined && (confirm ?? play) !== undefined;
 }
 
 /**
@@ -25,19 +25,24 @@ function isBrief({ image, confirm, firstLookMs, play }: ChildJob): boolean {
 export class ChildPool {
   readonly #options: ChildOptions;
   readonly #warmCount: number;
+  readonly #warmMs: number | undefined;
+  /** Runs while a pool with `warmMs` keeps processes ready. */
+  #coolingTimer: ReturnType<typeof setTimeout> | undefined;
   /** Processes that wait for a job. */
   readonly #warm: ChildProcess[] = [];
   readonly #busy = new Set<ChildProcess>();
-  /** Running calls of `discard`, for processes that died before they had a job. */
+  /** Running calls of `discard`, for processes that had no job. */
   readonly #pendingDiscards = new Set<Promise<unknown>>();
   #isClosed = false;
   readonly #counts = { started: 0, died: 0, notStarted: 0 };
   #fault: string | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(options: ChildOptions, warmCount: number) {
+  /** @param warmMs how long processes are kept ready after a job began. Default: always. */
+  constructor(options: ChildOptions, warmCount: number, warmMs?: number) {
     this.#options = options;
     this.#warmCount = warmCount;
+    this.#warmMs = warmMs;
     this.#refill();
   }
 
@@ -53,9 +58,11 @@ export class ChildPool {
   /** Grades one job in a process of its own. Never rejects. */
   async run(job: ChildJob, hooks?: ChildHooks): Promise<JobOutcome> {
     if (this.#isClosed) return { kind: "abandoned" };
-    const child = this.#warm.shift() ?? this.#start(isBrief(job));
+    const fitsWarm = isBrief(job) === (this.#options.isBrief ?? false);
+    const child = (fitsWarm ? this.#warm.shift() : undefined) ?? this.#start(isBrief(job));
     if (child === undefined) return { kind: "not started", reason: this.#fault ?? "" };
     this.#busy.add(child);
+    this.#stayWarm();
     this.#refill();
     try {
       const outcome = await child.run(job, hooks);
@@ -86,13 +93,32 @@ export class ChildPool {
     this.#isClosed = true;
     clearTimeout(this.#retryTimer);
     this.abandonJobs();
-    await Promise.all([
-      ...this.#pendingDiscards,
-      ...this.#warm.splice(0).map((child) => child.discard()),
-    ]);
+    this.#coolDown();
+    await Promise.all(this.#pendingDiscards);
   }
 
-  #start(isBrief = false): ChildProcess | undefined {
+  get #wantedCount(): number {
+    return this.#warmMs === undefined || this.#coolingTimer !== undefined ? this.#warmCount : 0;
+  }
+
+  #stayWarm(): void {
+    if (this.#warmMs === undefined || this.#warmCount === 0) return;
+    clearTimeout(this.#coolingTimer);
+    this.#coolingTimer = setTimeout(() => this.#coolDown(), this.#warmMs);
+  }
+
+  #coolDown(): void {
+    clearTimeout(this.#coolingTimer);
+    this.#coolingTimer = undefined;
+    for (const child of this.#warm.splice(0)) this.#discard(child);
+  }
+
+  #discard(child: ChildProcess): void {
+    const discarded = child.discard().finally(() => this.#pendingDiscards.delete(discarded));
+    this.#pendingDiscards.add(discarded);
+  }
+
+  #start(isBrief = this.#options.isBrief): ChildProcess | undefined {
     try {
       const child = new ChildProcess({ ...this.#options, isBrief });
       this.#counts.started++;
@@ -116,13 +142,13 @@ export class ChildPool {
   #tryAgain(): void {
     this.#retryTimer = undefined;
     // The pool is full and no process has died since the last attempt, so starting works again.
-    if (this.#warm.length === this.#warmCount) this.#fault = undefined;
+    if (this.#warm.length === this.#wantedCount) this.#fault = undefined;
     else this.#refill();
     if (this.#fault !== undefined) this.#recordStartFailure(this.#fault);
   }
 
   #refill(): void {
-    while (!this.#isClosed && this.#warm.length < this.#warmCount) {
+    while (!this.#isClosed && this.#warm.length < this.#wantedCount) {
       const child = this.#start();
       if (child === undefined) return;
       this.#warm.push(child);
@@ -133,8 +159,7 @@ export class ChildPool {
         this.#counts.died++;
         this.#warm.splice(index, 1);
         this.#recordStartFailure("A child process ended before it had a job");
-        const discarded = child.discard().finally(() => this.#pendingDiscards.delete(discarded));
-        this.#pendingDiscards.add(discarded);
+        this.#discard(child);
       });
     }
   }

@@ -122,11 +122,29 @@ Deno.test("only a part of a suite in WebAssembly gets a child process for brief 
 
   const answers = [
     await hasBriefCache({ image }),
-    await hasBriefCache({ firstLookMs: 1 }),
-    await hasBriefCache({ image, firstLookMs: 1 }),
+    await hasBriefCache({ confirm: {} }),
+    await hasBriefCache({ image, confirm: {} }),
   ];
 
   await pool.close();
   await Deno.remove(folder, { recursive: true });
   assert.deepEqual(answers, [false, false, true]);
+});
+
+Deno.test("a pool with `warmMs` keeps processes ready only after a job", async () => {
+  const bundle = await Deno.makeTempFile({ suffix: ".js" });
+  await Deno.writeTextFile(bundle, REPORTING_CHILD);
+  const osSandbox = { hasLimits: false, hasNamespaces: false };
+  const countStarts = async (warmMs: number) => {
+    const pool = new ChildPool({ osSandbox, deno: Deno.execPath(), bundle }, 2, warmMs);
+    const counts = [pool.counts.started];
+    while (counts.length < 3) counts.push(await pool.run(JOB).then(() => pool.counts.started));
+    await pool.close();
+    return counts;
+  };
+
+  const [stillWarm, cooled] = [await countStarts(3_600_000), await countStarts(0)];
+
+  await Deno.remove(bundle);
+  assert.deepEqual([stillWarm, cooled], [[0, 3, 4], [0, 3, 6]]);
 });

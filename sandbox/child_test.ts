@@ -534,3 +534,38 @@ Deno.test({
     }
   },
 });
+
+Deno.test({
+  name: "a paused child process cannot go on by itself, and its memory is measured from outside",
+  ignore: !localSandbox.diesWithParent,
+  async fn() {
+    const abandon = new AbortController();
+    const isStopped = async () =>
+      (await listDescendants(Deno.pid)).some(({ command, state }) =>
+        command.startsWith(`${Deno.execPath()} run`) && state.startsWith("T")
+      );
+    let pausedMb = 0;
+    let pausing: Promise<void> | undefined;
+    const script = `globalThis.kept = new Uint8Array(100 * 2 ** 20).fill(1);
+      say("plan", { checksCpuMs: 0 }); for (;;);`;
+
+    const outcome = await run(
+      script,
+      localSandbox,
+      { cpuSeconds: 600 },
+      {
+        signals: { abandon: abandon.signal },
+        onPlan: (_, pause) =>
+          pausing = pause!(async (memoryMb) => {
+            pausedMb = memoryMb;
+            await waitUntil("it is stopped", isStopped);
+          }).then(() => waitUntil("it runs again", async () => !await isStopped()))
+            .finally(() => abandon.abort()),
+      },
+    );
+
+    await pausing;
+    assert.equal(outcome.kind, "abandoned");
+    assert.ok(pausedMb > 100 && pausedMb < 200, `${pausedMb} MB`);
+  },
+});

@@ -54,8 +54,7 @@ const MESSAGES = {
     check: CHECK,
     cpuMs: v.optional(MILLISECONDS),
   }),
-  slow: v.object({ nonce: NONCE, kind: v.literal("slow") }),
-  stopped: v.object({ nonce: NONCE, kind: v.literal("stopped") }),
+  plan: v.object({ nonce: NONCE, kind: v.literal("plan"), checksCpuMs: MILLISECONDS }),
   done: v.object({
     nonce: NONCE,
     kind: v.literal("done"),

@@ -35,11 +35,6 @@ export interface ChildJob {
    * suite.
    */
   readonly confirm?: ResultsToConfirm;
-  /**
-   * If set, this is only a first look. The child process starts no further plan once the checks have
-   * taken this many milliseconds of CPU time.
-   */
-  readonly firstLookMs?: number;
   /** If set, the child process makes these runs instead of the suite's usual ones. */
   readonly moreRuns?: MoreRuns;
   /** If set, the child process replays a schedule and returns no verdict. */
@@ -104,10 +99,8 @@ export type ChildMessage =
     /** CPU time of the process so far, in milliseconds. */
     readonly cpuMs?: number;
   }
-  /** A check has failed, and the verdict is not coming soon, so the failure should not wait for it. */
-  | { readonly nonce: string; readonly kind: "slow" }
-  /** The last message of a first look that has not finished the suite. */
-  | { readonly nonce: string; readonly kind: "stopped" }
+  /** A plan has ended, and another one begins. */
+  | { readonly nonce: string; readonly kind: "plan"; readonly checksCpuMs: number }
   | {
     readonly nonce: string;
     readonly kind: "done";

@@ -165,7 +165,7 @@ export interface SubmissionTable {
   state: "queued" | "running" | "done";
   /** Position in the queue; the lowest comes first: see `enqueueSubmission`. */
   turn: number;
-  /** Id of the worker that is grading it. */
+  /** Id of the worker that is grading it, or has paused that. */
   lease_owner: string | null;
   /** End of the lease, in milliseconds since 1970. After it, other graders may take over. */
   lease_until_ms: number | null;
@@ -176,7 +176,7 @@ export interface SubmissionTable {
   deaths: number;
   /** JSON of a `FirstFailure`, from its confirmation until the verdict. */
   first_failure: Generated<string | null>;
-  /** 1 once it has had a first look, and waits for its whole grading: see `first_failures.ts`. */
+  /** 1 once it has had a first look, and waits for the rest of its grading: see `first_failures.ts`. */
   is_postponed: Generated<number>;
   /** 1 once its grading has run long: see `queue/worker.ts`. */
   is_slow: Generated<number>;

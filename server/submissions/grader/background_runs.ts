@@ -8,10 +8,19 @@ export class BackgroundRuns {
   readonly #workerCount: number;
   readonly #gradings = new Set<{ readonly lowerPriority?: AbortSignal }>();
   #sliceCount = 0;
+  /** Number of gradings and spare runs that can each have a core and a worker. */
+  readonly #room: number;
+  /** Has a controller that abandons it for each spare run, oldest first. */
+  readonly #spareRuns = new Set<AbortController>();
 
-  constructor(languages: readonly LanguageGrader[], workerCount: number) {
+  constructor(
+    languages: readonly LanguageGrader[],
+    workerCount: number,
+    coreCount = navigator.hardwareConcurrency,
+  ) {
     this.#languages = languages;
     this.#workerCount = workerCount;
+    this.#room = Math.min(workerCount, coreCount);
   }
 
   /** Slow gradings do not count, or else they would hold up everybody's hints. */
@@ -29,6 +38,8 @@ export class BackgroundRuns {
     this.#gradings.add(grading);
     // A low priority frees no memory.
     if (this.areAllGrading) this.#abandonJobs();
+    const keptCount = Math.max(0, this.#room - this.#gradings.size);
+    for (const spareRun of [...this.#spareRuns].slice(keptCount)) spareRun.abort();
     const verdict = await grade().finally(() => this.#gradings.delete(grading));
     // Its learner waits for the mistake's name next, and a slice can take over a minute.
     if (verdict.verdict === "failed" && this.#sliceCount > 0) this.#abandonJobs();
@@ -47,6 +58,21 @@ export class BackgroundRuns {
     return (job, hooks) => {
       this.#sliceCount++;
       return run(job, hooks).finally(() => this.#sliceCount--);
+    };
+  }
+
+  /** Returns a function that runs short jobs of a grading, while a core and a worker are idle. */
+  createSpareRun(language: LanguageGrader): GradingJob["run"] {
+    return async (job, hooks) => {
+      if (this.#gradings.size + this.#spareRuns.size >= this.#room) return { kind: "abandoned" };
+      const spareRun = new AbortController();
+      const abandon = AbortSignal.any([
+        spareRun.signal,
+        hooks?.signals?.abandon ?? spareRun.signal,
+      ]);
+      this.#spareRuns.add(spareRun);
+      return await language.run("short", job, { signals: { abandon } })
+        .finally(() => this.#spareRuns.delete(spareRun));
     };
   }
 

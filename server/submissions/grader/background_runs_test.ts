@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { setImmediate } from "node:timers/promises";
 import type { JobOutcome } from "@/sandbox/child.ts";
 import { BackgroundRuns } from "./background_runs.ts";
 import type { LanguageGrader } from "./language_grader.ts";
@@ -45,4 +46,22 @@ Deno.test("background jobs run again once a grading has moved to the slow lane",
   assert.equal((await runs.createRun(language)(JOB)).kind, "abandoned");
   lowerPriority.abort();
   assert.equal((await runs.createRun(language)(JOB)).kind, "stage");
+});
+
+Deno.test("a spare run needs an idle core and an idle worker, and gives them to the next grading", async () => {
+  const run = (_pool, _job, { signals }) =>
+    new Promise((resolve) => signals.abandon.onabort = () => resolve({ kind: "gave way" }));
+  const language = { run, pools: { background: { abandonJobs() {} } } };
+  const runSpare = async (workerCount: number, coreCount: number) => {
+    const runs = new BackgroundRuns([language], workerCount, coreCount);
+    const grade = () => void runs.makeWayFor(() => new Promise(() => {}));
+    grade();
+    const job = runs.createSpareRun(language)(JOB);
+    grade();
+    return (await Promise.race([job, setImmediate({ kind: "runs on" })])).kind;
+  };
+
+  const kinds = [runSpare(1, 8), runSpare(8, 1), runSpare(2, 8), runSpare(3, 3)];
+
+  assert.deepEqual(await Promise.all(kinds), ["abandoned", "abandoned", "gave way", "runs on"]);
 });

@@ -9,7 +9,7 @@ import type { CheckDefinition, SuiteSummary } from "./suite_summary.ts";
 export interface GradingJob {
   /** Runs a job in a new child process. */
   readonly run: (job: ChildJob, hooks?: ChildHooks) => Promise<JobOutcome>;
-  readonly job: Omit<ChildJob, "nonce" | "confirm" | "firstLookMs" | "moreRuns">;
+  readonly job: Omit<ChildJob, "nonce" | "confirm" | "moreRuns">;
   readonly summary: SuiteSummary;
 }
 

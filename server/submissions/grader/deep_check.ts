@@ -43,8 +43,7 @@ export async function runSlice(
   );
   if (
     outcome.kind === "played" || outcome.kind === "debugged" || outcome.kind === "signature" ||
-    outcome.kind === "stage" ||
-    outcome.kind === "stopped"
+    outcome.kind === "stage"
   ) {
     return reportIncident(`A child of the deep check ended with "${outcome.kind}"`, NO_TIMES);
   }

@@ -16,6 +16,7 @@ import type { ChildJob, ChildReplay } from "@/sandbox/protocol.ts";
 import { holdFile, removeUnusedBuilds } from "@/server/assets/remove_unused_builds.ts";
 import { MistakeNamer, type SignatureJob } from "../mistakes/mistake_namer.ts";
 import {
+  type FirstLook,
   gradeAndVerify,
   type GradingCpuMs,
   type PhaseTimes,
@@ -41,7 +42,7 @@ const SLOWEST_LANGUAGE = LANGUAGES.map(({ name }) => getLanguage(name))
 /** Thrown if grading ended without a verdict, probably not because of the learner's program. */
 export class GradingAbortedError extends Error {
   override name = "GradingAbortedError";
-  constructor(readonly kind: "died" | "not started" | "abandoned" | "postponed", message: string) {
+  constructor(readonly kind: "died" | "not started" | "abandoned", message: string) {
     super(message);
   }
 }
@@ -93,11 +94,8 @@ export interface GradeOptions extends Pick<ChildHooks, "signals" | "onChild"> {
    * unless the verdict is just as quick. It must not reject.
    */
   readonly onFirstFailure?: (failure: FirstFailure, cpuMs: GradingCpuMs) => Promise<void>;
-  /**
-   * If set, grading ends with a GradingAbortedError after about this much CPU time, unless it is done
-   * by then. A slower language gets more.
-   */
-  readonly firstLookMs?: number;
+  /** A slower language gets more CPU time for it. */
+  readonly firstLook?: FirstLook;
 }
 
 type SeededReplay = ChildReplay & Pick<GradeOptions, "seed">;
@@ -212,7 +210,8 @@ export async function openGrader(options: GraderOptions): Promise<Grader> {
       const language = find(options.language);
       const run: GradingJob["run"] = (job, hooks) =>
         language.run(workerCount > 1 && background.areAllGrading ? "rush" : "verdict", job, hooks);
-      const grade = () => gradeProgram({ slug, source, language, summaryOf, log }, run, options);
+      const runs = { run, runSpare: background.createSpareRun(language) };
+      const grade = () => gradeProgram({ slug, source, language, summaryOf, log }, runs, options);
       return background.makeWayFor(grade, options.signals?.lowerPriority);
     },
     checkSlice(slug, source, options) {
@@ -263,18 +262,27 @@ interface GradingContext extends GradedProgram {
 
 async function gradeProgram(
   { slug, source, language, summaryOf, log }: GradingContext,
-  run: GradingJob["run"],
+  { run, runSpare }: Pick<VerificationRequest, "run" | "runSpare">,
   options: GradeOptions,
 ): Promise<SubmissionVerdict> {
   const { seed = HIDDEN_SUITE_SEED, only, judgesAllChecks } = options;
-  const { onProgress, onCpu, onFirstFailure, firstLookMs, signals, onChild } = options;
+  const { onProgress, onCpu, onFirstFailure, firstLook, signals, onChild } = options;
   const startMs = performance.now();
+  let pausedMs = 0;
   const header = await createHeader({ slug, source, language });
   const selectedSummary = selectChecks(await summaryOf(slug), only);
   const verifiedOutcome = await gradeAndVerify({
     run: (job, hooks) => run(job, { ...hooks, signals, onChild }),
+    runSpare,
     job: { slug, source, seed, only, judgesAllChecks },
-    firstLookMs: firstLookMs && firstLookMs * getLanguage(language.name).cpuFactor,
+    firstLook: firstLook && {
+      cpuMs: firstLook.cpuMs * getLanguage(language.name).cpuFactor,
+      async onEnd(pause) {
+        const beginMs = performance.now();
+        await firstLook.onEnd(pause);
+        pausedMs = performance.now() - beginMs;
+      },
+    },
     summary: selectedSummary,
     onFirstFailure: onFirstFailure && ((check, cpuMs) => {
       const place = selectedSummary.allChecks.findIndex(({ name }) => name === check.name);
@@ -287,8 +295,14 @@ async function gradeProgram(
   });
   logFault(verifiedOutcome, header, log);
   if (verifiedOutcome.kind === "done") onCpu?.(verifiedOutcome.cpuMs);
-  const milliseconds = performance.now() - startMs;
-  return language.translate(slug, toVerdict(verifiedOutcome, { ...header, seed, milliseconds }));
+  const milliseconds = performance.now() - startMs - pausedMs;
+  // The child's clock goes on while it is paused.
+  const times = {
+    ...verifiedOutcome.times,
+    run: Math.max(0, verifiedOutcome.times.run - pausedMs),
+  };
+  const verdict = toVerdict({ ...verifiedOutcome, times }, { ...header, seed, milliseconds });
+  return language.translate(slug, verdict);
 }
 
 async function checkSlice(
@@ -346,7 +360,7 @@ async function replayProgram(
   log: NonNullable<GraderOptions["log"]>,
 ): Promise<JobOutcome> {
   const job = { slug, source, play, nonce: crypto.randomUUID(), seed };
-  const outcome = await language.run("replay", job);
+  const outcome = await language.run("short", job);
   if (outcome.kind === "our fault" || outcome.kind === "died") {
     log({ level: "error", event: "not-played", slug, reason: outcome.reason });
   }
@@ -477,8 +491,6 @@ function toGradingResult(outcome: VerifiedOutcome): GradingResult {
       if (checks !== undefined) return { ...emptyResult, verdict: "failed", reason, checks };
       return { ...emptyResult, verdict: kind, reason, position };
     }
-    case "stopped":
-      throw new GradingAbortedError("postponed", "Grading stopped after a first look");
     case "our fault":
       // The error may reveal hidden checks, so it only goes to the log.
       return { ...emptyResult, verdict: outcome.kind, reason: GRADER_ERROR_MESSAGE };

@@ -9,10 +9,13 @@ import { LOWEST_NICENESS, RUSH_NICENESS } from "@/sandbox/wrap_command.ts";
 import { addLanguageToHashes, type GraderHashes, readApis } from "./hash_graders.ts";
 
 /**
- * "replay" has less CPU time than "verdict". "rush" and "background" have a verdict's limits with a
- * lower and the lowest priority, and take none of the processes that were started in advance.
+ * "short" has less CPU time than "verdict". "rush" and "background" have a verdict's limits with a
+ * lower and the lowest priority.
  */
-type PoolName = "verdict" | "rush" | "replay" | "background";
+type PoolName = "verdict" | "rush" | "short" | "background";
+
+/** How long a pool that is only needed now and then keeps processes ready after a job began. */
+const WARM_MS = 60_000;
 
 /** The part of a grader that differs by language: limits, image, API files and hashes. */
 export interface LanguageGrader {
@@ -33,7 +36,7 @@ export interface LanguageGraderOptions {
   /** The hashes of the default language. */
   readonly hashes: GraderHashes;
   readonly child: ChildOptions;
-  /** Number of child processes started in advance, for the default language. */
+  /** Number of child processes started in advance. For other languages, only while they are in use. */
   readonly warmCount: number;
   readonly backgroundNiceness?: number;
 }
@@ -47,19 +50,21 @@ export async function openLanguageGrader(
   const apis = await readApis(root, isDefault ? [] : [...hashes.graders.keys()], language);
   const imagePath = language.imagePackages && await locateImage(root, language);
   let image: Uint8Array | undefined;
-  // A child process gets its limits when it starts, so each limit needs a pool.
-  const openPool = (limits: ProcessLimits, count: number, niceness = child.niceness) => {
+  // A child process gets its limits and its priority when it starts, so each of them needs a pool.
+  const createOptions = (limits: ProcessLimits, changes?: Partial<ChildOptions>): ChildOptions => {
     const [cpuSeconds, wallMs] = [limits.cpuSeconds, limits.wallMs].map((limit) =>
       limit * language.cpuFactor
     );
-    const options = { ...child, niceness, limits: { ...limits, cpuSeconds, wallMs } };
-    return new ChildPool(options, isDefault ? count : 0);
+    return { ...child, ...changes, limits: { ...limits, cpuSeconds, wallMs } };
   };
+  const rush = createOptions(DEFAULT_LIMITS, { niceness: child.niceness && RUSH_NICENESS });
+  const short = createOptions(SHORT_CPU_LIMITS, { isBrief: imagePath !== undefined });
+  const warmMs = isDefault ? undefined : WARM_MS;
   const pools = {
-    verdict: openPool(DEFAULT_LIMITS, warmCount),
-    rush: openPool(DEFAULT_LIMITS, 0, child.niceness && RUSH_NICENESS),
-    replay: openPool(SHORT_CPU_LIMITS, Math.min(1, warmCount)),
-    background: openPool(DEFAULT_LIMITS, 0, backgroundNiceness),
+    verdict: new ChildPool(createOptions(DEFAULT_LIMITS), warmCount, warmMs),
+    rush: new ChildPool(rush, warmCount, WARM_MS),
+    short: new ChildPool(short, Math.min(1, warmCount), warmMs),
+    background: new ChildPool(createOptions(DEFAULT_LIMITS, { niceness: backgroundNiceness }), 0),
   };
   const describeMissingImage = (error: unknown): string =>
     `the runtime of ${language.title} cannot be read: run \`deno task build\`. ${error}`;

@@ -1,8 +1,9 @@
 import { NO_EXCEPTION } from "@/engine/no_exception.ts";
 import { hasHeld } from "@/engine/scoring/has_held.ts";
 import { scoreResults } from "@/engine/scoring/score_results.ts";
+import type { Sample } from "@/engine/suite.ts";
 import type { CheckResult } from "@/engine/types.ts";
-import type { JobOutcome } from "@/sandbox/child.ts";
+import type { JobOutcome, PauseChild } from "@/sandbox/child.ts";
 import type { ResultsToConfirm } from "@/sandbox/protocol.ts";
 import {
   confirmFailures,
@@ -11,18 +12,35 @@ import {
   listClaims,
   mergeResults,
 } from "./confirm_failures.ts";
+import { EarlyConfirmation } from "./early_confirmation.ts";
 import type { SuiteSummary } from "./suite_summary.ts";
 
 /** Number of runs of each plan that are repeated to confirm a passed check. */
 const SAMPLE_RUNS = 2;
+/** CPU time of the checks after which a failure does not wait for the verdict. */
+const QUICK_VERDICT_MS = 250;
+/** CPU time of the checks after which a pass is likely, unless one of them has failed. */
+const LIKELY_PASS_MS = 20;
 
 export interface VerificationRequest extends GradingJob {
   /** Called with each check that the first child process reports, and its result. */
   readonly onCheck?: (check: Pick<CheckResult, "name" | "verdict">) => void;
   /** Called with the first failure once it is confirmed, if the other checks take long. */
   readonly onFirstFailure?: (check: CheckResult, cpuMs: GradingCpuMs) => Promise<void>;
-  /** If set, the first child process may stop early: see `ChildJob`. */
-  readonly firstLookMs?: number;
+  readonly firstLook?: FirstLook;
+  /** Like `run`, but the job ends as "abandoned" unless the machine has room for it. */
+  readonly runSpare?: GradingJob["run"];
+}
+
+/** The beginning of a grading, after which others may go first. */
+export interface FirstLook {
+  /** CPU time of the checks. The look ends with the plan that reaches it. */
+  readonly cpuMs: number;
+  /**
+   * Called after the look and its first failure, if the checks are still running. No further child
+   * process starts until it has resolved. It must not reject.
+   */
+  readonly onEnd: (pause?: PauseChild) => Promise<void>;
 }
 
 /** Duration of each phase of grading, in milliseconds. */
@@ -35,7 +53,7 @@ export interface PhaseTimes {
   readonly run: number;
   /** Time for shortening counterexamples. */
   readonly shrink: number;
-  /** Total time of the second child process. */
+  /** Time from the end of the first child process to the end of the second. */
   readonly confirm: number;
 }
 
@@ -82,31 +100,9 @@ export const NO_TIMES: PhaseTimes = { start: 0, prepare: 0, run: 0, shrink: 0, c
  * must be done again. A mismatch is reported as an incident and never counts as a pass.
  */
 export async function gradeAndVerify(request: VerificationRequest): Promise<VerifiedOutcome> {
-  const startMs = performance.now();
-  let startupMs = 0;
-  const { run, job, onCheck, firstLookMs } = request;
-  const failures: CheckResult[] = [];
-  let firstCpuMs = 0;
-  let firstReport: Promise<void> | undefined;
-  const firstOutcome = await run(
-    { ...job, firstLookMs, nonce: crypto.randomUUID() },
-    {
-      onAccepted: () => startupMs = performance.now() - startMs,
-      onCheck(check, cpuMs) {
-        onCheck?.(check);
-        const isNew = failures.every(({ name }) => name !== check.name);
-        if (check.verdict !== "failed" || check.counterexample === null || !isNew) return;
-        if (failures.length === 0) firstCpuMs = cpuMs;
-        failures.push(check);
-      },
-      onSlow() {
-        if (failures.length > 0) {
-          firstReport ??= reportFirstFailure(request, failures[0], firstCpuMs);
-        }
-      },
-    },
-  );
-  await firstReport;
+  const sample = { first: crypto.getRandomValues(new Uint32Array(1))[0], runs: SAMPLE_RUNS };
+  await using early = new EarlyConfirmation(createClaim(request.summary.allChecks, sample));
+  const { firstOutcome, failures, startupMs } = await runFirstChild(request, early);
   const startTimes = { ...NO_TIMES, start: startupMs };
   if (firstOutcome.kind === "played" || firstOutcome.kind === "debugged") {
     return reportIncident(UNEXPECTED_REPLAY, startTimes);
@@ -114,16 +110,68 @@ export async function gradeAndVerify(request: VerificationRequest): Promise<Veri
   if (firstOutcome.kind === "signature" || firstOutcome.kind === "stage") {
     return reportIncident(UNEXPECTED_SIGNATURE, startTimes);
   }
-  if (firstOutcome.kind === "stopped" && firstLookMs === undefined) {
-    return reportIncident("A child stopped although it had to finish", startTimes);
-  }
   if (firstOutcome.kind !== "done") {
     return await keepFailures(request, { ...firstOutcome, times: startTimes }, failures);
   }
   const times = { ...NO_TIMES, ...firstOutcome.times, start: startupMs };
   const error = validateResults(firstOutcome, request.summary);
   if (error !== undefined) return reportIncident(error, times);
-  return await keepFailures(request, await confirmResults(request, firstOutcome, times), failures);
+  const { checks, doesBasicWork } = firstOutcome;
+  const claim = { ...createClaim(checks.filter(hasHeld), sample), failures: listClaims(checks) };
+  const confirm = { ...claim, doesBasicWork };
+  const outcome = await confirmResults(request, firstOutcome, { confirm, early, times });
+  return await keepFailures(request, outcome, failures);
+}
+
+interface FirstRun {
+  readonly firstOutcome: JobOutcome;
+  /** The failures with a counterexample that it reported on the way. */
+  readonly failures: readonly CheckResult[];
+  readonly startupMs: number;
+}
+
+/** Runs the first child process, and everything that may begin before it has ended. */
+async function runFirstChild(
+  request: VerificationRequest,
+  early: EarlyConfirmation,
+): Promise<FirstRun> {
+  const startMs = performance.now();
+  let startupMs = 0;
+  const { run, runSpare, job, onCheck, firstLook } = request;
+  const failures: CheckResult[] = [];
+  let firstCpuMs = 0;
+  let hasEnded = false;
+  let firstReport: Promise<void> | undefined;
+  let lookEnd: Promise<void> | undefined;
+  const endLook = async (pause?: PauseChild) => {
+    await firstReport;
+    if (!hasEnded) await firstLook?.onEnd(pause);
+  };
+  const firstOutcome = await run(
+    { ...job, nonce: crypto.randomUUID() },
+    {
+      onAccepted: () => startupMs = performance.now() - startMs,
+      onCheck(check, cpuMs) {
+        if (!hasHeld(check)) early.cancel();
+        onCheck?.(check);
+        const isNew = failures.every(({ name }) => name !== check.name);
+        if (check.verdict !== "failed" || check.counterexample === null || !isNew) return;
+        if (failures.length === 0) firstCpuMs = cpuMs;
+        failures.push(check);
+      },
+      onPlan(cpuMs, pause) {
+        if (runSpare !== undefined && cpuMs >= LIKELY_PASS_MS) early.start({ run: runSpare, job });
+        const isLookOver = firstLook !== undefined && cpuMs >= firstLook.cpuMs;
+        if (failures.length > 0 && (isLookOver || cpuMs >= QUICK_VERDICT_MS)) {
+          firstReport ??= reportFirstFailure(request, failures[0], firstCpuMs);
+        }
+        if (isLookOver) lookEnd ??= endLook(pause);
+      },
+    },
+  );
+  hasEnded = true;
+  await Promise.all([firstReport, lookEnd]);
+  return { firstOutcome, failures, startupMs };
 }
 
 async function reportFirstFailure(
@@ -162,12 +210,16 @@ async function keepFailures(
 async function confirmResults(
   request: VerificationRequest,
   first: CompletedJob,
-  times: PhaseTimes,
+  { confirm, early, times }: {
+    readonly confirm: ResultsToConfirm;
+    readonly early: EarlyConfirmation;
+    readonly times: PhaseTimes;
+  },
 ): Promise<VerifiedOutcome> {
   const startMs = performance.now();
   const confirmedChecks: CheckResult[] = [];
-  const confirmation = await request.run(
-    { ...request.job, nonce: crypto.randomUUID(), confirm: listResultsToConfirm(first) },
+  const confirmation = await early.takeFor(confirm) ?? await request.run(
+    { ...request.job, nonce: crypto.randomUUID(), confirm },
     { onCheck: (check) => confirmedChecks.push(check) },
   );
   const allTimes = { ...times, confirm: performance.now() - startMs };
@@ -177,7 +229,6 @@ async function confirmResults(
   if (confirmation.kind === "signature" || confirmation.kind === "stage") {
     return reportIncident(UNEXPECTED_SIGNATURE, allTimes);
   }
-  if (confirmation.kind === "stopped") return reportIncident("The second child stopped", allTimes);
   if (confirmation.kind === "not gradable" || confirmation.kind === "our fault") {
     return reportIncident(
       `The second child says that it is ${confirmation.kind}: ${confirmation.reason}`,
@@ -250,15 +301,10 @@ function validateResults(results: CompletedJob, summary: SuiteSummary) {
   return mismatched && `The counterexample of ${mismatched.name} belongs to another check`;
 }
 
-function listResultsToConfirm({ checks, doesBasicWork }: CompletedJob): ResultsToConfirm {
-  const [first] = crypto.getRandomValues(new Uint32Array(1));
-  const passed = checks.filter(hasHeld).map(({ name }) => name);
-  return {
-    failures: listClaims(checks),
-    passed: passed.filter((name) => name !== NO_EXCEPTION.name),
-    sample: { first, runs: SAMPLE_RUNS },
-    doesBasicWork,
-  };
+/** Returns the claim that some checks have held, and nothing else. */
+function createClaim(held: readonly { readonly name: string }[], sample: Sample): ResultsToConfirm {
+  const passed = held.map(({ name }) => name).filter((name) => name !== NO_EXCEPTION.name);
+  return { failures: [], passed, sample };
 }
 
 /**

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { setImmediate } from "node:timers/promises";
 import { awardPoints } from "@/engine/scoring/award_points.ts";
 import type { CheckResult, Counterexample } from "@/engine/types.ts";
 import { ChildProcess, type JobOutcome } from "@/sandbox/child.ts";
@@ -303,7 +304,7 @@ Deno.test("gradeAndVerify() reports no first failure that a second child does no
         job.confirm ? hooks : {
           onCheck(check, cpuMs) {
             hooks!.onCheck!({ ...check, message: "hidden data" }, cpuMs);
-            hooks!.onSlow!();
+            hooks!.onPlan!(Infinity);
           },
         },
       );
@@ -318,23 +319,90 @@ Deno.test("gradeAndVerify() reports no first failure that a second child does no
     assert.deepEqual(reported, []);
   }));
 
-Deno.test("a first look that is done in time gives the verdict, with only two child processes", () =>
+Deno.test("a first look that is done in time gives the verdict without a pause", () =>
   withPool(async (pool) => {
     const { kind } = await gradeAndVerify({
       run: (job, hooks) => pool.run(job, hooks),
       job: { slug: SLUG, source: WRONG, seed: 7 },
       summary,
-      firstLookMs: 60_000,
-      onFirstFailure: () => Promise.resolve(),
+      firstLook: { cpuMs: 60_000, onEnd: assert.fail },
     });
 
     assert.deepEqual([kind, pool.counts.started], ["done", 2]);
   }));
 
-Deno.test("gradeAndVerify() ends a first look without a failure when its time is up", () =>
+Deno.test("a first look ends after its first failure is reported, and before the confirmation", () =>
   withPool(async (pool) => {
-    const run: VerificationRequest["run"] = (job, hooks) => pool.run(job, hooks);
-    const job = { slug: SLUG, source: RIGHT, seed: 7 };
+    const steps: string[] = [];
+    const lookEnd = Promise.withResolvers<void>();
+    const run: VerificationRequest["run"] = async (job, hooks) => {
+      steps.push(job.confirm ? "confirm" : "grade");
+      const outcome = await pool.run(job, { ...hooks, onPlan: undefined });
+      if (job.confirm) return outcome;
+      hooks!.onPlan!(1);
+      return lookEnd.promise.then(() => outcome);
+    };
+    const onEnd = async () => {
+      steps.push("pause");
+      await setImmediate(lookEnd.resolve());
+      steps.push("resume");
+    };
 
-    assert.equal((await gradeAndVerify({ run, job, summary, firstLookMs: 0 })).kind, "stopped");
+    await gradeAndVerify({
+      run,
+      job: { slug: SLUG, source: WRONG, seed: 7 },
+      summary,
+      firstLook: { cpuMs: 1, onEnd },
+      onFirstFailure: () => Promise.resolve(void steps.push("report")),
+    });
+
+    assert.deepEqual(steps, ["grade", "confirm", "report", "pause", "resume", "confirm"]);
   }));
+
+/**
+ * Grades a program with a first child process that says at once that a pass is likely. Returns the
+ * outcome, and the confirmations in the order of their start.
+ */
+function verifyEarly(source: string, changes: { first?: typeof allPassed; spare?: JobOutcome }) {
+  return withPool(async (pool) => {
+    const confirmations: string[] = [];
+    const verified = await gradeAndVerify({
+      async run(job, hooks) {
+        if (job.confirm) confirmations.push("usual");
+        else hooks!.onPlan!(100);
+        if (job.confirm || changes.first === undefined) return await pool.run(job, hooks);
+        return changes.first(await pool.run(job) as Done);
+      },
+      async runSpare(job, hooks) {
+        confirmations.push("early");
+        return changes.spare ?? await pool.run(job, hooks);
+      },
+      job: { slug: SLUG, source, seed: 7 },
+      summary,
+    });
+    return { verified, confirmations };
+  });
+}
+
+Deno.test("an early confirmation replaces the usual one only for a pass, and only if it ends", async () => {
+  const cases = [
+    [RIGHT, {}, "passed", ["early"]],
+    [RIGHT, { spare: { kind: "abandoned" } }, "passed", ["early", "usual"]],
+    [RIGHT, { spare: { kind: "ran out", limit: "time" } }, "passed", ["early", "usual"]],
+    [WRONG, {}, "failed", ["early", "usual"]],
+    [WRONG, { first: (outcome: Done) => outcome }, "failed", ["early", "usual"]],
+  ];
+  for (const [source, changes, ...expected] of cases) {
+    const { verified, confirmations } = await verifyEarly(source, changes);
+
+    assert.deepEqual([verified.verdict, confirmations], expected);
+  }
+});
+
+Deno.test("an early confirmation detects a forged pass", async () => {
+  const first = (outcome: Done) => ({ ...allPassed(outcome), doesBasicWork: undefined });
+  const { verified, confirmations } = await verifyEarly(WRONG, { first });
+
+  assertIncident(verified, /held in one child and is failed/);
+  assert.deepEqual(confirmations, ["early"]);
+});

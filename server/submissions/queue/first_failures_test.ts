@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { openDatabase } from "@/server/db/open_database.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { createTestStorage } from "@/tests/support/storage/test_storage.ts";
@@ -7,7 +8,8 @@ import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { openGrader } from "../grader/grader.ts";
 import { removeVerdictTimes } from "../grader/verdict.ts";
 import { findSubmission } from "../submissions.ts";
-import { chooseStage, POSTPONED_MS_MAX, postponeSubmission } from "./first_failures.ts";
+import { POSTPONED_MS_MAX, postponeSubmission, shouldPostpone } from "./first_failures.ts";
+import { releaseLease } from "./leases.ts";
 import { enqueueSubmission, leaseSubmission } from "./queue.ts";
 import { SubmissionProgressHub } from "./submission_progress_hub.ts";
 import { startGradingWorkers } from "./worker.ts";
@@ -34,49 +36,57 @@ Deno.test("a postponed submission lets others go first, until it is overdue", ()
     const lease = async (nowMs: number) =>
       (await leaseSubmission(db, { workerId: "w", nowMs, untilMs: 2 * nowMs }))?.id;
     await postponeSubmission(db, (await lease(Date.now()))!, "w");
+    await releaseLease(db, "submissions", "s1", "w");
     const laterMs = Date.now() + POSTPONED_MS_MAX + 1;
 
     assert.deepEqual([await lease(Date.now()), await lease(laterMs)], ["s2", "s1"]);
-    const isFirstLook = async (id: string, nowMs: number) =>
-      (await chooseStage(db, id, nowMs)).isFirstLook;
-    assert.equal(await isFirstLook("s2", Date.now()), true);
-    assert.equal(await isFirstLook("s2", laterMs), false);
-    assert.equal(await isFirstLook("s1", Date.now()), false);
+    assert.equal(await shouldPostpone(db, "s2", Date.now()), true);
+    assert.equal(await shouldPostpone(db, "s2", laterMs), false);
+    assert.equal(await shouldPostpone(db, "s1", Date.now()), false);
   }));
 
-Deno.test("under load, all first failures come before the verdicts, which stay the same", async () => {
-  const source = await readMutant(slug, "equal_is_before");
+Deno.test("only its own process can continue a paused submission, until the lease expires", () =>
+  withQueue(["s1", "s2"], "", async (db) => {
+    const lease = async (workerId: string, nowMs: number, pausedWorkerIds?: string[]) => {
+      const job = await leaseSubmission(db, { workerId, nowMs, untilMs: 10, pausedWorkerIds });
+      return job && `${job.id} by ${job.lease_owner}`;
+    };
+    for (const id of ["s1", "s2"]) {
+      await lease(`paused ${id}`, 0);
+      await postponeSubmission(db, id, `paused ${id}`);
+    }
+
+    assert.equal(await lease("other", 0), undefined);
+    assert.equal(await lease("own", 0, ["paused s2"]), "s2 by paused s2");
+    assert.equal(await lease("own", 0, ["paused s2"]), undefined);
+    assert.equal(await lease("other", 11), "s1 by other");
+  }));
+
+Deno.test("under load, gradings are paused instead of repeated, and give the same verdicts", async () => {
+  const source = await readMutant(slug, "merge_takes_theirs");
   const grader = await openGrader({ root: Deno.cwd(), slugs: [slug] });
   const expected = removeVerdictTimes(await grader.grade(slug, source));
   await withQueue(["s1", "s2", "s3"], source, async (db) => {
-    const events: string[] = [];
-    const hub = new SubmissionProgressHub({ db, log: () => {} });
-    const asksForFailure: boolean[] = [];
+    let [gradingCount, verdictCount] = [0, 0];
     const grade: typeof grader.grade = (slug, source, options) => {
-      asksForFailure.push(options?.onFirstFailure !== undefined);
-      // The first look then has only the first plan, in which this program fails.
-      return grader.grade(slug, source, { ...options, firstLookMs: options?.firstLookMs && 0 });
+      gradingCount++;
+      const firstLook = { ...options!.firstLook!, cpuMs: 0 };
+      return grader.grade(slug, source, { ...options, firstLook });
     };
     const workers = startGradingWorkers({
       db,
       grader: { ...grader, grade },
-      hub,
+      hub: new SubmissionProgressHub({ db, log: () => {} }),
       workerCount: 1,
-      log: ({ event, submission }) => events.push(`${event} ${submission}`),
+      log: ({ event }) => event === "graded" && verdictCount++,
     });
     try {
-      await waitUntil("all are graded", () => events.includes("graded s2"));
+      await waitUntil("all are graded", () => verdictCount === 3);
     } finally {
       await workers.stop();
     }
 
-    // Nobody waits behind s3, so its failure comes ahead of its verdict only on a slow machine.
-    assert.deepEqual(
-      events.filter((event) => event !== "first-failure s3"),
-      ["first-failure s1", "first-failure s2", "graded s3", "graded s1", "graded s2"],
-    );
-    // Each submission's first grading asks for a failure, even without a first look.
-    assert.deepEqual(asksForFailure, [true, true, true, false, false]);
+    if ((await detectOsSandbox()).diesWithParent) assert.equal(gradingCount, 3);
     for (const id of ["s1", "s2", "s3"]) {
       const { json, first_failure } = (await findSubmission(db, id))!;
       assert.deepEqual([removeVerdictTimes(JSON.parse(json!)), first_failure], [expected, null]);

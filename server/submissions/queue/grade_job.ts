@@ -5,12 +5,7 @@ import { type GradeOptions, type Grader, GradingAbortedError } from "../grader/g
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 import type { GradingCpuMs } from "../grader/verify_verdict.ts";
 import { repeatDeepCheck } from "../regrades/count_findings.ts";
-import {
-  chooseStage,
-  FIRST_LOOK_MS,
-  postponeSubmission,
-  storeFirstFailure,
-} from "./first_failures.ts";
+import { hasFirstFailure, storeFirstFailure } from "./first_failures.ts";
 import { LEASE_MS, recordCrash, releaseLease, renewLease } from "./leases.ts";
 import { SUBMISSION_QUEUE, type WorkerJob } from "./queues.ts";
 import type { SubmissionProgressHub } from "./submission_progress_hub.ts";
@@ -33,7 +28,7 @@ export interface JobServices {
 }
 
 export type Grading = (
-  hooks: Pick<GradeOptions, "signals" | "onChild">,
+  hooks: Pick<GradeOptions, "signals" | "onChild" | "firstLook">,
 ) => Promise<SubmissionVerdict>;
 
 /** The worker that has leased a job. */
@@ -41,6 +36,8 @@ export interface JobOwner {
   readonly isStopping: boolean;
   /** Runs a grading, and makes it give way if it is slow. */
   supervise(job: WorkerJob, grading: Grading): Promise<SubmissionVerdict>;
+  /** Abandons the job if it is paused. Without its lease, it would never be continued. */
+  dropIfPaused(job: WorkerJob): void;
   gradeWaitingSubmissions(): Promise<void>;
   /** Waits a moment, or until there is new work. */
   wait(): Promise<void>;
@@ -56,6 +53,7 @@ export async function gradeJob(
   hub.reportChange();
   const heartbeat = setInterval(() => {
     renewLease(db, queue.table, id, { workerId, untilMs: Date.now() + LEASE_MS })
+      .then((isHeld) => isHeld || owner.dropIfPaused(job))
       .catch((error) => log({ level: "warn", event: "heartbeat-failed", error: String(error) }));
   }, HEARTBEAT_MS);
   try {
@@ -90,11 +88,8 @@ async function planFirstFailure(
   { db, hub, log }: JobServices,
   { id, slug, queue, workerId }: WorkerJob,
 ): Promise<GradeOptions> {
-  if (queue !== SUBMISSION_QUEUE) return {};
-  const { isFirstLook, needsFirstFailure } = await chooseStage(db, id, Date.now());
-  if (!needsFirstFailure) return {};
+  if (queue !== SUBMISSION_QUEUE || await hasFirstFailure(db, id)) return {};
   return {
-    firstLookMs: isFirstLook ? FIRST_LOOK_MS : undefined,
     onFirstFailure: (failure, cpuMs) =>
       storeFirstFailure(db, id, workerId, failure).then(
         () => {
@@ -114,7 +109,6 @@ async function handleAbortedGrading(
 ): Promise<void> {
   const { id, slug, source, language, queue, workerId } = job;
   const release = () => releaseLease(db, queue.table, id, workerId);
-  if (kind === "postponed") return await postponeSubmission(db, id, workerId);
   if (owner.isStopping || kind === "abandoned") return await release();
   log({ level: "error", event: `child ${kind}`, submission: id, reason: message });
   if (kind === "not started") {

@@ -20,7 +20,7 @@ export async function renewLease(
   const { numUpdatedRows } = await db.updateTable(table)
     .set({ lease_until_ms: lease.untilMs })
     .where("id", "=", id)
-    .where("state", "=", "running")
+    .where("state", "<>", "done")
     .where("lease_owner", "=", lease.workerId)
     .executeTakeFirst();
   return numUpdatedRows > 0n;
@@ -36,7 +36,7 @@ export async function releaseLease(
   await db.updateTable(table)
     .set({ state: "queued", lease_owner: null, lease_until_ms: null })
     .where("id", "=", id)
-    .where("state", "=", "running")
+    .where("state", "<>", "done")
     .where("lease_owner", "=", workerId)
     .execute();
 }

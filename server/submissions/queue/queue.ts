@@ -81,6 +81,8 @@ export type LeasedSubmission =
     "id" | "slug" | "language" | "source" | "deaths"
   >
   & {
+    /** The worker that holds the lease, if that can be a paused one. */
+    readonly lease_owner?: string | null;
     /** True in a regrade if the submission's verdict is a finding of the deep check. */
     readonly countsDeepCheck?: boolean;
   };
@@ -99,6 +101,8 @@ export interface LeaseOptions extends Lease {
   readonly slugs?: readonly string[];
   /** Workers whose learners are skipped, so that no learner has them all. */
   readonly busyWorkerIds?: readonly string[];
+  /** Workers whose paused gradings can be continued. Such a worker keeps its lease. */
+  readonly pausedWorkerIds?: readonly string[];
   /** If true, leases a job that is marked as slow. Default: one that is not. */
   readonly isSlow?: boolean;
 }
@@ -112,6 +116,9 @@ export async function leaseSubmission(
   options: LeaseOptions,
 ): Promise<LeasedSubmission | undefined> {
   const { workerId, nowMs, untilMs, slugs, busyWorkerIds = [], isSlow = false } = options;
+  const { pausedWorkerIds = [] } = options;
+  // SQL has no empty lists, and no worker has an empty id.
+  const isPaused = sql<boolean>`lease_owner in (${sql.join(["", ...pausedWorkerIds])})`;
   const busyLearners = db.selectFrom("submissions")
     .where("state", "<>", DONE_STATE)
     .where("lease_owner", "in", busyWorkerIds)
@@ -119,7 +126,7 @@ export async function leaseSubmission(
   return await db.updateTable("submissions")
     .set({
       state: "running",
-      lease_owner: workerId,
+      lease_owner: sql<string>`case when ${isPaused} then lease_owner else ${workerId} end`,
       lease_until_ms: untilMs,
       deaths: sql<number>`case when state = 'running' then 0 else deaths end`,
     })
@@ -131,7 +138,9 @@ export async function leaseSubmission(
           .where("waiting.state", "<>", DONE_STATE)
           .where((each) =>
             each.or([
-              each("waiting.state", "=", "queued"),
+              each("waiting.state", "=", "queued").and(
+                each("lease_owner", "is", null).or(isPaused),
+              ),
               each("waiting.lease_until_ms", "<", nowMs),
             ])
           )
@@ -146,7 +155,7 @@ export async function leaseSubmission(
           // Skip rows that another process is leasing at the same time. SQLite has a single writer.
           .$if(isPostgres(db), (rows) => rows.forUpdate().skipLocked()),
     )
-    .returning(["id", "slug", "language", "source", "deaths"])
+    .returning(["id", "slug", "language", "source", "deaths", "lease_owner"])
     .executeTakeFirst();
 }
 
@@ -155,7 +164,7 @@ export async function isAuthorWaiting(db: Database, id: string): Promise<boolean
   const author = db.selectFrom("submissions").where("id", "=", id).select("learner_id");
   const waiting = await db.selectFrom("submissions")
     .where("state", "<>", DONE_STATE)
-    .where("lease_owner", "is", null)
+    .where("state", "=", "queued")
     .where("is_slow", "=", 0)
     .where("learner_id", "=", author)
     .select("id")

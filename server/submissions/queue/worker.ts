@@ -1,14 +1,19 @@
 /**
- * Decides which programs are graded when. There are two lanes with equally many workers, which
+ * Decides which programs are graded when. Each lane has a fixed number of workers, which
  * bounds memory. Each job starts in the fast lane. If it uses much CPU time, it is marked as slow, and
  * its worker trades places with an idle one of the slow lane, where it goes on at the lowest priority.
  * If that lane is full and others wait, the job returns to the queue, to start over in the slow lane.
  * Nothing interrupts a job there, so each gets its verdict.
+ *
+ * A job that is postponed after its first look is paused. Its worker trades places with an idle one
+ * in the parking lane, and later with the worker that finds it at the head of the queue. If it cannot
+ * be parked, it starts over when its turn comes.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { getLanguage } from "@/languages/languages.ts";
-import type { CpuMeter } from "@/sandbox/child.ts";
+import type { CpuMeter, PauseChild } from "@/sandbox/child.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
+import { FIRST_LOOK_MS, postponeSubmission, shouldPostpone } from "./first_failures.ts";
 import { gradeJob, type Grading, type JobOwner, type JobServices } from "./grade_job.ts";
 import { LEASE_MS, markSlow } from "./leases.ts";
 import { isAuthorWaiting } from "./queue.ts";
@@ -21,9 +26,13 @@ const POLL_MS = 1_000;
 export const SLOW_AFTER_MS = 30_000;
 /** Number of times within that period that a worker checks whether its job should give way. */
 const CHECKS_UNTIL_SLOW = 30;
+/** Maximum number of paused gradings for each worker of the fast lane. */
+const PAUSED_PER_WORKER = 4;
+/** Maximum memory of those gradings together. `deploy/count_graders.sh` allows for it. */
+export const PAUSED_MB_PER_WORKER = 300;
 
 export interface WorkerOptions extends Omit<JobServices, "verdicts"> {
-  /** Number of workers in each lane. */
+  /** Number of workers in the fast lane, and in the slow one. */
   readonly workerCount: number;
   /** Default: `SLOW_AFTER_MS`. Tests and benchmarks change it. */
   readonly slowAfterMs?: number;
@@ -54,6 +63,9 @@ export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
     const queues = isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE];
     for (const lane of ["fast", "slow"] as const) workers.push(new Worker(team, { lane, queues }));
   }
+  for (let index = 0; index < workerCount * PAUSED_PER_WORKER; index++) {
+    workers.push(new Worker(team, { lane: "parking", queues: [] }));
+  }
   const loops = workers.map((worker) => worker.loop());
   return {
     wake: () => workers.filter(({ lane }) => lane === "fast").forEach((worker) => worker.wake()),
@@ -73,7 +85,7 @@ interface WorkerTeam extends WorkerOptions, JobServices {
   readonly workers: readonly Worker[];
 }
 
-type Lane = "fast" | "slow";
+type Lane = "fast" | "slow" | "parking";
 
 interface Place {
   readonly lane: Lane;
@@ -93,6 +105,12 @@ interface RunningJob {
   isMarkedSlow: boolean;
 }
 
+interface Pause {
+  readonly running: RunningJob;
+  readonly memoryMb: number;
+  readonly end: () => void;
+}
+
 class Worker implements JobOwner {
   readonly #team: WorkerTeam;
   readonly #workerId = crypto.randomUUID();
@@ -101,6 +119,7 @@ class Worker implements JobOwner {
   #state: "idle" | "claiming" | "grading" | "overdue" = "idle";
   /** The submission for which it has dropped a job. */
   #nextJob: WorkerJob | undefined;
+  #pause: Pause | undefined;
   /** True if no other worker has graded since this one began its job. */
   #isAlone = false;
   #hasWork = false;
@@ -125,14 +144,22 @@ class Worker implements JobOwner {
 
   stop(): void {
     this.isStopping = true;
+    if (this.#pause !== undefined) this.dropIfPaused(this.#pause.running.job);
     this.wake();
+  }
+
+  dropIfPaused(job: WorkerJob): void {
+    if (this.#pause?.running.job !== job) return;
+    this.#pause.running.abandon.abort();
+    this.#endPause();
   }
 
   async loop(): Promise<void> {
     while (!this.isStopping) {
       this.#hasWork = false;
       try {
-        if (!await this.#gradeNext(this.#place.queues)) await this.wait();
+        const hasJob = this.lane !== "parking" && await this.#gradeNext(this.#place.queues);
+        if (!hasJob) await this.wait();
         this.#lastError = "";
       } catch (error) {
         // The database did not answer. Log it and try again.
@@ -156,7 +183,8 @@ class Worker implements JobOwner {
 
   async gradeWaitingSubmissions(): Promise<void> {
     while (!this.isStopping) {
-      if (!await this.#gradeNext([SUBMISSION_QUEUE])) break;
+      // This worker has a job to finish, so it cannot give its place to a paused one.
+      if (!await this.#gradeNext([SUBMISSION_QUEUE], [])) break;
     }
     this.#state = "grading";
   }
@@ -176,7 +204,12 @@ class Worker implements JobOwner {
     const watching = this.#watch(running, ended.signal);
     try {
       const signals = { lowerPriority: lowerPriority.signal, abandon: abandon.signal };
-      return await grading({ signals, onChild: (meter) => meters.push(meter) });
+      const onEnd = (pause?: PauseChild) =>
+        this.#postponeIfDue(running, pause).catch((error) => this.#logError(error));
+      const firstLook = job.queue === SUBMISSION_QUEUE
+        ? { cpuMs: FIRST_LOOK_MS, onEnd }
+        : undefined;
+      return await grading({ signals, firstLook, onChild: (meter) => meters.push(meter) });
     } finally {
       ended.abort();
       await watching;
@@ -184,17 +217,25 @@ class Worker implements JobOwner {
   }
 
   /** Returns false if there was no job. */
-  async #gradeNext(queues: readonly JobQueue[]): Promise<boolean> {
+  async #gradeNext(queues: readonly JobQueue[], paused = this.#listPaused()): Promise<boolean> {
     this.#state = "claiming";
-    const job = this.#nextJob ?? await this.#claim(queues);
+    const job = this.#nextJob ?? await this.#claim(queues, paused);
     this.#nextJob = undefined;
     if (job === undefined) return false;
+    if (job.workerId !== this.#workerId) {
+      this.#makeWayForPaused(job);
+      return true;
+    }
     this.#state = "grading";
     await gradeJob(this.#team, job, this);
     return true;
   }
 
-  async #claim(queues: readonly JobQueue[]): Promise<WorkerJob | undefined> {
+  /** Leases a job. It belongs to another worker if that one has paused it. */
+  async #claim(
+    queues: readonly JobQueue[],
+    paused = this.#listPaused(),
+  ): Promise<WorkerJob | undefined> {
     const { db, grader: { slugs }, verdicts, mayRun } = this.#team;
     if (verdicts.isFull || await mayRun?.() === false) return undefined;
     const isSlow = this.lane === "slow";
@@ -202,12 +243,60 @@ class Worker implements JobOwner {
     const others = this.#listOthers("fast");
     const isLastFree = others.every((other) => ["claiming", "grading"].includes(other.#state));
     const busyWorkerIds = isLastFree && !isSlow ? others.map((other) => other.#workerId) : [];
+    const pausedWorkerIds = isSlow ? [] : paused.map((other) => other.#workerId);
+    const choice = { slugs, busyWorkerIds, pausedWorkerIds, isSlow };
     for (const queue of queues) {
       const nowMs = Date.now();
       const lease = { workerId: this.#workerId, nowMs, untilMs: nowMs + LEASE_MS };
-      const leased = await queue.claim(db, { ...lease, slugs, busyWorkerIds, isSlow });
-      if (leased !== undefined) return { ...leased, queue, workerId: this.#workerId };
+      const leased = await queue.claim(db, { ...lease, ...choice });
+      if (leased === undefined) continue;
+      return { ...leased, queue, workerId: leased.lease_owner ?? this.#workerId };
     }
+  }
+
+  async #postponeIfDue(running: RunningJob, pause?: PauseChild): Promise<void> {
+    const { db, hub } = this.#team;
+    const { id } = running.job;
+    if (this.lane !== "fast" || !await shouldPostpone(db, id, Date.now())) return;
+    const postpone = async (memoryMb?: number) => {
+      await postponeSubmission(db, id, this.#workerId);
+      hub.reportChange();
+      await this.#parkOrDrop(running, memoryMb);
+    };
+    await (pause === undefined ? postpone() : pause(postpone));
+  }
+
+  /**
+   * Resolves when a postponed job may go on, or has been abandoned.
+   *
+   * @param memoryMb the memory of its child process, if that is paused.
+   */
+  async #parkOrDrop(running: RunningJob, memoryMb = Infinity): Promise<void> {
+    const usedMb = this.#listPaused().reduce(
+      (sum, other) => sum + other.#pause!.memoryMb,
+      memoryMb,
+    );
+    const fits = usedMb <= this.#team.workerCount * PAUSED_MB_PER_WORKER;
+    const idle = this.#listOthers("parking").find((other) => other.#state === "idle");
+    if (!fits || idle === undefined || this.lane !== "fast" || this.isStopping) {
+      return running.abandon.abort();
+    }
+    this.#tradePlaces(idle);
+    await new Promise<void>((end) => this.#pause = { running, memoryMb, end });
+  }
+
+  #makeWayForPaused({ workerId }: WorkerJob): void {
+    // It may have been dropped in the meantime, and then releases its lease.
+    const paused = this.#listPaused().find((other) => other.#workerId === workerId);
+    if (paused === undefined) return;
+    this.#tradePlaces(paused);
+    paused.#endPause();
+    this.#team.hub.reportChange();
+  }
+
+  #endPause(): void {
+    this.#pause?.end();
+    this.#pause = undefined;
   }
 
   async #watch(running: RunningJob, signal: AbortSignal): Promise<void> {
@@ -215,6 +304,7 @@ class Worker implements JobOwner {
     while (this.#nextJob === undefined) {
       await sleep(intervalMs, undefined, { signal }).catch(() => {});
       if (signal.aborted || this.isStopping) return;
+      if (this.lane === "parking") continue;
       await this.#giveWayIfDue(running).catch((error) => this.#logError(error));
     }
   }
@@ -257,9 +347,16 @@ class Worker implements JobOwner {
   #moveToSlowLane({ queue }: WorkerJob): void {
     const other = this.#listOthers("slow")
       .find((other) => other.#state === "idle" && other.#place.queues.includes(queue));
-    if (other === undefined) return;
+    if (other !== undefined && this.lane === "fast") this.#tradePlaces(other);
+  }
+
+  #tradePlaces(other: Worker): void {
     [this.#place, other.#place] = [other.#place, this.#place];
     other.wake();
+  }
+
+  #listPaused(): Worker[] {
+    return this.#team.workers.filter((other) => other.#pause !== undefined);
   }
 
   #listOthers(lane: Lane): Worker[] {

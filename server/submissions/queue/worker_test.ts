@@ -11,7 +11,7 @@ import { findSubmission } from "../submissions.ts";
 import { type Grader, GradingAbortedError } from "../grader/grader.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 import { SubmissionProgressHub } from "./submission_progress_hub.ts";
-import { type GradingWorkers, startGradingWorkers } from "./worker.ts";
+import { type GradingWorkers, PAUSED_MB_PER_WORKER, startGradingWorkers } from "./worker.ts";
 
 const NEVER_MS = 24 * 3_600_000;
 
@@ -73,7 +73,7 @@ async function withWorkers(
       learnerName: "Ada",
       slug: "x",
       source: id,
-      createdAt: "",
+      createdAt: new Date().toISOString(),
     });
   try {
     await body({ db, submit, start, logged, held, holdSlow });
@@ -472,3 +472,85 @@ Deno.test("slow dry runs give way to a learner, even with a single worker", () =
     await logged("graded", 3);
     assert.deepEqual(listPriorities(context), ["slow1 low"]);
   }, SOON_MS));
+
+/**
+ * Returns a grader whose programs outlast their first look, and the steps that it has taken.
+ *
+ * @param memoryMb the size of a paused process. Undefined if this machine cannot pause one.
+ */
+function createLookingGrader(memoryMb: number | undefined, holdSlow: Grader["grade"]) {
+  const steps: string[] = [];
+  const grade: Grader["grade"] = async (slug, source, options) => {
+    if (source.startsWith("slow")) return await holdSlow(slug, source, options);
+    steps.push(`look ${source}`);
+    await options.firstLook.onEnd(memoryMb && ((wait) => wait(memoryMb)));
+    const isDropped = options.signals.abandon.aborted;
+    steps.push(`${isDropped ? "drop" : "end"} ${source}`);
+    if (isDropped) throw new GradingAbortedError("abandoned", "");
+    return verdictOf(slug, "passed");
+  };
+  return { grade, steps };
+}
+
+const LOOK_CASES = [
+  ["waits in its process", 1, "abc", "look a, look b, look c, end c, end a, end b"],
+  [
+    "starts over if four others are paused",
+    1,
+    "abcdef",
+    "look a, look b, look c, look d, look e, drop e, look f, end f, end a, end b, end c, end d, look e, end e",
+  ],
+  [
+    "starts over if the paused ones would take too much memory",
+    PAUSED_MB_PER_WORKER / 2 + 1,
+    "abc",
+    "look a, look b, drop b, look c, end c, end a, look b, end b",
+  ],
+  [
+    "starts over if it cannot be paused",
+    undefined,
+    "ab",
+    "look a, drop a, look b, end b, look a, end a",
+  ],
+] as const;
+
+for (const [behavior, memoryMb, ids, expected] of LOOK_CASES) {
+  Deno.test(`after its first look, a grading lets others go first, and ${behavior}`, () =>
+    withWorkers(async ({ submit, start, logged, holdSlow }) => {
+      const { grade, steps } = createLookingGrader(memoryMb, holdSlow);
+      for (const id of ids) await submit(id, id);
+
+      start(grade);
+
+      await logged("graded", ids.length);
+      assert.equal(steps.join(", "), expected);
+    }));
+}
+
+/** Starts a worker that pauses "a", and is then busy with a slow program. */
+async function pauseOne({ submit, start, held, holdSlow }: WorkerTest) {
+  const { grade, steps } = createLookingGrader(1, holdSlow);
+  for (const id of ["a", "slow"]) await submit(id, id);
+  const workers = start(grade);
+  await waitUntil("the slow program is being graded", () => held.size === 1);
+  return { workers, steps };
+}
+
+Deno.test("stopping the workers frees a paused submission for other processes", () =>
+  withWorkers(async (context) => {
+    await (await pauseOne(context)).workers.stop();
+
+    const { state, lease_owner } = (await context.db.selectFrom("submissions").selectAll()
+      .where("id", "=", "a").executeTakeFirst())!;
+    assert.deepEqual([state, lease_owner], ["queued", null]);
+  }));
+
+Deno.test("a paused grading ends once another process has taken its submission", () =>
+  withWorkers(async (context) => {
+    const { steps } = await pauseOne(context);
+
+    await context.db.updateTable("submissions").where("id", "=", "a")
+      .set({ lease_owner: "other", lease_until_ms: Number.MAX_SAFE_INTEGER }).execute();
+
+    await waitUntil("it is dropped", () => steps.includes("drop a"));
+  }));
