@@ -2,12 +2,16 @@ import type { Monitor, ObservedKinds, Violation } from "../../types.ts";
 import { kindsOfMonitor, selectKinds } from "../../world/observed_kinds.ts";
 import { type Batch, BatchStore } from "./batch_store.ts";
 import { MonitorStore } from "./monitor_store.ts";
+import { highTerm, lowTerm, TERM } from "./row_edit.ts";
 import type { Permutation } from "./symmetry.ts";
 
 /** Result of passing a batch of observations to all monitors. */
 export interface MonitorStep {
   /** The monitors' next state. */
   readonly next: number;
+  /** The amounts by which the halves of a row's digest change: see `RowEdit`. */
+  readonly low: number;
+  readonly high: number;
   readonly violations: readonly { readonly monitor: number; readonly violation: Violation }[];
 }
 
@@ -68,7 +72,10 @@ export class MonitorStates {
       return FAILED;
     });
     const isSame = next.every((state, monitor) => state === states[monitor]);
-    const step = { next: isSame ? id : this.#intern(next), violations };
+    const nextId = isSame ? id : this.#intern(next);
+    const low = lowTerm(TERM.monitors, nextId) - lowTerm(TERM.monitors, id) | 0;
+    const high = highTerm(TERM.monitors, nextId) - highTerm(TERM.monitors, id) | 0;
+    const step = { next: nextId, low, high, violations };
     steps.set(batch.id, step);
     return step;
   }

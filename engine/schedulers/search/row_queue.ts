@@ -1,15 +1,9 @@
 /** Number of words in a block of the queue, unless a row needs more. */
 const BLOCK_WORDS = 1 << 13;
-/** Number of words before each row: its length, and the index of its state. */
-const HEADER_WORDS = 2;
-
-/** A part of the queue. Its rows are between `head` and `tail`. */
-interface Block {
-  readonly words: Int32Array;
-  head: number;
-  tail: number;
-  next: Block | undefined;
-}
+/** Number of words before each row: its length, and both halves of its digest. */
+const HEADER_WORDS = 3;
+/** Follows the last row of a full block, in place of a length. */
+const END_OF_BLOCK = -1;
 
 /**
  * A queue of integer rows in typed arrays, which take less memory than objects. It reuses its
@@ -19,45 +13,65 @@ export class RowQueue {
   size = 0;
   /** Maximum memory used so far, in bytes. */
   bytes = 0;
-  readonly #spareBlocks: Block[] = [];
+  /** Digest of the row that `pop` has returned last. */
+  low = 0;
+  high = 0;
+  readonly #spareBlocks: Int32Array[] = [];
+  /** The blocks after the first one, oldest first. */
+  readonly #laterBlocks: Int32Array[] = [];
   #first = this.#takeBlock(0);
   #last = this.#first;
+  /** Positions of the oldest row in the first block, and of the free space in the last one. */
+  #head = 0;
+  #tail = 0;
   /** For each row length, an array that `pop` reuses. */
   readonly #reusedRows: Int32Array[] = [];
 
-  push(index: number, row: Int32Array, length: number): void {
-    if (this.#last.tail + HEADER_WORDS + length > this.#last.words.length) {
-      this.#last = this.#last.next = this.#takeBlock(HEADER_WORDS + length);
-    }
-    const { words, tail } = this.#last;
+  push(row: Int32Array, length: number, digest: Int32Array): void {
+    if (this.#tail + HEADER_WORDS + length >= this.#last.length) this.#addBlock(length);
+    const words = this.#last;
+    const tail = this.#tail;
     words[tail] = length;
-    words[tail + 1] = index;
+    words[tail + 1] = digest[0];
+    words[tail + 2] = digest[1];
     for (let at = 0; at < length; at++) words[tail + HEADER_WORDS + at] = row[at];
-    this.#last.tail += HEADER_WORDS + length;
+    this.#tail += HEADER_WORDS + length;
     this.size++;
   }
 
   /** Returns the oldest row, as a copy that is valid until the next call. */
-  pop(): { index: number; row: Int32Array } {
-    if (this.#first.head === this.#first.tail) {
-      this.#spareBlocks.push(this.#first);
-      this.#first = this.#first.next!;
-    }
-    const { words, head } = this.#first;
+  pop(): Int32Array {
+    if (this.#first[this.#head] === END_OF_BLOCK) this.#dropBlock();
+    const words = this.#first;
+    const head = this.#head;
     const length = words[head];
+    this.low = words[head + 1];
+    this.high = words[head + 2];
     const row = this.#reusedRows[length] ??= new Int32Array(length);
     for (let at = 0; at < length; at++) row[at] = words[head + HEADER_WORDS + at];
-    this.#first.head += HEADER_WORDS + length;
+    this.#head += HEADER_WORDS + length;
     this.size--;
-    return { index: words[head + 1], row };
+    return row;
   }
 
-  #takeBlock(wordsMin: number): Block {
-    let words = wordsMin <= BLOCK_WORDS ? this.#spareBlocks.pop()?.words : undefined;
-    if (words === undefined) {
-      words = new Int32Array(Math.max(BLOCK_WORDS, wordsMin));
-      this.bytes += words.byteLength;
-    }
-    return { words, head: 0, tail: 0, next: undefined };
+  #addBlock(length: number): void {
+    this.#last[this.#tail] = END_OF_BLOCK;
+    this.#last = this.#takeBlock(HEADER_WORDS + length + 1);
+    this.#laterBlocks.push(this.#last);
+    this.#tail = 0;
+  }
+
+  #dropBlock(): void {
+    this.#spareBlocks.push(this.#first);
+    this.#first = this.#laterBlocks.shift()!;
+    this.#head = 0;
+  }
+
+  #takeBlock(wordsMin: number): Int32Array {
+    const spare = wordsMin <= BLOCK_WORDS ? this.#spareBlocks.pop() : undefined;
+    if (spare !== undefined) return spare;
+    const words = new Int32Array(Math.max(BLOCK_WORDS, wordsMin));
+    this.bytes += words.byteLength;
+    return words;
   }
 }

@@ -27,16 +27,7 @@ import { type LocalState, LocalStore, type NodeComparison } from "./local_store.
 import { MessageStore } from "./message_store.ts";
 import { MonitorStates, type MonitorStep } from "./monitor_states.ts";
 import { type LocalMoves, type Move, MoveStore } from "./move_store.ts";
-import {
-  BOUND_OFFSET,
-  createRowEdit,
-  highTerm,
-  lowTerm,
-  NONE,
-  type RowEdit,
-  RowWriter,
-  TERM,
-} from "./row_edit.ts";
+import { BOUND_OFFSET, createRowEdit, NONE, type RowEdit, RowWriter } from "./row_edit.ts";
 import { listPermutations, type Permutation } from "./symmetry.ts";
 
 export { decodeAction, ENCODED_EFFECTS_MAX, STEP_KIND } from "./action_code.ts";
@@ -116,7 +107,6 @@ export class Space {
   readonly #options: SpaceOptions;
   readonly #moves: MoveStore;
   readonly #monitors: MonitorStates;
-  readonly #hasMonitors: boolean;
   readonly #permutations: readonly Permutation[];
   readonly #symmetricNodes: readonly number[];
   /** Offsets of the sections of a row. */
@@ -134,8 +124,8 @@ export class Space {
   readonly #firstMessages: Int32Array;
   #nextMessages = new Int32Array(256);
   readonly #writer: RowWriter;
-  #canonicalRow = new Int32Array(256);
-  #scratch = new Int32Array(256);
+  #canonicalRow: Int32Array = new Int32Array(256);
+  #scratch: Int32Array = new Int32Array(256);
   readonly #renamedLocals: Int32Array;
 
   constructor(options: SpaceOptions) {
@@ -146,7 +136,6 @@ export class Space {
     this.#monitors = new MonitorStates(monitors, options.hasMonitorOrder ?? false);
     const { batches } = this.#monitors;
     this.#moves = new MoveStore({ locals: this.locals, messages: this.messages, batches }, options);
-    this.#hasMonitors = monitors.length > 0;
     this.#renamedLocals = new Int32Array(nodes.length);
     const { symmetricNodes = [], symmetry } = options;
     this.#symmetricNodes = symmetricNodes.map((id) => nodes.indexOf(id));
@@ -224,9 +213,14 @@ export class Space {
 
   /**
    * Returns the canonical form of a state: the smallest of its permutations under node symmetry.
+   * It is the first `length` words of a buffer that is reused.
    */
   canonicalForm(row: Int32Array, length: number): Int32Array {
-    if (this.#symmetricNodes.length < 2) return row.subarray(0, length);
+    if (this.#symmetricNodes.length < 2) return row;
+    if (length > this.#scratch.length) {
+      this.#canonicalRow = new Int32Array(2 * length);
+      this.#scratch = new Int32Array(2 * length);
+    }
     if (this.#options.symmetry === "sorted") {
       return this.#renameNodes(row, length, this.#sortingPermutation(row), this.#canonicalRow);
     }
@@ -234,9 +228,9 @@ export class Space {
     for (let index = 1; index < this.#permutations.length; index++) {
       if (!this.#mayBeSmaller(row, this.#permutations[index], best)) continue;
       const other = this.#renameNodes(row, length, this.#permutations[index], this.#scratch);
-      if (!isSmaller(other, best)) continue;
-      best = other;
-      [this.#canonicalRow, this.#scratch] = [this.#scratch, this.#canonicalRow];
+      if (!isSmaller(other, best, length)) continue;
+      this.#scratch = best;
+      this.#canonicalRow = best = other;
     }
     return best;
   }
@@ -275,10 +269,11 @@ export class Space {
 
   #reportDuplicates(): void {
     const row = this.#row;
+    const unobserved = { next: row[this.#monitorsOffset], low: 0, high: 0, violations: [] };
     for (let at = this.#messagesOffset; at < row.length; at++) {
       if (at > this.#messagesOffset && row[at] === row[at - 1]) continue;
       const action = encodeAction(STEP_KIND.duplicate, row[at]);
-      this.#offer(action, this.#moves.duplicate(row[at]), row[this.#monitorsOffset]);
+      this.#offer(action, this.#moves.duplicate(row[at]), unobserved);
     }
   }
 
@@ -362,14 +357,14 @@ export class Space {
     }
   }
 
-  /** Passes a step to the monitors, if there are any. */
-  #observe(move: Move): MonitorStep | undefined {
+  /** Passes a step to the monitors. */
+  #observe(move: Move): MonitorStep {
     const before = this.#row[this.#monitorsOffset];
-    if (move.monitorsBefore !== before && this.#hasMonitors) {
+    if (move.monitorsBefore !== before) {
       move.monitorStep = this.#monitors.observe(before, move.batch);
       move.monitorsBefore = before;
     }
-    return move.monitorStep;
+    return move.monitorStep!;
   }
 
   /**
@@ -378,9 +373,8 @@ export class Space {
    */
   #report(move: Move, dominatingMonitors: number): void {
     const step = this.#observe(move);
-    const monitors = step === undefined ? this.#row[this.#monitorsOffset] : step.next;
-    if (step !== undefined && step.violations.length > 0) this.#reportViolations(move.action, step);
-    if (monitors !== dominatingMonitors) this.#offer(move.action, move.edit, monitors);
+    if (step.violations.length > 0) this.#reportViolations(move.action, step);
+    if (step.next !== dominatingMonitors) this.#offer(move.action, move.edit, step);
   }
 
   #reportViolations(action: number, { violations }: MonitorStep): void {
@@ -390,18 +384,14 @@ export class Space {
   }
 
   /** Passes the state after a step to the receiver, if it wants that state. */
-  #offer(action: number, edit: RowEdit, monitors: number): void {
+  #offer(action: number, edit: RowEdit, step: MonitorStep): void {
     if (edit.sent.length > 0 && this.#options.keepsMessages) edit = this.#withoutResent(edit);
-    let { low, high } = edit;
-    const before = this.#row[this.#monitorsOffset];
-    if (monitors !== before) {
-      low = low + (lowTerm(TERM.monitors, monitors) - lowTerm(TERM.monitors, before) | 0) | 0;
-      high = high + (highTerm(TERM.monitors, monitors) - highTerm(TERM.monitors, before) | 0) | 0;
-    }
+    const low = edit.low + step.low | 0;
+    const high = edit.high + step.high | 0;
     if (this.#successors.wants?.(action, low, high) === false) return;
     const length = this.#writer.write(this.#row, edit);
     const { words } = this.#writer;
-    words[this.#monitorsOffset] = monitors;
+    words[this.#monitorsOffset] = step.next;
     this.#successors.state(action, words, length);
   }
 
@@ -449,9 +439,8 @@ export class Space {
     row: Int32Array,
     length: number,
     permutation: Permutation,
-    into: Int32Array,
+    target: Int32Array,
   ): Int32Array {
-    const target = into.length < length ? new Int32Array(2 * length) : into;
     for (let node = 0; node < this.#monitorsOffset; node++) {
       const local = this.locals.get(row[node]);
       target[permutation.places[node]] = this.locals.rename(local, permutation);
@@ -467,7 +456,7 @@ export class Space {
       for (; to > this.#messagesOffset && target[to - 1] > id; to--) target[to] = target[to - 1];
       target[to] = id;
     }
-    return target.subarray(0, length);
+    return target;
   }
 }
 
@@ -478,8 +467,8 @@ function boundToWord(bound: number): number {
   return bound === Infinity ? UNLIMITED : bound;
 }
 
-function isSmaller(one: Int32Array, other: Int32Array): boolean {
-  for (let index = 0; index < one.length; index++) {
+function isSmaller(one: Int32Array, other: Int32Array, length: number): boolean {
+  for (let index = 0; index < length; index++) {
     if (one[index] !== other[index]) return one[index] < other[index];
   }
   return false;

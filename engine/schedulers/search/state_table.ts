@@ -1,21 +1,23 @@
-/** Maximum share of slots in use. Above it, the table grows. */
-const LOAD_FACTOR_MAX = 0.6;
-const CAPACITY_MIN = 1 << 10;
-/** A slot has both halves of a digest, and the index of its state plus one: 0 if it is empty. */
-const SLOT_WORDS = 3;
+/** Maximum number of states, as a share of the slots. With that many, the table grows. */
+const LOAD_FACTOR_MAX = 0.5;
+const SLOTS_MIN = 1 << 10;
+/** A state's record has both halves of its digest, its predecessor, and the action between them. */
+const RECORD_WORDS = 4;
 
 /**
- * The set of states that a search has seen: 64-bit digests in an open-addressing table. Each state
- * also stores its predecessor and the action between them, which is enough to reconstruct the path.
- * A slot holds the digest beside the state's index, so that a lookup reads one cache line. That
- * takes 30 to 50 bytes per state. Two different states with the same digest would be treated as one. For
- * a million states, the probability of that is below 1 in 30 million.
+ * The set of states that a search has seen, as 64-bit digests. Each state also has its predecessor
+ * and the action between them, which is enough to reconstruct the path. That takes 24 to 48 bytes
+ * per state. Two different states with the same digest would be treated as one. For a million
+ * states, the probability of that is below 1 in 30 million.
  */
 export class StateTable {
-  #capacity = CAPACITY_MIN;
-  #slots = new Int32Array(SLOT_WORDS * CAPACITY_MIN);
-  #parents = new Int32Array(CAPACITY_MIN);
-  #actions = new Int32Array(CAPACITY_MIN);
+  /**
+   * An open-addressing table, with small slots so that it fits into the processor's cache. A slot's
+   * low bits have the index of a state plus one, or 0 if it is empty. The other bits are copied from
+   * the digest, so a lookup rarely reads the record of another state.
+   */
+  #slots = new Int32Array(SLOTS_MIN);
+  #records = new Int32Array(RECORD_WORDS * LOAD_FACTOR_MAX * SLOTS_MIN);
   #count = 0;
 
   get size(): number {
@@ -24,8 +26,7 @@ export class StateTable {
 
   /** Current size of the table in bytes. */
   get bytes(): number {
-    return this.#slots.byteLength + this.#parents.byteLength +
-      this.#actions.byteLength;
+    return this.#slots.byteLength + this.#records.byteLength;
   }
 
   /**
@@ -35,56 +36,47 @@ export class StateTable {
    */
   add(low: number, high: number, parent: number, action: number): number {
     const slots = this.#slots;
-    const at = findSlot(slots, this.#capacity, low, high);
-    if (slots[at + 2] !== 0) return -slots[at + 2];
+    const records = this.#records;
+    const mask = slots.length - 1;
+    let slot = low & mask;
+    for (; slots[slot] !== 0; slot = (slot + 1) & mask) {
+      if (((slots[slot] ^ low) & ~mask) !== 0) continue;
+      const known = (slots[slot] & mask) - 1;
+      const at = RECORD_WORDS * known;
+      if (records[at] === low && records[at + 1] === high) return -(known + 1);
+    }
     const index = this.#count++;
-    if (index === this.#parents.length) this.#growStates();
-    slots[at] = low;
-    slots[at + 1] = high;
-    slots[at + 2] = index + 1;
-    this.#parents[index] = parent;
-    this.#actions[index] = action;
-    if (this.#count > this.#capacity * LOAD_FACTOR_MAX) this.#growSlots();
+    const at = RECORD_WORDS * index;
+    slots[slot] = (low & ~mask) | (index + 1);
+    records[at] = low;
+    records[at + 1] = high;
+    records[at + 2] = parent;
+    records[at + 3] = action;
+    if (at + RECORD_WORDS === records.length) this.#grow();
     return index;
   }
 
   /** Returns the actions that lead from the first state to this one. */
   pathTo(index: number): number[] {
+    const records = this.#records;
     const path: number[] = [];
-    for (let at = index; this.#parents[at] >= 0; at = this.#parents[at]) {
-      path.push(this.#actions[at]);
+    for (let at = RECORD_WORDS * index; records[at + 2] >= 0; at = RECORD_WORDS * records[at + 2]) {
+      path.push(records[at + 3]);
     }
     return path.reverse();
   }
 
-  #growStates(): void {
-    const size = Math.ceil(this.#parents.length * 1.5);
-    this.#parents = copyToLarger(this.#parents, size);
-    this.#actions = copyToLarger(this.#actions, size);
-  }
-
-  #growSlots(): void {
-    const old = this.#slots;
-    const capacity = this.#capacity *= 2;
-    const slots = this.#slots = new Int32Array(SLOT_WORDS * capacity);
-    for (let from = 0; from < old.length; from += SLOT_WORDS) {
-      if (old[from + 2] === 0) continue;
-      const to = findSlot(slots, capacity, old[from], old[from + 1]);
-      for (let word = 0; word < SLOT_WORDS; word++) slots[to + word] = old[from + word];
+  #grow(): void {
+    const records = new Int32Array(2 * this.#records.length);
+    records.set(this.#records);
+    this.#records = records;
+    const slots = this.#slots = new Int32Array(2 * this.#slots.length);
+    const mask = slots.length - 1;
+    for (let index = 0; index < this.#count; index++) {
+      const low = records[RECORD_WORDS * index];
+      let slot = low & mask;
+      while (slots[slot] !== 0) slot = (slot + 1) & mask;
+      slots[slot] = (low & ~mask) | (index + 1);
     }
   }
-}
-
-/** Returns the position of the slot with this digest, or of the empty slot for it. */
-function findSlot(slots: Int32Array, capacity: number, low: number, high: number): number {
-  for (let slot = low & (capacity - 1);; slot = (slot + 1) & (capacity - 1)) {
-    const at = SLOT_WORDS * slot;
-    if (slots[at + 2] === 0 || slots[at] === low && slots[at + 1] === high) return at;
-  }
-}
-
-function copyToLarger(words: Int32Array, length: number): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(length);
-  larger.set(words);
-  return larger;
 }
