@@ -8,13 +8,12 @@ const ROUNDS = 5;
 const FOLDER = `${ROOT}/tools/bench/spin`;
 
 /**
- * Spin's partial-order reduction removes no state of these models, and its default table is far too
- * large for them. These options leave out that work, and other features that the models don't need.
+ * Spin's partial-order reduction removes no state of these models. These options leave out that work,
+ * and other features that the models don't need.
  */
-const TUNED = {
-  compile: ["-DNOREDUCE", "-DNOBOUNDCHECK", "-DNOFAIR", "-DNOCOMP"],
-  run: "-w20",
-};
+const TUNED_OPTIONS = ["-DNOREDUCE", "-DNOBOUNDCHECK", "-DNOFAIR", "-DNOCOMP"];
+/** Maximum CPU time of the engine, as a multiple of the tuned Spin's, with room for noise. */
+const TUNED_RATIO_MAX = 1.7;
 
 /**
  * Compares the CPU time of complete searches with that of Spin, whose models are compiled to C.
@@ -30,7 +29,7 @@ export async function compareWithSpin(): Promise<[string, Benchmark][]> {
       await runProgram([spin, "-a", `${FOLDER}/${file}`], folder);
       const compile = [gcc, "-O2", "-DSAFETY", "-w", "pan.c", "-o"];
       await runProgram([...compile, "pan"], folder);
-      await runProgram([...compile, "tuned", ...TUNED.compile], folder);
+      await runProgram([...compile, "tuned", ...TUNED_OPTIONS], folder);
       benchmarks.push(...await compareSearches(name, folder));
     }
     return benchmarks;
@@ -41,6 +40,7 @@ export async function compareWithSpin(): Promise<[string, Benchmark][]> {
 
 /** Each search gets a new process. */
 async function compareSearches(name: string, spinFolder: string): Promise<[string, Benchmark][]> {
+  const { tableBits, ratioMax } = PROTOCOLS[name];
   const search = [Deno.execPath(), "run", "--cached-only", `${FOLDER}/search_protocol.ts`, name];
   const compare = async (engine: SearchTotals, command: string): Promise<number> => {
     const spin = parseSpinReport(await runProgram(["sh", "-c", `${command}; times`], spinFolder));
@@ -54,12 +54,12 @@ async function compareSearches(name: string, spinFolder: string): Promise<[strin
   for (let round = 0; round < ROUNDS; round++) {
     const engine: SearchTotals = JSON.parse(await runProgram(search, ROOT));
     toDefault.push(await compare(engine, "./pan"));
-    toTuned.push(await compare(engine, `./tuned ${TUNED.run}`));
+    toTuned.push(await compare(engine, `./tuned -w${tableBits}`));
   }
   return [
     [`spin-${name}`, {
       unit: "times Spin's CPU time",
-      target: { atMost: PROTOCOLS[name].ratioMax },
+      target: { atMost: ratioMax },
       method: "All states, with one safety property and without symmetry reduction, against " +
         `Spin's default options, median of ${ROUNDS} pairs. The engine's time includes compiling ` +
         "JavaScript; Spin's does not include compiling C.",
@@ -67,7 +67,8 @@ async function compareSearches(name: string, spinFolder: string): Promise<[strin
     }],
     [`spin-${name}-tuned`, {
       unit: "times Spin's CPU time",
-      method: `The same against Spin with ${TUNED.compile.join(" ")} and ${TUNED.run}.`,
+      target: { atMost: TUNED_RATIO_MAX },
+      method: `The same against Spin with ${TUNED_OPTIONS.join(" ")} and -w${tableBits}.`,
       measure: () => median(toTuned),
     }],
   ];

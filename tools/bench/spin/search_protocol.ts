@@ -7,6 +7,7 @@ import { Random } from "@/engine/world/random.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { readOwnCpuMs } from "../benchmark.ts";
 import { ElectionNode, OneLeaderMonitor } from "./elections.ts";
+import { ContenderNode, OneInsideMonitor } from "./mutual_exclusion.ts";
 import { createTwoPhaseCommitNode, OneOutcomeMonitor } from "./two_phase_commit.ts";
 
 /**
@@ -20,6 +21,8 @@ interface Protocol {
   readonly monitor: Monitor;
   /** Option of the engine's search: see `SpaceOptions`. */
   readonly keepsMessages: boolean;
+  /** The tuned Spin gets a table with 2 to the power of this many slots. */
+  readonly tableBits: number;
   /** Maximum CPU time of the engine, as a multiple of Spin's: twice the usual, as runs vary. */
   readonly ratioMax: number;
 }
@@ -31,6 +34,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     spawn: createTwoPhaseCommitNode,
     monitor: new OneOutcomeMonitor(),
     keepsMessages: true,
+    tableBits: 20,
     ratioMax: 2.5,
   },
   elections: {
@@ -39,6 +43,16 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     spawn: (context) => new ElectionNode(context),
     monitor: new OneLeaderMonitor(),
     keepsMessages: false,
+    tableBits: 20,
+    ratioMax: 1.8,
+  },
+  "mutual-exclusion": {
+    file: "mutual_exclusion.pml",
+    nodes: ["n1", "n2", "n3", "n4"],
+    spawn: (context) => new ContenderNode(context),
+    monitor: new OneInsideMonitor(),
+    keepsMessages: false,
+    tableBits: 23,
     ratioMax: 1.8,
   },
 };
