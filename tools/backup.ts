@@ -5,19 +5,8 @@ import { makeBackup } from "@/server/backups/make_backup.ts";
 import { DATA_FOLDER_FILES, OWN_EXERCISES_FOLDER } from "@/server/backups/manifest.ts";
 import { listOwnFiles, locateOwnExercises } from "./backup/own_exercises.ts";
 import { readSettingsForBackup } from "./backup/read_settings_for_backup.ts";
+import HELP from "./help/backup.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE } from "./terminal/usage_error.ts";
-
-const HELP =
-  `Backs up the data folder and your own exercises to one file. The site can keep running.
-
-  deno task backup [FILE]
-
-  FILE  a new file; without it, truthlab-TIME.tar in this folder
-
-DATA_DIR names the data folder. The file contains the database, the key that signs cookies, and the
-hash of the instructor's token, with checksums: keep it as safe as a password.
-Exit code: 0 done, 1 no backup was made, ${EXIT_USAGE} wrong usage.`;
 
 await runCommand({
   help: HELP,

@@ -7,31 +7,10 @@ import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import type { Extent } from "./bench/benchmark_exercise.ts";
 import { type BenchmarkResult, hasPassed, mayBeNoise } from "./bench/benchmark_result.ts";
 import { COMPARISONS } from "./bench/compare_checkouts.ts";
+import HELP from "./help/bench.txt" with { type: "text" };
 import { listTempFolders } from "./permissions.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
-
-const HELP = `Runs the benchmarks of engine, grader and exercises, one at a time.
-
-  deno task bench [NAME ...] [--json] [--submissions N] [--against FOLDER]
-
-  NAME    run only benchmarks whose names start with this, such as an exercise's slug, or "spin" for
-          the comparison with Spin, or "real" for three real processes. Without names, each exercise
-          grades only a few programs, the load tests are half as long, "archive" has a sixteenth
-          of the largest size, and "staff-waits" has only the smaller class
-  --json  print the results as JSON
-  --submissions N
-          only check that the server's memory stays constant over N submissions, ten per second
-  --against FOLDER
-          only compare with another checkout: the CPU time of passing and wrong programs, the site
-          under load, and a rush. Names select exercises, and leave out the last two. The name
-          "load" or "rush" selects that part, and "waits" compares the waits behind slow programs
-
-Ratios, counts and sizes have targets. Times and rates are only reported. A benchmark that misses a
-ratio runs once more. One that needs a missing program is skipped, and says what to install.
-
-Exit code: 0 all targets met, 1 a target was missed, a benchmark failed or all were skipped,
-64 wrong usage.`;
 
 /** Name and arguments of a benchmark process. */
 type Task = readonly [name: string, args: readonly string[]];

@@ -5,16 +5,10 @@ import { build } from "./build/build.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { analyzeBundle } from "./build/bundle_site.ts";
 import { explainBuildError } from "./build/explain_build_error.ts";
+import HELP from "./help/build.txt" with { type: "text" };
 import { locateProgram } from "./permissions.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
-
-const HELP =
-  `Builds the files for browser and grader in _fresh/. Skips steps whose sources have not changed.
-
-  deno task build
-
-Other tasks run it automatically, or tell you when they need it.`;
 
 await runCommand({
   help: HELP,

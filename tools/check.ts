@@ -22,22 +22,9 @@ import {
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
 import { listValidPrograms } from "./check/grade_programs.ts";
+import HELP from "./help/check.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
-import { EXIT_USAGE } from "./terminal/usage_error.ts";
-
-const HELP =
-  `Checks the source's types, the chapter's sections and the exercises, and says how to fix errors.
-
-  deno task check [--quick] [SLUG...]
-
-  SLUG     check only these exercises
-  --quick  grade no programs
-
-It writes each task's "Limits", and the API of a service. It checks files, descriptions and types, and
-grades every program in exercises/ and solutions/, and wrong ones that it derives from the solution.
-
-Exit code: 0 no errors, 1 errors found, ${EXIT_USAGE} wrong usage.`;
 
 async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promise<number> {
   const slugs = await listSlugs();

@@ -17,10 +17,41 @@ import * as authorHelp from "./install/author_help.mjs";
  * @property {string} summary Its line in `truthlab --help`.
  * @property {string} [authorHelp] Marks a command for authors, which runs unbundled in a workspace.
  * @property {readonly string[]} [checkoutOptions] Options that use files of Truthlab itself.
- * @property {boolean} [ignoresExercises] It builds no host's exercises, so a draft cannot break it.
+ * @property {boolean} [ignoresExercises] It loads no exercise, so a draft cannot break it.
  * @property {boolean} [writesExercises] It runs in EXERCISES_DIR.
  * @property {boolean} [isService] It runs until it is stopped.
  */
+
+/**
+ * Variables that `readSettings` reads. The site gets permission to read these and the variables of
+ * its libraries.
+ */
+export const SETTINGS_VARIABLES = [
+  "HOST",
+  "PORT",
+  "DATA_DIR",
+  "GRADER_REQUIRE_OS_SANDBOX",
+  "SUBMISSIONS_PER_MINUTE",
+  "METRICS_TOKEN",
+  "GRADERS",
+  "DEEP_CHECK",
+  "DATABASE_URL",
+  "TRUST_PROXY",
+  "MEMBERS_ONLY",
+  "OIDC_ISSUER",
+  "OIDC_CLIENT_ID",
+  "OIDC_CLIENT_SECRET",
+  "OIDC_NAME",
+  "OIDC_HOSTS",
+  "LTI_HOSTS",
+  "SMTP_URL",
+  "MAIL_FROM",
+  "SITE_URL",
+  "SITE_OPERATOR",
+  "SITE_HELP",
+  "LOG_FILE",
+  "EXERCISES_DIR",
+];
 
 /** For commands whose input and output can be in any folder. */
 const ANY_FILE = ["--allow-read", "--allow-write"];
@@ -44,7 +75,7 @@ const SERVER_FLAGS = [
   "--allow-read=$project,$data,$deno,$databaseSocket,$databaseFiles",
   "--allow-write=$data,$databaseSocket,$log",
   // The sandbox's tools find each other on the PATH. `launch.sh` sets OPEN_FILES_LIMIT.
-  "--allow-env=$settings,$esbuildVariables,PATH,OPEN_FILES_LIMIT,$databaseVariables",
+  `--allow-env=${SETTINGS_VARIABLES},$esbuildVariables,PATH,OPEN_FILES_LIMIT,$databaseVariables`,
   "--allow-run=$deno,$sandbox",
 ];
 
@@ -81,11 +112,11 @@ export const COMMANDS = {
     installed: { summary: "create a new instructor's token", ignoresExercises: true },
   },
   backup: {
-    flags: [...ANY_FILE, "--allow-env=$settings,OWN_EXERCISES_DIR"],
+    flags: [...ANY_FILE, `--allow-env=${SETTINGS_VARIABLES},OWN_EXERCISES_DIR`],
     installed: { summary: "write the site's data to one file", ignoresExercises: true },
   },
   restore: {
-    flags: [...ANY_FILE, "--allow-env=$settings,OWN_EXERCISES_DIR"],
+    flags: [...ANY_FILE, `--allow-env=${SETTINGS_VARIABLES},OWN_EXERCISES_DIR`],
     installed: { summary: "restore a backup", ignoresExercises: true },
   },
   grade: {
@@ -117,12 +148,16 @@ export const COMMANDS = {
       "--allow-read=$project,$databaseSocket,$databaseFiles",
       "--allow-write=$databaseSocket",
       "--allow-net=$databaseHost",
-      "--allow-env=$settings,$postgresVariables",
+      `--allow-env=${SETTINGS_VARIABLES},$postgresVariables`,
     ],
     installed: { summary: "upgrade a PostgreSQL database to this version", ignoresExercises: true },
   },
   "migrate:postgres": {
-    flags: [...ANY_FILE, "--allow-net=$databaseHost", "--allow-env=$settings,$postgresVariables"],
+    flags: [
+      ...ANY_FILE,
+      "--allow-net=$databaseHost",
+      `--allow-env=${SETTINGS_VARIABLES},$postgresVariables`,
+    ],
     installed: { summary: "move the site's data to PostgreSQL", ignoresExercises: true },
   },
   new: {
@@ -250,4 +285,33 @@ export function findCommand(name) {
 /** @param {string} name */
 export function locateSource(name) {
   return name === "start" ? "main.ts" : `tools/${name.replace(":", "_")}.ts`;
+}
+
+/**
+ * Returns the path of a command's help. It is plain text, so that a launcher can print it without
+ * installing, building or starting anything.
+ *
+ * @param {string} name
+ */
+export function locateHelp(name) {
+  return name === "start" ? "server/site/help.txt" : `tools/help/${name.replace(":", "_")}.txt`;
+}
+
+/** @param {readonly string[]} args */
+export function asksForHelp(args) {
+  const end = args.includes("--") ? args.indexOf("--") : args.length;
+  return args.slice(0, end).some((arg) => arg === "--help" || arg === "-h");
+}
+
+/**
+ * Returns a command's flags for `deno run`, or undefined if they depend on the settings or on the
+ * machine. Only then does a launcher need `permissions.ts`.
+ *
+ * @param {string} name
+ * @param {string} project the project's folder.
+ */
+export function listFixedPermissions(name, project) {
+  const { flags } = findCommand(name);
+  if (flags.some((flag) => /\$(?!project\b)/.test(flag))) return undefined;
+  return ["--cached-only", ...flags.map((flag) => flag.replace("$project", () => project))];
 }

@@ -5,14 +5,9 @@ import { exitOnError } from "@/server/start_error.ts";
 import { build, type SourceHashes } from "./build/build.ts";
 import { servePages } from "./dev/serve_pages.ts";
 import { readPermissions, startSite } from "./dev/start_site.ts";
+import HELP from "./help/dev.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
-
-const HELP = `Serves the site, and reloads its open pages when you save a source file.
-
-  deno task dev
-
-It uses the settings of \`deno task start\`, such as PORT.`;
 
 async function serveAndReload(): Promise<void> {
   const { hostname, port } = readSettings();

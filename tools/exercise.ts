@@ -12,27 +12,12 @@ import { chooseFirstProgram } from "./exercise/choose_first_program.ts";
 import { readExerciseFiles } from "./exercise/exercise_files.ts";
 import { describeWrittenExercise, writeExerciseFolder } from "./exercise/exercise_folder.ts";
 import { loadCheckoutRuntime } from "./exercise/load_checkout_runtime.ts";
-import { ANY_LANGUAGE } from "./exercise/program_file.ts";
 import { createCheckCommand } from "./exercise/public_checks.ts";
 import { watchProgram } from "./exercise/watch_program.ts";
 import { quoteArgument } from "@/server/quote_argument.ts";
+import HELP from "./help/exercise.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
-
-const HELP =
-  `Writes an exercise to a folder, with its types, so that you can work in your own editor.
-
-  deno task exercise SLUG [FOLDER] [--language NAME] [--watch] [--unfold]
-
-  SLUG             the exercise, such as vector-clock
-  FOLDER           where to write it. Default: a new folder with the exercise's name
-  --language NAME  ${ANY_LANGUAGE}. Default: that of your program in FOLDER, or typescript
-  --watch          run the public checks whenever your program is saved, until Ctrl-C
-  --unfold         with --watch: print every failure with all steps and data, not just 60 lines
-
-Files that you changed are kept. An exercise that continues another one begins with a copy of your
-program from that one's folder.
-Exit code: 0 done, 1 the folder could not be written, ${EXIT_USAGE} wrong usage.`;
+import { UsageError } from "./terminal/usage_error.ts";
 
 async function writeExercise(
   slug: string,

@@ -10,34 +10,15 @@ import { startWorkerPool } from "./check/worker_pool.ts";
 import { catchWrongPrograms } from "./gate/catch_wrong_programs.ts";
 import type { TaskJob, TaskResult } from "./gate/check_task.ts";
 import { isBuiltIn } from "./gate/checkout.ts";
-import { chooseSample, listChangedExercises, VARIANTS_MAX } from "./gate/choose_sample.ts";
+import { chooseSample, listChangedExercises } from "./gate/choose_sample.ts";
 import { describeReach } from "./gate/measure_reach.ts";
 import { listUsers } from "./gate/permissions.ts";
+import HELP from "./help/gate.txt" with { type: "text" };
 import { checkPoints } from "./score/check_points.ts";
 import { shufflePrograms } from "./score/sample_programs.ts";
 import { listChanges, listChangesSince } from "./sources/list_changes.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
-import { EXIT_USAGE } from "./terminal/usage_error.ts";
-
-const HELP = `Checks that the graders still judge the known programs correctly, in all languages.
-
-  deno task gate [--thorough] [SLUG...]
-
-  SLUG        only these exercises, with all their solutions and variants. Default: all exercises
-  --thorough  also check the explanation of each failure, and grade every solution in Python and
-              every variant that a task names
-
-First, each task must agree with its variants, its stages and its grader's runs. With the solution,
-every check and script must reach its situation. For each variant, the gate prints the share of
-scripts that do.
-
-Next, a plan must catch each wrong program by the check that it names, in a run that can happen.
-Then TypeScript's solutions, and a sample of the other programs, are graded like submissions. The
-sample has all solutions and up to ${VARIANTS_MAX} variants of the exercises that differ from the upstream
-branch. If no file differs, the last commit counts as the change.
-
-Exit code: 0 passed, 1 a task or a verdict was wrong, ${EXIT_USAGE} wrong usage.`;
 
 async function runGate(
   grader: Grader,

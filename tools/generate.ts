@@ -11,26 +11,12 @@ import { gradePrograms } from "./check/grade_programs.ts";
 import { chooseExamples } from "./generate/choose_examples.ts";
 import { generateClass, type GradedMutant } from "@/server/site/generator/generate_class.ts";
 import { planTerm } from "@/server/site/generator/plan_term.ts";
+import HELP from "./help/generate.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
+import { UsageError } from "./terminal/usage_error.ts";
 
 /** The exercise that is due next. */
 const CURRENT_SLUG = "raft-election";
-
-const HELP = `Adds a made-up class in the middle of its term to the database, to try the site with.
-
-  deno task generate [--learners N] [--submissions N] [--seed N] [--without-examples]
-
-It adds a class to the database in DATA_DIR or at DATABASE_URL. Defaults: 2,000 learners, 200,000
-submissions, seed 1. The class has a roster with three sections, weekly due times around today,
-checkoffs, extensions and excuses.
-
-It first grades solutions and programs with everyday mistakes in each language, which takes a minute
-or two. These are the first 4,000 submissions, and everybody's last one for each exercise. All others
-are placeholders, and say so. With --without-examples, nothing is graded and all are placeholders.
-At its default size, the class takes about 700 MB.
-
-Exit code: 0 done, ${EXIT_USAGE} wrong usage.`;
 
 await runCommand({
   help: HELP,

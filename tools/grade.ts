@@ -18,32 +18,12 @@ import { openLocalGrader } from "./grade/open_local_grader.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
 import { readProgram } from "./grade/read_program.ts";
 import { toGradescope } from "./grade/to_gradescope.ts";
+import HELP from "./help/grade.txt" with { type: "text" };
 import { REPORT_LINES_MAX } from "./terminal/fit_report.ts";
 import { inspectFailure, type Inspection } from "./terminal/inspect_failure.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 import { countLines, detectScreen } from "./terminal/wrap_text.ts";
-
-const HELP = `Grades a file with an exercise's hidden checks, in the same sandbox as the site.
-
-  deno task grade SLUG FILE [--all-checks] [--deep] [--format NAME] [--json] [--unfold] [--seed N]
-
-  SLUG           the exercise, such as vector-clock
-  FILE           the program: one file, in Python if it ends with .py, and otherwise in TypeScript
-  --all-checks   judge every check. Otherwise grading stops once the points are settled, as on the site
-  --deep         if the program passes, go on with the deep check: up to 20 times the random runs
-  --format NAME  text (the default), json, or gradescope
-  --json         the same as --format json
-  --unfold       print every failure with all steps and data, not just 60 lines
-  --seed N       use other schedules than the site: a whole number from 0 to 4294967295
-
---format gradescope prints that service's results.json, or nothing if the grader fails. FILE can
-then be the folder with a learner's submission: see docs/gradescope.md.
-
-If a layer of the sandbox is missing, the command says so on standard error. Set
-GRADER_REQUIRE_OS_SANDBOX=1 to refuse to run without the operating system's sandbox.
-
-Exit code: 0 passed, 1 failed, 2 ran out, 3 not gradable, 4 grader error, 64 wrong usage.`;
 
 const SEED_MAX = 0xffff_ffff;
 const FORMATS = ["text", "json", "gradescope"] as const;

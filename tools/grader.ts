@@ -13,16 +13,8 @@ import { holdBuild } from "@/server/site/hold_build.ts";
 import { listenForStop } from "@/server/site/listen_for_stop.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { setLogDestination, writeLog } from "@/server/site/write_log.ts";
+import HELP from "./help/grader.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-
-const HELP = `Grades submissions without serving pages, for sites with several processes.
-
-  deno task grader
-
-It takes submissions from the database at DATABASE_URL, or from the one in DATA_DIR on the same
-machine. GRADERS sets how many it grades at the same time. See docs/settings.md. Start as many graders
-as you like; a site with GRADERS=0 leaves all grading to them. You can stop or kill a grader at any
-time: another one takes over its submissions, immediately after SIGTERM, otherwise after a few seconds.`;
 
 await runCommand({ help: HELP, run: () => exitOnError(gradeUntilStopped) });
 

@@ -3,14 +3,8 @@ import { removeUrlSecrets } from "@/server/db/database_url.ts";
 import { openPostgresDatabase } from "@/server/db/open_database.ts";
 import { readSettings } from "@/server/site/settings.ts";
 import { StartError } from "@/server/start_error.ts";
+import HELP from "./help/migrate.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-
-const HELP = `Upgrades the PostgreSQL database at DATABASE_URL to this version.
-
-  deno task migrate
-
-Stop all sites and graders, and dump the database first: older versions cannot open it afterward.
-If the command fails, it changes nothing.`;
 
 await runCommand({
   help: HELP,

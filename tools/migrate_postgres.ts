@@ -1,22 +1,11 @@
 /** Moves a SQLite database to PostgreSQL. See `deno task migrate:postgres --help`. */
 import { openUpgradedDatabase } from "@/server/backups/upgrade_database.ts";
 import { lockDatabase } from "@/server/db/lock_database.ts";
-import { DATABASE_MOVED_FILE, markDatabaseMoved } from "@/server/db/moved_database.ts";
+import { markDatabaseMoved } from "@/server/db/moved_database.ts";
 import { readSettings } from "@/server/site/settings.ts";
 import { copyTables, MigrationError } from "./backup/copy_tables.ts";
+import HELP from "./help/migrate_postgres.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE } from "./terminal/usage_error.ts";
-
-const HELP = `Moves a site's database from its file in DATA_DIR to a PostgreSQL server.
-
-  DATABASE_URL=postgres://USER:PASSWORD@HOST:PORT/NAME deno task migrate:postgres
-
-Stop the site first. The database at DATABASE_URL must exist and be empty. The command copies all rows
-and compares every copy; if one differs, nothing is moved. It does not change the old file: keep it
-until the site has run on PostgreSQL for a while. A new file beside it, ${DATABASE_MOVED_FILE}, prevents a site
-or a backup without DATABASE_URL from using it. DATA_DIR is still needed for its keys.
-
-Exit code: 0 moved, 1 nothing was moved, ${EXIT_USAGE} wrong usage.`;
 
 await runCommand({
   help: HELP,

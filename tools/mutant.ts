@@ -12,30 +12,14 @@ import {
   readExerciseFolders,
 } from "./check/exercise_folders.ts";
 import { compileRaft } from "./build/mistakes/read_raft_mistakes.ts";
+import HELP from "./help/mutant.txt" with { type: "text" };
 import { createMutantDraft, readProgramName, saveMutants } from "./mutants/drafts.ts";
 import { findBreakingLabRun } from "./mutants/find_breaking_lab_run.ts";
 import { createVariantDraft, saveVariant } from "./mutants/variant_drafts.ts";
 import { writeSignatures } from "./mutants/write_signatures.ts";
 import { quoteArgument } from "@/server/quote_argument.ts";
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
-
-const HELP = `Writes a mutant or variant of an exercise to a file, to edit and run it.
-
-  deno task mutant SLUG NAME [--save | --break]
-  deno task mutant SLUG --signatures
-
-  SLUG    the exercise, such as vector-clock
-  NAME    the mutant, such as merge_takes_theirs; a new name starts with a copy of the solution;
-          variants/NAME is a variant, an unusual correct program
-  --save  turn the file into edits in solutions/SLUG/mutants.ts or variants.ts, and delete it;
-          without a NAME, do so with every file in solutions/SLUG/wrong
-  --break look for a run in the Raft lab that breaks it, for puzzles/task_of_the_day.yaml
-  --signatures
-          store which scripts each mutant fails, for naming learners' mistakes, and list the
-          mutants in solutions/SLUG/families.ts that get no name
-
-Exit code: 0 done, 1 the mutant breaks a rule, ${EXIT_USAGE} wrong usage.`;
+import { UsageError } from "./terminal/usage_error.ts";
 
 async function writeProgram(folders: ExerciseFolders, name: string): Promise<void> {
   const { slug } = folders;

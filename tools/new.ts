@@ -1,26 +1,15 @@
 /** Creates the files of a new exercise or section. See `deno task new --help`. */
-import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { exists } from "@/files/exists.ts";
+import HELP from "./help/new.txt" with { type: "text" };
 import { scaffoldExercise } from "./new/scaffold_exercise.ts";
 import { scaffoldSection } from "./new/scaffold_section.ts";
 import { COPY_FOLDER, writeEditorFiles } from "./new/write_editor_files.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 
-const HELP = `Creates the files of a new exercise, or of a new section of the chapter.
-
-  deno task new exercise SLUG | section SLUG | types
-
-  exercise  creates exercises/SLUG and solutions/SLUG: a small exercise that works.
-            Outside a checkout, it also does what "types" does
-  section   creates content/SLUG.mdx, with underscores instead of dashes; needs a checkout
-  types     copies the engine and the manuals to ${COPY_FOLDER}/, for your editor, and writes deno.json
-            and tsconfig.json if they are missing. Run it after an upgrade, and in a fresh clone
-
-SLUG is a name such as vector-clock. Change the files, and run: deno task check`;
-
 async function create([kind, slug]: readonly string[]): Promise<void> {
-  const isCheckout = existsSync("engine/mod.ts");
+  const isCheckout = exists("engine/mod.ts");
   if (kind === "types") {
     if (slug !== undefined) throw new UsageError("Types are for all exercises: leave out the slug");
     if (isCheckout) throw new UsageError("This folder is a checkout, which has its own types");

@@ -1,20 +1,11 @@
 /** Runs all checks that a change must pass. See `deno task ok --help`. */
+import HELP from "./help/ok.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE } from "./terminal/usage_error.ts";
 import { listFilesOfTests } from "./test/list_files_of_tests.ts";
 import { addTestCounts, formatTestCounts, NO_TESTS } from "./test/test_counts.ts";
 import { runStep, type Step } from "./test/run_step.ts";
 import { runTests } from "./test/run_tests.ts";
 import { listRunsOfSets } from "./test/select_tests.ts";
-
-const HELP = `Runs all checks that a change must pass before you commit it.
-
-  deno task ok
-
-It checks format, lint, types, content and exercises, and runs the tests of "deno task test". In the
-last line, each check counts as a test.
-
-Exit code: 0 nothing failed, 1 something failed, ${EXIT_USAGE} wrong usage.`;
 
 const CHECK_STEPS: readonly Step[] = [
   {

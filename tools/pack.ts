@@ -3,6 +3,7 @@ import { VERSION } from "@/server/version.ts";
 import { stopBundler } from "./build/bundle.ts";
 import { LICENSES_PATH } from "./build/collect_licenses.ts";
 import { COMMANDS, INSTALLED_COMMANDS, locateSource } from "./commands.mjs";
+import HELP from "./help/pack.txt" with { type: "text" };
 import { bundleCommands } from "./pack/bundle_commands.ts";
 import { bundleEngine } from "./pack/bundle_engine.ts";
 import { describeMissingEntry } from "./pack/changelog.ts";
@@ -12,22 +13,6 @@ import { writeEnginePackage } from "./pack/write_engine_package.ts";
 import { describeStaleScores } from "./score/find_stale_scores.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
-
-const HELP = `Makes the packages that npm installs, and prints their file names.
-
-  deno task pack [--engine | --to FOLDER]
-
-truthlab-engine-VERSION.tgz contains only the engine, and truthlab-VERSION.tgz contains
-everything. Both get the engine from dist/, which this command updates first.
-
-A release needs an entry in CHANGELOG.md and a current score of the graders. A version with a
-suffix, such as -dev, is not a release.
-
-  --engine     only update dist/ and make the engine's package
-  --to FOLDER  write the built program to a new folder instead, without its source. The
-               score may be out of date, or lack exercises
-
-Exit code: 0 done, 1 a release lacks its entry or a current score, 64 wrong usage.`;
 
 /** The commands, and the files of a package that are not part of the program. */
 const PACKAGE_FILES = [

@@ -4,45 +4,14 @@
  *
  * All tasks run with `--cached-only`, since `tools/task.ts` has installed their packages.
  */
-import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
+import { exists } from "@/files/exists.ts";
 import { ROOT } from "@/files/root.ts";
 import { readDatabaseServer } from "@/server/db/database_url.ts";
 import { readSettings, type Settings } from "@/server/site/settings.ts";
-import { findCommand, locateSource } from "./commands.mjs";
+import { findCommand, locateSource, SETTINGS_VARIABLES } from "./commands.mjs";
 import { findOnPath } from "./test/find_on_path.ts";
 import { findPostgresFolder } from "./test/start_postgres.ts";
-
-/**
- * Variables that `readSettings` reads. The site gets permission to read these and the variables of
- * its libraries.
- */
-export const SETTINGS_VARIABLES = [
-  "HOST",
-  "PORT",
-  "DATA_DIR",
-  "GRADER_REQUIRE_OS_SANDBOX",
-  "SUBMISSIONS_PER_MINUTE",
-  "METRICS_TOKEN",
-  "GRADERS",
-  "DEEP_CHECK",
-  "DATABASE_URL",
-  "TRUST_PROXY",
-  "MEMBERS_ONLY",
-  "OIDC_ISSUER",
-  "OIDC_CLIENT_ID",
-  "OIDC_CLIENT_SECRET",
-  "OIDC_NAME",
-  "OIDC_HOSTS",
-  "LTI_HOSTS",
-  "SMTP_URL",
-  "MAIL_FROM",
-  "SITE_URL",
-  "SITE_OPERATOR",
-  "SITE_HELP",
-  "LOG_FILE",
-  "EXERCISES_DIR",
-];
 
 /** Variables that the PostgreSQL driver reads for all that the address leaves out. */
 const POSTGRES_VARIABLES = ["PG*", "USER"];
@@ -50,7 +19,7 @@ const POSTGRES_VARIABLES = ["PG*", "USER"];
 const POSTGRES_FILE_OPTIONS = ["sslrootcert", "sslcert", "sslkey"];
 
 /** Permissions of a command with invalid settings: it only reads them and prints an error. */
-const SETTINGS_ERROR_FLAGS = ["--allow-env=$settings,$esbuildVariables"];
+const SETTINGS_ERROR_FLAGS = [`--allow-env=${SETTINGS_VARIABLES},$esbuildVariables`];
 
 /** Permissions of the installation before each task. The Deno that it starts does the downloads. */
 const INSTALL_FLAGS = [
@@ -62,8 +31,8 @@ const INSTALL_FLAGS = [
 
 type Values = string | readonly string[] | undefined;
 
-/** The values of each `$name` in a flag. `settings` is undefined if they are invalid. */
-const PLACEHOLDERS: Record<string, (settings?: Settings) => Values | Promise<Values>> = {
+/** The values of each `$name` in a flag. */
+const PLACEHOLDERS: Record<string, () => Values | Promise<Values>> = {
   // Written as "." in a checkout, whose path may contain a comma.
   $project: () => Deno.cwd() === ROOT ? "." : ROOT,
   $packages: locatePackages,
@@ -71,19 +40,22 @@ const PLACEHOLDERS: Record<string, (settings?: Settings) => Values | Promise<Val
   // In a permission, two commas stand for one in the path.
   $ownExercises: () =>
     Deno.env.get("OWN_EXERCISES_DIR")?.replaceAll(",", ",,").concat("/exercises"),
-  $data: (settings) => settings?.dataDir,
-  $log: (settings) => settings?.logFile,
-  $databaseFiles: (settings) => listDatabaseFiles(settings?.databaseUrl),
-  $databaseSocket: (settings) => locateDatabase(settings?.databaseUrl).socket,
+  $data: () => readSettingsIfValid()?.dataDir,
+  $log: () => readSettingsIfValid()?.logFile,
+  $databaseFiles: () => listDatabaseFiles(readSettingsIfValid()?.databaseUrl),
+  $databaseSocket: () => locateDatabase(readSettingsIfValid()?.databaseUrl).socket,
 
-  $databaseHost: (settings) => locateDatabase(settings?.databaseUrl).host,
-  $address: (settings) => hostWithPort(settings?.hostname ?? "127.0.0.1", settings?.port ?? 0),
-  $siteHosts: (settings) => settings && listSiteHosts(settings),
+  $databaseHost: () => locateDatabase(readSettingsIfValid()?.databaseUrl).host,
+  $address() {
+    const { hostname = "127.0.0.1", port = 0 } = readSettingsIfValid() ?? {};
+    return hostWithPort(hostname, port);
+  },
+  $siteHosts: () => listSiteHosts(readSettings()),
 
-  $settings: () => SETTINGS_VARIABLES,
   $esbuildVariables: () => ["ESBUILD_BINARY_PATH", "ESBUILD_MAX_BUFFER", "ESBUILD_WORKER_THREADS"],
   $postgresVariables: () => POSTGRES_VARIABLES,
-  $databaseVariables: (settings) => settings?.databaseUrl === undefined ? [] : POSTGRES_VARIABLES,
+  $databaseVariables: () =>
+    readSettingsIfValid()?.databaseUrl === undefined ? [] : POSTGRES_VARIABLES,
 
   $deno: () => Deno.execPath(),
   $esbuild: findEsbuildBinary,
@@ -100,17 +72,18 @@ const PLACEHOLDERS: Record<string, (settings?: Settings) => Values | Promise<Val
 export async function listPermissions(task: string): Promise<string[]> {
   if (task === "install") return await fillFlags(INSTALL_FLAGS);
   const { flags, needsSettings } = findCommand(task);
-  const settings = readSettingsIfValid();
-  const granted = needsSettings && settings === undefined ? SETTINGS_ERROR_FLAGS : flags;
-  return ["--cached-only", ...await fillFlags(granted, settings)];
+  const granted = needsSettings && readSettingsIfValid() === undefined
+    ? SETTINGS_ERROR_FLAGS
+    : flags;
+  return ["--cached-only", ...await fillFlags(granted)];
 }
 
 /** Replaces the placeholders in flags. Drops a flag whose list turns out empty. */
-async function fillFlags(flags: readonly string[], settings?: Settings): Promise<string[]> {
+async function fillFlags(flags: readonly string[]): Promise<string[]> {
   const filled = await Promise.all(flags.map(async (flag) => {
     if (!flag.includes("$")) return [flag];
     const [name, ...items] = flag.split(/[=,]/);
-    const lists = items.map((item) => item.startsWith("$") ? PLACEHOLDERS[item](settings) : item);
+    const lists = items.map((item) => item.startsWith("$") ? PLACEHOLDERS[item]() : item);
     const values = (await Promise.all(lists)).flatMap((list) => list ?? []);
     return values.length === 0 ? [] : [`${name}=${values.join()}`];
   }));
@@ -126,7 +99,7 @@ export function locateProgram(task: string): string {
 export function listTempFolders(): string[] {
   const { TMPDIR, TMP, TEMP } = Deno.env.toObject();
   const folder = TMPDIR || TMP || TEMP || "/tmp";
-  return existsSync(folder) ? [folder, Deno.realPathSync(folder)] : [folder];
+  return exists(folder) ? [folder, Deno.realPathSync(folder)] : [folder];
 }
 
 /** Lists the addresses that the site listens on, and the services that it connects to. */

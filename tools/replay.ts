@@ -11,6 +11,7 @@ import { listExerciseSlugs } from "@/server/exercises/exercises.ts";
 import type { Grader } from "@/server/submissions/grader/grader.ts";
 import { openLocalGrader } from "./grade/open_local_grader.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
+import HELP from "./help/replay.txt" with { type: "text" };
 import {
   type Failure,
   type FailureFile,
@@ -27,23 +28,6 @@ import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 import { detectScreen, joinLines, wrapText } from "./terminal/wrap_text.ts";
 import { formatCount } from "@/lib/format_count.ts";
-
-const HELP = `Tells the story of a counterexample, and runs it again.
-
-  deno task replay FILE [--json] [--shiviz] [--unfold]
-
-  FILE      a counterexample as JSON, or a verdict of \`deno task grade SLUG FILE --json\` with all of
-            its counterexamples; - for standard input
-  --json    print the results as JSON
-  --shiviz  print the trace in ShiViz's log format instead
-  --unfold  print every failure with all steps and data, not just 60 lines
-
-docs/trace.md describes the format; other files are rejected. If the grader has changed since the
-verdict, the command says so on standard error.
-
-The file contains a program, which runs in the same sandbox as with \`deno task grade\`.
-
-Exit code: 0 every run was identical, 1 a run differed, 64 wrong usage.`;
 
 /** A failure from the file, and the result of running it again. */
 type Replay = Failure & Rerun;

@@ -5,19 +5,8 @@ import { OWN_EXERCISES_FOLDER } from "@/server/backups/manifest.ts";
 import { locateOwnExercises, placeOwnExercises } from "./backup/own_exercises.ts";
 import { restoreBackup } from "./backup/restore_backup.ts";
 import { readSettingsForBackup } from "./backup/read_settings_for_backup.ts";
+import HELP from "./help/restore.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE } from "./terminal/usage_error.ts";
-
-const HELP = `Restores a backup into the data folder, after verifying every byte.
-
-  deno task restore FILE [--replace]
-
-  FILE       a backup made by "deno task backup"
-  --replace  if the data folder is not empty, move its files into a new folder inside it
-
-DATA_DIR names the data folder. Stop the site first: the command refuses while it runs.
-It also puts back your own exercises, but never changes one that exists.
-Exit code: 0 done, 1 nothing was restored, ${EXIT_USAGE} wrong usage.`;
 
 async function restoreOwnExercises(restored: string): Promise<void> {
   if (!existsSync(restored)) return;

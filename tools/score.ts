@@ -28,6 +28,7 @@ import {
   listTestPrograms,
   type TestProgram,
 } from "./check/grade_programs.ts";
+import HELP from "./help/score.txt" with { type: "text" };
 import { checkPoints } from "./score/check_points.ts";
 import { findStaleScores, hasOnlyRightVerdicts } from "./score/find_stale_scores.ts";
 import { formatScores } from "./score/format_score.ts";
@@ -38,27 +39,6 @@ import { checkPort, countEqualPorts, listOriginals } from "./score/score_transla
 import { showProgressLine } from "./terminal/show_progress_line.ts";
 import { runCommand } from "./terminal/run_command.ts";
 import { UsageError } from "./terminal/usage_error.ts";
-
-const HELP =
-  `Grades the graders: every starter, solution, variant and wrong program of the exercises.
-A release needs this score. For a change, "deno task gate" is enough.
-
-  deno task score [SLUG...] [--json] [--sample] [--stale] [--write]
-
-  SLUG      only these exercises, such as vector-clock. Default: all
-  --json    print the scores as JSON, and nothing else
-  --sample  grade only some programs of each exercise; different ones after each change to a grader
-  --stale   only exercises whose stored score is missing, out of date, or has a wrong verdict
-  --write   store the scores in server/submissions/grader_score/, for the page /about/grader. Each
-            is stored as soon as it is complete, so --stale continues an interrupted run
-
-Wrong programs must fail, and fail the check that they name; starters must fail;
-solutions and variants must pass; every failure must be explained in at most 30 events; points
-must be within the bounds in docs/grading.md. A wrong program in Python with the name of one in
-TypeScript must get the same points, and fail the same checks. Times are CPU time of the whole child
-process, median and worst.
-
-Exit code: 0 complete, 1 a program had the wrong verdict, 64 wrong usage.`;
 
 interface ScoreOptions {
   readonly slugs: readonly string[];

@@ -10,11 +10,12 @@ import { RequestError } from "@/server/http/request_error.ts";
 import { toPrintableJson } from "@/lib/control_characters.ts";
 import { isLoopback } from "@/server/http/is_loopback.ts";
 import { findExerciseFolder } from "./exercise/exercise_folder.ts";
-import { ANY_PROGRAM_FILE, findSubmittedFile } from "./exercise/program_file.ts";
+import { findSubmittedFile } from "./exercise/program_file.ts";
 import { VERDICT_EXIT_CODES } from "./grade/exit_codes.ts";
 import type { FormatOptions } from "./grade/format_verdict.ts";
 import { readGuidance } from "./grade/read_guidance.ts";
 import { readProgram } from "./grade/read_program.ts";
+import HELP from "./help/submit.txt" with { type: "text" };
 import { addOwnerToRefusal, describeSubmission } from "./submit/describe_owner.ts";
 import { awaitAndPrintVerdict } from "./submit/print_verdict.ts";
 import { readToken } from "./submit/read_token.ts";
@@ -24,26 +25,6 @@ import { runCommand } from "./terminal/run_command.ts";
 import { showProgressLine } from "./terminal/show_progress_line.ts";
 import { UsageError } from "./terminal/usage_error.ts";
 import { detectScreen, joinLines } from "./terminal/wrap_text.ts";
-
-const HELP = `Submits a file to a site in your name, and waits for the verdict.
-
-  deno task submit SLUG [FILE] --server URL [--token-file PATH] [--json] [--unfold]
-  deno task submit logout --server URL [--token-file PATH]
-
-  SLUG               the exercise, such as vector-clock
-  FILE               your program: one file, in Python if it ends with .py, and otherwise in
-                     TypeScript. Default: ${ANY_PROGRAM_FILE} in the exercise's folder
-  logout             revoke your token on the site
-  --server URL       the site, such as https://truthlab.example
-  --token-file PATH  file with your token, readable only by you (chmod 600).
-                     Default: ~/.config/truthlab/token
-  --json             print the verdict as JSON
-  --unfold           print every failure with all steps and data, not just 60 lines
-
-Create a token at URL/account/tokens, and put it into TRUTHLAB_TOKEN or into the file. Never pass it
-as an argument, which other users of this machine can see.
-Exit code: 0 passed, 1 failed, 2 ran out, 3 not gradable, 4 grader error, 64 wrong usage, 69 site
-not reachable, 75 try again later, 77 token missing or not accepted, or submission refused.`;
 
 interface SiteArguments {
   readonly server: URL;

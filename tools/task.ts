@@ -5,19 +5,25 @@
  *
  * This process loads no package, and starts Deno through `launch.sh`. It must work in any shell.
  * Its `--allow-run` has no list, since Deno would then start nothing while LD_LIBRARY_PATH is set. It
- * runs without V8's compilers, since they do not fit under a low `ulimit -d`.
+ * runs without V8's compilers, since they do not fit under a low `ulimit -d`. Without them, importing
+ * a module such as `node:fs` takes three times as long as starting Deno.
  */
-import { findCommand } from "./commands.mjs";
-import { hasPackages, type PackageSet } from "./install/install_packages.ts";
-import { createLaunchCommand, hasTerminal } from "./install/launch.mjs";
+import {
+  asksForHelp,
+  findCommand,
+  listFixedPermissions,
+  locateHelp,
+  locateSource,
+} from "./commands.mjs";
+import { createLaunchCommand } from "./install/launch.mjs";
+import { hasPackages, type PackageSet } from "./install/packages.ts";
 import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
 import { watchLaunchers } from "./install/watch_launchers.ts";
-import { listPermissions, locateProgram } from "./permissions.ts";
 
 const FORWARDED_SIGNALS: readonly Deno.Signal[] = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
 const EXIT_INTERRUPTED = 130;
 /** After a hang-up, a terminal no longer counts as one. */
-const HAS_TERMINAL = hasTerminal();
+const HAS_TERMINAL = [Deno.stdin, Deno.stdout, Deno.stderr].some((each) => each.isTerminal());
 
 /** These start helpers, such as esbuild, which must end with them. So each gets a process group. */
 const BUILDING_TASKS = ["install", "build", "pack"];
@@ -36,7 +42,9 @@ async function runProgram(
   programAndArgs: readonly string[],
   stdout: "inherit" | "piped" = "inherit",
 ): Promise<string> {
-  const flags = ["run", "--no-prompt", ...await listPermissions(task)];
+  const fixed = task === "install" ? undefined : listFixedPermissions(task, ".");
+  const permissions = fixed ?? await (await import("./permissions.ts")).listPermissions(task);
+  const flags = ["run", "--no-prompt", ...permissions];
   const [command, args] = createLaunchCommand(Deno.execPath(), [...flags, ...programAndArgs]);
   if (isStopping) Deno.exit(EXIT_INTERRUPTED);
   const detached = BUILDING_TASKS.includes(task) && Deno.build.os !== "windows";
@@ -72,6 +80,10 @@ const [task, ...args] = Deno.args;
 // Submitting needs neither a build nor a sandbox.
 if (task !== "submit") refuseWindows();
 refuseOldDeno(Deno.version.deno);
+if (asksForHelp(args)) {
+  console.log(Deno.readTextFileSync(locateHelp(task)).trimEnd());
+  Deno.exit();
+}
 for (const signal of FORWARDED_SIGNALS) Deno.addSignalListener(signal, () => stop(signal));
 watchLaunchers(() => {
   // A second signal would end a site without waiting for its requests.
@@ -85,5 +97,6 @@ const { build } = findCommand(task);
 if (build !== undefined) await runProgram("build", [`tools/build/build_${build}.ts`]);
 const program = task === "start"
   ? await runProgram("build", ["tools/build/build_site.ts", "--copy"], "piped")
-  : locateProgram(task);
+  : locateSource(task);
 await runProgram(task, [program, ...args]);
+Deno.exit();

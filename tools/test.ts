@@ -1,31 +1,15 @@
 /** Runs the tests. See `deno task test --help`. */
+import HELP from "./help/test.txt" with { type: "text" };
 import { listChanges, listChangesSince } from "./sources/list_changes.ts";
 import { listSources } from "./sources/list_sources.ts";
 import { runCommand } from "./terminal/run_command.ts";
-import { EXIT_USAGE, UsageError } from "./terminal/usage_error.ts";
+import { UsageError } from "./terminal/usage_error.ts";
 import { listRunsForChanges } from "./test/find_own_tests.ts";
 import { readImportGraph } from "./test/import_graph.ts";
 import { listFilesOfTests } from "./test/list_files_of_tests.ts";
 import { runTests } from "./test/run_tests.ts";
 import { listRuns, listRunsOfSets, selectTestsByPath } from "./test/select_tests.ts";
 import { formatTestCounts, type TestCounts } from "./test/test_counts.ts";
-
-const HELP = `Runs the quick tests: engine, figures, pages, and a submission in each language.
-
-  deno task test [--essential | --slow | --changed [COMMIT] | PATH...]
-
-  --essential  run the slow tests that every change must pass: sandbox, hostile programs, storage,
-               commands, earlier releases' data, and a few in a browser
-  --slow       run all tests but the quick ones: the essential and the nightly ones
-  --changed    run the quick tests, and the changed files' own tests, even browser tests and
-               nightly ones. Changes count from COMMIT, or else from the upstream branch
-  PATH         run a folder or a file of tests, slow or not, given from the root of the project
-
-It prints one line for each group of tests, and the details of failures. It installs no system
-package: if one is missing, it says what it could not test.
-The last line is "N passed, M failed, K skipped".
-
-Exit code: 0 nothing failed, 1 something failed, ${EXIT_USAGE} wrong usage.`;
 
 type Flags = Readonly<Record<"essential" | "slow" | "changed", boolean>>;
 

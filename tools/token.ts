@@ -1,19 +1,10 @@
 /** Creates a new instructor token. The old one becomes invalid, and its sessions end. */
-import {
-  createInstructorToken,
-  readInstructorToken,
-  TOKEN_LIFETIME_MINUTES,
-} from "@/server/accounts/instructor_token.ts";
+import { createInstructorToken, readInstructorToken } from "@/server/accounts/instructor_token.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { readSettings } from "@/server/site/settings.ts";
 import { StartError } from "@/server/start_error.ts";
+import HELP from "./help/token.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
-
-const HELP = `Creates and prints a new instructor's token. The previous one stops working.
-
-  deno task token
-
-Enter it at /teach/open of the site with its data in DATA_DIR. It works once, within ${TOKEN_LIFETIME_MINUTES} minutes.`;
 
 await runCommand({
   help: HELP,

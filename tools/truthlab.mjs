@@ -8,12 +8,15 @@ import { homedir } from "node:os";
 import { basename, delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { COMMANDS, INSTALLED_COMMANDS, locateSource } from "./commands.mjs";
+import { isatty } from "node:tty";
+import { asksForHelp, COMMANDS, INSTALLED_COMMANDS, listFixedPermissions } from "./commands.mjs";
+import { locateHelp, locateSource } from "./commands.mjs";
 import { findProgram, locateBuild } from "./install/build_program.mjs";
 import { addDependencies, findExercises, listSlugs } from "./install/find_exercises.mjs";
 import { findOwnFolder, findOwnFolderForBackup } from "./install/find_own_folder.mjs";
 import { rememberOwnFolder } from "./install/find_own_folder.mjs";
-import { createLaunchCommand, ignoreHangUpWithoutTerminal } from "./install/launch.mjs";
+import { createLaunchCommand } from "./install/launch.mjs";
+import { replaceTaskNames } from "./install/replace_task_names.mjs";
 import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
 import { selectExercises } from "./install/select_exercises.mjs";
 import { showOriginalPaths } from "./install/show_original_paths.mjs";
@@ -37,6 +40,12 @@ Set DATA_DIR to use another folder, PORT for a port other than 8000, and EXERCIS
 exercises of your own.
 
 The manuals (docs/) and the course's own exercises are in ${PACKAGE}`;
+}
+
+/** @param {string} name */
+function readHelp(name) {
+  return COMMANDS[name].installed.authorHelp ??
+    replaceTaskNames(readFileSync(join(PACKAGE, locateHelp(name)), "utf8")).trimEnd();
 }
 
 function dataDir() {
@@ -102,13 +111,11 @@ function failWithoutCheckout(task, instead) {
 
 function run(name, args) {
   const { build, installed } = COMMANDS[name];
-  const isHelp = args.includes("--help") || args.includes("-h");
   const isForAuthors = installed.authorHelp !== undefined;
-  if (isForAuthors && isHelp) return console.log(installed.authorHelp);
   const option = installed.checkoutOptions?.find((option) => args.includes(option));
   if (option !== undefined) failWithoutCheckout(`${name} ${option}`);
   const own = findOwnFolder(dataDir());
-  const needsOwn = (isForAuthors || installed.writesExercises) && !isHelp;
+  const needsOwn = isForAuthors || installed.writesExercises;
   if (needsOwn && own === undefined) {
     fail("set EXERCISES_DIR to the folder of your own exercises", EXIT_USAGE);
   }
@@ -122,16 +129,17 @@ function run(name, args) {
     );
   }
   if (needsOwn) mkdirSync(own, { recursive: true });
-  ignoreHangUpWithoutTerminal();
+  // Outlast a hang-up without a terminal, as `launch.sh` lets its program do.
+  if (![0, 1, 2].some(isatty)) process.on("SIGHUP", () => {});
   const installation = { home: PACKAGE, deno: findDeno(), own };
-  const acceptsAnyExercises = isHelp || installed.ignoresExercises;
+  const acceptsAnyExercises = installed.ignoresExercises;
   const skipsBuild = installed.writesExercises &&
     !existsSync(locateBuild({ home: PACKAGE, acceptsAnyExercises }));
-  if (isForAuthors || skipsBuild || (build === "grader" && !isHelp)) {
+  if (isForAuthors || skipsBuild || build === "grader") {
     return runWithoutSite(name, args, installation);
   }
   const root = findProgram({ ...installation, acceptsAnyExercises });
-  if (name === "start" && !isHelp && own !== undefined) rememberOwnFolder(dataDir(), own);
+  if (name === "start" && own !== undefined) rememberOwnFolder(dataDir(), own);
   runBundled(name, { args }, { root, deno: installation.deno, cwd: needsOwn ? own : undefined });
 }
 
@@ -163,7 +171,15 @@ async function runWithoutSite(name, givenArgs, installation) {
   const authorFolder = writesExercises && existsSync(own ?? "") ? own : workspace;
   const cwd = build === "grader" && authorHelp === undefined ? undefined : authorFolder;
   const program = (path) => join(workspace, path);
-  const child = start(name, call, { deno, flags, program, env, cwd, stderr: "pipe" });
+  const child = start(name, call, {
+    root: workspace,
+    deno,
+    flags,
+    program,
+    env,
+    cwd,
+    stderr: "pipe",
+  });
   createInterface({ input: child.stderr })
     .on("line", (line) => console.error(showOriginalPaths(line, workspace, { home, exercises })));
 }
@@ -189,16 +205,23 @@ function runBundled(name, call, { root, deno, cwd }) {
   }
   const importMap = `--import-map=${join(root, "deno.json")}`;
   const flags = ["run", "--no-prompt", "--no-config", "--no-lock", importMap];
-  start(name, call, { deno, flags, program, env, cwd, stderr: "inherit" });
+  start(name, call, { root, deno, flags, program, env, cwd, stderr: "inherit" });
 }
 
-/** Starts a command with its own permissions. This process ends when the command does. */
-function start(name, { args, input }, { deno, flags, program, env, cwd, stderr }) {
+/** Asks Deno for the permissions that depend on the settings or on the machine. */
+function listPermissions(name, { deno, flags, program, env, cwd }) {
   const listing = [...flags, "-R", "-E", program("tools/permissions.ts"), name];
   const listed = spawnSync(...createLaunchCommand(deno, listing), { env, cwd });
   if (listed.error) fail(`cannot start Deno: ${listed.error.message}`);
   if (listed.status !== 0) fail(listed.stderr.toString().trim(), listed.status ?? 1);
-  const permissions = listed.stdout.toString().trim().split("\n");
+  return listed.stdout.toString().trim().split("\n");
+}
+
+/** Starts a command with its own permissions. This process ends when the command does. */
+function start(name, { args, input }, options) {
+  const { root, deno, flags, program, env, cwd, stderr } = options;
+  const permissions = listFixedPermissions(name, root === cwd ? "." : root) ??
+    listPermissions(name, options);
   const denoArgs = [...flags, ...permissions, program(locateSource(name)), ...args];
   const [command, commandArgs] = createLaunchCommand(deno, denoArgs);
   // Deno replaces this process, so that every signal reaches it.
@@ -208,6 +231,7 @@ function start(name, { args, input }, { deno, flags, program, env, cwd, stderr }
     cwd,
     stdio: [input === undefined ? "inherit" : "pipe", "inherit", stderr],
   });
+  child.on("error", (error) => fail(`cannot start Deno: ${error.message}`));
   // With wrong arguments, the command ends without reading its input.
   child.stdin?.on("error", () => {}).end(input);
   // Ignore Ctrl-C, since the terminal also sends it to the child process, which then ends.
@@ -227,7 +251,9 @@ function main([name, ...args]) {
   if (name === "--version") {
     return console.log(`Truthlab ${read("deno.json").version}`);
   }
-  if (INSTALLED_COMMANDS.includes(name)) return run(name, args);
+  if (INSTALLED_COMMANDS.includes(name)) {
+    return asksForHelp(args) ? console.log(readHelp(name)) : run(name, args);
+  }
   if (Object.hasOwn(COMMANDS, name)) failWithoutCheckout(name, COMMANDS[name].instead);
   fail(`unknown command "${name}": see truthlab --help`, EXIT_USAGE);
 }

@@ -3,13 +3,12 @@
  * `truthlab token` replaces it. Only its hash is stored: with 192 random bits, a plain one is enough.
  */
 import { sha256 } from "@/files/hash_files.ts";
+import { INSTRUCTOR_TOKEN_FILE } from "@/server/data_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { createSecretFile } from "@/server/http/secret_file.ts";
 import { markTicketUsed } from "@/server/http/tickets.ts";
 import { canAnyOwnerSignIn } from "./account_queries.ts";
 
-/** Name of the file in the data folder with the token's hash, and its expiry time if it has one. */
-export const INSTRUCTOR_TOKEN_FILE = "instructor.sha256";
 export const TOKEN_LIFETIME_MINUTES = 30;
 
 interface StoredToken {

@@ -1,6 +1,6 @@
 import { dirname } from "node:path";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { copyDatabase } from "@/server/db/copy_database.ts";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { VERSION } from "@/server/version.ts";
 import { BackupError } from "./backup_error.ts";
 import {

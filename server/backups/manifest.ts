@@ -1,7 +1,9 @@
-import { INSTRUCTOR_TOKEN_FILE } from "@/server/accounts/instructor_token.ts";
-import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
-import { SIGNING_KEY_FILE } from "@/server/http/signer.ts";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import {
+  DATABASE_FILE,
+  INSTRUCTOR_TOKEN_FILE,
+  LTI_KEY_FILE,
+  SIGNING_KEY_FILE,
+} from "@/server/data_files.ts";
 
 /** The first file of a backup. It lists the other files with their checksums. */
 export interface BackupManifest {

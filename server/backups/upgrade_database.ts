@@ -2,12 +2,13 @@
 import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { Kysely } from "kysely";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { DatabaseError } from "@/server/db/database_error.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { lockDatabase } from "@/server/db/lock_database.ts";
 import { DatabaseVersionError, findVersionError, LAST_MIGRATION } from "@/server/db/migrate.ts";
 import { migrate } from "@/server/db/migrate.ts";
-import { DATABASE_FILE, describeSqliteError, openDatabase } from "@/server/db/open_database.ts";
+import { describeSqliteError, openDatabase } from "@/server/db/open_database.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { AtomicSqliteDialect, openSqlite } from "@/server/db/sqlite_database.ts";
 import { findStorageFault } from "@/server/db/storage_fault.ts";

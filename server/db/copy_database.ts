@@ -1,7 +1,7 @@
 import { backup, DatabaseSync } from "node:sqlite";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { DatabaseError } from "./database_error.ts";
 import { assertDatabaseNotMoved } from "./moved_database.ts";
-import { DATABASE_FILE } from "./open_database.ts";
 
 /**
  * Number of pages to copy in one step: more than any database has. So the copy is consistent, and a

@@ -1,6 +1,6 @@
 import { DatabaseSync } from "node:sqlite";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { DatabaseError } from "./database_error.ts";
-import { DATABASE_FILE } from "./open_database.ts";
 import { findStorageFault } from "./storage_fault.ts";
 
 /**

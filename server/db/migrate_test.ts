@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { Kysely, sql } from "kysely";
 import { type Migration, Migrator } from "kysely/migration";
 import { listFolder } from "@/files/hash_files.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { migrate } from "./migrate.ts";
-import { DATABASE_FILE, openDatabase } from "./open_database.ts";
+import { openDatabase } from "./open_database.ts";
 import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
 
 const migrations: Record<string, Migration> = {};

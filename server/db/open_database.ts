@@ -1,12 +1,10 @@
 import { Kysely, sql, type SqliteDatabase } from "kysely";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import type { Database } from "./schema.ts";
 import { DatabaseError, describeDatabaseError } from "./database_error.ts";
 import { DatabaseVersionError, findVersionError, migrate } from "./migrate.ts";
 import { assertDatabaseNotMoved } from "./moved_database.ts";
 import { AtomicSqliteDialect, openSqlite } from "./sqlite_database.ts";
-
-/** Name of the database file in the data folder. */
-export const DATABASE_FILE = "truthlab.sqlite";
 
 /**
  * Opens a database, and creates the tables of an empty one. Uses the PostgreSQL server at `url`, or

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
 import { sql } from "kysely";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { markDatabaseMoved } from "./moved_database.ts";
-import { DATABASE_FILE, openDatabase } from "./open_database.ts";
+import { openDatabase } from "./open_database.ts";
 import { SQLITE_BUSY_MS_MAX } from "./sqlite_database.ts";
 
 async function withFolder(body: (dataDir: string) => Promise<void>): Promise<void> {

@@ -1,4 +1,5 @@
 import { createHmac } from "node:crypto";
+import { SIGNING_KEY_FILE } from "@/server/data_files.ts";
 import { StartError } from "../start_error.ts";
 import { openSecretFile } from "./secret_file.ts";
 
@@ -12,8 +13,6 @@ export interface Signer {
   digest(text: string): string;
 }
 
-/** Name of the file in the data folder with the key that signs cookies and tickets. */
-export const SIGNING_KEY_FILE = "session.key";
 const KEY_BYTES = 32;
 const HMAC_ALGORITHM = { name: "HMAC", hash: "SHA-256" };
 

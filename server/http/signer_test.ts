@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { createSigner, openSigner, SIGNING_KEY_FILE } from "./signer.ts";
+import { SIGNING_KEY_FILE } from "@/server/data_files.ts";
+import { createSigner, openSigner } from "./signer.ts";
 
 async function inFolder(body: (folder: string) => Promise<void>): Promise<void> {
   const folder = await Deno.makeTempDir();

@@ -8,6 +8,7 @@ import {
   type JWTPayload,
   SignJWT,
 } from "jose";
+import { LTI_KEY_FILE } from "@/server/data_files.ts";
 import { openSecretFile } from "@/server/http/secret_file.ts";
 import { StartError } from "../start_error.ts";
 
@@ -19,8 +20,6 @@ export interface LtiKey {
   sign(claims: JWTPayload, lifetimeSeconds: number): Promise<string>;
 }
 
-/** Name of the file in the data folder with the key that signs messages to learning platforms. */
-export const LTI_KEY_FILE = "platforms.key";
 /** All platforms support this algorithm (1EdTech Security Framework 1.0, section 5.1). */
 const SIGNATURE_ALGORITHM = "RS256";
 

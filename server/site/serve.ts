@@ -4,18 +4,13 @@ import { removeUrlSecrets } from "@/server/db/database_url.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import { StartError } from "../start_error.ts";
+import HELP from "./help.txt" with { type: "text" };
 import { listenForStop } from "./listen_for_stop.ts";
 import { isOutOfFiles, OUT_OF_FILES_LOG_LINE } from "./open_files.ts";
 import { isPublicSite, type Settings } from "./settings.ts";
 import { formatStartForLog, formatStartForTerminal } from "./start_message.ts";
 import { VERSION } from "../version.ts";
 import { writeLog } from "./write_log.ts";
-
-const HELP_TEXT = `Serves the site until Ctrl-C, and prints its address.
-
-  deno task start
-
-It has no arguments. Set PORT, DATA_DIR and the other variables listed in docs/settings.md.`;
 
 /**
  * Time within which further signals count as copies of the first. One Ctrl-C arrives from the
@@ -31,7 +26,7 @@ export function refuseArguments([first]: readonly string[]): void {
   if (!["--help", "-h", "--version"].includes(first)) {
     throw new StartError(`The site takes no arguments such as "${first}": see --help`);
   }
-  console.log(first === "--version" ? `Truthlab ${VERSION}` : HELP_TEXT);
+  console.log(first === "--version" ? `Truthlab ${VERSION}` : HELP.trimEnd());
   Deno.exit(0);
 }
 

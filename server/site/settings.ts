@@ -49,7 +49,7 @@ type Environment = Pick<Deno.Env, "get">;
 
 /**
  * Reads the environment variables. A new one also belongs in `SETTINGS_VARIABLES` of
- * tools/permissions.ts, so that Deno may read it, and in docs/settings.md.
+ * tools/commands.mjs, so that Deno may read it, and in docs/settings.md.
  */
 export function readSettings(env: Environment = Deno.env): Settings {
   const port = env.get("PORT") || "8000";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { listFiles } from "@/files/hash_files.ts";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { collectOutput, startSite } from "@/tests/server/start_site.ts";
 import { unpackRelease } from "@/tests/support/storage/released_data.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";

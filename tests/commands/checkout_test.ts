@@ -109,8 +109,8 @@ const STEPS = {
     await task("check --quick retry-twice", 64);
     await task("hunt retry-twice", 64);
     await task("bench engine-bundle");
-    await task("ok --help");
-    await task("submit --help");
+    await task("ok --version");
+    await task("submit --version");
     await task("migrate", 1);
     await task("migrate:postgres", 1);
   },

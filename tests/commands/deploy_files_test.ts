@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { parse } from "yaml";
 import { ALLOWED_SYSTEM_CALLS } from "@/sandbox/allowed_system_calls.ts";
-import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
-import { SIGNING_KEY_FILE } from "@/server/http/signer.ts";
+import { LTI_KEY_FILE, SIGNING_KEY_FILE } from "@/server/data_files.ts";
 import { BODY_BYTES_MAX } from "@/server/http/read_body.ts";
 import { toRoutePattern } from "@/server/site/route_methods.ts";
 

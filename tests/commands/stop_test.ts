@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { collectOutput } from "@/tests/server/start_site.ts";
 import { readManualLines } from "@/tests/support/read_manual_lines.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";

@@ -1,7 +1,7 @@
 /** Error messages for operators if the site cannot start or store data. */
 import assert from "node:assert/strict";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { type CommandWrapper, startSite, type TestSite } from "@/tests/server/start_site.ts";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { findFreePort } from "@/tools/test/start_postgres.ts";

@@ -1,7 +1,7 @@
 /** The first start of a new version, with its real permissions, beside others and on a small disk. */
 import assert from "node:assert/strict";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { dumpDatabase, listNames, unpackRelease } from "@/tests/support/storage/released_data.ts";
 import { runTask } from "./run_task.ts";
 import { type CommandWrapper, startSite } from "./start_site.ts";

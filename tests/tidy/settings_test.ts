@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { readSettings } from "@/server/site/settings.ts";
-import { SETTINGS_VARIABLES } from "@/tools/permissions.ts";
+import { SETTINGS_VARIABLES } from "@/tools/commands.mjs";
 
 /**
  * Settings of an OpenID Connect provider. With them, the site also reads the provider's optional

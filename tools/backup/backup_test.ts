@@ -4,13 +4,11 @@ import { dirname } from "node:path";
 import { gzipSync } from "node:zlib";
 import { packTar, unpackTar } from "modern-tar";
 import { sql } from "kysely";
-import {
-  createInstructorToken,
-  INSTRUCTOR_TOKEN_FILE,
-} from "@/server/accounts/instructor_token.ts";
-import { openSigner, SIGNING_KEY_FILE } from "@/server/http/signer.ts";
+import { createInstructorToken } from "@/server/accounts/instructor_token.ts";
+import { DATABASE_FILE, INSTRUCTOR_TOKEN_FILE, SIGNING_KEY_FILE } from "@/server/data_files.ts";
+import { openSigner } from "@/server/http/signer.ts";
 import { markDatabaseMoved } from "@/server/db/moved_database.ts";
-import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 import { enqueueSubmission } from "@/server/submissions/queue/queue.ts";
 import { findSubmission } from "@/server/submissions/submissions.ts";
 import { ROOT } from "@/files/root.ts";

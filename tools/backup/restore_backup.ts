@@ -1,8 +1,9 @@
 import { resolve } from "node:path";
 import { listFolder } from "@/files/hash_files.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import { lockDatabase } from "@/server/db/lock_database.ts";
 import { DatabaseVersionError } from "@/server/db/migrate.ts";
-import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 import { BackupError } from "@/server/backups/backup_error.ts";
 import { flushFolderToDisk } from "@/server/backups/make_backup.ts";
 import {

@@ -1,6 +1,5 @@
 import { dirname } from "node:path";
 import { createTarDecoder, type ParsedTarEntry } from "modern-tar";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { BackupError } from "@/server/backups/backup_error.ts";
 import {
   BACKUP_FORMAT_VERSION,
@@ -11,6 +10,7 @@ import {
   OWN_EXERCISES_FOLDER,
 } from "@/server/backups/manifest.ts";
 import { checksumFile, writePrivateFile } from "@/server/backups/pack_backup.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 
 /** Maximum size of the manifest. If it is larger, the file is not a backup. */
 const MANIFEST_BYTES_MAX = 10_000_000;

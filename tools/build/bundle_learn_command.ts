@@ -34,6 +34,7 @@ export const bundleLearnCommand: BuildStep = {
     "sandbox",
     "islands/run",
     ...["exercise", "grade", "learn", "real", "submit", "terminal"].map((name) => `tools/${name}`),
+    "tools/help/real.txt",
     "tools/install/refuse_old_node.mjs",
     "server/accounts/new_token.ts",
     "server/exercises",

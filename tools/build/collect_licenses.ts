@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { listFiles } from "@/files/hash_files.ts";
-import { listPackages } from "../install/install_packages.ts";
+import { listPackages } from "../install/packages.ts";
 import type { BuildStep } from "./build.ts";
 import { listOutputs } from "./list_outputs.ts";
 

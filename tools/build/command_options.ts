@@ -2,10 +2,14 @@ import type { BuildOptions, Plugin } from "esbuild";
 import { createBundleOptions } from "@/files/bundle_options.ts";
 import { listFiles } from "@/files/hash_files.ts";
 import type { BuildManifest } from "@/server/assets/build_manifest.ts";
+import { COMMANDS, locateSource } from "../commands.mjs";
 
-/** Defines `require` in an ES module. Bundled CommonJS packages use it to load Node's modules. */
-const REQUIRE_PRELUDE = `import { createRequire as createRequire_ } from "node:module";
-const require = createRequire_(import.meta.url);`;
+/**
+ * Defines `require` in an ES module. Bundled CommonJS packages use it to load Node's modules. A
+ * command without such a package doesn't wait for `node:module`.
+ */
+const REQUIRE_PRELUDE = `const require = (name) =>
+  globalThis.process.getBuiltinModule("node:module").createRequire(import.meta.url)(name);`;
 
 /** Returns the esbuild options for bundles of commands, such as `main.ts`, with their packages. */
 export function createCommandOptions(root: string, commands: readonly string[]): BuildOptions {
@@ -49,8 +53,14 @@ function createCommandPlugin(root: string): Plugin {
 
 function createEntry(path: string): string {
   const modules = path === "main.ts" ? ["exercises", "pages"] : ["exercises"];
-  const imports = path === "tools/permissions.ts" ? [] : modules.map((name) => `modules:${name}`);
+  const imports = needsExercises(path) ? modules.map((name) => `modules:${name}`) : [];
   return [...imports, `@/${path}`].map((name) => `import ${JSON.stringify(name)};`).join("\n");
+}
+
+function needsExercises(path: string): boolean {
+  return Object.entries(COMMANDS).some(([name, { installed }]) =>
+    locateSource(name) === path && !installed?.ignoresExercises
+  );
 }
 
 /** Returns whether a module is large, and only one page needs it. */

@@ -1,4 +1,4 @@
-/** The help of authors' commands. It differs from a checkout's, and must not wait for a download. */
+/** The help of authors' commands. It differs from a checkout's in `tools/help/`. */
 
 export const CHECK = `Checks the exercises in EXERCISES_DIR, and says how to fix errors.
 

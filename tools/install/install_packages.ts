@@ -4,53 +4,23 @@
  */
 import { existsSync } from "node:fs";
 import process from "node:process";
-import { sha256 } from "@/files/hash_files.ts";
 import { StartError } from "@/server/start_error.ts";
 import { assertBuildAllowed, explainBuildError } from "../build/explain_build_error.ts";
 import { runCommand } from "../terminal/run_command.ts";
 import { showProgressLine } from "../terminal/show_progress_line.ts";
+import {
+  hasPackages,
+  listPackages,
+  locateStamp,
+  type PackageSet,
+  STAMPS_FOLDER,
+} from "./packages.ts";
 
-/** "site" leaves out `DEVELOPMENT_PACKAGES`. */
-export type PackageSet = "site" | "all";
-
-/** The packages that only tests, type checks, benchmarks and releases need. */
-const DEVELOPMENT_PACKAGES = [
-  "@astral-sh/ruff-wasm-nodejs",
-  "@types/pg",
-  "axe-core",
-  "dts-bundle-generator",
-  "fast-check",
-  "linkedom",
-  "playwright-core",
-];
-
-/** Folder with an empty file, whose name says which packages were installed completely. */
-const STAMPS_FOLDER = "node_modules/.installed";
 /** A module that tells Deno what to install. It is also the lock of installations. */
 const IMPORTS_PATH = "_fresh/packages.mjs";
 
 const PROXY_VARIABLES = ["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"];
 const PROGRESS_MS = 200;
-
-/** Lists the specifiers of a set's packages, such as `npm:preact@10.0.0`. */
-export function listPackages(root: string, set: PackageSet): string[] {
-  const { imports } = JSON.parse(Deno.readTextFileSync(`${root}/deno.json`));
-  return Object.entries<string>(imports)
-    .filter(([name]) => set === "all" || !DEVELOPMENT_PACKAGES.includes(name))
-    .map(([, specifier]) => specifier)
-    .filter((specifier) => specifier.startsWith("npm:"));
-}
-
-/** Returns whether an installation of this set, or of a larger one, was completed. */
-export async function hasPackages(set: PackageSet): Promise<boolean> {
-  return existsSync(await locateStamp(set)) || existsSync(await locateStamp("all"));
-}
-
-async function locateStamp(set: PackageSet): Promise<string> {
-  const lock = existsSync("deno.lock") ? Deno.readTextFileSync("deno.lock") : "";
-  const hash = await sha256([...listPackages(".", set), lock].join());
-  return `${STAMPS_FOLDER}/${hash.slice(0, 16)}`;
-}
 
 async function installPackages(set: PackageSet): Promise<void> {
   assertBuildAllowed();

@@ -1,6 +1,6 @@
 /** Answers of the installed command `truthlab` that need no built program. */
 import assert from "node:assert/strict";
-import { COMMANDS, locateSource } from "../commands.mjs";
+import { COMMANDS, locateHelp } from "../commands.mjs";
 
 /** Runs a program after `setup`, a script that simulates a system. */
 async function run(args: readonly string[], setup = "") {
@@ -13,14 +13,17 @@ async function run(args: readonly string[], setup = "") {
   return { code, text: new TextDecoder().decode(code === 0 ? stdout : stderr) };
 }
 
+const changeDeno = (fields: object): string =>
+  `Object.defineProperty(globalThis, "Deno", { value: { ...Deno, ...${JSON.stringify(fields)} } })`;
+const WINDOWS = changeDeno({ build: { os: "windows" } });
+
 const listOptions = (help: string) => [...new Set(help.match(/--[a-z]+/g))].sort();
 
 for (const [name, { installed }] of Object.entries(COMMANDS)) {
   if (installed?.authorHelp === undefined) continue;
   const { checkoutOptions } = installed;
-  const path = locateSource(name);
   Deno.test(`truthlab ${name} explains all its options without the source's packages`, async () => {
-    const [checkoutHelp] = (await Deno.readTextFile(path)).match(/const HELP =[^]*?`;/)!;
+    const checkoutHelp = await Deno.readTextFile(locateHelp(name));
 
     const { code, text } = await run(["tools/truthlab.mjs", name, "--help"]);
 
@@ -29,6 +32,17 @@ for (const [name, { installed }] of Object.entries(COMMANDS)) {
     assert.deepEqual(listOptions(`${text} ${checkoutOptions}`), listOptions(checkoutHelp));
   });
 }
+
+Deno.test("both launchers print every command's help without starting a process", async () => {
+  for (const [name, { installed }] of Object.entries(COMMANDS)) {
+    const text = await Deno.readTextFile(locateHelp(name));
+
+    assert.deepEqual(await run(["tools/task.ts", name, "word", "-h"]), { code: 0, text });
+    if (installed === undefined) continue;
+    const own = await run(["tools/truthlab.mjs", name, "--help"]);
+    assert.match(own.text, new RegExp(`^ {2}.*truthlab ${name}\\b`, "m"));
+  }
+});
 
 Deno.test("the installed program says which commands need a checkout or EXERCISES_DIR", async () => {
   const cases = [
@@ -47,7 +61,7 @@ Deno.test("the installed program says which commands need a checkout or EXERCISE
 
 Deno.test("a system without Deno gets a message that says what to do", async () => {
   const systems = [
-    [`Object.defineProperty(process, "platform", { value: "win32" })`, /not run on Windows.*WSL/],
+    [WINDOWS, /not run on Windows.*WSL/],
     [`process.report.getReport = () => ({ header: {} })`, /musl.*apk add deno/],
     [`Object.defineProperty(process, "arch", { value: "s390x" })`, /no Deno for \w+-s390x/],
   ] as const;
@@ -60,10 +74,9 @@ Deno.test("a system without Deno gets a message that says what to do", async () 
 });
 
 Deno.test("a task on Windows or an older Deno gets one line of advice, and starts nothing", async () => {
-  const useVersion = (deno: string) =>
-    `Object.defineProperty(globalThis, "Deno", { value: { ...Deno, version: { deno: "${deno}" } } })`;
+  const useVersion = (deno: string) => changeDeno({ version: { deno } });
   const systems = [
-    [`Object.defineProperty(process, "platform", { value: "win32" })`, /^.*Use WSL.*\n$/],
+    [WINDOWS, /^.*Use WSL.*\n$/],
     [useVersion("2.8.3"), /^Truthlab needs Deno 2\.9\.11 .* 2\.8\.3.*\n$/],
     [useVersion("2.10.0"), /Requires (?:--allow-)?run/],
   ] as const;

@@ -2,26 +2,28 @@
  * Notices when the command that the user started has ended. npx passes on only some signals, and no
  * process can pass on SIGKILL.
  */
-import { spawnSync } from "node:child_process";
 
 const POLL_MS = 500;
 
-/** Calls `onEnd` once, when this process has lost its parent, or the npx that started it. */
+/**
+ * Calls `onEnd` once, when this process has lost its parent, or the npx that started it. Until then,
+ * only `Deno.exit` ends this process.
+ */
 export function watchLaunchers(onEnd: () => void): void {
   const parentPid = Deno.ppid;
   let npxPid = Deno.env.get("npm_command") === "exec" ? findNpx(parentPid) : undefined;
   // Under `nohup`, closing the terminal signals all processes of the command, and ends only npx.
   Deno.addSignalListener("SIGHUP", () => npxPid = undefined);
   let wasNpxGone = false;
-  const timer = setInterval(() => {
+  const poll = (): void => {
     // npx counts as gone one round later, so that such a hang-up has time to arrive.
-    if (Deno.ppid !== parentPid || (wasNpxGone && npxPid !== undefined)) {
-      clearInterval(timer);
-      onEnd();
-    }
+    if (Deno.ppid !== parentPid || (wasNpxGone && npxPid !== undefined)) return onEnd();
     wasNpxGone = npxPid !== undefined && hasEnded(npxPid);
-  }, POLL_MS);
-  Deno.unrefTimer(timer);
+    pollLater();
+  };
+  // Unlike `setTimeout`, this loads none of Node's modules.
+  const pollLater = (): void => AbortSignal.timeout(POLL_MS).addEventListener("abort", poll);
+  pollLater();
 }
 
 /** Searches a process and its ancestors. Returns undefined on systems without /proc. */
@@ -40,5 +42,10 @@ function hasEnded(pid: number): boolean {
 
 /** Deno itself reads /proc only with all permissions. */
 function readStatus(pid: number): { status: number | null; stdout: string } {
-  return spawnSync("/bin/cat", [`/proc/${pid}/status`], { encoding: "utf8" });
+  try {
+    const cat = new Deno.Command("/bin/cat", { args: [`/proc/${pid}/status`] }).outputSync();
+    return { status: cat.code, stdout: new TextDecoder().decode(cat.stdout) };
+  } catch {
+    return { status: null, stdout: "" };
+  }
 }

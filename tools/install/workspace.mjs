@@ -92,7 +92,9 @@ function prepareSource({ home, deno }, source) {
   for (const path of listFiles(home, names).filter((path) => !/_test\.tsx?$/.test(path))) {
     copy(path);
     // The other folders must not change, since verdicts record their hashes.
-    if (/^(?:tools|server)\/.*\.ts$/.test(path)) editFile(join(source, path), replaceTaskNames);
+    if (/^(?:tools|server)\/.*\.(?:ts|txt)$/.test(path)) {
+      editFile(join(source, path), replaceTaskNames);
+    }
   }
   const run = (...args) => runDeno(deno, ["run", ...args], { cwd: source });
   const permissions = run("-R", "-E", "tools/permissions.ts", "install").split("\n");

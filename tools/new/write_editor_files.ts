@@ -3,8 +3,8 @@
  * configurations point to a copy of the engine, not into the installation: they then hold no path of
  * this machine, and Deno does not read TypeScript in node_modules.
  */
-import { existsSync } from "node:fs";
 import { dirname } from "node:path";
+import { exists } from "@/files/exists.ts";
 import { listFiles } from "@/files/hash_files.ts";
 import { ROOT } from "@/files/root.ts";
 import { VERSION } from "@/server/version.ts";
@@ -61,7 +61,7 @@ export async function writeEditorFiles(): Promise<{ paths: string[]; advice: str
   const advice: string[] = [];
   for (const { names, config } of CONFIGS) {
     const text = `${JSON.stringify(config, null, 2)}\n`;
-    const existing = names.find((name) => existsSync(name));
+    const existing = names.find((name) => exists(name));
     if (existing === undefined) {
       await Deno.writeTextFile(names[0], text, { createNew: true });
       paths.push(names[0]);
@@ -72,16 +72,17 @@ export async function writeEditorFiles(): Promise<{ paths: string[]; advice: str
   return { paths, advice };
 }
 
+/** For hundreds of small files, a thread pool would cost more than the copying. */
 async function replaceCopies(): Promise<void> {
-  if (existsSync(COPY_FOLDER)) await Deno.remove(COPY_FOLDER, { recursive: true });
-  await Deno.mkdir(COPY_FOLDER);
-  await Deno.writeTextFile(`${COPY_FOLDER}/.gitignore`, "*\n");
+  if (exists(COPY_FOLDER)) Deno.removeSync(COPY_FOLDER, { recursive: true });
+  Deno.mkdirSync(COPY_FOLDER);
+  Deno.writeTextFileSync(`${COPY_FOLDER}/.gitignore`, "*\n");
   for (const path of await listFiles(ROOT, ["docs", "engine", "lib/judging"])) {
     if (!/\.(?:ts|json|md)$/.test(path)) continue;
-    const text = await Deno.readTextFile(`${ROOT}/${path}`);
+    const text = Deno.readTextFileSync(`${ROOT}/${path}`);
     const copy = `${COPY_FOLDER}/${path}`;
-    await Deno.mkdir(dirname(copy), { recursive: true });
-    await Deno.writeTextFile(copy, path.endsWith(".ts") ? silenceTypeErrors(text) : text);
+    Deno.mkdirSync(dirname(copy), { recursive: true });
+    Deno.writeTextFileSync(copy, path.endsWith(".ts") ? silenceTypeErrors(text) : text);
   }
 }
 

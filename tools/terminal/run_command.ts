@@ -11,7 +11,7 @@ type Values<CommandOptions extends Options> = ReturnType<
 
 /** Definition of a command. */
 export interface Command<CommandOptions extends Options = Options> {
-  /** Text for `--help`. Its first indented line shows how to run the command. */
+  /** Text for `--help`, from `tools/help/`. Its first indented line shows how to run the command. */
   readonly help: string;
   readonly options?: CommandOptions;
   /** Minimum and maximum number of arguments. Default: none. */
@@ -67,7 +67,7 @@ function readArguments<CommandOptions extends Options>(
     throw new UsageError(`${(error as Error).message.split(/\.(?:\s|$)/)[0]}: see --help`);
   }
   const { values, positionals: words } = parsed;
-  if ("help" in values && values.help === true) return help;
+  if ("help" in values && values.help === true) return help.trimEnd();
   if ("version" in values && values.version === true) return `Truthlab ${VERSION}`;
   if (words.length < min || words.length > max) {
     const usage = help.match(/^ {2}(.*(?:deno task|truthlab) .*)$/m)?.[1];

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { exists } from "@/files/exists.ts";
 import { findOnPath } from "./find_on_path.ts";
 
 /** A temporary PostgreSQL server on loopback. Stopping it deletes all data. */
@@ -51,7 +51,7 @@ export async function findPostgresFolder(): Promise<string | undefined> {
   try {
     for await (const { name } of Deno.readDir(DEBIAN_POSTGRES_FOLDER)) {
       // The client's package has the same folder.
-      if (existsSync(`${DEBIAN_POSTGRES_FOLDER}/${name}/bin/initdb`)) versions.push(Number(name));
+      if (exists(`${DEBIAN_POSTGRES_FOLDER}/${name}/bin/initdb`)) versions.push(Number(name));
     }
   } catch {
     // This is not Debian, or PostgreSQL is not installed.

@@ -1,8 +1,8 @@
 import { sql } from "kysely";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import type { Database } from "@/server/db/schema.ts";
 import type { ChildCounts } from "@/sandbox/child_pool.ts";
 import { isPostgres } from "@/server/db/in_transaction.ts";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
 import { measureQueue } from "./queue.ts";
 import type { Grader } from "../grader/grader.ts";
 import type { SubmissionProgressHub } from "./submission_progress_hub.ts";

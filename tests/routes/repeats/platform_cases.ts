@@ -1,5 +1,5 @@
 import { findCohort } from "@/server/classes/cohorts.ts";
-import { LTI_KEY_FILE } from "@/server/lti/lti_key.ts";
+import { LTI_KEY_FILE } from "@/server/data_files.ts";
 import { createPlatformIntegration } from "@/server/lti/platform_integration.ts";
 import { createPlatform } from "@/tests/platform/create_platform.ts";
 import { connectByHand } from "@/tests/support/storage/connect_by_hand.ts";

@@ -1,7 +1,7 @@
 /** Data folders as the releases have left them. */
 import { DatabaseSync } from "node:sqlite";
 import { unpackTar } from "modern-tar";
-import { DATABASE_FILE } from "@/server/db/open_database.ts";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 
 /** Writes the data of a release into a folder, and returns the folder. Default: a new one. */
 export async function unpackRelease(version: string, folder?: string): Promise<string> {

@@ -1,6 +1,7 @@
 import type { Client } from "pg";
+import { DATABASE_FILE } from "@/server/data_files.ts";
 import type { Database } from "@/server/db/schema.ts";
-import { DATABASE_FILE, openDatabase } from "@/server/db/open_database.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 
 /** Storage for the data of one test. */
 export interface TestStorage {
