@@ -94,7 +94,9 @@ export async function hashBundleSources(root: string, graders: string): Promise<
   const read = (path: string) => [path, Deno.readTextFileSync(`${root}/${path}`)] as const;
   // Include deno.json, since a new version of a package also changes the bundle.
   const files = ["deno.json", ...await listFiles(root, [...BUNDLED_FOLDERS, graders])].map(read);
-  const code = files.filter(([path]) => !TEXT_FILE.test(path));
+  // A service's suites are in the file with its hints.
+  const suites = listGradedSlugs(root, graders).map((slug) => locatePublicSuite(root, slug));
+  const code = files.filter(([path]) => !TEXT_FILE.test(path) || suites.includes(path));
   const imports = (pattern: RegExp): boolean => code.some(([, text]) => pattern.test(text));
   const solutions = imports(SOLUTION_IMPORT) ? await listFiles(root, ["solutions"]) : [];
   return await hashTexts(new Map([...imports(TEXT_IMPORT) ? files : code, ...solutions.map(read)]));

@@ -65,6 +65,9 @@ Deno.test("an edit of a task, hint or solution needs no new bundle, unless a gra
   };
 
   assert.equal(await changesBundle("exercises/a/hints.md", "Count."), false);
+  // Without examples.ts, the exercise is a service, and this file has its suites.
+  assert.equal(await changesBundle("exercises/a/exercise.ts", "export const suite = 1;"), true);
+  await changesBundle("exercises/a/examples.ts", "export const suite = 1;");
   assert.equal(await changesBundle("exercises/a/exercise.ts", "export default 1;"), false);
   assert.equal(await changesBundle("exercises/a/world.ts", "export default 1;"), true);
   const grader = `import exercise from "@/exercises/a/exercise.ts";`;
