@@ -3,6 +3,7 @@
 import inspect
 import sys
 from enum import Enum
+from functools import cache
 from importlib import import_module
 from typing import Any
 
@@ -36,8 +37,17 @@ def find_body(command: Any) -> str | None:
 
 def find_raft_type(message: object) -> str | None:
     """Returns the name that the Raft paper has for a message, whose class may be your own."""
-    names = [getattr(message, "type", None), *(cls.__name__ for cls in type(message).__mro__)]
-    return next((name for name in names if str(name).removesuffix("Reply") in RAFT_MESSAGES), None)
+    name: Any = getattr(message, "type", None)
+    return name if name is not None and is_raft_type(name) else find_class_type(type(message))
+
+
+@cache
+def find_class_type(cls: type) -> str | None:
+    return next(filter(is_raft_type, (each.__name__ for each in cls.__mro__)), None)
+
+
+def is_raft_type(name: object) -> bool:
+    return str(name).removesuffix("Reply") in RAFT_MESSAGES
 
 
 def equate_with_value(name: object) -> None:

@@ -2,38 +2,18 @@
 
 import inspect
 import os
-import random
 import re
 import subprocess
 import sys
-import traceback
 
-from host.advice import advise_on_version
 from host.programs import load_class
 
-from .plan import Plan
-from .scenario import Scenario
-from .simulator import BrokenRule, Event, Simulator
+from .attempt import attempt
+from .find_failure import find_failure
+from .simulator import BrokenRule, Event
 from .story import describe, tell
 
 SHRINKING_EVENTS_MAX = 200_000
-USE_SYSTEM = "Nodes get timers and files from `system`, so that the tests can fake them."
-
-
-def attempt(name: str, events_max: int = 200_000) -> tuple[list[Event], BrokenRule | None]:
-    """`name` is a seed, and maybe a variant of its plan, as in "7" or "7.12"."""
-    sim = Simulator(name, events_max)
-    random.seed(name)
-    try:
-        Scenario(sim, Plan(*map(int, name.split(".")))).play()
-    except BrokenRule as failure:
-        return sim.events, failure
-    except Exception as error:  # noqa: BLE001 - any exception gets its story
-        is_real_call = isinstance(error, OSError) or "event loop" in str(error)
-        advice = USE_SYSTEM if is_real_call else advise_on_version(error) or ""
-        how = "".join([*traceback.format_exception(error, limit=-2), advice]).strip()
-        return sim.events, BrokenRule("No code raises an exception.", how, sim.events[-1:])
-    return sim.events, None
 
 
 def shrink(seed: str, events: list[Event], failure: BrokenRule) -> tuple[str, str]:
@@ -72,16 +52,17 @@ load_class("store", "Store")
 first_state = list_module_state()
 os.chdir("tests")  # A node that bypasses `system` must not reach the real data/.
 
-for name in [seed] if seed else map(str, range(1, int(seeds) + 1)):
-    events, failure = attempt(name)
-    if seed:
-        print(*map(describe, events), "", sep="\n")
-    if failure:
-        shared = ", ".join(sorted(each for each, _ in list_module_state() - first_state))
-        shortest, story = (seed, tell(failure, events)) if seed else shrink(name, events, failure)
-        if shared:
-            story += f"\n\nAll nodes share these module variables: {shared}"
-            story += "\nThat may be the whole cause. Move them into `self`."
-        print(f"{story}\n\nRepeat this run: SEED={shortest} python3 -m tests")
-        sys.exit(1)
+if seed:
+    events, failure = attempt(seed)
+    print(*map(describe, events), "", sep="\n")
+else:
+    name, events, failure = find_failure(int(seeds))
+if failure:
+    shared = ", ".join(sorted(each for each, _ in list_module_state() - first_state))
+    shortest, story = (seed, tell(failure, events)) if seed else shrink(name, events, failure)
+    if shared:
+        story += f"\n\nAll nodes share these module variables: {shared}"
+        story += "\nThat may be the whole cause. Move them into `self`."
+    print(f"{story}\n\nRepeat this run: SEED={shortest} python3 -m tests")
+    sys.exit(1)
 print(f"No rule was broken. Runs: {1 if seed else seeds}.")

@@ -2,6 +2,7 @@
 
 import pickle
 from collections.abc import Callable
+from functools import lru_cache
 
 from host.machine import Machine
 from host.replica import Replica
@@ -12,6 +13,8 @@ from .raft_rules import RaftRules
 from .simulator import Simulator
 
 NAMES = {"store": "a store message", "command": "a command", "answer": "an answer"}
+# The tests never change a message, so equal packets can share one copy. A node gets its own.
+peek = lru_cache(pickle.loads)
 
 
 class FakeCluster:
@@ -52,7 +55,7 @@ class FakeCluster:
 
     def send(self, sender: str, to: str, packet: bytes) -> None:
         sim = self.sim
-        channel, _, message = pickle.loads(packet)
+        channel, _, message = peek(packet)
         name = NAMES.get(channel, type(message).__name__)
         sending = sim.log(sender, f"sends {name} to {to}", message)
         if channel == "raft":

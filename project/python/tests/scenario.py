@@ -42,11 +42,12 @@ class Scenario:
 
     def ask(self, client: str, command: Command) -> None:
         """Like host/client.py, sends a command to all nodes until one of them answers."""
+        packet = pickle.dumps(("command", client, command))
 
         def attempt() -> None:
             if command.id in self.history.open:
                 for to in self.cluster.nodes:
-                    self.cluster.send(client, to, pickle.dumps(("command", client, command)))
+                    self.cluster.send(client, to, packet)
                 self.sim.after(200, attempt)
 
         self.history.on_ask(client, command)

@@ -11,14 +11,20 @@ export function decode(bytes: Buffer): unknown {
   return deserialize(bytes);
 }
 
-/** Replaces each instance of a class with its `toJSON()` or its fields, as the simulator did. */
-function toPlainData(value: unknown): unknown {
+/** Copies a value. As in the simulator, an instance becomes its `toJSON()` or its fields. */
+export function toPlainData(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return Array.from(value, toPlainData);
   if (value instanceof Set) return new Set(Array.from(value, toPlainData));
   if (value instanceof Map) {
-    return new Map(Array.from(value, ([key, part]) => [toPlainData(key), toPlainData(part)]));
+    return new Map(
+      Array.from(value, ([key, part]) => [toPlainData(key), toPlainData(part)]),
+    );
   }
-  if ("toJSON" in value && typeof value.toJSON === "function") return toPlainData(value.toJSON());
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, toPlainData(part)]));
+  if ("toJSON" in value && typeof value.toJSON === "function") {
+    return toPlainData(value.toJSON());
+  }
+  const fields: Record<string, unknown> = { ...value };
+  for (const key in fields) fields[key] = toPlainData(fields[key]);
+  return fields;
 }

@@ -1,6 +1,6 @@
 /** What `context.save` stood for: a file, and fsync. */
 import { Buffer } from "node:buffer";
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
 import { decode, encode } from "./bytes.ts";
 import type { System } from "./system.ts";
@@ -23,7 +23,9 @@ export class Disk {
     this.#system = system;
     this.#path = `data/${system.id}`;
     const bytes = system.files.read(this.#path);
-    this.#values = bytes === undefined ? new Map() : parseFile(this.#path, bytes);
+    this.#values = bytes === undefined
+      ? new Map()
+      : parseFile(this.#path, bytes);
   }
 
   load(key: string): unknown {
@@ -67,13 +69,15 @@ export class Disk {
 }
 
 function createHeader(content: Buffer): Buffer {
-  return Buffer.concat([MARK, createHash("sha256").update(content).digest()]);
+  return Buffer.concat([MARK, hash("sha256", content, "buffer")]);
 }
 
 /** Disks do flip bits. Without the checksum, a node would serve the wrong value and never know. */
 function parseFile(path: string, bytes: Buffer): Map<string, Buffer> {
   const content = bytes.subarray(HEADER_BYTES);
-  if (createHeader(content).equals(bytes.subarray(0, HEADER_BYTES))) return deserialize(content);
+  if (createHeader(content).equals(bytes.subarray(0, HEADER_BYTES))) {
+    return deserialize(content);
+  }
   try {
     return deserialize(bytes); // Truthlab 1.6 wrote no header. With one, this throws.
   } catch {

@@ -1,6 +1,6 @@
 /** Your real host, store and Raft, several times in one process, and the network between them. */
 import type { Buffer } from "node:buffer";
-import { decode } from "../host/bytes.ts";
+import { toPlainData } from "../host/bytes.ts";
 import { Machine, type Packet } from "../host/machine.ts";
 import { Replica } from "../host/replica.ts";
 import { createFakeSystem } from "./fake_system.ts";
@@ -8,12 +8,19 @@ import type { Plan } from "./plan.ts";
 import { RaftRules } from "./raft_rules.ts";
 import type { Simulator } from "./simulator.ts";
 
-const NAMES = { store: "a store message", command: "a command", answer: "an answer" };
+const NAMES = {
+  store: "a store message",
+  command: "a command",
+  answer: "an answer",
+};
 
 export class FakeCluster {
   readonly nodes: string[];
   /** Each node's files, by path. The first `synced` bytes have reached the disk. */
-  readonly folders: Record<string, Map<string, { bytes: Buffer; synced: number }>> = {};
+  readonly folders: Record<
+    string,
+    Map<string, { bytes: Buffer; synced: number }>
+  > = {};
   /** The nodes that are up. Each start creates a new entry. */
   readonly running = new Map<string, { replica?: Replica }>();
   onAnswer = (_from: string, _answer: unknown): void => {};
@@ -32,10 +39,16 @@ export class FakeCluster {
   }
 
   /** The node loses its memory, and some of the bytes that it wrote since its last fsync. */
-  crash(id: string, moment = "", downMs = this.sim.pick(this.plan.downMs)): void {
+  crash(
+    id: string,
+    moment = "",
+    downMs = this.sim.pick(this.plan.downMs),
+  ): void {
     if (!this.running.delete(id)) return;
     for (const file of this.folders[id].values()) {
-      file.synced += Math.floor(this.sim.random() * (file.bytes.length - file.synced + 1));
+      file.synced += Math.floor(
+        this.sim.random() * (file.bytes.length - file.synced + 1),
+      );
       file.bytes = file.bytes.subarray(0, file.synced);
     }
     this.sim.after(downMs, () => this.#start(id));
@@ -43,15 +56,25 @@ export class FakeCluster {
   }
 
   /** Cuts the links between two groups of nodes, and mends all others. */
-  cut(some: string[], others = this.nodes.filter((id) => !some.includes(id))): void {
-    this.#cutLinks = some.flatMap((one) => others.flatMap((other) => [one + other, other + one]));
-    this.sim.log("network", some.length > 0 ? `now separates ${some} from ${others}` : "heals");
+  cut(
+    some: string[],
+    others = this.nodes.filter((id) => !some.includes(id)),
+  ): void {
+    this.#cutLinks = some.flatMap((one) =>
+      others.flatMap((other) => [one + other, other + one])
+    );
+    this.sim.log(
+      "network",
+      some.length > 0 ? `now separates ${some} from ${others}` : "heals",
+    );
   }
 
-  send(from: string, to: string, bytes: Buffer): void {
+  send(from: string, to: string, packet: Packet): void {
     const { sim } = this;
-    const [channel, , message] = decode(bytes) as Packet;
-    const name = channel === "raft" ? Object(message).type ?? "a message" : NAMES[channel];
+    const [channel, , message] = packet;
+    const name = channel === "raft"
+      ? Object(message).type ?? "a message"
+      : NAMES[channel];
     const sending = sim.log(from, `sends ${name} to ${to}`, message);
     if (channel === "raft") this.#rules.onSend(from, to, message);
     const deliver = (): void => {
@@ -63,11 +86,13 @@ export class FakeCluster {
       if (isCut || replica === undefined) return;
       sim.cause = sim.log(to, `gets ${name} from ${from}`, message);
       if (channel === "raft") this.#rules.onArrival(to, message);
-      replica.receive(decode(bytes) as Packet);
+      replica.receive(toPlainData(packet) as Packet); // The node may change its copy.
     };
     if (this.happens("loss")) return;
     do {
-      const delayMsMax = this.happens("delay") ? sim.pick([100, 100, 300, 2000]) : 10;
+      const delayMsMax = this.happens("delay")
+        ? sim.pick([100, 100, 300, 2000])
+        : 10;
       sim.after(1 + sim.random() * delayMsMax, deliver, sending);
     } while (this.happens("duplicate"));
   }
@@ -79,6 +104,9 @@ export class FakeCluster {
     this.folders[id] ??= new Map();
     this.sim.log(id, "starts");
     const machine = new Machine(createFakeSystem(id, this, isUp));
-    node.replica = new Replica(machine, (...entry) => isUp() && this.#rules.onApply(id, ...entry));
+    node.replica = new Replica(
+      machine,
+      (...entry) => isUp() && this.#rules.onApply(id, ...entry),
+    );
   }
 }
