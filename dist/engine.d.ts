@@ -2143,8 +2143,8 @@ interface SuiteOptions {
 	readonly workMax?: number;
 	/** Called with each check's result as soon as it is known. */
 	readonly onCheck?: (result: CheckResult) => void;
-	/** Called before each plan, with whether a check has failed so far. */
-	readonly onPlan?: (hasFailed: boolean) => void;
+	/** Called before each plan. */
+	readonly onPlan?: () => void;
 	/** If set, repeats only a few runs of each plan, to confirm an earlier result. */
 	readonly sample?: Sample;
 	/** Factor for the budgets of swarms. Default: 1. */

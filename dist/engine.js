@@ -7378,77 +7378,6 @@ function listFunctions(monitor) {
   return functions;
 }
 
-// engine/schedulers/search/monitor_states.ts
-var FAILED = -1;
-var MonitorStates = class {
-  batches;
-  #monitors;
-  #observedKinds;
-  #combinedStates = [];
-  #byKey = /* @__PURE__ */ new Map();
-  #canonicalIds = /* @__PURE__ */ new Map();
-  /**
-   * @param hasOrder True: the order in which a monitor filled a Map or Set is part of its state.
-   */
-  constructor(monitors, hasOrder) {
-    this.#monitors = monitors.map((monitor) => new MonitorStore(monitor, hasOrder));
-    this.#observedKinds = monitors.map(kindsOfMonitor);
-    this.batches = new BatchStore(selectKinds(...monitors));
-    this.#intern(monitors.map(() => 0));
-  }
-  /** Returns for each monitor whether it has seen its situation. */
-  listJudged() {
-    return this.#monitors.map(({ hasJudged }) => hasJudged);
-  }
-  /** Passes one of the `batches` to all monitors that have not failed. */
-  observe(id, batch) {
-    return this.#combinedStates[id].steps.get(batch.id) ?? this.#addStep(id, batch);
-  }
-  #addStep(id, batch) {
-    const { states, steps } = this.#combinedStates[id];
-    const violations = [];
-    const next = states.map((state, monitor) => {
-      if (state === FAILED) return FAILED;
-      const selection = this.batches.select(batch, this.#observedKinds[monitor]);
-      if (selection.seen.length === 0) return state;
-      const result = this.#monitors[monitor].observe(state, selection);
-      if (typeof result === "number") return result;
-      violations.push({ monitor, violation: result });
-      return FAILED;
-    });
-    const isSame3 = next.every((state, monitor) => state === states[monitor]);
-    const step = { next: isSame3 ? id : this.#intern(next), violations };
-    steps.set(batch.id, step);
-    return step;
-  }
-  /**
-   * Returns a number for the combined state that results from renaming the nodes. Two results get
-   * the same number exactly if they are equal.
-   */
-  rename(id, permutation) {
-    return this.#combinedStates[id].renamed[permutation.index] ?? this.#addRenamed(id, permutation);
-  }
-  #addRenamed(id, permutation) {
-    const { states, renamed } = this.#combinedStates[id];
-    const key = states.map(
-      (state, monitor) => state === FAILED ? FAILED : this.#monitors[monitor].rename(state, permutation)
-    ).join();
-    const canonical = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
-    this.#canonicalIds.set(key, canonical);
-    renamed[permutation.index] = canonical;
-    return canonical;
-  }
-  #intern(states) {
-    const key = states.join();
-    const known = this.#byKey.get(key);
-    if (known !== void 0) return known;
-    const id = this.#combinedStates.length;
-    this.#combinedStates.push({ states, steps: /* @__PURE__ */ new Map(), renamed: [] });
-    this.#byKey.set(key, id);
-    return id;
-  }
-};
-
 // engine/schedulers/search/row_edit.ts
 var NONE = -1;
 var BOUND_OFFSET = {
@@ -7512,6 +7441,80 @@ var RowWriter = class {
       words[this.#boundsOffset + spent[index]] += spent[index] === BOUND_OFFSET.commands ? 1 : -1;
     }
     return length;
+  }
+};
+
+// engine/schedulers/search/monitor_states.ts
+var FAILED = -1;
+var MonitorStates = class {
+  batches;
+  #monitors;
+  #observedKinds;
+  #combinedStates = [];
+  #byKey = /* @__PURE__ */ new Map();
+  #canonicalIds = /* @__PURE__ */ new Map();
+  /**
+   * @param hasOrder True: the order in which a monitor filled a Map or Set is part of its state.
+   */
+  constructor(monitors, hasOrder) {
+    this.#monitors = monitors.map((monitor) => new MonitorStore(monitor, hasOrder));
+    this.#observedKinds = monitors.map(kindsOfMonitor);
+    this.batches = new BatchStore(selectKinds(...monitors));
+    this.#intern(monitors.map(() => 0));
+  }
+  /** Returns for each monitor whether it has seen its situation. */
+  listJudged() {
+    return this.#monitors.map(({ hasJudged }) => hasJudged);
+  }
+  /** Passes one of the `batches` to all monitors that have not failed. */
+  observe(id, batch) {
+    return this.#combinedStates[id].steps.get(batch.id) ?? this.#addStep(id, batch);
+  }
+  #addStep(id, batch) {
+    const { states, steps } = this.#combinedStates[id];
+    const violations = [];
+    const next = states.map((state, monitor) => {
+      if (state === FAILED) return FAILED;
+      const selection = this.batches.select(batch, this.#observedKinds[monitor]);
+      if (selection.seen.length === 0) return state;
+      const result = this.#monitors[monitor].observe(state, selection);
+      if (typeof result === "number") return result;
+      violations.push({ monitor, violation: result });
+      return FAILED;
+    });
+    const isSame3 = next.every((state, monitor) => state === states[monitor]);
+    const nextId = isSame3 ? id : this.#intern(next);
+    const low = lowTerm(TERM.monitors, nextId) - lowTerm(TERM.monitors, id) | 0;
+    const high = highTerm(TERM.monitors, nextId) - highTerm(TERM.monitors, id) | 0;
+    const step = { next: nextId, low, high, violations };
+    steps.set(batch.id, step);
+    return step;
+  }
+  /**
+   * Returns a number for the combined state that results from renaming the nodes. Two results get
+   * the same number exactly if they are equal.
+   */
+  rename(id, permutation) {
+    return this.#combinedStates[id].renamed[permutation.index] ?? this.#addRenamed(id, permutation);
+  }
+  #addRenamed(id, permutation) {
+    const { states, renamed } = this.#combinedStates[id];
+    const key = states.map(
+      (state, monitor) => state === FAILED ? FAILED : this.#monitors[monitor].rename(state, permutation)
+    ).join();
+    const canonical = this.#canonicalIds.get(key) ?? this.#canonicalIds.size;
+    this.#canonicalIds.set(key, canonical);
+    renamed[permutation.index] = canonical;
+    return canonical;
+  }
+  #intern(states) {
+    const key = states.join();
+    const known = this.#byKey.get(key);
+    if (known !== void 0) return known;
+    const id = this.#combinedStates.length;
+    this.#combinedStates.push({ states, steps: /* @__PURE__ */ new Map(), renamed: [] });
+    this.#byKey.set(key, id);
+    return id;
   }
 };
 
@@ -7698,7 +7701,6 @@ var Space = class {
   #options;
   #moves;
   #monitors;
-  #hasMonitors;
   #permutations;
   #symmetricNodes;
   /** Offsets of the sections of a row. */
@@ -7727,7 +7729,6 @@ var Space = class {
     this.#monitors = new MonitorStates(monitors, options.hasMonitorOrder ?? false);
     const { batches } = this.#monitors;
     this.#moves = new MoveStore({ locals: this.locals, messages: this.messages, batches }, options);
-    this.#hasMonitors = monitors.length > 0;
     this.#renamedLocals = new Int32Array(nodes.length);
     const { symmetricNodes = [], symmetry } = options;
     this.#symmetricNodes = symmetricNodes.map((id) => nodes.indexOf(id));
@@ -7799,9 +7800,14 @@ var Space = class {
   }
   /**
    * Returns the canonical form of a state: the smallest of its permutations under node symmetry.
+   * It is the first `length` words of a buffer that is reused.
    */
   canonicalForm(row, length) {
-    if (this.#symmetricNodes.length < 2) return row.subarray(0, length);
+    if (this.#symmetricNodes.length < 2) return row;
+    if (length > this.#scratch.length) {
+      this.#canonicalRow = new Int32Array(2 * length);
+      this.#scratch = new Int32Array(2 * length);
+    }
     if (this.#options.symmetry === "sorted") {
       return this.#renameNodes(row, length, this.#sortingPermutation(row), this.#canonicalRow);
     }
@@ -7809,9 +7815,9 @@ var Space = class {
     for (let index = 1; index < this.#permutations.length; index++) {
       if (!this.#mayBeSmaller(row, this.#permutations[index], best)) continue;
       const other = this.#renameNodes(row, length, this.#permutations[index], this.#scratch);
-      if (!isSmaller(other, best)) continue;
-      best = other;
-      [this.#canonicalRow, this.#scratch] = [this.#scratch, this.#canonicalRow];
+      if (!isSmaller(other, best, length)) continue;
+      this.#scratch = best;
+      this.#canonicalRow = best = other;
     }
     return best;
   }
@@ -7844,10 +7850,11 @@ var Space = class {
   }
   #reportDuplicates() {
     const row = this.#row;
+    const unobserved = { next: row[this.#monitorsOffset], low: 0, high: 0, violations: [] };
     for (let at = this.#messagesOffset; at < row.length; at++) {
       if (at > this.#messagesOffset && row[at] === row[at - 1]) continue;
       const action = encodeAction(STEP_KIND.duplicate, row[at]);
-      this.#offer(action, this.#moves.duplicate(row[at]), row[this.#monitorsOffset]);
+      this.#offer(action, this.#moves.duplicate(row[at]), unobserved);
     }
   }
   /** Sorts the messages by receiver: see `#firstMessages`. */
@@ -7920,10 +7927,10 @@ var Space = class {
       this.#report(move, this.#canSkip(move, failure?.edit.to ?? local.id) ? monitors : NONE);
     }
   }
-  /** Passes a step to the monitors, if there are any. */
+  /** Passes a step to the monitors. */
   #observe(move) {
     const before = this.#row[this.#monitorsOffset];
-    if (move.monitorsBefore !== before && this.#hasMonitors) {
+    if (move.monitorsBefore !== before) {
       move.monitorStep = this.#monitors.observe(before, move.batch);
       move.monitorsBefore = before;
     }
@@ -7935,9 +7942,8 @@ var Space = class {
    */
   #report(move, dominatingMonitors) {
     const step = this.#observe(move);
-    const monitors = step === void 0 ? this.#row[this.#monitorsOffset] : step.next;
-    if (step !== void 0 && step.violations.length > 0) this.#reportViolations(move.action, step);
-    if (monitors !== dominatingMonitors) this.#offer(move.action, move.edit, monitors);
+    if (step.violations.length > 0) this.#reportViolations(move.action, step);
+    if (step.next !== dominatingMonitors) this.#offer(move.action, move.edit, step);
   }
   #reportViolations(action, { violations }) {
     for (const { monitor, violation } of violations) {
@@ -7945,18 +7951,14 @@ var Space = class {
     }
   }
   /** Passes the state after a step to the receiver, if it wants that state. */
-  #offer(action, edit, monitors) {
+  #offer(action, edit, step) {
     if (edit.sent.length > 0 && this.#options.keepsMessages) edit = this.#withoutResent(edit);
-    let { low, high } = edit;
-    const before = this.#row[this.#monitorsOffset];
-    if (monitors !== before) {
-      low = low + (lowTerm(TERM.monitors, monitors) - lowTerm(TERM.monitors, before) | 0) | 0;
-      high = high + (highTerm(TERM.monitors, monitors) - highTerm(TERM.monitors, before) | 0) | 0;
-    }
+    const low = edit.low + step.low | 0;
+    const high = edit.high + step.high | 0;
     if (this.#successors.wants?.(action, low, high) === false) return;
     const length = this.#writer.write(this.#row, edit);
     const { words } = this.#writer;
-    words[this.#monitorsOffset] = monitors;
+    words[this.#monitorsOffset] = step.next;
     this.#successors.state(action, words, length);
   }
   /** Leaves out the messages that are already in flight. */
@@ -7996,8 +7998,7 @@ var Space = class {
     return sorting;
   }
   #sortingPermutations = /* @__PURE__ */ new Map();
-  #renameNodes(row, length, permutation, into) {
-    const target = into.length < length ? new Int32Array(2 * length) : into;
+  #renameNodes(row, length, permutation, target) {
     for (let node = 0; node < this.#monitorsOffset; node++) {
       const local = this.locals.get(row[node]);
       target[permutation.places[node]] = this.locals.rename(local, permutation);
@@ -8013,15 +8014,15 @@ var Space = class {
       for (; to > this.#messagesOffset && target[to - 1] > id; to--) target[to] = target[to - 1];
       target[to] = id;
     }
-    return target.subarray(0, length);
+    return target;
   }
 };
 var UNLIMITED = 2147483647;
 function boundToWord(bound) {
   return bound === Infinity ? UNLIMITED : bound;
 }
-function isSmaller(one, other) {
-  for (let index = 0; index < one.length; index++) {
+function isSmaller(one, other, length) {
+  for (let index = 0; index < length; index++) {
     if (one[index] !== other[index]) return one[index] < other[index];
   }
   return false;
@@ -8161,67 +8162,89 @@ function toScheduleAction(space, code, { scenario: { nodes }, commands }) {
 
 // engine/schedulers/search/row_queue.ts
 var BLOCK_WORDS = 1 << 13;
-var HEADER_WORDS = 2;
+var HEADER_WORDS = 3;
+var END_OF_BLOCK = -1;
 var RowQueue = class {
   size = 0;
   /** Maximum memory used so far, in bytes. */
   bytes = 0;
+  /** Digest of the row that `pop` has returned last. */
+  low = 0;
+  high = 0;
   #spareBlocks = [];
+  /** The blocks after the first one, oldest first. */
+  #laterBlocks = [];
   #first = this.#takeBlock(0);
   #last = this.#first;
+  /** Positions of the oldest row in the first block, and of the free space in the last one. */
+  #head = 0;
+  #tail = 0;
   /** For each row length, an array that `pop` reuses. */
   #reusedRows = [];
-  push(index, row, length) {
-    if (this.#last.tail + HEADER_WORDS + length > this.#last.words.length) {
-      this.#last = this.#last.next = this.#takeBlock(HEADER_WORDS + length);
-    }
-    const { words, tail } = this.#last;
+  push(row, length, digest3) {
+    if (this.#tail + HEADER_WORDS + length >= this.#last.length) this.#addBlock(length);
+    const words = this.#last;
+    const tail = this.#tail;
     words[tail] = length;
-    words[tail + 1] = index;
+    words[tail + 1] = digest3[0];
+    words[tail + 2] = digest3[1];
     for (let at = 0; at < length; at++) words[tail + HEADER_WORDS + at] = row[at];
-    this.#last.tail += HEADER_WORDS + length;
+    this.#tail += HEADER_WORDS + length;
     this.size++;
   }
   /** Returns the oldest row, as a copy that is valid until the next call. */
   pop() {
-    if (this.#first.head === this.#first.tail) {
-      this.#spareBlocks.push(this.#first);
-      this.#first = this.#first.next;
-    }
-    const { words, head } = this.#first;
+    if (this.#first[this.#head] === END_OF_BLOCK) this.#dropBlock();
+    const words = this.#first;
+    const head = this.#head;
     const length = words[head];
+    this.low = words[head + 1];
+    this.high = words[head + 2];
     const row = this.#reusedRows[length] ??= new Int32Array(length);
     for (let at = 0; at < length; at++) row[at] = words[head + HEADER_WORDS + at];
-    this.#first.head += HEADER_WORDS + length;
+    this.#head += HEADER_WORDS + length;
     this.size--;
-    return { index: words[head + 1], row };
+    return row;
+  }
+  #addBlock(length) {
+    this.#last[this.#tail] = END_OF_BLOCK;
+    this.#last = this.#takeBlock(HEADER_WORDS + length + 1);
+    this.#laterBlocks.push(this.#last);
+    this.#tail = 0;
+  }
+  #dropBlock() {
+    this.#spareBlocks.push(this.#first);
+    this.#first = this.#laterBlocks.shift();
+    this.#head = 0;
   }
   #takeBlock(wordsMin) {
-    let words = wordsMin <= BLOCK_WORDS ? this.#spareBlocks.pop()?.words : void 0;
-    if (words === void 0) {
-      words = new Int32Array(Math.max(BLOCK_WORDS, wordsMin));
-      this.bytes += words.byteLength;
-    }
-    return { words, head: 0, tail: 0, next: void 0 };
+    const spare = wordsMin <= BLOCK_WORDS ? this.#spareBlocks.pop() : void 0;
+    if (spare !== void 0) return spare;
+    const words = new Int32Array(Math.max(BLOCK_WORDS, wordsMin));
+    this.bytes += words.byteLength;
+    return words;
   }
 };
 
 // engine/schedulers/search/state_table.ts
-var LOAD_FACTOR_MAX = 0.6;
-var CAPACITY_MIN2 = 1 << 10;
-var SLOT_WORDS = 3;
+var LOAD_FACTOR_MAX = 0.5;
+var SLOTS_MIN = 1 << 10;
+var RECORD_WORDS = 4;
 var StateTable = class {
-  #capacity = CAPACITY_MIN2;
-  #slots = new Int32Array(SLOT_WORDS * CAPACITY_MIN2);
-  #parents = new Int32Array(CAPACITY_MIN2);
-  #actions = new Int32Array(CAPACITY_MIN2);
+  /**
+   * An open-addressing table, with small slots so that it fits into the processor's cache. A slot's
+   * low bits have the index of a state plus one, or 0 if it is empty. The other bits are copied from
+   * the digest, so a lookup rarely reads the record of another state.
+   */
+  #slots = new Int32Array(SLOTS_MIN);
+  #records = new Int32Array(RECORD_WORDS * LOAD_FACTOR_MAX * SLOTS_MIN);
   #count = 0;
   get size() {
     return this.#count;
   }
   /** Current size of the table in bytes. */
   get bytes() {
-    return this.#slots.byteLength + this.#parents.byteLength + this.#actions.byteLength;
+    return this.#slots.byteLength + this.#records.byteLength;
   }
   /**
    * Adds a state by its digest: two signed 32-bit integers.
@@ -8230,53 +8253,48 @@ var StateTable = class {
    */
   add(low, high, parent, action) {
     const slots = this.#slots;
-    const at = findSlot(slots, this.#capacity, low, high);
-    if (slots[at + 2] !== 0) return -slots[at + 2];
+    const records = this.#records;
+    const mask = slots.length - 1;
+    let slot = low & mask;
+    for (; slots[slot] !== 0; slot = slot + 1 & mask) {
+      if (((slots[slot] ^ low) & ~mask) !== 0) continue;
+      const known = (slots[slot] & mask) - 1;
+      const at2 = RECORD_WORDS * known;
+      if (records[at2] === low && records[at2 + 1] === high) return -(known + 1);
+    }
     const index = this.#count++;
-    if (index === this.#parents.length) this.#growStates();
-    slots[at] = low;
-    slots[at + 1] = high;
-    slots[at + 2] = index + 1;
-    this.#parents[index] = parent;
-    this.#actions[index] = action;
-    if (this.#count > this.#capacity * LOAD_FACTOR_MAX) this.#growSlots();
+    const at = RECORD_WORDS * index;
+    slots[slot] = low & ~mask | index + 1;
+    records[at] = low;
+    records[at + 1] = high;
+    records[at + 2] = parent;
+    records[at + 3] = action;
+    if (at + RECORD_WORDS === records.length) this.#grow();
     return index;
   }
   /** Returns the actions that lead from the first state to this one. */
   pathTo(index) {
+    const records = this.#records;
     const path = [];
-    for (let at = index; this.#parents[at] >= 0; at = this.#parents[at]) {
-      path.push(this.#actions[at]);
+    for (let at = RECORD_WORDS * index; records[at + 2] >= 0; at = RECORD_WORDS * records[at + 2]) {
+      path.push(records[at + 3]);
     }
     return path.reverse();
   }
-  #growStates() {
-    const size = Math.ceil(this.#parents.length * 1.5);
-    this.#parents = copyToLarger(this.#parents, size);
-    this.#actions = copyToLarger(this.#actions, size);
-  }
-  #growSlots() {
-    const old = this.#slots;
-    const capacity = this.#capacity *= 2;
-    const slots = this.#slots = new Int32Array(SLOT_WORDS * capacity);
-    for (let from = 0; from < old.length; from += SLOT_WORDS) {
-      if (old[from + 2] === 0) continue;
-      const to = findSlot(slots, capacity, old[from], old[from + 1]);
-      for (let word = 0; word < SLOT_WORDS; word++) slots[to + word] = old[from + word];
+  #grow() {
+    const records = new Int32Array(2 * this.#records.length);
+    records.set(this.#records);
+    this.#records = records;
+    const slots = this.#slots = new Int32Array(2 * this.#slots.length);
+    const mask = slots.length - 1;
+    for (let index = 0; index < this.#count; index++) {
+      const low = records[RECORD_WORDS * index];
+      let slot = low & mask;
+      while (slots[slot] !== 0) slot = slot + 1 & mask;
+      slots[slot] = low & ~mask | index + 1;
     }
   }
 };
-function findSlot(slots, capacity, low, high) {
-  for (let slot = low & capacity - 1; ; slot = slot + 1 & capacity - 1) {
-    const at = SLOT_WORDS * slot;
-    if (slots[at + 2] === 0 || slots[at] === low && slots[at + 1] === high) return at;
-  }
-}
-function copyToLarger(words, length) {
-  const larger = new Int32Array(length);
-  larger.set(words);
-  return larger;
-}
 
 // engine/schedulers/search/search.ts
 function search(space, start, options) {
@@ -8306,12 +8324,10 @@ var BreadthFirstSearch = class {
    */
   #recent;
   #isSymmetric;
-  /** Rows that are not expanded yet, and their digests. The first row's digest is 0. */
+  /** Rows that are not expanded yet, in the order of the table. The first row's digest is 0. */
   #frontier = new RowQueue();
-  #frontierDigests = new RowQueue();
-  /** Index and digest of the state that is being expanded. */
+  /** Index of the state that is being expanded. */
   #parent = -1;
-  #parentDigest = new Int32Array(2);
   /** Digest of the row that `wants` has just accepted. */
   #digest = new Int32Array(2);
   run(start) {
@@ -8324,10 +8340,9 @@ var BreadthFirstSearch = class {
         this.isCutShort = true;
         break;
       }
-      for (let left = frontier.size; left > 0 && !this.isDone; left--) this.#expandNext();
+      this.#expandLevel();
       if (frontier.size > 0) this.depth++;
     }
-    const bytes = this.table.bytes + frontier.bytes + this.#frontierDigests.bytes;
     return {
       states: this.states,
       distinctStates: this.table.size,
@@ -8335,21 +8350,21 @@ var BreadthFirstSearch = class {
       isFinished: !this.isCutShort && !this.isDone,
       found: this.found,
       exception: this.exceptionPath,
-      bytesPerState: Math.ceil(bytes / this.table.size)
+      bytesPerState: Math.ceil((this.table.bytes + frontier.bytes) / this.table.size)
     };
   }
-  #expandNext() {
-    const { index, row } = this.#frontier.pop();
-    this.#parent = index;
-    this.#parentDigest = this.#frontierDigests.pop().row;
-    this.space.expand(row, this, this.options.skipsDominated);
+  #expandLevel() {
+    for (let left = this.#frontier.size; left > 0 && !this.isDone; left--) {
+      this.#parent++;
+      this.space.expand(this.#frontier.pop(), this, this.options.skipsDominated);
+    }
   }
   /** Returns true if a row may be a new state. Without symmetry, also adds it to the table. */
   wants(action, lowChange, highChange) {
     this.states++;
     if (lowChange === 0 && highChange === 0) return false;
-    const low = this.#digest[0] = this.#parentDigest[0] + lowChange | 0;
-    const high = this.#digest[1] = this.#parentDigest[1] + highChange | 0;
+    const low = this.#digest[0] = this.#frontier.low + lowChange | 0;
+    const high = this.#digest[1] = this.#frontier.high + highChange | 0;
     if (!this.#isSymmetric) return this.table.add(low, high, this.#parent, action) >= 0;
     const recent = this.#recent;
     const slot = 2 * (low & RECENT_ROWS - 1);
@@ -8360,13 +8375,10 @@ var BreadthFirstSearch = class {
   }
   state(action, words, length) {
     if (this.#isSymmetric) {
-      const canonical = this.space.canonicalForm(words, length);
-      computeDigest(canonical, canonical.length);
+      computeDigest(this.space.canonicalForm(words, length), length);
       if (this.table.add(digest2[0], digest2[1], this.#parent, action) < 0) return;
     }
-    const index = this.table.size - 1;
-    this.#frontier.push(index, words, length);
-    this.#frontierDigests.push(index, this.#digest, 2);
+    this.#frontier.push(words, length, this.#digest);
   }
   violation(action, monitor, violation) {
     const actions = [...this.table.pathTo(this.#parent), action];
@@ -14532,7 +14544,7 @@ var SuiteRun = class {
   #runPlan(plan) {
     const checks = listChecksOf(this.#checks, plan).filter((check2) => this.#needsRuns(check2));
     if (checks.length === 0) return true;
-    this.#options.onPlan?.(this.#hasFailed());
+    this.#options.onPlan?.();
     try {
       const result = this.#collectResult(plan, checks);
       this.#reportPlanResult(plan, result);
