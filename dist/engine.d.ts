@@ -1375,6 +1375,8 @@ export interface PendingEvent {
 	readonly name: string;
 	/** Payload of a message, or a command. For `heal`, the links to heal. */
 	payload: Data;
+	/** Result of `digestOf`, once it is known. */
+	digest: number | undefined;
 	/** The step that caused the event; 0 if it was the start of the nodes. */
 	readonly causeStep: number;
 	/** True if the event has happened, or was canceled, replaced or lost. */

@@ -86,6 +86,11 @@ function digest(value) {
   return hashText(encode(value));
 }
 
+// engine/world/pending_event.ts
+function digestOf(message) {
+  return message.digest ??= digest(message.payload);
+}
+
 // engine/counterexamples/replay.ts
 function replay(world, schedule) {
   for (const action of schedule) {
@@ -173,11 +178,6 @@ function findMessage(world, name) {
   }
   for (const message of messages.values()) if (digestOf(message) === name.digest) return message;
   return messageWithOrdinal;
-}
-var digests = /* @__PURE__ */ new WeakMap();
-function digestOf(message) {
-  if (!digests.has(message)) digests.set(message, digest(message.payload));
-  return digests.get(message);
 }
 function nodeIndexes(world, ids) {
   return ids.map((id) => world.indexOf(id)).filter((index) => index >= 0);
@@ -1796,7 +1796,7 @@ var World = class {
       from: this.nodes[message.from],
       to: this.nodes[message.node],
       ordinal: message.ordinal,
-      digest: digest(message.payload)
+      digest: digestOf(message)
     };
   }
   // ---- Internals ------------------------------------------------------------------------------
@@ -1996,6 +1996,7 @@ var World = class {
       delayMs: details.delayMs ?? 0,
       name: details.name ?? "",
       payload: details.payload,
+      digest: void 0,
       causeStep: details.causeStep ?? this.step,
       isGone: false,
       isQueued: false

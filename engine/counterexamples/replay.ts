@@ -1,5 +1,5 @@
 import type { Action, MessageName, Schedule } from "../types.ts";
-import { digest } from "../world/encode.ts";
+import { digestOf } from "../world/pending_event.ts";
 import type { PendingEvent, World } from "../world/world.ts";
 
 /**
@@ -124,14 +124,6 @@ export function findMessage(world: World, name: MessageName): PendingEvent | und
   }
   for (const message of messages.values()) if (digestOf(message) === name.digest) return message;
   return messageWithOrdinal;
-}
-
-/** Digests of messages. With another program, many names are compared with the same message. */
-const digests = new WeakMap<PendingEvent, number>();
-
-function digestOf(message: PendingEvent): number {
-  if (!digests.has(message)) digests.set(message, digest(message.payload));
-  return digests.get(message)!;
 }
 
 function nodeIndexes(world: World, ids: readonly string[]): number[] {

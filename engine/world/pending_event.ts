@@ -1,4 +1,5 @@
 import type { Data } from "../types.ts";
+import { digest } from "./encode.ts";
 
 /** A possible future event: a message in flight, a timer, or a planned change. */
 export interface PendingEvent {
@@ -23,10 +24,17 @@ export interface PendingEvent {
   readonly name: string;
   /** Payload of a message, or a command. For `heal`, the links to heal. */
   payload: Data;
+  /** Result of `digestOf`, once it is known. */
+  digest: number | undefined;
   /** The step that caused the event; 0 if it was the start of the nodes. */
   readonly causeStep: number;
   /** True if the event has happened, or was canceled, replaced or lost. */
   isGone: boolean;
   /** False once a scheduler has taken the event from the queue, for example to hold it back. */
   isQueued?: boolean;
+}
+
+/** Returns the digest of a message. Replays and random runs ask for it again in each step. */
+export function digestOf(message: PendingEvent): number {
+  return message.digest ??= digest(message.payload);
 }
