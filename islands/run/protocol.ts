@@ -31,6 +31,11 @@ export interface RunRequest {
   readonly staging?: Staging;
 }
 
+/** Ends the public checks at their next pause. The worker answers with "ready". */
+export interface StopRequest {
+  readonly kind: "stop";
+}
+
 /** An exercise's stages, and where the learner is. */
 export interface Staging {
   readonly stages: readonly Stage[];
@@ -205,7 +210,8 @@ export type WorkerOutcome =
 /** A message from the worker: ready, a check's result, progress, or the end. */
 export type RunAnswer =
   | { readonly kind: "ready" }
-  | { readonly kind: "progress"; readonly id: number; readonly stats: Stats }
+  /** The public checks pause, and more runs follow. See `PausingRun` for `isPassing`. */
+  | { readonly kind: "progress"; readonly id: number; readonly isPassing: boolean }
   | { readonly kind: "check"; readonly id: number; readonly check: CheckResult }
   | { readonly kind: "trace"; readonly id: number; readonly trace: Trace }
   | (WorkerOutcome & { readonly id: number });

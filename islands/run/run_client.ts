@@ -1,5 +1,5 @@
 import type { DebugRequest } from "@/debugger/protocol.ts";
-import type { CheckResult, Stats } from "@/engine/types.ts";
+import type { CheckResult } from "@/engine/types.ts";
 import type { ReplayRequest } from "@/engine/counterexamples/replay_request.ts";
 import type { ClusterRunOptions } from "@/lib/raft_lab/record_cluster.ts";
 import type {
@@ -16,6 +16,7 @@ import type {
   RunRequest,
   ShortenOutcome,
   ShortenRequest,
+  StopRequest,
   WorkerOutcome,
 } from "./protocol.ts";
 
@@ -23,7 +24,7 @@ import type {
 export interface RunWorker {
   onmessage: ((event: MessageEvent<RunAnswer>) => void) | null;
   onerror: ((event: ErrorEvent) => void) | null;
-  postMessage(request: WorkerRequest): void;
+  postMessage(request: WorkerRequest | StopRequest): void;
   terminate(): void;
 }
 
@@ -54,6 +55,9 @@ type FailedOutcome = Exclude<RunOutcome, { kind: "done" }> | StoppedOutcome;
  */
 export const WORKER_SILENCE_MS_MAX = 300_000;
 
+/** Maximum time for a stopped run to reach its next pause. After that, its worker is replaced. */
+export const STOPPING_MS_MAX = 2_000;
+
 export const SILENT_WORKER_OUTCOME = {
   kind: "ran out",
   reason: `The program did not respond for ${WORKER_SILENCE_MS_MAX / 60_000} minutes and was ` +
@@ -68,21 +72,22 @@ const LOAD_ERROR_OUTCOME: FailedOutcome = {
 /** Callbacks for the results of single checks, and for the progress, while a program runs. */
 export interface RunListener {
   readonly onCheck?: (check: CheckResult) => void;
-  readonly onProgress?: (stats: Stats) => void;
+  readonly onProgress?: (isPassing: boolean) => void;
 }
 
 /** Omits the id from each kind of request. */
 type WithoutId<Request> = Request extends unknown ? Omit<Request, "id"> : never;
 
 interface PendingRequest {
-  readonly id: number;
+  readonly request: WorkerRequest;
   readonly listener: RunListener;
   readonly resolve: (outcome: AnyOutcome) => void;
+  hasPaused?: boolean;
 }
 
 /**
  * Sends programs to a worker and receives their results. Starts the worker before the first program
- * and reuses it. Replaces the worker if a run is stopped or the worker stops responding.
+ * and reuses it. Replaces the worker if that is the only way to stop a run.
  */
 export class RunClient {
   readonly #start: () => RunWorker;
@@ -90,6 +95,7 @@ export class RunClient {
   #isReady = false;
   #pendingRequest: PendingRequest | undefined;
   #timeout: ReturnType<typeof setTimeout> | undefined;
+  #stopTimeout: ReturnType<typeof setTimeout> | undefined;
   #lastId = 0;
 
   constructor(start: () => RunWorker) {
@@ -151,22 +157,28 @@ export class RunClient {
     return this.#ask(request, {}) as Promise<ClientShortenOutcome>;
   }
 
-  #ask(request: WithoutId<WorkerRequest>, listener: RunListener): Promise<AnyOutcome> {
+  #ask(fields: WithoutId<WorkerRequest>, listener: RunListener): Promise<AnyOutcome> {
     this.stop();
     this.warm();
-    const id = ++this.#lastId;
+    const request = { ...fields, id: ++this.#lastId } as WorkerRequest;
     return new Promise((resolve) => {
-      this.#pendingRequest = { id, listener, resolve };
+      this.#pendingRequest = { request, listener, resolve };
       this.#restartTimeout();
-      this.#worker!.postMessage({ ...request, id } as WorkerRequest);
+      this.#worker!.postMessage(request);
     });
   }
 
-  /** Stops the run by terminating the worker, which is the only way to stop a busy program. */
+  /**
+   * Stops the run. If it has paused before, it ends at its next pause, and the worker stays: a new
+   * one is slow to start in Python. Any other run ends with its worker.
+   */
   stop(): void {
     if (this.#pendingRequest === undefined) return;
-    this.#end({ kind: "stopped" });
-    this.warm();
+    const { hasPaused } = this.#pendingRequest;
+    this.#resolve({ kind: "stopped" });
+    if (!hasPaused) return this.#replaceWorker();
+    this.#worker!.postMessage({ kind: "stop" });
+    this.#stopTimeout = setTimeout(() => this.#replaceWorker(), STOPPING_MS_MAX);
   }
 
   /** Terminates the worker and stops all runs. */
@@ -177,20 +189,21 @@ export class RunClient {
   #receive(worker: RunWorker, answer: RunAnswer): void {
     if (worker !== this.#worker) return;
     this.#isReady = true;
+    if (answer.kind === "ready") clearTimeout(this.#stopTimeout);
     const pendingRequest = this.#pendingRequest;
     if (pendingRequest === undefined) return;
     this.#restartTimeout();
     // Ignore answers to earlier requests. Ignore traces, too: only `same_trace_test.ts` requests
     // them, without this client.
-    if (answer.kind === "ready" || answer.kind === "trace" || answer.id !== pendingRequest.id) {
-      return;
+    const { request, listener } = pendingRequest;
+    if (answer.kind === "ready" || answer.kind === "trace" || answer.id !== request.id) return;
+    if (answer.kind === "check") return listener.onCheck?.(answer.check);
+    if (answer.kind === "progress") {
+      pendingRequest.hasPaused = true;
+      return listener.onProgress?.(answer.isPassing);
     }
-    if (answer.kind === "check") return pendingRequest.listener.onCheck?.(answer.check);
-    if (answer.kind === "progress") return pendingRequest.listener.onProgress?.(answer.stats);
-    clearTimeout(this.#timeout);
-    this.#pendingRequest = undefined;
     const { id: _id, ...outcome } = answer;
-    pendingRequest.resolve(outcome);
+    this.#resolve(outcome);
   }
 
   #restartTimeout(): void {
@@ -203,12 +216,27 @@ export class RunClient {
 
   /** Terminates the worker, and resolves the pending request with the reason. */
   #end(outcome: FailedOutcome): void {
-    clearTimeout(this.#timeout);
+    this.#terminateWorker();
+    this.#resolve(outcome);
+  }
+
+  /** Starts another worker, and hands it the request that was waiting behind a stopped run. */
+  #replaceWorker(): void {
+    this.#terminateWorker();
+    this.warm();
+    if (this.#pendingRequest !== undefined) this.#worker!.postMessage(this.#pendingRequest.request);
+  }
+
+  #terminateWorker(): void {
+    clearTimeout(this.#stopTimeout);
     this.#worker?.terminate();
     this.#worker = undefined;
     this.#isReady = false;
-    const pendingRequest = this.#pendingRequest;
+  }
+
+  #resolve(outcome: AnyOutcome): void {
+    clearTimeout(this.#timeout);
+    this.#pendingRequest?.resolve(outcome);
     this.#pendingRequest = undefined;
-    pendingRequest?.resolve(outcome);
   }
 }

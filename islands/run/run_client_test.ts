@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
+import { mock } from "node:test";
 import type { ReplayRunRequest, RunAnswer, RunRequest } from "./protocol.ts";
-import { RunClient, type RunWorker } from "./run_client.ts";
+import { RunClient, type RunWorker, STOPPING_MS_MAX } from "./run_client.ts";
 
 class FakeWorker implements RunWorker {
   onmessage: RunWorker["onmessage"] = null;
@@ -85,6 +86,28 @@ Deno.test("RunClient.run() stops the program that still runs", async () => {
   assert.deepEqual(await first, { kind: "stopped" });
   assert.deepEqual(await second, DONE);
 });
+
+for (const isStuck of [false, true]) {
+  const name = isStuck ? "replaces the worker of a stuck run" : "keeps the worker of a paused run";
+  Deno.test(`RunClient.run() ${name}`, async () => {
+    using timers = mock.timers;
+    timers.enable({ apis: ["setTimeout"] });
+    const { client, workers } = setUp();
+    const first = client.run("one");
+    workers[0].say({ kind: "progress", id: 1, isPassing: true });
+
+    const second = client.run("two", { onProgress: () => assert.fail("Progress of the old run") });
+    workers[0].say({ kind: "progress", id: 1, isPassing: true });
+    if (!isStuck) workers[0].say({ kind: "ready" });
+    timers.tick(STOPPING_MS_MAX);
+    workers.at(-1)!.say({ ...DONE, id: 2 });
+
+    assert.deepEqual([await first, await second], [{ kind: "stopped" }, DONE]);
+    assert.deepEqual(workers[0].asked.map(({ kind }) => kind), ["run", "stop", "run"]);
+    assert.equal(workers[0].isTerminated, isStuck);
+    assert.equal(workers.at(-1)!.asked.at(-1)!.source, "two");
+  });
+}
 
 Deno.test("RunClient.run() reports a worker that cannot be loaded, and starts another one the next time", async () => {
   const { client, workers } = setUp();

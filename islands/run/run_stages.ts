@@ -11,7 +11,13 @@ import { chooseOpening } from "@/explanations/results/choose_opening.ts";
 import { findStageDemo, selectFirstStages, splitSuite } from "@/lib/stages/split_suite.ts";
 import type { Stage } from "@/lib/stages/stage.ts";
 import type { DemoRun, StagesResult, Staging } from "./protocol.ts";
-import { addStats, type SeedOptions, type SeedsResult, tryOtherSeeds } from "./try_other_seeds.ts";
+import {
+  addStats,
+  type PausingRun,
+  type SeedOptions,
+  type SeedsResult,
+  tryOtherSeeds,
+} from "./try_other_seeds.ts";
 
 /** The results of the stages up to the first one that fails. */
 interface StagesRun extends SeedsResult {
@@ -25,15 +31,15 @@ interface StagesRun extends SeedsResult {
  * with other seeds, too. A failure after the learner's current stage does not count: it only
  * opens its stage.
  */
-export function runStages(
+export function* runStages(
   suite: Suite,
   { stages, current }: Staging,
   options: SeedOptions,
-): SeedsResult & { readonly stages: StagesResult } {
+): PausingRun<SeedsResult & { readonly stages: StagesResult }> {
   const { guest } = options;
   const parts = splitSuite(suite, stages);
-  const first = runInOrder(parts, { stages, current }, guest);
-  const seeds = tryOtherSeeds(
+  const first = yield* runInOrder(parts, { stages, current }, options);
+  const seeds = yield* tryOtherSeeds(
     selectFirstStages(suite, stages, first.passedCount),
     { checks: first.passedChecks, stats: first.stats },
     {
@@ -41,7 +47,6 @@ export function runStages(
       keepsScripts: chooseKeptScripts(stages.slice(0, first.passedCount)),
       // With a failure to show, only the seed that failed last time is worth the wait.
       startMs: first.passedCount < current ? -Infinity : options.startMs,
-      onProgress: first.passedCount === stages.length ? options.onProgress : () => {},
     },
   );
   const { stats, failedSeed } = seeds;
@@ -71,11 +76,11 @@ function chooseKeptScripts(stages: readonly Stage[]): SuiteOptions["keepsScripts
  * An unusual design may give a stage nothing to judge. That stage ends the run, unless a later one passes
  * or the learner has moved on to it.
  */
-function runInOrder(
+function* runInOrder(
   parts: readonly Suite[],
   { stages, current }: Staging,
-  guest: Guest,
-): StagesRun {
+  { guest, firstSeed }: SeedOptions,
+): PausingRun<StagesRun> {
   let unjudged: StagesRun | undefined;
   let passedChecks: readonly CheckResult[] = [];
   let stats = { schedules: 0, events: 0, states: 0 };
@@ -99,6 +104,8 @@ function runInOrder(
     else if (result.checks.every(hasHeld)) unjudged ??= run;
     else return unjudged !== undefined && passedCount >= current ? { ...unjudged, stats } : run;
     passedChecks = checks;
+    // Later stages show no failures, so the learner's answer does not wait for them.
+    if (!isLast) yield hasPassed && passedCount + 1 >= current && firstSeed === undefined;
   }
   return { passedCount: parts.length, checks: passedChecks, passedChecks, ...unjudged, stats };
 }

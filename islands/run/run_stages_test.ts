@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { findStage } from "@/sandbox/find_stage.ts";
+import { runToEnd } from "@/tests/support/run_to_end.ts";
 import { runStages } from "./run_stages.ts";
 
 type Outcome = "passes" | "judges nothing" | "fails";
@@ -33,12 +34,25 @@ function createExercise(outcomes: readonly Outcome[]) {
   return { suite: { slug: "toy", exports: {}, checks }, stages };
 }
 
-function countPassed(outcomes: readonly Outcome[], current: number): number {
+function run(outcomes: readonly Outcome[], current: number, firstSeed?: number) {
   const { suite, stages } = createExercise(outcomes);
   let nowMs = 0;
-  const options = { guest, now: () => nowMs += 1_000, onProgress() {} };
-  return runStages(suite, { stages, current }, options).stages.passedCount;
+  const options = { guest, now: () => nowMs += 1_000, firstSeed, startMs: undefined };
+  return runToEnd(runStages(suite, { stages, current }, options));
 }
+
+function countPassed(outcomes: readonly Outcome[], current: number): number {
+  return run(outcomes, current).result.stages.passedCount;
+}
+
+Deno.test("a program is passing from the learner's stage on, after the seed that failed last", () => {
+  const outcomes: Outcome[] = ["passes", "passes", "fails"];
+
+  // There is a pause after each stage that passes, and before each further seed.
+  assert.deepEqual(run(outcomes, 2).yielded, [false, true, true, true]);
+  assert.deepEqual(run(outcomes, 2, 77).yielded, [false, false, false, true]);
+  assert.deepEqual(run(outcomes, 3).yielded, [false, false]);
+});
 
 Deno.test("a stage that judges nothing passes only together with a later one", () => {
   const cases: [Outcome[], number][] = [

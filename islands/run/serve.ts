@@ -29,16 +29,23 @@ import type {
   RunOutcome,
   RunRequest,
   StagesResult,
+  StopRequest,
   TraceRequest,
 } from "./protocol.ts";
 import { runStages } from "./run_stages.ts";
 import type { Runtime } from "./runtime.ts";
 import { replaySavedTest } from "./saved_test_replay.ts";
 import { runCluster } from "./serve_cluster.ts";
-import { type SeedOptions, type SeedsResult, tryOtherSeeds } from "./try_other_seeds.ts";
+import {
+  type PausingRun,
+  type SeedOptions,
+  type SeedsResult,
+  tryOtherSeeds,
+} from "./try_other_seeds.ts";
 
 type AnyRequest =
   | RunRequest
+  | StopRequest
   | TraceRequest
   | ReplayRunRequest
   | DebugRunRequest
@@ -52,25 +59,36 @@ export interface RunWorkerScope {
 }
 
 export interface ServeOptions {
-  /** Default: the worker's global scope. */
-  readonly scope?: RunWorkerScope;
+  readonly scope: RunWorkerScope;
   /** Returns the time in milliseconds. Default: the real time. */
   readonly now?: () => number;
+  /** Calls `resume` after the messages that are waiting. Default: a run goes on at once. */
+  readonly pause?: (resume: () => void) => void;
 }
 
 /**
  * Answers the page's requests in the worker. To check a program, it runs the public checks of the
- * exercise: first with a fixed seed, and then with others.
+ * exercise: first with a fixed seed, and then with others. Any message ends these checks.
  */
 export function serveRuns(
   suite: Suite,
   runtime: Runtime,
-  { scope = globalThis as unknown as RunWorkerScope, now = () => performance.now() }: ServeOptions =
-    {},
+  { scope, pause, now = () => performance.now() }: ServeOptions = createWorkerOptions(),
 ): void {
   const post = (answer: RunAnswer) =>
     scope.postMessage(translateResult(answer, runtime.language, runtime.api));
+  let currentRun: PausingRun<RunOutcome> | undefined;
+  const advance = (run: PausingRun<RunOutcome>, id: number): void => {
+    while (run === currentRun) {
+      const { done, value } = run.next();
+      if (done) return post({ ...value, id });
+      post({ kind: "progress", id, isPassing: value });
+      if (pause !== undefined) return pause(() => advance(run, id));
+    }
+  };
   scope.onmessage = ({ data }) => {
+    currentRun = undefined;
+    if (data.kind === "stop") return scope.postMessage({ kind: "ready" });
     const { id } = data;
     if (data.kind === "trace") return post(recordTrace(suite, runtime, data));
     if (data.kind === "play") return post({ ...replayCounterexample(suite, runtime, data), id });
@@ -81,9 +99,24 @@ export function serveRuns(
     }
     // The lab's monitors read the messages of a cluster, so these keep the engine's names.
     if (data.kind === "cluster") return scope.postMessage({ ...runCluster(runtime, data), id });
-    post({ ...runPublicChecks({ suite, runtime, request: data, post, now }), id });
+    currentRun = runPublicChecks({ suite, runtime, request: data, post, now });
+    advance(currentRun, id);
   };
   scope.postMessage({ kind: "ready" });
+}
+
+function createWorkerOptions(): ServeOptions {
+  // Browsers delay a repeated `setTimeout` by 4 ms, which would leave time for fewer seeds.
+  const channel = new MessageChannel();
+  const paused: (() => void)[] = [];
+  channel.port1.onmessage = () => paused.shift()!();
+  return {
+    scope: globalThis as unknown as RunWorkerScope,
+    pause(resume) {
+      paused.push(resume);
+      channel.port2.postMessage(null);
+    },
+  };
 }
 
 /**
@@ -173,9 +206,9 @@ interface PublicCheckOptions {
   readonly now: () => number;
 }
 
-function runPublicChecks(
+function* runPublicChecks(
   { suite, runtime, request, post, now }: PublicCheckOptions,
-): RunOutcome {
+): PausingRun<RunOutcome> {
   const { id, source, savedTests = [], firstSeed, staging } = request;
   const requestMs = now();
   try {
@@ -191,15 +224,14 @@ function runPublicChecks(
     const options: SeedOptions = {
       guest,
       now,
-      onProgress: (stats) => post({ kind: "progress", id, stats }),
       firstSeed,
       // A slower language has used much of the time already, and learners should not wait longer.
       startMs: runtime.language.cpuFactor > 1 ? requestMs : undefined,
     };
     const firstOptions = { seed: PUBLIC_CHECK_SEED, onCheck, showsEndlessRun: true };
     const result: SeedsResult & { readonly stages?: StagesResult } = staging === undefined
-      ? tryOtherSeeds(suite, runSuite(suite, guest, firstOptions), options)
-      : runStages(suite, staging, options);
+      ? yield* tryOtherSeeds(suite, runSuite(suite, guest, firstOptions), options)
+      : yield* runStages(suite, staging, options);
     const stage = result.stages && { stage: result.stages.passedCount + 1 };
     const checks = withdrawPasses([...savedResults, ...result.checks]).map((check) => ({
       ...check,

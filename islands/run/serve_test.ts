@@ -14,17 +14,21 @@ import type {
   SavedCounterexample,
 } from "./protocol.ts";
 import { openRuntime } from "./runtime.ts";
-import { type RunWorkerScope, serveRuns } from "./serve.ts";
+import { type RunWorkerScope, type ServeOptions, serveRuns } from "./serve.ts";
 import { RANDOM_RUNS_MS_MAX } from "./try_other_seeds.ts";
 import { suite } from "@/exercises/vector-clock/examples.ts";
 
-function setUp(served: Suite = suite, language: Language = TYPESCRIPT) {
+function setUp(
+  served: Suite = suite,
+  language: Language = TYPESCRIPT,
+  pause?: ServeOptions["pause"],
+) {
   const answers: RunAnswer[] = [];
   const scope: RunWorkerScope = { onmessage: null, postMessage: (answer) => answers.push(answer) };
   // The clock advances with each reading, so that the test need not wait.
   let nowMs = 0;
   const now = () => nowMs += RANDOM_RUNS_MS_MAX / 4;
-  serveRuns(served, openRuntime(language, openTypeScript), { scope, now });
+  serveRuns(served, openRuntime(language, openTypeScript), { scope, now, pause });
   const run = (source: string, first: Pick<RunRequest, "savedTests" | "firstSeed"> = {}) => {
     answers.length = 0;
     const data = { kind: "run", id: 3, source, ...first };
@@ -59,18 +63,30 @@ Deno.test("serve() reports each check, and then the end", () => {
   structuredClone(answers);
 });
 
-Deno.test("serve() tries a correct program on more schedules, and counts them", async () => {
+Deno.test("serve() tries a correct program on more seeds, and says that it is passing", async () => {
   const { run } = setUp();
   const solution = await Deno.readTextFile("solutions/vector-clock/solution.ts");
 
   const answers = run(solution);
 
-  const counts = answers.flatMap((answer) =>
-    answer.kind === "progress" || answer.kind === "done" ? [answer.stats.schedules] : []
-  );
-  assert.equal(answers.filter(({ kind }) => kind === "progress").length, 4);
-  assert.deepEqual(counts, counts.toSorted((one, other) => one - other));
-  assert.equal(counts.at(-1), counts.at(-2));
+  assert.deepEqual(listProgress(answers), [true, true, true, true]);
+});
+
+function listProgress(answers: readonly RunAnswer[]): boolean[] {
+  return answers.flatMap((answer) => answer.kind === "progress" ? [answer.isPassing] : []);
+}
+
+Deno.test("serve() ends a run at its pause if a message has arrived", () => {
+  const paused: (() => void)[] = [];
+  const { run, scope } = setUp(suite, TYPESCRIPT, (resume) => paused.push(resume));
+
+  const answers = run(SOLUTION);
+  paused.pop()!();
+  assert.deepEqual(listProgress(answers.splice(0)), [true, true]);
+  scope.onmessage!({ data: { kind: "stop" } } as MessageEvent);
+  paused.pop()!();
+
+  assert.deepEqual(answers, [{ kind: "ready" }]);
 });
 
 Deno.test("serve() counts the time of the first run in a slower language", async () => {
@@ -198,7 +214,10 @@ function verdictsOf(answers: readonly RunAnswer[]): string[] {
 Deno.test("serve() looks for failures of the other checks after the first one", () => {
   const { run } = setUp(suiteWithSeeds(2, 3));
 
-  assert.deepEqual(verdictsOf(run(EMPTY)), ["passed", "failed", "failed"]);
+  const answers = run(EMPTY);
+
+  assert.deepEqual(verdictsOf(answers), ["passed", "failed", "failed"]);
+  assert.deepEqual(listProgress(answers), [true, false]);
 });
 
 Deno.test("serve() does not count a failed saved test as a failure of its public check", () => {

@@ -4,12 +4,13 @@ import { download } from "../lazy/download.ts";
 import { loadExerciseFiles } from "./load_exercise_files.ts";
 import { loadImage } from "./load_image.ts";
 import { locateWorker } from "./locate_worker.ts";
+import type { StopRequest } from "./protocol.ts";
 import type { RunWorker, WorkerRequest } from "./run_client.ts";
 import type { RuntimeFiles } from "./runtime.ts";
 
 /** A worker whose first message may bring the files of its runtime. */
 export interface RuntimeWorker extends RunWorker {
-  postMessage(message: WorkerRequest | RuntimeFiles): void;
+  postMessage(message: WorkerRequest | StopRequest | RuntimeFiles): void;
 }
 
 /** Starts a worker that runs an exercise's programs in a language. */

@@ -3,7 +3,7 @@ import type { Workspace } from "./use_workspace.ts";
 
 const BUTTON_CLASS = "head-button !min-h-[2rem] !px-3.5 !text-sm";
 
-/** Run, which becomes Stop while the program runs, and Submit. */
+/** Run, which becomes Stop until it has a first answer, and Submit. */
 export function RunButtons({ workspace }: { workspace: Workspace }) {
   const { program, status, isSubmitting, run, stop } = workspace;
   const isRunning = status.kind === "running";

@@ -1,5 +1,6 @@
 import { describeSearchLimit } from "@/explanations/results/describe_weakened_search.ts";
 import { describeResults, UNPASSED_TEXTS } from "@/explanations/results/describe_results.ts";
+import { FIRST_ANSWERS } from "@/explanations/results/first_answers.ts";
 import type { Verdict } from "@/components/VerdictLabel.tsx";
 import { hasHeld } from "@/engine/scoring/has_held.ts";
 import type { CheckResult } from "@/engine/types.ts";
@@ -24,13 +25,9 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
     case "none":
       return { title: "", detail: "" };
     case "running":
-      return {
-        title: status.triesMore
-          ? "All public checks passed. Trying more random runs"
-          : "Running the public checks",
-        detail: "",
-        verdict: "running",
-      };
+      return { title: "Running the public checks", detail: "", verdict: "running" };
+    case "trying more":
+      return { title: FIRST_ANSWERS[status.answer], detail: "", verdict: "running" };
     case "stopped":
       return {
         title: "Stopped",

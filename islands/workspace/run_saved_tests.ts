@@ -1,6 +1,7 @@
 import { EVENTS_SHOWN } from "@/engine/counterexamples/events_shown.ts";
 import type { CheckOutcome, ReplayedRun } from "@/engine/counterexamples/replay_request.ts";
 import { NO_EXCEPTION } from "@/engine/no_exception.ts";
+import type { FirstAnswer } from "@/explanations/results/first_answers.ts";
 import {
   type ReplayOutcome,
   type RunCheckResult,
@@ -8,7 +9,7 @@ import {
   type SavedCounterexample,
   type Staging,
 } from "../run/protocol.ts";
-import type { ClientRunOutcome, RunClient, RunListener } from "../run/run_client.ts";
+import type { ClientRunOutcome, RunClient } from "../run/run_client.ts";
 import { listShownNodes } from "../trace_viewer/list_shown_nodes.ts";
 import { replayOnServer } from "./api_client.ts";
 
@@ -31,7 +32,7 @@ interface ReplayOptions {
   readonly replay?: typeof replayOnServer<ReplayOutcome>;
 }
 
-export interface SavedTestsRunOptions extends RunListener, ReplayOptions {
+export interface SavedTestsRunOptions extends ReplayOptions {
   /** Runs the program in the browser. */
   readonly client: Pick<RunClient, "run">;
   readonly savedTests: readonly SavedCounterexample[];
@@ -39,6 +40,8 @@ export interface SavedTestsRunOptions extends RunListener, ReplayOptions {
   readonly staging?: Staging;
   /** Returns false once the result is no longer needed. */
   readonly isLatest: () => boolean;
+  /** Called once if all saved tests have run, while the public checks are passing so far. */
+  readonly onFirstAnswer: (answer: FirstAnswer) => void;
 }
 
 /**
@@ -55,7 +58,7 @@ export async function runWithSavedTests(
     isLatest,
     failedSubmission,
     replay,
-    ...listener
+    onFirstAnswer,
   }: SavedTestsRunOptions,
 ): Promise<ClientRunOutcome> {
   let isNeeded = true;
@@ -65,11 +68,22 @@ export async function runWithSavedTests(
     replay,
   }, () => isNeeded && isLatest());
   const browserTests = savedTests.filter((test) => !isHidden(test));
-  const outcome = await client.run(source, listener, {
+  let hasEnded = false;
+  const earlyResults: RunCheckResult[] = [];
+  const passing = Promise.withResolvers<void>();
+  Promise.all([hiddenTestReplays, passing.promise]).then(([replayed]) => {
+    const hasFailed = findFailedVerdict([...earlyResults, ...replayed]) !== undefined;
+    if (!hasEnded) onFirstAnswer(hasFailed ? "saved test failed" : "no failures");
+  });
+  const outcome = await client.run(source, {
+    onCheck: (check) => earlyResults.push(check),
+    onProgress: (isPassing) => isPassing && passing.resolve(),
+  }, {
     savedTests: browserTests,
     firstSeed,
     staging,
   });
+  hasEnded = true;
   isNeeded = outcome.kind === "done";
   if (outcome.kind !== "done") return outcome;
   const replayedTests = [...await hiddenTestReplays];
@@ -84,10 +98,13 @@ export async function runWithSavedTests(
 /** Puts results before those of an outcome, and updates its verdict. */
 export function addResults(outcome: DoneOutcome, results: readonly RunCheckResult[]): DoneOutcome {
   const checks = [...results, ...outcome.checks];
-  const verdict = (["failed", "ran out"] as const).find((failure) =>
+  return { ...outcome, verdict: findFailedVerdict(checks) ?? "passed", checks };
+}
+
+function findFailedVerdict(checks: readonly RunCheckResult[]): "failed" | "ran out" | undefined {
+  return (["failed", "ran out"] as const).find((failure) =>
     checks.some(({ verdict }) => verdict === failure)
   );
-  return { ...outcome, verdict: verdict ?? "passed", checks };
 }
 
 function isHidden(test: SavedCounterexample): test is HiddenTest {

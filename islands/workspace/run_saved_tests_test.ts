@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { setImmediate } from "node:timers/promises";
 import type { ReplayedRun } from "@/engine/counterexamples/replay_request.ts";
 import type { ReplayOutcome, RunCheckResult } from "../run/protocol.ts";
 import type { RunClient } from "../run/run_client.ts";
@@ -27,17 +28,23 @@ function play(failedAt: number | undefined, thrownAt?: number): ReplayOutcome {
   return { kind: "played", played, choices: null };
 }
 
-async function run(replay: () => Promise<ReplayOutcome>) {
+async function run(replay: () => Promise<ReplayOutcome>, savedResult: RunCheckResult = CHECK) {
   const client: Pick<RunClient, "run"> = {
     // Returns the result of each saved test, and of one public check.
-    run: (_source, _listener, { savedTests = [] } = {}) =>
-      Promise.resolve({
+    async run(_source, listener, { savedTests = [] } = {}) {
+      const checks = [...savedTests.map(() => savedResult), CHECK];
+      checks.forEach(listener!.onCheck!);
+      [false, true, true].forEach(listener!.onProgress!);
+      await setImmediate();
+      return {
         kind: "done",
         verdict: "passed",
-        checks: [...savedTests.map(() => CHECK), CHECK],
+        checks,
         stats: { schedules: 0, events: 0, states: 0 },
-      }),
+      };
+    },
   };
+  const firstAnswers: string[] = [];
   const requests: unknown[] = [];
   const outcome = await runWithSavedTests({
     client,
@@ -45,14 +52,26 @@ async function run(replay: () => Promise<ReplayOutcome>) {
     savedTests: [HIDDEN, TEST],
     firstSeed: undefined,
     isLatest: () => true,
+    onFirstAnswer: (answer) => firstAnswers.push(answer),
     replay: (id, request) => {
       requests.push([id, request]);
       return replay();
     },
   });
   assert.ok(outcome.kind === "done");
-  return { outcome, asked: requests };
+  return { outcome, asked: requests, firstAnswers };
 }
+
+Deno.test("runWithSavedTests() gives one first answer, which includes the saved tests", async () => {
+  const passes = () => Promise.resolve(play(undefined));
+  const passesLate = () => setImmediate().then(() => setImmediate()).then(passes);
+  const failed: RunCheckResult = { ...CHECK, verdict: "failed" };
+
+  assert.deepEqual((await run(passes)).firstAnswers, ["no failures"]);
+  assert.deepEqual((await run(passes, failed)).firstAnswers, ["saved test failed"]);
+  assert.deepEqual((await run(() => Promise.resolve(play(1)))).firstAnswers, ["saved test failed"]);
+  assert.deepEqual((await run(passesLate)).firstAnswers, []);
+});
 
 Deno.test("runWithSavedTests() replays tests from submissions on the server", async () => {
   const failed = await run(() => Promise.resolve(play(1)));

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
 import type { CheckResult } from "@/engine/types.ts";
+import type { FirstAnswer } from "@/explanations/results/first_answers.ts";
 import type { LanguageName } from "@/languages/languages.ts";
 import type { Ownership } from "@/lib/page_owner.ts";
 import { loadModule } from "../lazy/load_module.ts";
@@ -14,8 +15,9 @@ import { useSubmission } from "./use_submission.ts";
 /** State of the last Run or Submit: not started, in progress, or its result. */
 export type RunStatus =
   | { readonly kind: "none" }
-  /** `triesMore` is set once the public checks have passed and further schedules are being tried. */
-  | { readonly kind: "running"; readonly triesMore?: true }
+  | { readonly kind: "running" }
+  /** The public checks have passed with the first seed. Nothing is recorded before the others end. */
+  | { readonly kind: "trying more"; readonly answer: FirstAnswer }
   | { readonly kind: "stopped" }
   | { readonly kind: "too large"; readonly reason: string }
   /** `stageHeadline` is set if the checks ran stage by stage. */
@@ -118,11 +120,10 @@ export function useRunResult(options: RunResultOptions) {
     show({ kind: "running" });
     const loaded = await runner.load();
     if (loaded === undefined || !isLatest()) return show({ kind: "stopped" });
-    const onProgress = () => show({ kind: "running", triesMore: true });
     const source = read();
     const outcome = await loaded.run(source, {
       isLatest,
-      onProgress,
+      onFirstAnswer: (answer) => show({ kind: "trying more", answer }),
       staging: staging.request,
       failedSubmission: submission.failedSubmission,
     });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { unpackTar } from "modern-tar";
-import { startSite } from "@/tests/server/start_site.ts";
+import { collectOutput, startSite } from "@/tests/server/start_site.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { writeExerciseFolder } from "@/tools/exercise/exercise_folder.ts";
@@ -158,6 +158,23 @@ Deno.test("the public checks explain a failure on Node", async () => {
 
   assert.equal("verdict" in outcome ? outcome.verdict : JSON.stringify(outcome), "failed");
 });
+
+Deno.test("the watcher gives one first answer in a pipe, and then the result", () =>
+  withHome(async (home) => {
+    const files = { "program.ts": await Deno.readTextFile(SOLUTION) };
+    await writeExerciseFolder({ slug: "vector-clock", files }, `${home}/vector-clock`);
+    await using child = new Deno.Command("node", {
+      args: [resolve("_fresh/learn/program.mjs"), "vector-clock"],
+      cwd: home,
+      env: { XDG_CACHE_HOME: home, TRUTHLAB_SITE: site.url },
+      stdout: "piped",
+      stderr: "piped",
+    }).spawn();
+
+    const { input } = await collectOutput(child).find(/To run the hidden checks/);
+
+    assert.match(input!, /stop\.\n\n\S+ +No failures so far.*\n\S+ +all \d+ public checks passed/i);
+  }));
 
 Deno.test("Python is downloaded and checked on Node, and program.py is submitted", () =>
   withHome(async (home) => {

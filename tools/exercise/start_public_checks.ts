@@ -33,8 +33,10 @@ export function startPublicChecks(
   const child = spawn(program, args, { env, stdio: "pipe" });
   let isStopped = false;
   const kill = () => void child.kill("SIGKILL");
+  // The pipe may still hold answers about a program that has been replaced.
+  const onCurrentAnswer = (answer: CheckAnswer) => isStopped || onAnswer(answer);
   return {
-    outcome: readAnswers(child, input, onAnswer, kill).then((outcome) =>
+    outcome: readAnswers(child, input, onCurrentAnswer, kill).then((outcome) =>
       isStopped ? { kind: "stopped" } : outcome
     ),
     stop() {

@@ -1,9 +1,10 @@
 import { dirname } from "node:path";
+import process from "node:process";
 import type { CheckHints } from "@/engine/check_hints.ts";
 import { describeLimits } from "@/explanations/results/describe_limits.ts";
 import { describeResults } from "@/explanations/results/describe_results.ts";
+import { FIRST_ANSWERS } from "@/explanations/results/first_answers.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
-import type { Stats } from "@/engine/types.ts";
 import { FailedRuns } from "@/explanations/stages/failed_runs.ts";
 import type { RunOutcome } from "@/islands/run/protocol.ts";
 import { findLanguageOfFile } from "@/languages/languages.ts";
@@ -99,8 +100,12 @@ function startChecks(source: string, options: Watch): PublicCheckRun {
   showProgressLine("Running the public checks ...");
   const input = { ...options.runtime, source, staging: options.reporter.staging };
   let inspection: Inspection | undefined;
+  let hasAnswered = false;
   const run = startPublicChecks(options.command, input, (answer) => {
-    if (answer.kind === "progress") showProgress(answer.stats);
+    if (answer.kind === "progress" && answer.isPassing && !hasAnswered) {
+      hasAnswered = true;
+      showFirstAnswer();
+    }
     if (answer.kind === "inspected") inspection = answer.inspection;
   });
   Promise.all([run.outcome, findOrigin(source, options)]).then(
@@ -119,12 +124,11 @@ async function findOrigin(source: string, { path, starter }: Watch): Promise<Pro
   return source === starter ? "starter" : "edited";
 }
 
-function showProgress({ schedules, events }: Stats): void {
-  showProgressLine(
-    `Passed. Trying more random runs: ${formatCount(schedules)} schedules, ${
-      formatCount(events)
-    } events`,
-  );
+/** In a terminal, the report replaces this line. In a pipe, the report follows it. */
+function showFirstAnswer(): void {
+  const text = `${FIRST_ANSWERS["no failures"]} ...`;
+  if (process.stdout.isTTY) showProgressLine(text);
+  else console.log(formatHeadline(text, "", detectScreen()));
 }
 
 function printResults(

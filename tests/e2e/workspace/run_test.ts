@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { WORKER_SILENCE_MS_MAX } from "@/islands/run/run_client.ts";
+import { writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { pasteProgram } from "../edit_program.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertPartAccessible, visit } from "../visit.ts";
@@ -38,19 +39,15 @@ function stop(page: Page): Promise<void> {
   return page.getByRole("button", { name: "Stop", exact: true }).click();
 }
 
-/** Presses Stop from a script in the page, as soon as a short-lived text appears. */
-async function stopAt(page: Page, words: string): Promise<void> {
-  await page.evaluate((words) => {
-    const observer = new MutationObserver(() => {
-      const result = document.querySelector('[aria-label="Result"]');
-      const button = [...document.querySelectorAll("button")]
-        .find(({ textContent }) => textContent === "Stop");
-      if (!result?.textContent?.includes(words) || button === undefined) return;
-      observer.disconnect();
-      button.click();
-    });
-    observer.observe(document.body, { subtree: true, childList: true, characterData: true });
-  }, words);
+/** Drops the results that pass this many stages, as if their further seeds took a long time. */
+function dropPassedStages(passedCount: number): void {
+  const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, "data")!;
+  Object.defineProperty(MessageEvent.prototype, "data", {
+    get() {
+      const data = get!.call(this);
+      return data?.stages?.passedCount === passedCount ? { ...data, id: -1 } : data;
+    },
+  });
 }
 
 /** Replaces a timeout of the page: the time after which it stops a worker that does not respond. */
@@ -76,12 +73,8 @@ function insertStatement(statement: string, name = "increment"): { program: stri
   return { program, line };
 }
 
-test("Run tests the public checks, tries and counts other schedules, and can be stopped", async (page) => {
-  // A slow program leaves time to stop the other schedules.
-  await pasteProgram(
-    page,
-    insertStatement("for (let count = 0; count < 20_000; count++);").program,
-  );
+test("Run tests the public checks, and tries and counts other schedules", async (page) => {
+  await pasteProgram(page, SOLUTION);
   await run(page);
   await page.getByText("Submit the program to run the hidden checks.").waitFor();
   const counts = page.getByText(/runs with [\d,]+ events tried/);
@@ -89,13 +82,22 @@ test("Run tests the public checks, tries and counts other schedules, and can be 
   assert.ok(await counts.isHidden());
   await page.getByText("All checks").click();
   await counts.waitFor();
+});
 
-  await stopAt(page, "All public checks passed. Trying more random runs");
+test("Run answers before it has tried all seeds, and records a stage only after them", async (page) => {
+  await page.goto(`${site.url}/exercises/raft-election`);
+  await page.locator(".cm-content").waitFor();
+  await pasteProgram(page, writeUpToStage(2));
+  await page.evaluate(dropPassedStages, 2);
+
   await run(page);
-  await page.getByText("The run was stopped.").waitFor();
-  // A new worker runs the next program.
+  await result(page).getByRole("status").getByText("No failures so far").waitFor();
+  await page.getByRole("radio", { name: "Stage 1, Terms: not yet", includeHidden: true })
+    .waitFor({ state: "attached" });
+  await pasteProgram(page, writeUpToStage(1));
   await run(page);
-  await page.getByText(/^All \d+ public checks passed/).waitFor();
+
+  await page.getByText("Stage 1 of 5, Terms: passed").waitFor();
 });
 
 test("an endless loop runs out of fuel anywhere in the program", async (page) => {

@@ -4,6 +4,7 @@ import { runSuite } from "@/engine/run_suite.ts";
 import { suite } from "@/exercises/raft-election/examples.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { parseStages } from "@/server/exercises/parse_stages.ts";
+import { runToEnd } from "@/tests/support/run_to_end.ts";
 import { readMutant } from "@/tools/mutants/read_mutant.ts";
 import { writeUpToStage } from "./write_up_to_stage.ts";
 import { runStages } from "@/islands/run/run_stages.ts";
@@ -19,17 +20,16 @@ Deno.test("a failure that needs another seed counts for the stage of its run", (
   );
   let nowMs = 0;
 
-  const { checks, failedSeed, stages } = runStages(
+  const { checks, failedSeed, stages } = runToEnd(runStages(
     suite,
     { stages: STAGES, current: 4 },
     {
       guest: createGuest(source, suite.exports),
       now: () => nowMs++,
-      onProgress() {},
       firstSeed: undefined,
       startMs: undefined,
     },
-  );
+  )).result;
 
   assert.notEqual(failedSeed, undefined);
   assert.equal(stages.passedCount, 2);
@@ -43,9 +43,9 @@ async function trySeeds(slug: string, source: string) {
   const { suite } = await import(`@/exercises/${slug}/examples.ts`);
   const guest = createGuest(source, suite.exports);
   let nowMs = 0;
-  const options = { guest, now: () => nowMs++, onProgress() {}, firstSeed: undefined, startMs: 0 };
-  const { failedSeed } = tryOtherSeeds(suite, runSuite(suite, guest, { seed: 1 }), options);
-  return { failedSeed, nowMs };
+  const options = { guest, now: () => nowMs++, firstSeed: undefined, startMs: 0 };
+  const { result } = runToEnd(tryOtherSeeds(suite, runSuite(suite, guest, { seed: 1 }), options));
+  return { failedSeed: result.failedSeed, nowMs };
 }
 
 Deno.test("a correct program passes long before the time is up", async () => {
