@@ -71,8 +71,7 @@ async function check(isQuick: boolean, selectedSlugs: readonly string[]): Promis
   for (const note of notes) console.log(note);
   for (const complaint of complaints) console.error(complaint);
   if (complaints.length > 0) return 1;
-  const gradingNote = isQuick ? "" : ", every program graded";
-  console.log(`No errors in ${formatCount(selected.length, "exercise")}${gradingNote}`);
+  console.log(`No errors in ${formatCount(selected.length, "exercise")}`);
   return 0;
 }
 

@@ -177,7 +177,7 @@ export const COMMANDS = {
       "--allow-read",
       "--allow-run=$deno,$sandbox,$esbuild",
       "--allow-env",
-      "--allow-write=_fresh,exercises,$ownExercises",
+      "--allow-write=_fresh,exercises,$ownExercises,$knownResults",
     ],
     build: "site",
     needsAllPackages: true,

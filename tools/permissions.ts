@@ -40,6 +40,7 @@ const PLACEHOLDERS: Record<string, () => Values | Promise<Values>> = {
   // In a permission, two commas stand for one in the path.
   $ownExercises: () =>
     Deno.env.get("OWN_EXERCISES_DIR")?.replaceAll(",", ",,").concat("/exercises"),
+  $knownResults: () => Deno.env.get("TRUTHLAB_KNOWN_RESULTS")?.replaceAll(",", ",,"),
   $data: () => readSettingsIfValid()?.dataDir,
   $log: () => readSettingsIfValid()?.logFile,
   $databaseFiles: () => listDatabaseFiles(readSettingsIfValid()?.databaseUrl),

@@ -76,6 +76,12 @@ function choosePackages(task: string, args: readonly string[]): PackageSet {
   return findCommand(task).needsAllPackages ? "all" : "site";
 }
 
+function chooseBuild(task: string, args: readonly string[]): string | undefined {
+  // Only the check of the whole project reads the built chapter.
+  if (task === "check" && args.some((arg) => !arg.startsWith("-"))) return "grader";
+  return findCommand(task).build;
+}
+
 const [task, ...args] = Deno.args;
 // Submitting needs neither a build nor a sandbox.
 if (task !== "submit") refuseWindows();
@@ -93,7 +99,7 @@ const packages = choosePackages(task, args);
 if (!await hasPackages(packages)) {
   await runProgram("install", ["tools/install/install_packages.ts", packages]);
 }
-const { build } = findCommand(task);
+const build = chooseBuild(task, args);
 if (build !== undefined) await runProgram("build", [`tools/build/build_${build}.ts`]);
 const program = task === "start"
   ? await runProgram("build", ["tools/build/build_site.ts", "--copy"], "piped")

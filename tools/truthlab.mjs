@@ -20,7 +20,12 @@ import { replaceTaskNames } from "./install/replace_task_names.mjs";
 import { refuseOldDeno, refuseWindows } from "./install/requirements.mjs";
 import { selectExercises } from "./install/select_exercises.mjs";
 import { showOriginalPaths } from "./install/show_original_paths.mjs";
-import { buildGrader, getDenoOptions, openWorkspace } from "./install/workspace.mjs";
+import {
+  buildGrader,
+  getDenoOptions,
+  locateKnownResults,
+  openWorkspace,
+} from "./install/workspace.mjs";
 
 const PACKAGE = dirname(import.meta.dirname);
 const read = (path) => JSON.parse(readFileSync(join(PACKAGE, path), "utf8"));
@@ -167,6 +172,7 @@ async function runWithoutSite(name, givenArgs, installation) {
   if (build !== undefined) buildGrader(workspace, deno);
   const { flags, env } = getDenoOptions(workspace);
   env.OWN_EXERCISES_DIR = own;
+  if (name === "check") env.TRUTHLAB_KNOWN_RESULTS = locateKnownResults(installation);
   // The arguments of `grade` and `replay` name files in the current folder.
   const authorFolder = writesExercises && existsSync(own ?? "") ? own : workspace;
   const cwd = build === "grader" && authorHelp === undefined ? undefined : authorFolder;

@@ -18,6 +18,7 @@ const decode = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 const info = await new Deno.Command(Deno.execPath(), { args: ["info", "--json"] }).output();
 const env = {
   EXERCISES_DIR: own,
+  CI: "",
   XDG_CACHE_HOME: `${home}/link`,
   // This folder already has all packages.
   DENO_DIR: JSON.parse(decode(info.stdout)).denoDir,
@@ -170,6 +171,23 @@ const STEPS = {
     );
     assert.match(await read("exercises/hello/README.md"), /answered within +\| 3 seconds/);
     assert.match(await read("exercises/hello/api.ts"), /sync\(\): void/);
+  },
+
+  async "check grades only what has changed, and never skips a program with an error"() {
+    const check = async (code = 0) => (await truthlab("check again", code)).output;
+    const description = `${own}/exercises/again/exercise.ts`;
+    const edit = async (from: string, to: string) =>
+      Deno.writeTextFile(description, (await Deno.readTextFile(description)).replace(from, to));
+    await truthlab("new exercise again");
+    assert.match(await check(), /^Graded 2 programs$/m);
+
+    await edit("checkHints: SERVICE_HINTS", 'checkHints: { ...SERVICE_HINTS, answered: "Retry." }');
+    await append("exercises/again/starter.ts", "// Good luck.\n");
+    assert.match(await check(), /solution gets 100[^]*^Graded 1 program, and skipped 1 /m);
+
+    await edit("count + amount", "count + 2 * amount");
+    assert.match(await check(1), /^Graded 2 programs$/m);
+    assert.match(await check(1), /^Graded 1 program, and skipped 1 /m);
   },
 
   async "score and hunt work on the author's programs"() {

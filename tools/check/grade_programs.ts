@@ -127,7 +127,9 @@ async function gradeProgram(grader: Grader, program: TestProgram): Promise<Grade
  * Lists the complaints about some programs. Variants and mutants inherit the mistakes of a solution
  * or its grader, so while a solution fails, their complaints are only counted.
  */
-export function listComplaints(graded: readonly GradedProgram[]): string[] {
+export function listComplaints(
+  graded: readonly Pick<GradedProgram, "program" | "complaints">[],
+): string[] {
   const faulty = graded.filter(({ complaints }) => complaints.length > 0);
   const groups = Map.groupBy(faulty, ({ program }) => `${program.slug} ${program.language}`);
   return [...groups.values()].flatMap((group) => {

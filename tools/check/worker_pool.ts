@@ -1,7 +1,7 @@
 /** Workers that run one module, which answers each message with one message. */
 export interface WorkerPool<Job, Result> {
   /** Shares some jobs among the workers, and returns the results in the order of the jobs. */
-  run(jobs: readonly Job[]): Promise<Result[]>;
+  run(jobs: readonly Job[], onDone?: (job: Job, result: Result) => void): Promise<Result[]>;
   close(): void;
 }
 
@@ -20,11 +20,14 @@ export function startWorkerPool<Job extends { readonly path: string }, Result>(
       worker.postMessage(job);
     });
   return {
-    async run(jobs) {
+    async run(jobs, onDone) {
       const waiting = jobs.entries();
       const results: Result[] = [];
       await Promise.all(workers.map(async (worker) => {
-        for (const [index, job] of waiting) results[index] = await runIn(worker, job);
+        for (const [index, job] of waiting) {
+          results[index] = await runIn(worker, job);
+          onDone?.(job, results[index]);
+        }
       }));
       return results;
     },

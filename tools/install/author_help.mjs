@@ -10,6 +10,9 @@ export const CHECK = `Checks the exercises in EXERCISES_DIR, and says how to fix
 It writes each task's "Limits", and the API of a service. It checks files, descriptions and types, and
 grades every program in exercises/ and solutions/, and wrong ones that it derives from the solution.
 
+It skips a program that got its expected verdict before, unless the program, its suites or Truthlab
+have changed since. With the variable CI set, it skips nothing.
+
 Exit code: 0 no errors, 1 errors found, 64 wrong usage.`;
 
 export const MUTANT = `Writes a mutant or variant to a file in EXERCISES_DIR, to edit and run it.

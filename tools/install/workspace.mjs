@@ -3,8 +3,9 @@
  * Commands run there as in a checkout. So they need no build of the site, and a broken draft of
  * another exercise does not stop them.
  *
- *     workspaces/STAMP/source   one installation's source and packages, without exercises
- *     workspaces/STAMP/KEY      links to that source, and copies of some exercises
+ *     workspaces/STAMP/source     one installation's source and packages, without exercises
+ *     workspaces/STAMP/KEY        links to that source, and copies of some exercises
+ *     workspaces/STAMP/known-KEY  the results that `check` remembers for one EXERCISES_DIR
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -36,9 +37,9 @@ const USERS_FOLDER = "_fresh/users";
 export function openWorkspace(installation, slugs) {
   const { home, own } = installation;
   const folder = join(cacheDir(), "workspaces", stampOf(home));
-  const key = createHash("sha256").update(JSON.stringify([own, slugs.toSorted()])).digest("hex");
-  const [source, workspace] = ["source", key.slice(0, 12)].map((name) => join(folder, name));
-  [folder, source, workspace].forEach(markAsUsed);
+  const key = createKey([own, slugs.toSorted()]);
+  const [source, workspace] = ["source", key].map((name) => join(folder, name));
+  [folder, source, workspace, locateKnownResults(installation)].forEach(markAsUsed);
   if (!existsSync(workspace)) {
     createOnce(source, (part) => prepareSource(installation, part));
     createOnce(workspace, (part) => linkSource(source, part));
@@ -47,6 +48,16 @@ export function openWorkspace(installation, slugs) {
   registerUser(workspace);
   updateExercises(workspace, findExercises(installation), slugs);
   return workspace;
+}
+
+/**
+ * Returns the folder for `tools/check/known_results.ts`. It is in no workspace, since another choice
+ * of exercises gets another workspace.
+ *
+ * @param {Installation} installation
+ */
+export function locateKnownResults({ home, own }) {
+  return join(cacheDir(), "workspaces", stampOf(home), `known-${createKey([own])}`);
 }
 
 /**
@@ -127,6 +138,11 @@ function linkSource(source, workspace) {
     }
   }
   symlinkSync("../source/node_modules", join(workspace, "node_modules"));
+}
+
+/** @param {readonly unknown[]} values */
+function createKey(values) {
+  return createHash("sha256").update(JSON.stringify(values)).digest("hex").slice(0, 12);
 }
 
 /** @param {string} root */
