@@ -2,31 +2,21 @@
 export const CHANGES = {
   "an unsaved vote": {
     expected: /^Broken rule: A node has one vote[^]* crashes[^]* votes for/,
-    typescript: {
-      "raft/raft": [["= from;\n      this.persist();", "= from;"]],
-    },
-    python: {
-      "raft/raft": [["= sender\n            self.persist()", "= sender"]],
-    },
+    typescript: { "raft/raft": [["= from;\n      this.persist();", "= from;"]] },
+    python: { "raft/raft": [["= sender\n            self.persist()", "= sender"]] },
   },
   "a reply before the save": {
     expected: /^Broken rule: (A new leader|All nodes)[^]* crashes before it can/,
     typescript: {
       "raft/raft": [
         ["if (hasChanged) this.persist();", ""],
-        [
-          "success, matchIndex });",
-          "success, matchIndex });\nif (entries.length) this.persist();",
-        ],
+        ["success, matchIndex });", "success, matchIndex });\nif (entries.length) this.persist();"],
       ],
     },
     python: {
       "raft/raft": [
         ["if has_changed:", "if False:"],
-        [
-          "success, match_index))",
-          "success, match_index)); message.entries and self.persist()",
-        ],
+        ["success, match_index))", "success, match_index)); message.entries and self.persist()"],
       ],
     },
   },
@@ -52,12 +42,8 @@ export const CHANGES = {
   },
   "the commit of Figure 8": {
     expected: /^Broken rule: (A leader commits only|All nodes|A new leader)/,
-    typescript: {
-      "raft/raft": [["if (this.termAt(index) === this.term) ", ""]],
-    },
-    python: {
-      "raft/raft": [["if self.term_at(index) == self.term:", "if True:"]],
-    },
+    typescript: { "raft/raft": [["if (this.termAt(index) === this.term) ", ""]] },
+    python: { "raft/raft": [["if self.term_at(index) == self.term:", "if True:"]] },
   },
   "a rename without an fsync": {
     expected: /^Broken rule: No code[^]*data\/n\d is damaged/,
@@ -81,27 +67,16 @@ export const CHANGES = {
   },
   "a failure in late runs, which another core plays first": {
     expected: /^Broken rule: No code[^]*SEED=100 /,
-    typescript: {
-      "test/attempt": [[
-        "play(sim,",
-        "if (seed >= 100) throw 'Late.';\nplay(sim,",
-      ]],
-    },
+    typescript: { "test/attempt": [["play(sim,", "if (seed >= 100) throw 'Late.';\nplay(sim,"]] },
     python: {
-      "tests/attempt": [[
-        "Scenario(sim,",
-        "assert float(name) < 100\n        Scenario(sim,",
-      ]],
+      "tests/attempt": [["Scenario(sim,", "assert float(name) < 100\n        Scenario(sim,"]],
     },
   },
   "snapshots of the store, as the README suggests": {
     expected: /^No rule was broken/,
     typescript: {
       "host/replica": [
-        [
-          'this.#history.join("\\n")',
-          "structuredClone({ ...this.store, context: 0, reads: 0 })",
-        ],
+        ['this.#history.join("\\n")', "structuredClone({ ...this.store, context: 0, reads: 0 })"],
         ['snapshot.history.split("\\n").filter(Boolean)', "[]"],
         [
           "for (const body of missing) this.#execute(body);",
@@ -112,10 +87,7 @@ export const CHANGES = {
     },
     python: {
       "host/replica": [
-        [
-          '"\\n".join(self._history)',
-          "(dict(self.store.values), set(self.store.done))",
-        ],
+        ['"\\n".join(self._history)', "(dict(self.store.values), set(self.store.done))"],
         [
           'missing = snapshot["history"].splitlines()[len(self._history) :]',
           'missing, (values, done) = [], snapshot["history"]\n' +

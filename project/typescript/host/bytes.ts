@@ -17,13 +17,9 @@ export function toPlainData(value: unknown): unknown {
   if (Array.isArray(value)) return Array.from(value, toPlainData);
   if (value instanceof Set) return new Set(Array.from(value, toPlainData));
   if (value instanceof Map) {
-    return new Map(
-      Array.from(value, ([key, part]) => [toPlainData(key), toPlainData(part)]),
-    );
+    return new Map(Array.from(value, ([key, part]) => [toPlainData(key), toPlainData(part)]));
   }
-  if ("toJSON" in value && typeof value.toJSON === "function") {
-    return toPlainData(value.toJSON());
-  }
+  if ("toJSON" in value && typeof value.toJSON === "function") return toPlainData(value.toJSON());
   const fields: Record<string, unknown> = { ...value };
   for (const key in fields) fields[key] = toPlainData(fields[key]);
   return fields;

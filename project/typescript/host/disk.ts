@@ -23,9 +23,7 @@ export class Disk {
     this.#system = system;
     this.#path = `data/${system.id}`;
     const bytes = system.files.read(this.#path);
-    this.#values = bytes === undefined
-      ? new Map()
-      : parseFile(this.#path, bytes);
+    this.#values = bytes === undefined ? new Map() : parseFile(this.#path, bytes);
   }
 
   load(key: string): unknown {
@@ -75,9 +73,7 @@ function createHeader(content: Buffer): Buffer {
 /** Disks do flip bits. Without the checksum, a node would serve the wrong value and never know. */
 function parseFile(path: string, bytes: Buffer): Map<string, Buffer> {
   const content = bytes.subarray(HEADER_BYTES);
-  if (createHeader(content).equals(bytes.subarray(0, HEADER_BYTES))) {
-    return deserialize(content);
-  }
+  if (createHeader(content).equals(bytes.subarray(0, HEADER_BYTES))) return deserialize(content);
   try {
     return deserialize(bytes); // Truthlab 1.6 wrote no header. With one, this throws.
   } catch {

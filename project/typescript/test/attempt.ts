@@ -4,13 +4,10 @@ import { createPlan } from "./plan.ts";
 import { play } from "./scenario.ts";
 import { BrokenRule, type Event, Simulator } from "./simulator.ts";
 
-const USE_SYSTEM =
-  "Nodes get timers and files from `system`, so that the tests can fake them.";
+const USE_SYSTEM = "Nodes get timers and files from `system`, so that the tests can fake them.";
 
 // A node that bypasses `system` must not escape the fake clock.
-for (
-  const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"]
-) {
+for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"]) {
   Object.assign(globalThis, { [name]: () => assert.fail(USE_SYSTEM) });
 }
 
@@ -25,17 +22,11 @@ export function attempt(name: string, eventsMax = 200_000): Run {
     play(sim, createPlan(seed, variant));
     return { name, events: sim.events };
   } catch (error) {
-    if (error instanceof BrokenRule) {
-      return { name, events: sim.events, failure: error };
-    }
+    if (error instanceof BrokenRule) return { name, events: sim.events, failure: error };
     const advice = Object(error).syscall ? USE_SYSTEM : "";
     const stack = String(Object(error).stack ?? error).split("\n").slice(0, 4);
     const how = [...stack, advice].join("\n").trim();
-    const failure = new BrokenRule(
-      "No code throws an exception.",
-      how,
-      sim.events.slice(-1),
-    );
+    const failure = new BrokenRule("No code throws an exception.", how, sim.events.slice(-1));
     return { name, events: sim.events, failure };
   }
 }

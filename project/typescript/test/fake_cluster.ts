@@ -8,19 +8,12 @@ import type { Plan } from "./plan.ts";
 import { RaftRules } from "./raft_rules.ts";
 import type { Simulator } from "./simulator.ts";
 
-const NAMES = {
-  store: "a store message",
-  command: "a command",
-  answer: "an answer",
-};
+const NAMES = { store: "a store message", command: "a command", answer: "an answer" };
 
 export class FakeCluster {
   readonly nodes: string[];
   /** Each node's files, by path. The first `synced` bytes have reached the disk. */
-  readonly folders: Record<
-    string,
-    Map<string, { bytes: Buffer; synced: number }>
-  > = {};
+  readonly folders: Record<string, Map<string, { bytes: Buffer; synced: number }>> = {};
   /** The nodes that are up. Each start creates a new entry. */
   readonly running = new Map<string, { replica?: Replica }>();
   onAnswer = (_from: string, _answer: unknown): void => {};
@@ -39,16 +32,10 @@ export class FakeCluster {
   }
 
   /** The node loses its memory, and some of the bytes that it wrote since its last fsync. */
-  crash(
-    id: string,
-    moment = "",
-    downMs = this.sim.pick(this.plan.downMs),
-  ): void {
+  crash(id: string, moment = "", downMs = this.sim.pick(this.plan.downMs)): void {
     if (!this.running.delete(id)) return;
     for (const file of this.folders[id].values()) {
-      file.synced += Math.floor(
-        this.sim.random() * (file.bytes.length - file.synced + 1),
-      );
+      file.synced += Math.floor(this.sim.random() * (file.bytes.length - file.synced + 1));
       file.bytes = file.bytes.subarray(0, file.synced);
     }
     this.sim.after(downMs, () => this.#start(id));
@@ -56,25 +43,15 @@ export class FakeCluster {
   }
 
   /** Cuts the links between two groups of nodes, and mends all others. */
-  cut(
-    some: string[],
-    others = this.nodes.filter((id) => !some.includes(id)),
-  ): void {
-    this.#cutLinks = some.flatMap((one) =>
-      others.flatMap((other) => [one + other, other + one])
-    );
-    this.sim.log(
-      "network",
-      some.length > 0 ? `now separates ${some} from ${others}` : "heals",
-    );
+  cut(some: string[], others = this.nodes.filter((id) => !some.includes(id))): void {
+    this.#cutLinks = some.flatMap((one) => others.flatMap((other) => [one + other, other + one]));
+    this.sim.log("network", some.length > 0 ? `now separates ${some} from ${others}` : "heals");
   }
 
   send(from: string, to: string, packet: Packet): void {
     const { sim } = this;
     const [channel, , message] = packet;
-    const name = channel === "raft"
-      ? Object(message).type ?? "a message"
-      : NAMES[channel];
+    const name = channel === "raft" ? Object(message).type ?? "a message" : NAMES[channel];
     const sending = sim.log(from, `sends ${name} to ${to}`, message);
     if (channel === "raft") this.#rules.onSend(from, to, message);
     const deliver = (): void => {
@@ -90,9 +67,7 @@ export class FakeCluster {
     };
     if (this.happens("loss")) return;
     do {
-      const delayMsMax = this.happens("delay")
-        ? sim.pick([100, 100, 300, 2000])
-        : 10;
+      const delayMsMax = this.happens("delay") ? sim.pick([100, 100, 300, 2000]) : 10;
       sim.after(1 + sim.random() * delayMsMax, deliver, sending);
     } while (this.happens("duplicate"));
   }
@@ -104,9 +79,6 @@ export class FakeCluster {
     this.folders[id] ??= new Map();
     this.sim.log(id, "starts");
     const machine = new Machine(createFakeSystem(id, this, isUp));
-    node.replica = new Replica(
-      machine,
-      (...entry) => isUp() && this.#rules.onApply(id, ...entry),
-    );
+    node.replica = new Replica(machine, (...entry) => isUp() && this.#rules.onApply(id, ...entry));
   }
 }

@@ -14,9 +14,7 @@ type Share = { passed: Uint8Array; lastSeed: number; step: number };
 
 export function findFailure(seeds: number): Run | undefined {
   const passed = new Uint8Array(new SharedArrayBuffer(seeds + 1));
-  const count =
-    Math.min(availableParallelism(), Math.floor(seeds / SEEDS_PER_THREAD_MIN)) -
-    1;
+  const count = Math.min(availableParallelism(), Math.floor(seeds / SEEDS_PER_THREAD_MIN)) - 1;
   using helpers = new DisposableStack();
   for (let index = 0; index < count; index++) {
     const share: Share = { passed, lastSeed: seeds - index, step: count };
@@ -38,8 +36,6 @@ export function findFailure(seeds: number): Run | undefined {
 if (!isMainThread) {
   const { passed, lastSeed, step }: Share = workerData;
   for (let seed = lastSeed; seed > 0; seed -= step) {
-    if (attempt(String(seed)).failure === undefined) {
-      Atomics.store(passed, seed, 1);
-    }
+    if (attempt(String(seed)).failure === undefined) Atomics.store(passed, seed, 1);
   }
 }

@@ -21,9 +21,7 @@ export function play(sim: Simulator, plan: Plan): void {
     history.onAsk(client, command);
     function attempt(): void {
       if (!history.open.has(command.id)) return;
-      for (const to of cluster.nodes) {
-        cluster.send(client, to, ["command", client, command]);
-      }
+      for (const to of cluster.nodes) cluster.send(client, to, ["command", client, command]);
       sim.after(200, attempt);
     }
     attempt();
@@ -37,10 +35,7 @@ export function play(sim: Simulator, plan: Plan): void {
     if (!history.open.has(id)) return;
     const [, client, number] = id.split(":");
     history.onAnswer(from, id, value);
-    sim.after(
-      sim.random() * plan.thinkMs,
-      () => askAnything(client, Number(number) + 1),
-    );
+    sim.after(sim.random() * plan.thinkMs, () => askAnything(client, Number(number) + 1));
   };
   function expectAnswers(): void {
     if (sim.run(RECOVERY_MS, () => history.open.size === 0)) return;
@@ -49,16 +44,10 @@ export function play(sim: Simulator, plan: Plan): void {
       !what.includes("a command") && inspect(data).includes(`'${id}'`);
     const how = `${id} still has no answer after ${RECOVERY_MS} ms.`;
     const events = [asking, sim.events.findLast(isAboutIt)!];
-    throw new BrokenRule(
-      "Once the faults end, a majority answers.",
-      how,
-      events,
-    );
+    throw new BrokenRule("Once the faults end, a majority answers.", how, events);
   }
 
-  for (let client = 1; client <= plan.clientCount; client++) {
-    askAnything(`c${client}`, 1);
-  }
+  for (let client = 1; client <= plan.clientCount; client++) askAnything(`c${client}`, 1);
   for (let count = 0; count < plan.strikeCount; count++) {
     if (sim.events.length < BUSY_EVENTS) strike(cluster);
   }
@@ -69,9 +58,7 @@ export function play(sim: Simulator, plan: Plan): void {
   cluster.cut([]);
   expectCatchUp(cluster);
   for (const id of cluster.nodes) cluster.crash(id, "", 1);
-  for (const key of KEYS) {
-    ask(`c${key}`, { id: `app:c${key}:1`, op: "get", key });
-  }
+  for (const key of KEYS) ask(`c${key}`, { id: `app:c${key}:1`, op: "get", key });
   expectAnswers();
 }
 
@@ -98,17 +85,10 @@ function strike(cluster: FakeCluster): void {
 
 function expectCatchUp({ sim, nodes, running }: FakeCluster): void {
   const applied = (id: string) => running.get(id)?.replica?.appliedIndex ?? -1;
-  const findLaggard = () =>
-    nodes.find((id) => applied(id) < Math.max(...nodes.map(applied)));
+  const findLaggard = () => nodes.find((id) => applied(id) < Math.max(...nodes.map(applied)));
   if (sim.run(RECOVERY_MS, () => findLaggard() === undefined)) return;
   const node = findLaggard()!;
-  const how = `${node} is still at entry ${
-    applied(node)
-  } after ${RECOVERY_MS} ms.`;
+  const how = `${node} is still at entry ${applied(node)} after ${RECOVERY_MS} ms.`;
   const events = sim.events.filter(({ who }) => who === node).slice(-1);
-  throw new BrokenRule(
-    "Once the faults end, every node catches up.",
-    how,
-    events,
-  );
+  throw new BrokenRule("Once the faults end, every node catches up.", how, events);
 }

@@ -5,24 +5,14 @@ import { PROJECT_NAME, zipProject } from "@/server/submissions/project.ts";
 import { type Benchmark, measureMs } from "../benchmark.ts";
 import { runProgram } from "../run_program.ts";
 
-const TEST_COMMANDS = {
-  typescript: ["npm", "test"],
-  python: ["python3", "-m", "tests"],
-};
+const TEST_COMMANDS = { typescript: ["npm", "test"], python: ["python3", "-m", "tests"] };
 
 export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
   const benchmarks: [string, Benchmark][] = [];
   for (const language of LANGUAGES) {
     const [raft, store] = ["raft-snapshots", "raft-kv"]
-      .map((slug) =>
-        Deno.readTextFileSync(locateFiles(slug, language).solution)
-      );
-    const zip = zipProject({
-      language: language.name,
-      raft,
-      store,
-      mayPublish: true,
-    });
+      .map((slug) => Deno.readTextFileSync(locateFiles(slug, language).solution));
+    const zip = zipProject({ language: language.name, raft, store, mayPublish: true });
     const temp = await Deno.makeTempDir({ prefix: "truthlab-project-" });
     try {
       for (const [path, bytes] of Object.entries(unzipSync(zip))) {
@@ -33,13 +23,10 @@ export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
       if (language.name === "typescript") {
         await runProgram(["npm", "install"], folder);
       }
-      const ms = await measureMs(() =>
-        runProgram(TEST_COMMANDS[language.name], folder)
-      );
+      const ms = await measureMs(() => runProgram(TEST_COMMANDS[language.name], folder));
       benchmarks.push([`project-tests-${language.name}`, {
         unit: "s",
-        method:
-          "Elapsed time of the downloaded project's own tests, with our solutions.",
+        method: "Elapsed time of the downloaded project's own tests, with our solutions.",
         measure: () => ms / 1_000,
       }]);
     } finally {
