@@ -38,7 +38,7 @@ export function* runStages(
 ): PausingRun<SeedsResult & { readonly stages: StagesResult }> {
   const { guest } = options;
   const parts = splitSuite(suite, stages);
-  const first = yield* runInOrder(parts, { stages, current }, options);
+  const first = yield* runInOrder(parts, { stages, current }, guest);
   const seeds = yield* tryOtherSeeds(
     selectFirstStages(suite, stages, first.passedCount),
     { checks: first.passedChecks, stats: first.stats },
@@ -79,7 +79,7 @@ function chooseKeptScripts(stages: readonly Stage[]): SuiteOptions["keepsScripts
 function* runInOrder(
   parts: readonly Suite[],
   { stages, current }: Staging,
-  { guest, firstSeed }: SeedOptions,
+  guest: Guest,
 ): PausingRun<StagesRun> {
   let unjudged: StagesRun | undefined;
   let passedChecks: readonly CheckResult[] = [];
@@ -105,7 +105,7 @@ function* runInOrder(
     else return unjudged !== undefined && passedCount >= current ? { ...unjudged, stats } : run;
     passedChecks = checks;
     // Later stages show no failures, so the learner's answer does not wait for them.
-    if (!isLast) yield hasPassed && passedCount + 1 >= current && firstSeed === undefined;
+    if (!isLast) yield hasPassed && passedCount + 1 >= current;
   }
   return { passedCount: parts.length, checks: passedChecks, passedChecks, ...unjudged, stats };
 }

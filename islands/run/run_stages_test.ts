@@ -45,12 +45,12 @@ function countPassed(outcomes: readonly Outcome[], current: number): number {
   return run(outcomes, current).result.stages.passedCount;
 }
 
-Deno.test("a program is passing from the learner's stage on, after the seed that failed last", () => {
+Deno.test("a program is passing from the learner's stage on, whatever seed failed last", () => {
   const outcomes: Outcome[] = ["passes", "passes", "fails"];
 
   // There is a pause after each stage that passes, and before each further seed.
   assert.deepEqual(run(outcomes, 2).yielded, [false, true, true, true]);
-  assert.deepEqual(run(outcomes, 2, 77).yielded, [false, false, false, true]);
+  assert.deepEqual(run(outcomes, 2, 77).yielded, [false, true, true, true]);
   assert.deepEqual(run(outcomes, 3).yielded, [false, false]);
 });
 
