@@ -70,6 +70,8 @@ export function createChildCommand(
     // V8's first compiler, Sparkplug, is so fast that batches and a second thread only add work.
     "--no-concurrent-sparkplug",
     "--no-baseline-batch-compilation",
+    // Five times the default. Maglev's code does not pay off for a short job, nor for the lockdown.
+    "--invocation-count-for-maglev=2000",
     // Leave almost everything to V8's faster compiler, Maglev. TurboFan's code repays the time for
     // compiling it only after several seconds.
     "--invocation-count-for-turbofan=1000000",
