@@ -1,6 +1,6 @@
 /**
- * Stops a running sandbox, and continues it. The kernel does that, so a child process that a program
- * has taken over can neither use a core nor grow while it is paused.
+ * Stops a running sandbox, and continues it. This needs no help from the child process, which a
+ * program may have taken over. The system call filter keeps it from leaving its process group.
  */
 import { probeTool } from "./probe_os_sandbox.ts";
 import { createToolEnv } from "./wrap_command.ts";

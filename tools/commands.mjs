@@ -77,6 +77,8 @@ const SERVER_FLAGS = [
   // The sandbox's tools find each other on the PATH. `launch.sh` sets OPEN_FILES_LIMIT.
   `--allow-env=${SETTINGS_VARIABLES},$esbuildVariables,PATH,OPEN_FILES_LIMIT,$databaseVariables`,
   "--allow-run=$deno,$sandbox",
+  // The size of the memory decides how many gradings can be paused.
+  "--allow-sys=systemMemoryInfo",
 ];
 
 /** esbuild and SES read all variables. */

@@ -109,7 +109,7 @@ Deno.test("a large host gets only as many graders as fit the limits", async () =
 
   assert.equal(await count(7_168 * MEBIBYTE, 4_096), "4");
   assert.equal(await count(1_024 * MEBIBYTE, 4_096), "2");
-  assert.equal(await count("max", 4_096), "15");
+  assert.equal(await count("max", 4_096), "10");
   assert.equal(await count("max", "max"), "");
   await Deno.remove(folder, { recursive: true });
 });

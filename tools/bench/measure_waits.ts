@@ -7,7 +7,7 @@ export async function measureWaits(root: string, scenario: WaitScenario): Promis
   const path = await Deno.makeTempFile();
   try {
     await Deno.writeTextFile(path, JSON.stringify(scenario));
-    const flags = ["--cached-only", "--config=deno.json", "-RWE", "--allow-run"];
+    const flags = ["--cached-only", "--config=deno.json", "-RWES", "--allow-run"];
     const command = [Deno.execPath(), "run", ...flags, `${ROOT}/tools/bench/print_waits.ts`, path];
     return JSON.parse(await runProgram(command, root));
   } finally {

@@ -10,7 +10,7 @@ export class BackgroundRuns {
   #sliceCount = 0;
   /** Number of gradings and spare runs that can each have a core and a worker. */
   readonly #room: number;
-  /** Has a controller that abandons it for each spare run, oldest first. */
+  /** One abort controller for each spare run, oldest first. */
   readonly #spareRuns = new Set<AbortController>();
 
   constructor(

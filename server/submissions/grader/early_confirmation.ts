@@ -4,7 +4,7 @@ import type { GradingJob } from "./confirm_failures.ts";
 
 /**
  * Confirms a pass while the first child process is still at work. That is possible because the job
- * depends only on the suite. It is a bet: whenever it is lost, the usual confirmation follows.
+ * depends only on the suite. If the result is not a pass, the usual confirmation runs.
  */
 export class EarlyConfirmation {
   readonly #abandon = new AbortController();

@@ -94,7 +94,7 @@ export interface GradeOptions extends Pick<ChildHooks, "signals" | "onChild"> {
    * unless the verdict is just as quick. It must not reject.
    */
   readonly onFirstFailure?: (failure: FirstFailure, cpuMs: GradingCpuMs) => Promise<void>;
-  /** A slower language gets more CPU time for it. */
+  /** Its CPU time is scaled by the language's `cpuFactor`. */
   readonly firstLook?: FirstLook;
 }
 

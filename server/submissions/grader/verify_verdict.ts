@@ -37,8 +37,8 @@ export interface FirstLook {
   /** CPU time of the checks. The look ends with the plan that reaches it. */
   readonly cpuMs: number;
   /**
-   * Called after the look and its first failure, if the checks are still running. No further child
-   * process starts until it has resolved. It must not reject.
+   * Called after the look, if the checks are still running. Its failure is reported before a pause
+   * begins its wait. The confirmation starts only once this has resolved. It must not reject.
    */
   readonly onEnd: (pause?: PauseChild) => Promise<void>;
 }
@@ -144,8 +144,16 @@ async function runFirstChild(
   let firstReport: Promise<void> | undefined;
   let lookEnd: Promise<void> | undefined;
   const endLook = async (pause?: PauseChild) => {
-    await firstReport;
-    if (!hasEnded) await firstLook?.onEnd(pause);
+    if (pause === undefined) await firstReport;
+    if (hasEnded) return;
+    // Pause at once, so that the look stays short while its failure is being confirmed.
+    await firstLook?.onEnd(
+      pause && ((wait) =>
+        pause(async (memoryMb) => {
+          await firstReport;
+          await wait(memoryMb);
+        })),
+    );
   };
   const firstOutcome = await run(
     { ...job, nonce: crypto.randomUUID() },

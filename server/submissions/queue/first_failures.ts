@@ -26,7 +26,7 @@ export async function hasFirstFailure(db: Database, id: string): Promise<boolean
   return row !== undefined;
 }
 
-/** Returns whether a submission should wait after its first look, because another one needs its own. */
+/** Returns whether a submission should let another one have its first look before it goes on. */
 export async function shouldPostpone(db: Database, id: string, nowMs: number): Promise<boolean> {
   const waiting = db.selectFrom("submissions as other")
     // The literal lets SQLite use the partial index.

@@ -58,35 +58,46 @@ Deno.test("only its own process can continue a paused submission, until the leas
 
     assert.equal(await lease("other", 0), undefined);
     assert.equal(await lease("own", 0, ["paused s2"]), "s2 by paused s2");
-    assert.equal(await lease("own", 0, ["paused s2"]), undefined);
+    // The answer to the first claim may have been lost.
+    assert.equal(await lease("own", 0, ["paused s2"]), "s2 by paused s2");
     assert.equal(await lease("other", 11), "s1 by other");
   }));
 
-Deno.test("under load, gradings are paused instead of repeated, and give the same verdicts", async () => {
-  const source = await readMutant(slug, "merge_takes_theirs");
+Deno.test("under load, all first failures come before the verdicts, which stay the same", async () => {
+  const source = await readMutant(slug, "equal_is_before");
   const grader = await openGrader({ root: Deno.cwd(), slugs: [slug] });
-  const expected = removeVerdictTimes(await grader.grade(slug, source));
+  const expected = removeVerdictTimes(await grader.grade(slug, source, { judgesAllChecks: true }));
   await withQueue(["s1", "s2", "s3"], source, async (db) => {
-    let [gradingCount, verdictCount] = [0, 0];
+    const events: string[] = [];
+    let gradingCount = 0;
     const grade: typeof grader.grade = (slug, source, options) => {
       gradingCount++;
+      // The first look then has only the first plan, in which this program fails.
       const firstLook = { ...options!.firstLook!, cpuMs: 0 };
-      return grader.grade(slug, source, { ...options, firstLook });
+      return grader.grade(slug, source, { ...options, firstLook, judgesAllChecks: true });
     };
     const workers = startGradingWorkers({
       db,
       grader: { ...grader, grade },
       hub: new SubmissionProgressHub({ db, log: () => {} }),
       workerCount: 1,
-      log: ({ event }) => event === "graded" && verdictCount++,
+      log: ({ event, submission }) => events.push(`${event} ${submission}`),
     });
     try {
-      await waitUntil("all are graded", () => verdictCount === 3);
+      await waitUntil(
+        "all are graded",
+        () => events.filter((each) => each.startsWith("graded")).length === 3,
+      );
     } finally {
       await workers.stop();
     }
 
-    if ((await detectOsSandbox()).diesWithParent) assert.equal(gradingCount, 3);
+    assert.deepEqual(
+      events,
+      ["s1", "s2", "s3"].map((id) => `first-failure ${id}`)
+        .concat("graded s3", "graded s1", "graded s2"),
+    );
+    assert.equal(gradingCount, (await detectOsSandbox()).diesWithParent ? 3 : 5);
     for (const id of ["s1", "s2", "s3"]) {
       const { json, first_failure } = (await findSubmission(db, id))!;
       assert.deepEqual([removeVerdictTimes(JSON.parse(json!)), first_failure], [expected, null]);

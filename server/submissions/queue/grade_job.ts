@@ -36,7 +36,7 @@ export interface JobOwner {
   readonly isStopping: boolean;
   /** Runs a grading, and makes it give way if it is slow. */
   supervise(job: WorkerJob, grading: Grading): Promise<SubmissionVerdict>;
-  /** Abandons the job if it is paused. Without its lease, it would never be continued. */
+  /** Abandons the job if it is paused. Call this when no worker could continue it. */
   dropIfPaused(job: WorkerJob): void;
   gradeWaitingSubmissions(): Promise<void>;
   /** Waits a moment, or until there is new work. */

@@ -81,7 +81,7 @@ export type LeasedSubmission =
     "id" | "slug" | "language" | "source" | "deaths"
   >
   & {
-    /** The worker that holds the lease, if that can be a paused one. */
+    /** Owner of a submission's lease: the worker that has paused it, if there is one. */
     readonly lease_owner?: string | null;
     /** True in a regrade if the submission's verdict is a finding of the deep check. */
     readonly countsDeepCheck?: boolean;
@@ -138,9 +138,9 @@ export async function leaseSubmission(
           .where("waiting.state", "<>", DONE_STATE)
           .where((each) =>
             each.or([
-              each("waiting.state", "=", "queued").and(
-                each("lease_owner", "is", null).or(isPaused),
-              ),
+              each("waiting.state", "=", "queued").and("waiting.lease_owner", "is", null),
+              // In any state, since the answer to an earlier claim may have been lost.
+              isPaused,
               each("waiting.lease_until_ms", "<", nowMs),
             ])
           )
@@ -205,7 +205,6 @@ export async function storeVerdict(
       .set({ state: "done", lease_owner: null, lease_until_ms: null, first_failure: null })
       .set({ passed_checks: listPassedChecks(verdict.json) })
       .where("id", "=", id)
-      .where("state", "=", "running")
       .where("lease_owner", "=", workerId)
       .executeTakeFirst();
     if (numUpdatedRows === 0n) return false;

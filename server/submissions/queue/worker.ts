@@ -9,6 +9,8 @@
  * in the parking lane, and later with the worker that finds it at the head of the queue. If it cannot
  * be parked, it starts over when its turn comes.
  */
+import { totalmem } from "node:os";
+import { constrainedMemory } from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { getLanguage } from "@/languages/languages.ts";
 import type { CpuMeter, PauseChild } from "@/sandbox/child.ts";
@@ -26,16 +28,18 @@ const POLL_MS = 1_000;
 export const SLOW_AFTER_MS = 30_000;
 /** Number of times within that period that a worker checks whether its job should give way. */
 const CHECKS_UNTIL_SLOW = 30;
-/** Maximum number of paused gradings for each worker of the fast lane. */
-const PAUSED_PER_WORKER = 4;
-/** Maximum memory of those gradings together. `deploy/count_graders.sh` allows for it. */
-export const PAUSED_MB_PER_WORKER = 300;
+/** Maximum number of paused gradings. `deploy/count_graders.sh` allows for their threads and memory. */
+export const PAUSED_MAX = 64;
+/** Share of the memory that paused gradings may hold together. */
+const PAUSED_MEMORY_SHARE = 0.2;
 
 export interface WorkerOptions extends Omit<JobServices, "verdicts"> {
   /** Number of workers in the fast lane, and in the slow one. */
   readonly workerCount: number;
   /** Default: `SLOW_AFTER_MS`. Tests and benchmarks change it. */
   readonly slowAfterMs?: number;
+  /** Maximum memory of all paused gradings. Default: `PAUSED_MEMORY_SHARE`. Tests change it. */
+  readonly pausedMbMax?: number;
   /** Returns false while all jobs must stay in their queues. Default: always true. */
   readonly mayRun?: () => Promise<boolean>;
 }
@@ -55,15 +59,16 @@ export interface GradingWorkers {
  */
 export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
   const { workerCount, hub, slowAfterMs = SLOW_AFTER_MS } = options;
+  const { pausedMbMax = readMemoryMb() * PAUSED_MEMORY_SHARE } = options;
   const verdicts = new VerdictStore({ ...options, onStoredLate: () => hub.reportChange() });
   const workers: Worker[] = [];
-  const team = { ...options, slowAfterMs, verdicts, workers };
+  const team = { ...options, slowAfterMs, pausedMbMax, verdicts, workers };
   for (let index = 0; index < workerCount; index++) {
     const isForLearners = index === 0 && workerCount > 1;
     const queues = isForLearners ? [SUBMISSION_QUEUE] : [SUBMISSION_QUEUE, REGRADE_QUEUE];
     for (const lane of ["fast", "slow"] as const) workers.push(new Worker(team, { lane, queues }));
   }
-  for (let index = 0; index < workerCount * PAUSED_PER_WORKER; index++) {
+  for (let index = 0; index < PAUSED_MAX; index++) {
     workers.push(new Worker(team, { lane: "parking", queues: [] }));
   }
   const loops = workers.map((worker) => worker.loop());
@@ -79,9 +84,15 @@ export function startGradingWorkers(options: WorkerOptions): GradingWorkers {
   };
 }
 
+/** Returns the memory of this machine, or the lower limit of this container or service. */
+function readMemoryMb(): number {
+  return Math.min(totalmem(), constrainedMemory() || Infinity) / 2 ** 20;
+}
+
 /** The state that the workers of one process share. */
 interface WorkerTeam extends WorkerOptions, JobServices {
   readonly slowAfterMs: number;
+  readonly pausedMbMax: number;
   readonly workers: readonly Worker[];
 }
 
@@ -173,7 +184,7 @@ class Worker implements JobOwner {
     this.#state = "idle";
     if (this.#hasWork) return;
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, POLL_MS);
+      const timer = this.lane === "parking" ? undefined : setTimeout(resolve, POLL_MS);
       this.#endWait = () => {
         clearTimeout(timer);
         resolve();
@@ -182,7 +193,7 @@ class Worker implements JobOwner {
   }
 
   async gradeWaitingSubmissions(): Promise<void> {
-    while (!this.isStopping) {
+    while (!this.isStopping && this.lane !== "parking") {
       // This worker has a job to finish, so it cannot give its place to a paused one.
       if (!await this.#gradeNext([SUBMISSION_QUEUE], [])) break;
     }
@@ -276,9 +287,10 @@ class Worker implements JobOwner {
       (sum, other) => sum + other.#pause!.memoryMb,
       memoryMb,
     );
-    const fits = usedMb <= this.#team.workerCount * PAUSED_MB_PER_WORKER;
     const idle = this.#listOthers("parking").find((other) => other.#state === "idle");
-    if (!fits || idle === undefined || this.lane !== "fast" || this.isStopping) {
+    // Only the fast lane continues paused jobs.
+    const canGoOn = this.lane === "fast" && !running.isMarkedSlow && !this.isStopping;
+    if (usedMb > this.#team.pausedMbMax || idle === undefined || !canGoOn) {
       return running.abandon.abort();
     }
     this.#tradePlaces(idle);
@@ -315,6 +327,7 @@ class Worker implements JobOwner {
     if (!running.isMarkedSlow && await hasUsedCpu(running, slowAfterMs)) {
       await markSlow(db, job.queue.table, job.id);
       running.isMarkedSlow = true;
+      this.dropIfPaused(job);
       hub.reportChange();
       log({ level: "info", event: "slow", submission: job.id, slug: job.slug });
     }

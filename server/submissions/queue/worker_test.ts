@@ -11,9 +11,10 @@ import { findSubmission } from "../submissions.ts";
 import { type Grader, GradingAbortedError } from "../grader/grader.ts";
 import type { SubmissionVerdict } from "../grader/verdict.ts";
 import { SubmissionProgressHub } from "./submission_progress_hub.ts";
-import { type GradingWorkers, PAUSED_MB_PER_WORKER, startGradingWorkers } from "./worker.ts";
+import { type GradingWorkers, PAUSED_MAX, startGradingWorkers } from "./worker.ts";
 
 const NEVER_MS = 24 * 3_600_000;
+const PAUSED_MB_MAX = 1_000;
 
 type Line = Record<string, unknown>;
 
@@ -64,7 +65,8 @@ async function withWorkers(
     checkSlice = () => Promise.resolve({ runs: 0 }),
   ) => {
     const grader = createFakeGrader(grade, checkSlice, () => held.forEach(({ end }) => end()));
-    return workers = startGradingWorkers({ db, grader, hub, workerCount: count, slowAfterMs, log });
+    const limits = { workerCount: count, slowAfterMs, pausedMbMax: PAUSED_MB_MAX };
+    return workers = startGradingWorkers({ db, grader, hub, log, ...limits });
   };
   const submit = (id: string, learnerId = "ada") =>
     enqueueSubmission(db, {
@@ -495,14 +497,8 @@ function createLookingGrader(memoryMb: number | undefined, holdSlow: Grader["gra
 const LOOK_CASES = [
   ["waits in its process", 1, "abc", "look a, look b, look c, end c, end a, end b"],
   [
-    "starts over if four others are paused",
-    1,
-    "abcdef",
-    "look a, look b, look c, look d, look e, drop e, look f, end f, end a, end b, end c, end d, look e, end e",
-  ],
-  [
     "starts over if the paused ones would take too much memory",
-    PAUSED_MB_PER_WORKER / 2 + 1,
+    PAUSED_MB_MAX / 2 + 1,
     "abc",
     "look a, look b, drop b, look c, end c, end a, look b, end b",
   ],
@@ -526,6 +522,18 @@ for (const [behavior, memoryMb, ids, expected] of LOOK_CASES) {
       assert.equal(steps.join(", "), expected);
     }));
 }
+
+Deno.test("only a limited number of gradings are paused, however small they are", () =>
+  withWorkers(async ({ submit, start, logged, holdSlow }) => {
+    const { grade, steps } = createLookingGrader(1, holdSlow);
+    const ids = Array.from({ length: PAUSED_MAX + 2 }, (_, index) => `p${100 + index}`);
+    for (const id of ids) await submit(id, id);
+
+    start(grade);
+
+    await logged("graded", ids.length);
+    assert.deepEqual(steps.filter((step) => step.startsWith("drop")), [`drop ${ids.at(-2)}`]);
+  }));
 
 /** Starts a worker that pauses "a", and is then busy with a slow program. */
 async function pauseOne({ submit, start, held, holdSlow }: WorkerTest) {
