@@ -13,6 +13,15 @@ const SAMPLE = {
   python: { "raft-persistence": "journal_of_changes", "raft-kv": "tickets_and_tuples" },
 };
 
+Deno.test("a rejected promise fails the tests, also in a run that another core plays first", async () => {
+  await using project = await openProject(readSolutions(LANGUAGES[0]));
+  const path = `${project.cwd}/test/attempt.ts`;
+  const edit = ["play(sim,", "if (seed === 300) Promise.reject(new Error('Late.'));\nplay(sim,"];
+  await Deno.writeTextFile(path, applyEdits(await Deno.readTextFile(path), [edit]));
+
+  assert.equal((await project.test()).code, 1, project.text());
+});
+
 for (const language of LANGUAGES) {
   Deno.test(`the tests in ${language.title} pass other designs`, async () => {
     const [raft, store] = await Promise.all(

@@ -1,7 +1,8 @@
 """Plays the seeds on all cores.
 
 Helper processes start at the last seed, and mark the runs that pass. The main process starts at the
-first one and plays all unmarked runs, so it finds the same failure with any number of cores.
+first one and plays all unmarked runs, so it finds the same failure with any number of cores,
+unless a program changes module variables.
 """
 
 import multiprocessing
@@ -21,7 +22,8 @@ def find_failure(seeds: int) -> tuple[str, list[Event], BrokenRule | None]:
     """Returns the first seed that fails, with its events and its failure."""
     context = multiprocessing.get_context("spawn")  # Every operating system has this method.
     passed = context.RawArray("b", seeds + 1)
-    count = min(os.cpu_count() or 1, seeds // SEEDS_PER_PROCESS_MIN) - 1
+    cores = getattr(os, "process_cpu_count", os.cpu_count)() or 1  # New in Python 3.13.
+    count = min(cores, seeds // SEEDS_PER_PROCESS_MIN) - 1
     with ExitStack() as helpers:
         for index in range(count):
             share = range(seeds - index, 0, -count)
