@@ -6,7 +6,7 @@ import { collectOutput, startSite } from "@/tests/server/start_site.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
 import { PATIENCE_MS } from "@/tests/support/wait_until.ts";
 import { writeExerciseFolder } from "@/tools/exercise/exercise_folder.ts";
-import { startPublicChecks } from "@/tools/exercise/start_public_checks.ts";
+import { startCheckProcess, startPublicChecks } from "@/tools/exercise/start_public_checks.ts";
 import { toTimeFields } from "@/tests/support/to_time_fields.ts";
 
 const COHORT_FIELDS = {
@@ -151,7 +151,7 @@ Deno.test("the public checks explain a failure on Node", async () => {
   const starter = await Deno.readTextFile("exercises/raft-kv/starter.ts");
 
   const outcome = await startPublicChecks(
-    { ...command, env },
+    startCheckProcess({ ...command, env }),
     { language: "typescript", source: starter },
     () => {},
   ).outcome;

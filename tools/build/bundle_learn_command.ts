@@ -155,7 +155,7 @@ function createChecksPlugin(root: string, slugs: readonly string[]): Plugin {
     import { runChecksOverStdio } from "@/tools/exercise/run_checks_over_stdio.ts";
     const suites = {${suites.join()}};
     if (process.argv[2] === "--node") await import("@/tools/real/node/main.ts");
-    else await runChecksOverStdio((await suites[process.argv[2]]()).suite);`;
+    else await runChecksOverStdio(suites[process.argv[2]]);`;
   return {
     name: "checks-entry",
     setup(build) {

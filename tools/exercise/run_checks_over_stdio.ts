@@ -13,10 +13,17 @@ import type { CheckAnswer } from "./start_public_checks.ts";
  * Runs public checks on the `ProgramInput` at standard input, which is in V8's format. Writes the
  * messages that the browser's worker would send to standard output, one line of JSON each, and
  * then what the debugger has recorded about the first failure.
+ *
+ * @param loadSuite called once the program has arrived, since an author may edit the suite until then.
  */
-export async function runChecksOverStdio(suite: Suite): Promise<void> {
+export async function runChecksOverStdio(
+  loadSuite: () => Promise<{ suite: Suite }>,
+): Promise<void> {
   // On Node, `readFileSync` fails if the input is larger than the pipe.
   const input = Buffer.concat(await process.stdin.toArray());
+  // The watcher has ended.
+  if (input.length === 0) return;
+  const { suite } = await loadSuite();
   const { source, staging, ...runtime }: ProgramInput = deserialize(input);
   const ask = openLocalWorker(suite, runtime);
   const outcome = ask({ kind: "run", id: 1, source, staging }, writeAnswer);

@@ -8,5 +8,4 @@ import { ROOT } from "@/files/root.ts";
 import { runChecksOverStdio } from "./run_checks_over_stdio.ts";
 
 const [slug] = Deno.args;
-const { suite } = await import(`@/${locatePublicSuite(ROOT, slug)}`);
-await runChecksOverStdio(suite);
+await runChecksOverStdio(() => import(`@/${locatePublicSuite(ROOT, slug)}`));

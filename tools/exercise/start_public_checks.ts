@@ -11,6 +11,8 @@ export type CheckAnswer = RunAnswer | {
   readonly inspection?: Inspection;
 };
 
+export type CheckProcess = ChildProcessWithoutNullStreams;
+
 /** A running process that tests a program with the public checks. */
 export interface PublicCheckRun {
   readonly outcome: Promise<RunOutcome | { readonly kind: "stopped" }>;
@@ -24,13 +26,17 @@ export interface CheckCommand {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Runs public checks on a program. */
+/** Starts a process, which loads the engine and then waits for one program. */
+export function startCheckProcess({ program, args, env }: CheckCommand): CheckProcess {
+  return spawn(program, args, { env, stdio: "pipe" });
+}
+
+/** Runs public checks on a program, in a process that has not had one. */
 export function startPublicChecks(
-  { program, args, env }: CheckCommand,
+  child: CheckProcess,
   input: ProgramInput,
   onAnswer: (answer: CheckAnswer) => void,
 ): PublicCheckRun {
-  const child = spawn(program, args, { env, stdio: "pipe" });
   let isStopped = false;
   const kill = () => void child.kill("SIGKILL");
   // The pipe may still hold answers about a program that has been replaced.
@@ -47,7 +53,7 @@ export function startPublicChecks(
 }
 
 async function readAnswers(
-  child: ChildProcessWithoutNullStreams,
+  child: CheckProcess,
   input: ProgramInput,
   onAnswer: (answer: CheckAnswer) => void,
   kill: () => void,

@@ -1,14 +1,16 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { createCheckCommand } from "./public_checks.ts";
-import { startPublicChecks } from "./start_public_checks.ts";
+import { startCheckProcess, startPublicChecks } from "./start_public_checks.ts";
 
 const WRONG = await Deno.readTextFile("exercises/vector-clock/starter.ts");
+const startProcess = () => startCheckProcess(createCheckCommand("vector-clock"));
 const ignoreProgress = () => {};
 
 Deno.test("startPublicChecks() runs the public checks and prints the result", async () => {
   const kinds: string[] = [];
   const { outcome } = startPublicChecks(
-    createCheckCommand("vector-clock"),
+    startProcess(),
     { language: "typescript", source: WRONG },
     ({ kind }) => kinds.push(kind),
   );
@@ -22,13 +24,13 @@ Deno.test("startPublicChecks() runs the public checks and prints the result", as
 
 Deno.test("startPublicChecks() explains why a program cannot run", async () => {
   const broken = await startPublicChecks(
-    createCheckCommand("vector-clock"),
+    startProcess(),
     { language: "typescript", source: "let = ;" },
     ignoreProgress,
   )
     .outcome;
   const endless = await startPublicChecks(
-    createCheckCommand("vector-clock"),
+    startProcess(),
     { language: "typescript", source: `for (;;) {}\n${WRONG}` },
     ignoreProgress,
   )
@@ -41,9 +43,17 @@ Deno.test("startPublicChecks() explains why a program cannot run", async () => {
 Deno.test("startPublicChecks() can be stopped", async () => {
   const solution = await Deno.readTextFile("solutions/vector-clock/solution.ts");
   const input = { language: "typescript", source: solution } as const;
-  const run = startPublicChecks(createCheckCommand("vector-clock"), input, ({ kind }) => {
+  const run = startPublicChecks(startProcess(), input, ({ kind }) => {
     if (kind === "progress") run.stop();
   });
 
   assert.deepEqual(await run.outcome, { kind: "stopped" });
+});
+
+Deno.test("a process that waits for a program ends quietly with its watcher", async () => {
+  const child = startProcess();
+
+  child.stdin.end();
+
+  assert.deepEqual(await once(child, "close"), [0, null]);
 });

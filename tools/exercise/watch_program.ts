@@ -25,7 +25,9 @@ import type { RuntimeInput } from "./runtime_input.ts";
 import { type ProgramOrigin, StageReporter } from "./stage_reporter.ts";
 import {
   type CheckCommand,
+  type CheckProcess,
   type PublicCheckRun,
+  startCheckProcess,
   startPublicChecks,
 } from "./start_public_checks.ts";
 
@@ -33,12 +35,12 @@ import {
  * Time between two reads of the program. Reading a small file costs less than a file watcher, and
  * works with every editor.
  */
-const POLL_INTERVAL_MS = 200;
+const POLL_INTERVAL_MS = 50;
 /**
  * The watcher reports an error only after this many failed reads in a row. While an editor saves a
  * file, it may be missing, empty or cut off for a moment.
  */
-const FAILED_READS_MIN = 4;
+const FAILED_READS_MIN = 16;
 
 export interface WatchOptions {
   /** Path of the learner's program. */
@@ -59,6 +61,8 @@ export interface WatchOptions {
 interface Watch extends WatchOptions {
   readonly reporter: StageReporter;
   readonly failedRuns: FailedRuns;
+  /** The process for the next save, which is started in advance. */
+  nextProcess?: CheckProcess;
 }
 
 /** Runs the public checks now and after each save, forever. A new save stops the current run. */
@@ -101,9 +105,10 @@ function startChecks(source: string, options: Watch): PublicCheckRun {
   const input = { ...options.runtime, source, staging: options.reporter.staging };
   let inspection: Inspection | undefined;
   let hasAnswered = false;
-  const run = startPublicChecks(options.command, input, (answer) => {
+  const run = startPublicChecks(takeProcess(options), input, (answer) => {
     if (answer.kind === "progress" && answer.isPassing && !hasAnswered) {
       hasAnswered = true;
+      options.nextProcess ??= startCheckProcess(options.command);
       showFirstAnswer();
     }
     if (answer.kind === "inspected") inspection = answer.inspection;
@@ -113,10 +118,18 @@ function startChecks(source: string, options: Watch): PublicCheckRun {
       if (outcome.kind !== "stopped") {
         const tookMs = performance.now() - startMs;
         printResults(outcome, options, { inspection, source, origin, tookMs });
+        options.nextProcess ??= startCheckProcess(options.command);
       }
     },
   );
   return run;
+}
+
+function takeProcess(watch: Watch): CheckProcess {
+  const { nextProcess, command } = watch;
+  watch.nextProcess = undefined;
+  const isWaiting = nextProcess?.exitCode === null && nextProcess.signalCode === null;
+  return isWaiting ? nextProcess : startCheckProcess(command);
 }
 
 async function findOrigin(source: string, { path, starter }: Watch): Promise<ProgramOrigin> {
