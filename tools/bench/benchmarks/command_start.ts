@@ -12,7 +12,7 @@ export async function measureBenchmarks(): Promise<[string, Benchmark][]> {
   const tasks = {
     help: () => ["grade", "--help"],
     // A new exercise would change the checkout.
-    new: () => ["new", "--version"],
+    "new-version": () => ["new", "--version"],
     backup: () => ["backup", `${folder}/${crypto.randomUUID()}.tar`],
   };
   const [denoMs, ...tasksMs] = await timeCommands([
