@@ -69,7 +69,11 @@ export async function readExercise(root: string, slug: string): Promise<Exercise
 
 /** Returns whether an exercise is the host's own, and its author has not published it. */
 export function isPrivateExercise(root: string, slug: string, { isPublic }: Exercise): boolean {
-  if (isPublic === true) return false;
+  return isPublic !== true && isOwnOrReplaced(root, slug);
+}
+
+/** Returns whether an exercise comes from the host, under a new name or that of a built-in one. */
+export function isOwnOrReplaced(root: string, slug: string): boolean {
   return isOwnExercise(slug) || replacesBuiltIn(root, slug);
 }
 

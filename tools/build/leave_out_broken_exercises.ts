@@ -1,10 +1,9 @@
 /** Tries a host's own exercises before a build, so that a broken one cannot stop the whole site. */
 import { existsSync } from "node:fs";
-import { isOwnExercise } from "@/content/places.ts";
 import { hashFiles, listFolder, sha256 } from "@/files/hash_files.ts";
 import { LEFT_OUT_FILE } from "@/files/left_out_exercises.ts";
 import { BUNDLED_FOLDERS } from "@/sandbox/child_bundle.ts";
-import { replacesBuiltIn } from "@/server/exercises/exercises.ts";
+import { isOwnOrReplaced } from "@/server/exercises/exercises.ts";
 import { hashContent } from "../install/cache.mjs";
 import { addDependencies, listExerciseFiles } from "../install/find_exercises.mjs";
 import { listPermissions } from "../permissions.ts";
@@ -24,7 +23,7 @@ export async function leaveOutBrokenExercises(root: string): Promise<void> {
 async function findBrokenExercises(root: string): Promise<[string, string][]> {
   const slugs = ["exercises", "graders"].flatMap((folder) => listFolder(`${root}/${folder}`))
     .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
-  const isOwn = (slug: string): boolean => isOwnExercise(slug) || replacesBuiltIn(root, slug);
+  const isOwn = (slug: string): boolean => isOwnOrReplaced(root, slug);
   if (!slugs.some(isOwn)) return [];
   const folders = [...BUNDLED_FOLDERS.filter((name) => name !== "exercises"), "tools/build"];
   const programHash = await hashFiles(root, folders) + hashContent(root, ["deno.json"]);
