@@ -128,7 +128,7 @@ Deno.test("deleteLearner() logs nothing if nothing is stored about the learner",
 Deno.test("a submission that is deleted during grading gets no verdict, and other submissions continue", () =>
   withDatabase(async (db) => {
     await fillTables(db, "ada");
-    await db.updateTable("submissions").set({ is_slow: 0 }).execute();
+    await db.updateTable("submissions").set({ is_slow: 0, lease_owner: null }).execute();
     const claimed = await leaseSubmission(db, { workerId: "worker", nowMs: 0, untilMs: 1_000 });
     assert.equal(claimed?.id, "ada's submission");
 

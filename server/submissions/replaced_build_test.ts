@@ -33,8 +33,8 @@ Deno.test("a grader keeps using its build while an upgrade replaces the files", 
     assert.ok(!checks.some(({ name }) => name === "new-check"));
     await Deno.remove(`${root}/_fresh`, { recursive: true });
     // The grader throws this error, after which workers return the submission to the queue. The
-    // first child process may have been started before the build was replaced.
-    await assert.rejects(grader.grade(SLUG, source), {
+    // child processes of one grading may have been started before the build was replaced.
+    await assert.rejects(grader.grade(SLUG, source).then(() => grader.grade(SLUG, source)), {
       name: "GradingAbortedError",
       kind: "not started",
     });
