@@ -37,3 +37,18 @@ Deno.test("the reader gets a wrong total by asking, and the right one with marke
   figure.reachGoal("every euro once", /on the links\. That makes €300/);
   assert.notDeepEqual(figure.findTexts(/^from \w+: €[1-9]/), []);
 });
+
+Deno.test("no marker covers a transfer, and each has its own label", () => {
+  const figure = new FigurePlayer(BranchAudit);
+  figure.press(/^Madrid/, /^Berlin/, /^Rome/);
+  figure.reachGoal("wrong total");
+  for (let step = 0; step < 60; step++) {
+    if (figure.findTexts(/^Send markers/).length > 0) figure.press("Send markers");
+    const messages = figure.listMessages();
+    for (const one of messages) {
+      const near = messages.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 11);
+      assert.deepEqual([near.length, one.label !== ""], [1, true], JSON.stringify(messages));
+    }
+    figure.step(1);
+  }
+});

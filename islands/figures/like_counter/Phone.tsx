@@ -1,6 +1,6 @@
 import type { Place } from "@/lib/scene/places.ts";
 import { createSvgButtonProps } from "../kit/scene/button_props.ts";
-import type { Box } from "../kit/scene/find_readable_labels.ts";
+import type { Box } from "../kit/scene/place_labels.ts";
 import type { Scene } from "../kit/scene/use_scene.ts";
 import { abbreviateNumber, formatLikes, PHONES } from "./counts.ts";
 import { listPhones } from "./phone.ts";

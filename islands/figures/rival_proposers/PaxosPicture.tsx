@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { PendingEvent } from "@/engine/world/world.ts";
 import type { MessageLook, Tone } from "@/lib/scene/looks.ts";
-import { createTextBox } from "../kit/scene/find_readable_labels.ts";
+import { createTextBox } from "../kit/scene/place_labels.ts";
 import { Links } from "../kit/scene/Links.tsx";
 import { Messages } from "../kit/scene/Messages.tsx";
 import { NodeDisk } from "../kit/scene/NodeDisk.tsx";

@@ -61,6 +61,14 @@ export class FigurePlayer {
       .filter((node) => node.localName === "text" && matches(readText(node), wanted)).map(readX);
   }
 
+  /** Returns the places and labels of the messages in the picture. */
+  listMessages(): { x: number; y: number; label: string }[] {
+    return this.#listNodes().filter((node) => hasClass(node, "scene-message")).map((node) => {
+      const [x, y] = node.getAttribute("transform")!.match(/[-\d.]+/g)!.map(Number);
+      return { x, y, label: readText(node) };
+    });
+  }
+
   /** Returns whether an element has all these CSS classes. */
   hasClasses(...names: readonly string[]): boolean {
     return this.#listNodes().some((node) => names.every((name) => hasClass(node, name)));

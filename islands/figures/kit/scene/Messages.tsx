@@ -3,12 +3,7 @@ import type { MessageLook } from "@/lib/scene/looks.ts";
 import type { Place } from "@/lib/scene/places.ts";
 import { nameLink } from "@/lib/scene/simulation.ts";
 import { LINK_BUTTON_RADIUS, measureRoom, placeBesideLink } from "./avoid_link_buttons.ts";
-import {
-  type Box,
-  createSquare,
-  findReadableLabels,
-  LABEL_OFFSET,
-} from "./find_readable_labels.ts";
+import { type Box, createSquare, placeLabels } from "./place_labels.ts";
 import { NODE_RADIUS } from "./NodeDisk.tsx";
 import { createSvgButtonProps } from "./button_props.ts";
 import { TrafficInWords } from "./TrafficInWords.tsx";
@@ -18,6 +13,8 @@ import type { Scene } from "./use_scene.ts";
 const FADE_MS = 14;
 /** Distance that a lost message falls while it fades. */
 const FALL_DISTANCE = 18;
+/** Least distance between two messages that travel the same way on a link, if the link has room. */
+const MESSAGE_GAP = 18;
 
 /**
  * All messages in flight, each at its current position on the link, and those lost a moment ago.
@@ -43,7 +40,7 @@ export function Messages({ scene, look, obstacles = [] }: {
       .map(({ message, lostMs }) => layOut(message, lostMs, (nowMs - lostMs) / FADE_MS)),
   ];
   const buttons = [...scene.linkButtons.values()];
-  const readableLabels = findReadableLabels(placedMessages, [
+  const labels = placeLabels(placedMessages, [
     ...obstacles,
     ...places.map((node) => createSquare(node, NODE_RADIUS - 3)),
     ...buttons.map((button) => createSquare(button, LINK_BUTTON_RADIUS + 1)),
@@ -57,7 +54,7 @@ export function Messages({ scene, look, obstacles = [] }: {
           key={`${messageKey(each.message)} ${each.fadeProgress !== undefined}`}
           scene={scene}
           {...each}
-          hasLabel={readableLabels.has(each)}
+          labelOffset={labels.get(each)}
           room={measureRoom(each.at, buttons)}
         />
       ))}
@@ -75,23 +72,43 @@ export function placeMessage(
   { simulation, places, linkButtons, prefersReducedMotion }: Scene,
   message: PendingEvent,
   timeMs = simulation.nowMs,
-): { readonly at: Place; readonly isLabelBelow: boolean } {
-  const { from, node, atMs } = message;
-  const startMs = simulation.findStartMs(message);
-  const progress = Math.min(1, (timeMs - startMs) / Math.max(1, atMs - startMs));
-  // In a still picture, messages stay away from the ends of their links, where nodes would cover
-  // them.
-  const share = prefersReducedMotion ? 0.3 + 0.4 * progress : progress;
+): { readonly at: Place; readonly isLabelBelow: boolean; readonly sharesLink: boolean } {
+  const { from, node } = message;
   const fadeProgress = (simulation.nowMs - timeMs) / FADE_MS;
   const [start, end] = [places[from], places[node]];
-  const edgeShare = (NODE_RADIUS + 12) / Math.hypot(end.x - start.x, end.y - start.y);
+  const length = Math.hypot(end.x - start.x, end.y - start.y);
+  const edgeShare = (NODE_RADIUS + 12) / length;
+  const findShare = (each: PendingEvent) => {
+    const startMs = simulation.findStartMs(each);
+    const progress = Math.min(1, (timeMs - startMs) / Math.max(1, each.atMs - startMs));
+    // In a still picture, messages stay away from the ends of their links, where nodes would cover
+    // them.
+    return prefersReducedMotion ? 0.3 + 0.4 * progress : progress;
+  };
+  const onLink = [...new Set([...simulation.messages(), message])]
+    .filter((each) => nameLink(each.from, each.node) === nameLink(from, node));
+  const column = onLink.filter((each) => each.from === from)
+    .sort((one, other) => findShare(other) - findShare(one));
+  const gap = MESSAGE_GAP / (length * Math.abs(1 - 2 * edgeShare));
+  const share = keepApart(column.map(findShare), gap)[column.indexOf(message)];
   const button = linkButtons.get(nameLink(from, node));
   const { x, y } = placeBesideLink(start, end, edgeShare + (1 - 2 * edgeShare) * share, button);
   return {
     at: { x, y: y + FALL_DISTANCE * fadeProgress ** 2 },
     // Messages keep to the right, so one that travels to the right passes below the button.
     isLabelBelow: button !== undefined && end.x > start.x,
+    sharesLink: onLink.length > 1,
   };
+}
+
+/** Moves positions from 0 to 1, the highest first, so that there is a gap between any two. */
+function keepApart(shares: readonly number[], wantedGap: number): number[] {
+  const gap = Math.min(wantedGap, 1 / Math.max(1, shares.length - 1));
+  let ahead = Infinity;
+  return shares.map((share, index) => {
+    ahead = Math.min(share, ahead - gap);
+    return Math.max(ahead, (shares.length - 1 - index) * gap);
+  });
 }
 
 function messageKey({ from, node, ordinal }: PendingEvent): string {
@@ -102,8 +119,8 @@ interface MessageProps extends MessageLook {
   readonly scene: Scene;
   readonly message: PendingEvent;
   readonly at: Place;
-  readonly hasLabel: boolean;
-  readonly isLabelBelow: boolean;
+  /** Middle of the label, relative to the message. Undefined if there is no room for one. */
+  readonly labelOffset: Place | undefined;
   /** Largest radius with which the message covers no link's button. */
   readonly room: number;
   /** Progress of a lost message's fading, from 0 to 1. */
@@ -116,8 +133,7 @@ function Message(props: MessageProps) {
     message,
     at,
     name,
-    hasLabel,
-    isLabelBelow,
+    labelOffset,
     room,
     tone,
     canLose,
@@ -140,7 +156,7 @@ function Message(props: MessageProps) {
     >
       {"role" in button && <circle class="grip" r={Math.min(room, 22)} />}
       <circle r={Math.min(room, (name === undefined ? 3.5 : 5.5) * (1 + fadeProgress))} />
-      {hasLabel && <text y={isLabelBelow ? LABEL_OFFSET : -LABEL_OFFSET} dy={3.5}>{name}</text>}
+      {labelOffset !== undefined && <text {...labelOffset} dy={3.5}>{name}</text>}
     </g>
   );
 }

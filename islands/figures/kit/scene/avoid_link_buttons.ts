@@ -3,7 +3,7 @@ import { interpolatePlaces, type Place } from "@/lib/scene/places.ts";
 export const LINK_BUTTON_RADIUS = 10;
 
 /** Distance of messages from the middle of their link, so that opposite ones do not overlap. */
-const DISTANCE_FROM_LINK = 3.5;
+const DISTANCE_FROM_LINK = 6;
 /** Distance at which a message passes the middle of its link's button. */
 const DISTANCE_FROM_BUTTON = 19;
 /** Distance before the button at which a message starts to swerve. */

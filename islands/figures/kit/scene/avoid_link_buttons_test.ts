@@ -13,8 +13,8 @@ Deno.test("a message has room for its whole dot all the way past its link's butt
 });
 
 Deno.test("a message stays close to its link away from the button, or if there is none", () => {
-  assert.deepEqual(placeBesideLink(LEFT, RIGHT, 0.2, BUTTON), { x: 40, y: 53.5 });
-  assert.deepEqual(placeBesideLink(RIGHT, LEFT, 0.5), { x: 100, y: 46.5 });
+  assert.deepEqual(placeBesideLink(LEFT, RIGHT, 0.2, BUTTON), { x: 40, y: 56 });
+  assert.deepEqual(placeBesideLink(RIGHT, LEFT, 0.5), { x: 100, y: 44 });
 });
 
 Deno.test("the room for a message ends before the nearest button", () => {
