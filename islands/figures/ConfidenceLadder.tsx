@@ -39,7 +39,7 @@ const readPermalinkState = (text: string): PermalinkState | undefined => {
  * bets again.
  */
 export default function ConfidenceLadder() {
-  const [{ index, hasRun }, change] = usePermalink<PermalinkState>({
+  const [{ index, hasRun }, change, isLinkInvalid] = usePermalink<PermalinkState>({
     id: "figure-confidence-ladder",
     initial: { index: 0, hasRun: false },
     write: writePermalinkState,
@@ -58,6 +58,7 @@ export default function ConfidenceLadder() {
     <FigureFrame
       id="figure-confidence-ladder"
       about={about}
+      isLinkInvalid={isLinkInvalid}
       task={task}
       isDone={claim === undefined || hasRun}
     >

@@ -15,7 +15,7 @@ export const about: FigureDescription = {
 
 /** Figure: a wizard that recommends a way to replicate data, based on the reader's answers. */
 export default function DecisionWizard() {
-  const [letters, change] = usePermalink<string>({
+  const [letters, change, isLinkInvalid] = usePermalink<string>({
     id: "figure-decision-wizard",
     initial: "",
     write: (text) => text,
@@ -27,6 +27,7 @@ export default function DecisionWizard() {
     <FigureFrame
       id="figure-decision-wizard"
       about={about}
+      isLinkInvalid={isLinkInvalid}
       task={describePath(path)}
       isDone={question === undefined && remainingDesigns.length > 0}
     >

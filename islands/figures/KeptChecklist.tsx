@@ -26,7 +26,7 @@ const CHECKLIST_STORAGE_KEY = "truthlab:checklist";
  * reader's marks are stored in this browser.
  */
 export default function KeptChecklist() {
-  const [checkedKeys, change] = usePermalink<ReadonlySet<string>>({
+  const [checkedKeys, change, isLinkInvalid] = usePermalink<ReadonlySet<string>>({
     id: FIGURE_ID,
     initial: new Set(),
     write: encodeCheckedItems,
@@ -60,6 +60,7 @@ export default function KeptChecklist() {
     <FigureFrame
       id={FIGURE_ID}
       about={about}
+      isLinkInvalid={isLinkInvalid}
       task={describeCheckedItems(checkedKeys)}
       isDone={checkedKeys.size === CHECKLIST_ITEM_KEYS.length}
     >

@@ -26,7 +26,7 @@ export const about: FigureDescription = {
  * always, only under a condition, or never.
  */
 export default function MythCards() {
-  const [sorting, change] = usePermalink({
+  const [sorting, change, isLinkInvalid] = usePermalink({
     id: "figure-myth-cards",
     initial: EMPTY_SORTING,
     write: encodeSorting,
@@ -39,6 +39,7 @@ export default function MythCards() {
     <FigureFrame
       id="figure-myth-cards"
       about={about}
+      isLinkInvalid={isLinkInvalid}
       task={describeSorting(sorting)}
       isDone={isSorted && piles[cardIndex] === findCorrectPile(MYTHS[cardIndex])}
     >

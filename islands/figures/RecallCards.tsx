@@ -30,7 +30,7 @@ const FIRST_CARD_KEY = RECALL_CARDS[0].key;
  * beginning of the chapter with new ones.
  */
 export default function RecallCards() {
-  const [session, change] = usePermalink<CardSession>({
+  const [session, change, isLinkInvalid] = usePermalink<CardSession>({
     id: FIGURE_ID,
     initial: { shown: FIRST_CARD_KEY, isTurned: false },
     write: encodeCardSession,
@@ -48,7 +48,12 @@ export default function RecallCards() {
     change({ shown: result.next ?? "bets", isTurned: false, lastBox: result.box });
   };
   return (
-    <FigureFrame id={FIGURE_ID} about={about} task={describeCardSession(session)}>
+    <FigureFrame
+      id={FIGURE_ID}
+      about={about}
+      isLinkInvalid={isLinkInvalid}
+      task={describeCardSession(session)}
+    >
       {card === undefined
         ? (
           <>

@@ -13,16 +13,25 @@ export interface FigureFrameProps {
   readonly task: string;
   /** True once the task is done. Absent if there is nothing to finish. */
   readonly isDone?: boolean;
+  /** True if the page's link has a state for this figure that cannot be read. */
+  readonly isLinkInvalid?: boolean;
   readonly children: ComponentChildren;
 }
 
 /** Frame of a figure that is not a scene, such as cards or a checklist. */
-export function FigureFrame({ id, about, task, isDone, children }: FigureFrameProps) {
+export function FigureFrame(
+  { id, about, task, isDone, isLinkInvalid, children }: FigureFrameProps,
+) {
   const isHydrated = useHydration();
   const focusProps = useFocusRestoration();
   return (
     <figure {...focusProps} id={id} aria-label={about.title} data-live={isHydrated} class="scene">
       <TaskLine text={task} isDone={isDone} />
+      {isLinkInvalid && (
+        <p role="alert" class="px-4 pb-2 text-warn">
+          This link is incomplete or invalid, so the figure cannot show what was shared.
+        </p>
+      )}
       <IsHydratedContext.Provider value={isHydrated}>{children}</IsHydratedContext.Provider>
       <TextAlternative id={id} about={about} />
     </figure>

@@ -18,7 +18,7 @@ export interface PermalinkOptions<State> {
 
 /**
  * Keeps a figure's state in the URL as `#figure-name=state`, so that a link shows the same state.
- * Returns the state, and a function to change it.
+ * Returns the state, a function to change it, and whether the link has a state that cannot be read.
  *
  * The server and the first rendering show `initial`. A state from the URL follows immediately
  * afterwards.
@@ -26,11 +26,13 @@ export interface PermalinkOptions<State> {
 export function usePermalink<State>(options: PermalinkOptions<State>) {
   const { id, initial, write, read } = options;
   const [state, setState] = useState(initial);
+  const [isLinkInvalid, setIsLinkInvalid] = useState(false);
   useEffect(() => {
     const restoreStateFromUrl = () => {
+      if (!location.hash.startsWith(formatFragment(id, ""))) return;
       const linkedState = readStateFromFragment(location.hash, { id, read });
-      if (linkedState === undefined) return;
-      setState(() => linkedState);
+      if (linkedState !== undefined) setState(() => linkedState);
+      setIsLinkInvalid(linkedState === undefined);
       document.getElementById(id)?.scrollIntoView();
     };
     restoreStateFromUrl();
@@ -39,9 +41,10 @@ export function usePermalink<State>(options: PermalinkOptions<State>) {
   }, []);
   const changeState = (next: State) => {
     setState(() => next);
+    setIsLinkInvalid(false);
     history.replaceState(null, "", formatFragment(id, write(next)));
   };
-  return [state, changeState] as const;
+  return [state, changeState, isLinkInvalid] as const;
 }
 
 export function formatFragment(id: string, text: string): string {
