@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { createDailyLabState, createLabSetup } from "@/lib/raft_lab/lab.ts";
+import { DAILY_RUN_END_MS } from "@/lib/raft_lab/task_outcome.ts";
 import { encodeActions } from "@/lib/raft_lab/timed_actions.ts";
 import { Recording } from "./raft_lab/recording.ts";
 import { TaskLab } from "./raft_lab/TaskLab.tsx";
@@ -19,12 +20,17 @@ export default function DailyLab({ date, servers, query }: {
 }) {
   const [lab] = useState(() => createDailyLabState({ date, servers }, new URLSearchParams(query)));
   const [recording, setRecording] = useState<Recording>();
+  const [status, setStatus] = useState("Starting the program");
   useEffect(() => {
     const setup = createLabSetup(lab);
-    const recording = new Recording({ client: createServerClient(date), source: "", setup });
-    recording.record([], setup.startMs ?? 0).then(() => setRecording(recording));
+    const client = createServerClient(date);
+    const recording = new Recording({ client, source: "", setup, endMs: DAILY_RUN_END_MS });
+    recording.record([], setup.startMs ?? 0).then(() => {
+      if (recording.failure === "") setRecording(recording);
+      else setStatus(`The task could not start, so reload the page. ${recording.failure}`);
+    });
   }, []);
-  if (recording === undefined) return <p role="status" class="lab-note">Starting the program</p>;
+  if (recording === undefined) return <p role="status" class="lab-note">{status}</p>;
   return <TaskLab task={`day/${date}`} lab={lab} recording={recording} />;
 }
 

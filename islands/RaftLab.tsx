@@ -73,7 +73,7 @@ export default function RaftLab({ initialLab, exercises, shared }: {
         {...shown}
         takesPageKeys
         renderProgress={shared &&
-          ((simulation, isBroken) =>
+          (({ simulation }, isBroken) =>
             isBroken && (
               <ShortestRun
                 lab={shown.lab}

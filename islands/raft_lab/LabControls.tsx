@@ -1,5 +1,10 @@
 import { useState } from "preact/hooks";
-import { createLabUrl, type LabState, SERVER_COUNTS } from "@/lib/raft_lab/lab.ts";
+import {
+  createLabUrl,
+  explainUnshareable,
+  type LabState,
+  SERVER_COUNTS,
+} from "@/lib/raft_lab/lab.ts";
 import { LAB_PRESETS, type Preset, type Tool } from "@/lib/raft_lab/presets.ts";
 import { isProgramName } from "@/lib/raft_lab/programs.ts";
 import type { Simulation } from "@/lib/scene/simulation.ts";
@@ -106,7 +111,10 @@ export function CopyMoment({ lab, simulation }: { lab: LabState; simulation: Sim
   const [status, setStatus] = useState("");
   const copy = async () => {
     const { pastActions, nowMs } = simulation;
-    const path = createLabUrl({ ...lab, moment: { actions: pastActions, atMs: nowMs } });
+    const shared = { ...lab, moment: { actions: pastActions, atMs: nowMs } };
+    const refusal = explainUnshareable(shared);
+    if (refusal !== undefined) return setStatus(refusal);
+    const path = createLabUrl(shared);
     history.replaceState(null, "", path);
     const canOthersRunProgram = lab.path !== undefined || isProgramName(lab.program);
     const note = canOthersRunProgram ? "" : " It runs Raft without bugs, not your program.";

@@ -27,6 +27,9 @@ import type { DisplayedLab } from "./use_lab.ts";
 import { useLabScene } from "./use_lab_scene.ts";
 
 const LAB_TITLE = "A Raft cluster in your hands";
+const INVALID_LINK_MESSAGE =
+  "This link is incomplete or invalid, so this is not the run that was " +
+  "shared. Ask for a new link, and copy all of it.";
 
 interface LabSceneProps extends Pick<DisplayedLab, "lab"> {
   /** Recording of a program that runs in a worker or on the server. The lab repeats it. */
@@ -36,11 +39,11 @@ interface LabSceneProps extends Pick<DisplayedLab, "lab"> {
   /** True to follow a clicker even if the lab does not have the focus. */
   readonly takesPageKeys?: boolean;
   /** Renders the number of steps or, once a property is broken, the result. */
-  readonly renderProgress?: (simulation: Simulation, isBroken: boolean) => ComponentChildren;
+  readonly renderProgress?: (scene: Scene, isBroken: boolean) => ComponentChildren;
   /** Renders help for the reader, which can play a run in the figure. */
   readonly renderHelp?: (
+    scene: Scene,
     play: (run: readonly TimedAction[]) => void,
-    isBroken: boolean,
   ) => ComponentChildren;
   /** Further settings. */
   readonly children?: ComponentChildren;
@@ -64,13 +67,14 @@ export function LabScene(props: LabSceneProps) {
   const hasLogs = !isAboutElections || simulation.commandCount > 0;
   return (
     <>
+      {lab.isLinkInvalid && <p role="alert" class="lab-note">{INVALID_LINK_MESSAGE}</p>}
       {recording !== undefined && <p role="alert" class="lab-note">{recording.failure}</p>}
       <SceneFrame
         id="figure-raft-lab"
         about={{ title: LAB_TITLE, inWords: preset.inWords }}
         scene={scene}
         height={LAB_HEIGHT}
-        progress={renderProgress?.(simulation, isBroken)}
+        progress={renderProgress?.(scene, isBroken)}
         sidebar={!hasAllControls ? <OnlyTool tool={tool} /> : (
           <ToolChoice
             isLive={isHydrated}
@@ -93,7 +97,7 @@ export function LabScene(props: LabSceneProps) {
               />
             )}
             <LogsAndProperties key={setup} lab={lab} scene={scene} hasLogs={hasLogs} />
-            {renderHelp && <fieldset disabled={!isHydrated}>{renderHelp(play, isBroken)}</fieldset>}
+            {renderHelp && <fieldset disabled={!isHydrated}>{renderHelp(scene, play)}</fieldset>}
             {hasAllControls && <Settings lab={lab} scene={scene}>{children}</Settings>}
           </>
         }

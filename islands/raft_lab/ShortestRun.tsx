@@ -1,5 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
-import { createLabSetup, createLabUrl, type LabState } from "@/lib/raft_lab/lab.ts";
+import {
+  createLabSetup,
+  createLabUrl,
+  explainUnshareable,
+  type LabState,
+} from "@/lib/raft_lab/lab.ts";
 import type { Simulation } from "@/lib/scene/simulation.ts";
 import { copyText } from "../copy_text.ts";
 import { RunClient } from "../run/run_client.ts";
@@ -26,7 +31,10 @@ export function ShortestRun({ lab, program, simulation }: {
       <LabResult isStatus scrollKey="">Looking for the shortest run that breaks it.</LabResult>
     );
   }
-  const path = createLabUrl({ ...lab, preset: "attack", moment: run });
+  const shared: LabState = { ...lab, preset: "attack", moment: run };
+  const refusal = explainUnshareable(shared);
+  if (refusal !== undefined) return <LabResult isStatus scrollKey="">{refusal}</LabResult>;
+  const path = createLabUrl(shared);
   const copy = async () => {
     const isCopied = await copyText(location.origin + path);
     setCopyStatus(isCopied ? "Copied." : "Copy the address of the link.");

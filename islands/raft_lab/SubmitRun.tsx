@@ -2,39 +2,35 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { formatStepCount } from "@/lib/raft_lab/describe_steps.ts";
 import { encodeActions } from "@/lib/raft_lab/timed_actions.ts";
-import type { Simulation, TimedAction } from "@/lib/scene/simulation.ts";
-import { fitsTaskRunLimits, TASK_RUN_TOO_LONG_MESSAGE } from "@/lib/task_run_limits.ts";
+import type { TimedAction } from "@/lib/scene/simulation.ts";
 import { saveStopDone } from "../chapter/progress.ts";
 import { refreshPath } from "../path/use_path.ts";
-import { ApiError, OUTCOME_UNKNOWN } from "../request/api_error.ts";
-import { readTaskSolution, submitTaskRun, type TaskStanding } from "../workspace/api_client.ts";
+import { ApiError } from "../request/api_error.ts";
+import { readTaskSolution } from "../workspace/api_client.ts";
 import { LabResult } from "./LabResult.tsx";
+import { saveRun, type TaskStanding } from "./save_run.ts";
 
 /**
  * Saves the run with which the learner has just broken a task's program, and names the mistake. A
  * run that was opened by a link is only saved if the learner asks for it.
  */
-export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }: {
+export function SubmitRun({ task, actions, solutionRun, linkedRun, children }: {
   /** Name of a task, or `day/2026-12-22` for the task of a day. */
   task: string;
-  simulation: Simulation;
+  /** The steps until a property broke. */
+  actions: readonly TimedAction[];
   /** The run of the solution, if the learner has asked to see it. Otherwise empty. */
   solutionRun: readonly TimedAction[];
   /** The run in the page's URL. Otherwise empty. */
   linkedRun: readonly TimedAction[];
-  /** The way on. It is hidden while the run is being saved, since leaving would cancel that. */
+  /** The way on. It is hidden for the moment in which the run is being saved. */
   children: ComponentChildren;
 }) {
-  const [actions] = useState(simulation.pastActions);
   const isPartOf = (run: readonly TimedAction[]) =>
     run.length > 0 && actions.every((action) => run.includes(action));
   const [isSolution] = useState(isPartOf(solutionRun));
   const isOwn = !isSolution && !isPartOf(linkedRun);
-  const canSave = !isSolution && fitsTaskRunLimits(actions);
-  const { isSaving, standing, note, localWin, save } = useRunSaving(task, actions, {
-    savesAtOnce: isOwn && canSave,
-    firstNote: canSave || isSolution ? "" : TASK_RUN_TOO_LONG_MESSAGE,
-  });
+  const { isSaving, standing, note, localWin, save } = useRunSaving(task, actions, isOwn);
   const stepsText = formatStepCount(actions.length);
   const status = isSaving ? "Saving your run." : standing ? describeStanding(standing) : note;
   const win = standing ?? localWin;
@@ -57,7 +53,9 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
       </div>
       {!isSaving && (
         <div class="lab-choice">
-          {canSave && !win ? <button type="button" onClick={save}>Save this run</button> : children}
+          {!isSolution && !win
+            ? <button type="button" onClick={save}>Save this run</button>
+            : children}
           <a href="/break" class="touch underline underline-offset-4">All tasks</a>
         </div>
       )}
@@ -65,34 +63,33 @@ export function SubmitRun({ task, simulation, solutionRun, linkedRun, children }
   );
 }
 
-function useRunSaving(task: string, actions: readonly TimedAction[], { savesAtOnce, firstNote }: {
-  readonly savesAtOnce: boolean;
-  readonly firstNote: string;
-}) {
+function useRunSaving(task: string, actions: readonly TimedAction[], savesAtOnce: boolean) {
   const [isSaving, setIsSaving] = useState(savesAtOnce);
   const [standing, setStanding] = useState<TaskStanding>();
-  const [note, setNote] = useState(firstNote);
+  const [note, setNote] = useState("");
   const [localWin, setLocalWin] = useState<{ readonly mistake?: string }>();
   const onRetry = () => {
+    setLocalWin({});
     setNote(
-      "The server has not answered, so your run may not be saved yet. This page keeps asking.",
+      "The server has not saved your run yet. This browser keeps it, and will send it again.",
     );
     setIsSaving(false);
   };
   const save = async () => {
     setIsSaving(true);
+    saveStopDone(`break/${task}`);
     try {
-      setStanding(await submitTaskRun(task, encodeActions(actions), { onRetry }));
+      setStanding(await saveRun(task, encodeActions(actions), onRetry));
       refreshPath();
     } catch (error) {
       // A closed site stores no run of a stranger.
       if (error instanceof ApiError && error.code === "members-only") {
-        saveStopDone(`break/${task}`);
         setLocalWin(await readTaskSolution(task).catch(() => ({})));
         setNote("This browser remembers your win. Only members of this site can set records.");
-      } else if (error instanceof ApiError && error.code === OUTCOME_UNKNOWN) {
-        setNote(error.message);
-      } else setNote(`Your run is not saved. ${(error as Error).message}`);
+      } else {
+        setLocalWin(undefined);
+        setNote(`Your run is not saved. ${(error as Error).message}`);
+      }
     }
     setIsSaving(false);
   };

@@ -1,10 +1,11 @@
 import { useState } from "preact/hooks";
 import { planNextStop } from "@/lib/next_stop.ts";
 import type { StopId } from "@/lib/path.ts";
-import type { Simulation, TimedAction } from "@/lib/scene/simulation.ts";
-import { fitsTaskRunLimits, TASK_RUN_TOO_LONG_MESSAGE } from "@/lib/task_run_limits.ts";
+import type { TimedAction } from "@/lib/scene/simulation.ts";
+import { findTaskOutcome, TASK_RUN_LIMITS_TEXT } from "@/lib/raft_lab/task_outcome.ts";
 import Continue from "../Continue.tsx";
 import { usePath } from "../path/use_path.ts";
+import { LabResult } from "./LabResult.tsx";
 import { LabScene } from "./LabScene.tsx";
 import type { Recording } from "./recording.ts";
 import { SubmitRun } from "./SubmitRun.tsx";
@@ -34,20 +35,22 @@ export function TaskLab(
       lab={lab}
       recordedProgram={recording && { recording }}
       isAboutElections={isAboutElections}
-      renderProgress={(simulation, isBroken) =>
-        isBroken
-          ? (
-            <SubmitRun
-              task={task}
-              simulation={simulation}
-              solutionRun={solutionRun}
-              linkedRun={lab.moment?.actions ?? []}
-            >
-              <Continue after={stopId} rendered={next} />
-            </SubmitRun>
-          )
-          : <StepCount simulation={simulation} />}
-      renderHelp={(play, isBroken) => (
+      renderProgress={({ simulation, restart }) => {
+        const { kind, actions } = findTaskOutcome(simulation);
+        if (kind === "open") return <p class="lab-steps">Steps: {actions.length}</p>;
+        if (kind === "too long") return <TooLong restart={restart} />;
+        return (
+          <SubmitRun
+            task={task}
+            actions={actions}
+            solutionRun={solutionRun}
+            linkedRun={lab.moment?.actions ?? []}
+          >
+            <Continue after={stopId} rendered={next} />
+          </SubmitRun>
+        );
+      }}
+      renderHelp={({ simulation }, play) => (
         <TaskHelp
           task={task}
           hints={hints}
@@ -56,16 +59,23 @@ export function TaskLab(
             play(run);
           }}
         >
-          {!isBroken && <Continue after={stopId} rendered={next} isSkip={!isSolved} />}
+          {findTaskOutcome(simulation).kind !== "won" && (
+            <Continue after={stopId} rendered={next} isSkip={!isSolved} />
+          )}
         </TaskHelp>
       )}
     />
   );
 }
 
-/** The number of steps so far, or a warning if a further step would not count. */
-function StepCount({ simulation: { pastActions, nowMs } }: { simulation: Simulation }) {
-  return fitsTaskRunLimits([...pastActions, { atMs: nowMs }])
-    ? <p class="lab-steps">Steps: {pastActions.length}</p>
-    : <p role="status" class="lab-result">{TASK_RUN_TOO_LONG_MESSAGE}</p>;
+function TooLong({ restart }: { restart: () => void }) {
+  return (
+    <LabResult scrollKey="">
+      <div role="alert" class="lab-outcome">
+        <h2>This run is too long to count.</h2>
+        <p>{TASK_RUN_LIMITS_TEXT}</p>
+      </div>
+      <button type="button" onClick={restart}>Start a new run</button>
+    </LabResult>
+  );
 }

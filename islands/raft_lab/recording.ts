@@ -17,6 +17,8 @@ export interface RecordingOptions {
   readonly language?: LanguageName;
   /** Setup of the simulation, except for the program. */
   readonly setup: SimulationSetup;
+  /** Time at which the run stops. Default: never. */
+  readonly endMs?: number;
 }
 
 /**
@@ -26,7 +28,7 @@ export interface RecordingOptions {
 export class Recording {
   /** The setup of a simulation that repeats the recording. */
   readonly setup: Pick<SimulationSetup, "spawn" | "guest" | "knownUntilMs">;
-  /** Reason why the program stopped, or "". */
+  /** Reason why the latest attempt to record failed, or "". */
   failure = "";
   recordedUntilMs = 0;
   #calls: readonly HandlerCall[] = [];
@@ -41,13 +43,14 @@ export class Recording {
 
   /** Records the run with these actions of the reader, from the start until after `nowMs`. */
   async record(actions: readonly TimedAction[], nowMs: number): Promise<void> {
-    const { client, source, setup: { nodes, seed, opening = [] } } = this.options;
-    const untilMs = Math.floor(nowMs) + RECORDED_AHEAD_MS;
+    const { client, source, setup: { nodes, seed, opening = [] }, endMs = Infinity } = this.options;
+    const untilMs = Math.min(Math.floor(nowMs) + RECORDED_AHEAD_MS, endMs);
     const runOptions = { servers: nodes.length, seed, actions: [...opening, ...actions], untilMs };
     const ending = await client.cluster(source, runOptions);
     if (ending.kind === "cluster") {
       this.#calls = ending.calls;
       this.recordedUntilMs = untilMs;
+      this.failure = "";
     } else if (ending.kind !== "stopped") this.failure = ending.reason;
   }
 
@@ -61,7 +64,8 @@ export class Recording {
 
   /** Returns whether the recording ends so soon after this time that more must be recorded now. */
   mustExtendAt(timeMs: number): boolean {
-    return this.failure === "" && this.recordedUntilMs < timeMs + RECORDED_AHEAD_MS / 2;
+    const neededMs = Math.min(timeMs + RECORDED_AHEAD_MS / 2, this.options.endMs ?? Infinity);
+    return this.failure === "" && this.recordedUntilMs < neededMs;
   }
 
   #createGuest(): Guest {

@@ -38,6 +38,19 @@ async function setUp(source: string) {
   return { recording, setup, close: () => client.close() };
 }
 
+Deno.test("a recording goes on after a failure, and stops at its end", async () => {
+  const setup = createLabSetup(parseLabQuery(new URLSearchParams()));
+  const endings = [{ kind: "our fault", reason: "No network." }, { kind: "cluster", calls: [] }];
+  const client = { cluster: () => Promise.resolve(endings.shift() as never) };
+  const recording = new Recording({ client, source: "", setup, endMs: 500 });
+
+  await recording.record([], 0);
+  assert.equal(recording.failure, "No network.");
+  await recording.record([], 0);
+  const { failure, recordedUntilMs } = recording;
+  assert.deepEqual([failure, recordedUntilMs, recording.mustExtendAt(500)], ["", 500, false]);
+});
+
 Deno.test("the page repeats a run of the learner's program, without the program", async () => {
   const { recording, setup, close } = await setUp(SOLUTION);
   const simulation = new Simulation({ ...setup, ...recording.setup });

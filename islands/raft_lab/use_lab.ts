@@ -7,6 +7,7 @@ import {
   getLabProgram,
   type LabState,
   OWN_PROGRAM_QUERY_VALUE,
+  parseLabQuery,
 } from "@/lib/raft_lab/lab.ts";
 import { readDraftText } from "../drafts/page_draft.ts";
 import { RunClient } from "../run/run_client.ts";
@@ -60,7 +61,7 @@ export function useLab(
 
   const choose = async (change: Partial<LabState>, programs = own) => {
     const choiceNumber = ++choiceCount.current;
-    const requestedLab = { ...chosen, moment: undefined, ...change };
+    const requestedLab = { ...chosen, moment: undefined, isLinkInvalid: false, ...change };
     const program = programs.find(({ key }) => key === requestedLab.program);
     const lab = correctLab({ ...requestedLab, ignoresWrites: program?.ignoresWrites });
     setChosen(lab);
@@ -92,7 +93,7 @@ export function useLab(
       : [createOwnProgram(shared)];
     setOwn(programs);
     const query = new URLSearchParams(location.search);
-    if (shared !== undefined) choose({ moment: first.moment }, programs);
+    if (shared !== undefined) choose(first, programs);
     else if (query.get("program") === OWN_PROGRAM_QUERY_VALUE) {
       const named = exercises.filter(({ slug }) => slug === query.get("exercise"));
       const program = chooseOwnProgram(
@@ -102,6 +103,9 @@ export function useLab(
       );
       if (program === undefined) setNotice(NO_PROGRAM_MESSAGE);
       else choose({ program: program.key }, programs);
+    } else if (query.size > 0 && document.documentElement.hasAttribute("data-kept")) {
+      // An offline copy was rendered without the query.
+      choose(parseLabQuery(query), programs);
     }
   }, []);
   return { shown, chosen, notice, own, choose };

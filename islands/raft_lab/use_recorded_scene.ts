@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useReducer, useRef } from "preact/hooks";
 import type { TimedAction } from "@/lib/scene/simulation.ts";
 import type { Scene } from "../figures/kit/scene/use_scene.ts";
 import type { Recording } from "./recording.ts";
@@ -10,7 +10,10 @@ import type { Recording } from "./recording.ts";
 export function useRecordedScene(scene: Scene, recording: Recording | undefined): Scene {
   const { simulation } = scene;
   const queue = useRef(Promise.resolve());
-  const enqueue = (task: () => Promise<void>) => queue.current = queue.current.then(task);
+  const [, redraw] = useReducer((count: number) => count + 1, 0);
+  // A paused scene would not show that a task has failed.
+  const enqueue = (task: () => Promise<void>) =>
+    queue.current = queue.current.then(task).then(redraw);
   const mustExtend = recording?.mustExtendAt(simulation.nowMs) === true;
   useEffect(() => {
     if (mustExtend) enqueue(() => recording!.record(simulation.actions, simulation.nowMs));
@@ -27,8 +30,17 @@ export function useRecordedScene(scene: Scene, recording: Recording | undefined)
       await recording.record(listActions(), Math.max(untilMs, simulation.nowMs));
       if (recording.failure === "") show();
     });
+  /** After a failure, the reader tries again by letting time pass. */
+  const withRetry =
+    <Args extends unknown[]>(advance: (...args: Args) => void) => (...args: Args) => {
+      recording.failure = "";
+      advance(...args);
+    };
   return {
     ...scene,
+    pause: (isPaused) => isPaused ? scene.pause(true) : withRetry(scene.pause)(false),
+    step: withRetry(scene.step),
+    stepToMessage: withRetry(scene.stepToMessage),
     act(action) {
       const appendAction = () => {
         const { pastActions, nowMs } = simulation;

@@ -66,7 +66,7 @@ export const SILENT_WORKER_OUTCOME = {
 const LOAD_ERROR_OUTCOME: FailedOutcome = {
   kind: "our fault",
   isLoadError: true,
-  reason: "The checks could not be loaded. Check your connection and try again.",
+  reason: "The simulator could not be loaded. Check your connection and try again.",
 };
 
 /** Callbacks for the results of single checks, and for the progress, while a program runs. */

@@ -85,32 +85,6 @@ export async function shareProgram(program: SentProgram): Promise<{ url: string 
   return await sendRequest("/api/shares", { method: "POST", body: program });
 }
 
-/** Length of a learner's run that breaks a task's program, compared with other solutions. */
-export interface TaskStanding {
-  /** Number of actions in this run until a property broke. */
-  readonly steps: number;
-  /** Fewest steps with which the learner has solved the task. */
-  readonly own: number;
-  /** Fewest steps with which the task has been solved. */
-  readonly fewest: number;
-  /** Value of `fewest` before this run. */
-  readonly previous: number;
-  readonly mistake: string;
-}
-
-/**
- * Submits a run that breaks the program of a task.
- *
- * @throws ApiError if no property breaks in it.
- */
-export async function submitTaskRun(
-  task: string,
-  actions: string,
-  options: RetryOptions,
-): Promise<TaskStanding> {
-  return await sendRequest(`/api/break/${task}`, { ...options, method: "POST", body: { actions } });
-}
-
 /**
  * The mistake in a task's program, and a run that breaks one of its properties. The run has the
  * format of the lab's links.

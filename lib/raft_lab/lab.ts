@@ -8,7 +8,7 @@ import { isPresetName, LAB_PRESETS, type Preset, type PresetName, type Tool } fr
 import { isProgramName, LAB_PROGRAMS, type LabProgram } from "./programs.ts";
 import { createCourseProgramMonitors, LAB_PROPERTIES } from "./properties.ts";
 import { createRaftClusterSetup, nameWrite } from "./raft_cluster.ts";
-import { decodeActions, encodeActions, LAB_RUN_MS_MAX } from "./timed_actions.ts";
+import { decodeActions, encodeActions, LAB_ACTIONS_MAX, LAB_RUN_MS_MAX } from "./timed_actions.ts";
 
 /** State of the Raft lab. All of it is in the page's URL. */
 export interface LabState {
@@ -24,6 +24,8 @@ export interface LabState {
   readonly path?: string;
   /** The reader's actions, and the moment that is shown. Undefined: the preset's start. */
   readonly moment?: { readonly actions: readonly TimedAction[]; readonly atMs: number };
+  /** True if the page's link asks for something that the lab cannot show. */
+  readonly isLinkInvalid?: boolean;
 }
 
 /** The program and path of a lab page on which the learner cannot choose another program. */
@@ -39,17 +41,17 @@ const TASKS_PATH = "/break";
 /** Returns the lab's state for a task of "Break it". The URL's query can only contain a run. */
 export function createTaskLabState(task: BreakTaskName, query = new URLSearchParams()): LabState {
   const { servers } = BREAK_TASKS[task];
-  const moment = readMoment(query);
-  return { preset: "attack", program: task, path: `${TASKS_PATH}/${task}`, servers, moment };
+  const path = `${TASKS_PATH}/${task}`;
+  return { preset: "attack", program: task, path, servers, ...readMoment(query) };
 }
 
 /** Returns the lab's state for the task of a day, whose program only the server has. */
 export function createDailyLabState(
   { date, servers }: { readonly date: string; readonly servers: number },
-  query: URLSearchParams,
+  query = new URLSearchParams(),
 ): LabState {
   const path = `${TASKS_PATH}/day/${date}`;
-  return { preset: "attack", program: date, path, servers, moment: readMoment(query) };
+  return { preset: "attack", program: date, path, servers, ...readMoment(query) };
 }
 
 /** Returns whether the lab shows a task of "Break it", or the task of a day. */
@@ -77,17 +79,21 @@ function findBreakTask({ program }: LabState): BreakTask | undefined {
 /** Numbers of servers that the lab offers. */
 export const SERVER_COUNTS: readonly number[] = [3, 4, 5, 6, 7];
 
-/** Reads the lab's URL. Ignores what is invalid, since anybody can edit a URL. */
+/** Reads the lab's URL. Replaces what is invalid, since anybody can edit a URL. */
 export function parseLabQuery(query: URLSearchParams, fixedProgram?: FixedProgram): LabState {
   const preset = query.get("preset") ?? "";
   const program = query.get("program") ?? "";
-  return correctLab({
+  const lab = correctLab({
     preset: isPresetName(preset) ? preset : fixedProgram === undefined ? "calm" : "attack",
     program: isProgramName(program) ? program : "raft",
     ...fixedProgram,
     servers: Number(query.get("servers")),
-    moment: readMoment(query),
+    ...readMoment(query),
   });
+  const isReplaced = (["preset", "program", "servers"] as const).some((name) =>
+    ![null, String(lab[name]), OWN_PROGRAM_QUERY_VALUE].includes(query.get(name))
+  );
+  return isReplaced ? { ...lab, isLinkInvalid: true } : lab;
 }
 
 /**
@@ -174,13 +180,22 @@ export function getLabProgram(name: string): LabProgram {
   return LAB_PROGRAMS[isProgramName(name) ? name : "raft"];
 }
 
-function readMoment(query: URLSearchParams): LabState["moment"] {
+function readMoment(query: URLSearchParams): Pick<LabState, "moment" | "isLinkInvalid"> {
+  if (!query.has("at") && !query.has("actions")) return {};
   const at = query.get("at") ?? "";
   const actions = decodeActions(query.get("actions") ?? "");
   if (!/^\d{1,6}$/.test(at) || Number(at) > LAB_RUN_MS_MAX || actions === undefined) {
-    return undefined;
+    return { isLinkInvalid: true };
   }
-  return { actions, atMs: Number(at) };
+  return { moment: { actions, atMs: Number(at) } };
+}
+
+/** Explains why no link can open the lab's moment. Returns undefined if a link can. */
+export function explainUnshareable(lab: LabState): string | undefined {
+  const query = new URLSearchParams(createLabUrl(lab).split("?")[1]);
+  if (!readMoment(query).isLinkInvalid) return undefined;
+  return `This run is too long for a link, which holds ${LAB_ACTIONS_MAX} actions and ` +
+    `${LAB_RUN_MS_MAX / 1000} seconds of simulated time. Go back in time, or start again.`;
 }
 
 /**

@@ -1,22 +1,26 @@
 import assert from "node:assert/strict";
 import type { Context } from "@/engine/types.ts";
+import { Random } from "@/engine/world/random.ts";
 import { NODE_RADIUS } from "@/islands/figures/kit/scene/NodeDisk.tsx";
+import { playAtRandom } from "@/tests/support/play_at_random.ts";
 import { Simulation } from "../scene/simulation.ts";
 import {
   correctLab,
   createLabSetup,
   createLabUrl,
   describeProgram,
+  explainUnshareable,
   LAB_HEIGHT,
   type LabState,
   parseLabQuery,
   SERVER_COUNTS,
 } from "./lab.ts";
+import { LAB_PRESETS } from "./presets.ts";
 import { LAB_PROGRAMS, type LabProgram } from "./programs.ts";
 import { decodeActions, encodeActions } from "./timed_actions.ts";
 
 const read = (query: string) => parseLabQuery(new URLSearchParams(query));
-const DEFAULT_LAB: LabState = { preset: "calm", program: "raft", servers: 5, moment: undefined };
+const DEFAULT_LAB: LabState = { preset: "calm", program: "raft", servers: 5 };
 
 Deno.test("a link leads to the same moment, with all actions", () => {
   const text = "130x2.250c13.250h13.300m1.310p1.320u1.330k1-200.340n30.350l12-4";
@@ -33,7 +37,49 @@ Deno.test("a link leads to the same moment, with all actions", () => {
   assert.deepEqual(read(path.slice(path.indexOf("?"))), lab);
 });
 
-Deno.test("invalid parts of a link are ignored", () => {
+Deno.test("a link opens any moment of a random run, or the lab says why there is none", () => {
+  const programs = Object.keys(LAB_PROGRAMS);
+  const describe = ({ world, caption, goalIndex, lossShare }: Simulation) => [
+    world.step,
+    world.queue.items.length,
+    world.violations,
+    caption,
+    goalIndex,
+    lossShare,
+  ];
+  for (const preset of Object.keys(LAB_PRESETS)) {
+    const random = new Random(1, preset);
+    for (const moveCount of [0, 5, 30]) {
+      const program = programs[random.between(0, programs.length - 1)];
+      const chosen = read(`preset=${preset}&program=${program}&servers=${random.between(3, 7)}`);
+      const simulation = new Simulation(createLabSetup(chosen));
+      playAtRandom(simulation, random, moveCount);
+      const lab = {
+        ...chosen,
+        moment: { actions: simulation.pastActions, atMs: simulation.nowMs },
+      };
+      const url = createLabUrl(lab);
+      const opened = read(url.split("?")[1]);
+
+      assert.deepEqual(
+        [explainUnshareable(lab), opened.isLinkInvalid],
+        [undefined, undefined],
+        url,
+      );
+      const replay = new Simulation(createLabSetup(opened));
+      replay.load(opened.moment!.actions, opened.moment!.atMs);
+      assert.deepEqual(describe(replay), describe(simulation), url);
+    }
+  }
+  const explain = (atMs: number, count: number) => {
+    const actions = Array(count).fill(decodeActions("0x1")![0]);
+    return explainUnshareable({ ...DEFAULT_LAB, moment: { actions, atMs } });
+  };
+  assert.equal(explain(100_000.5, 300), undefined);
+  for (const refusal of [explain(100_001, 0), explain(0, 301)]) assert.match(refusal!, /too long/);
+});
+
+Deno.test("the lab replaces invalid parts of a link, and says so", () => {
   const invalidQueries = [
     "preset=constructor",
     "preset=",
@@ -53,7 +99,9 @@ Deno.test("invalid parts of a link are ignored", () => {
     "actions=200x1",
   ];
 
-  for (const query of invalidQueries) assert.deepEqual(read(query), DEFAULT_LAB, query);
+  for (const query of invalidQueries) {
+    assert.deepEqual(read(query), { ...DEFAULT_LAB, isLinkInvalid: true }, query);
+  }
   assert.equal(read("preset=figure-8&servers=3").servers, 5);
 });
 

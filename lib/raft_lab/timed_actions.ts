@@ -5,7 +5,7 @@ import type { SceneAction, TimedAction } from "../scene/simulation.ts";
  * Maximum number of actions in a link. Anybody can edit a link, and more would keep the browser
  * busy.
  */
-const ACTIONS_MAX = 300;
+export const LAB_ACTIONS_MAX = 300;
 /** Maximum duration of a run in a link, in virtual time. */
 export const LAB_RUN_MS_MAX = 100_000;
 
@@ -36,7 +36,7 @@ export function decodeActions(text: string): TimedAction[] | undefined {
     const action = rest === undefined ? undefined : decodeAction(rest);
     const atMs = Number(time);
     const isInOrder = atMs >= (actions.at(-1)?.atMs ?? 0) && atMs <= LAB_RUN_MS_MAX;
-    if (action === undefined || !isInOrder || actions.length === ACTIONS_MAX) return undefined;
+    if (action === undefined || !isInOrder || actions.length === LAB_ACTIONS_MAX) return undefined;
     actions.push({ atMs, action });
   }
   return actions;

@@ -132,6 +132,7 @@ export class Simulation {
   lossShare = 0;
   #actions: TimedAction[] = [];
   #performedActionCount = 0;
+  #actionCountAtGoal = 0;
   /** Time at which each message was sent or timer was set. */
   #startsMs = new WeakMap<PendingEvent, number>();
   #slowLinks = new Set<string>();
@@ -165,6 +166,11 @@ export class Simulation {
   /** The reader's actions up to the current moment. */
   get pastActions(): readonly TimedAction[] {
     return this.actions.filter(({ atMs }) => atMs <= this.nowMs);
+  }
+
+  /** The reader's actions before the latest goal was reached. */
+  get actionsUntilGoal(): readonly TimedAction[] {
+    return this.#actions.slice(0, this.#actionCountAtGoal).filter((each) => !this.#isOpening(each));
   }
 
   /** Number of the reader's actions after the current moment. They will happen again. */
@@ -366,11 +372,11 @@ export class Simulation {
     const event = nextItem;
     const performEvent = () => {
       if (isLost) this.#loseMessage(event);
-      // Events of a paused node are postponed until it resumes.
+      // Events of a paused node are postponed until it resumes. They pile up, so they move together.
       else if (world.states[event.node].isPaused) {
-        queue.pop();
-        event.atMs++;
-        queue.push(event);
+        queue.rebuild((item) => {
+          if (item.node === event.node && item.atMs === atMs) item.atMs++;
+        });
       } else this.#handle(event);
     };
     return { atMs, happen: performEvent };
@@ -430,6 +436,7 @@ export class Simulation {
     while (this.goal.isReached?.(this)) {
       this.goalIndex++;
       this.goalTimes.push(atMs);
+      this.#actionCountAtGoal = this.#performedActionCount;
     }
   }
 }

@@ -2,6 +2,7 @@ import { HttpError, page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import BreakLab from "@/islands/BreakLab.tsx";
+import SolvedMark from "@/islands/SolvedMark.tsx";
 import { BREAK_TASKS, isBreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { listStops } from "@/server/path/stops.ts";
@@ -36,7 +37,9 @@ export default define.page<typeof handler>(({ data }) => {
       <PageHead title={`Break: ${title}`} about={`${about} The program has a mistake.`} />
       <header class="lab-task-header">
         <Breadcrumbs trail={[{ href: "/break", label: "Break a cluster" }]} />
-        <h1>{title}</h1>
+        <h1>
+          {title} <SolvedMark id={`break/${task}`} isSaved={data.isSolved} />
+        </h1>
       </header>
       <BreakLab task={task} isAboutElections={!hasWrites} query={query} />
       <p class="lab-rules">

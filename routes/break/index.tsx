@@ -1,5 +1,6 @@
 import { page } from "fresh";
 import { Page } from "@/components/Page.tsx";
+import SolvedMark from "@/islands/SolvedMark.tsx";
 import { BREAK_TASKS, type BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
 import { define } from "@/server/site/define.ts";
 import { hasDailyTasks } from "@/server/practice/daily_task.ts";
@@ -72,7 +73,7 @@ function TaskRows({ title, about, tasks }: TaskGroup) {
             >
               {title}
             </a>{" "}
-            {steps !== undefined && <span class="ml-1 font-semibold text-good">✓ Solved</span>}
+            <SolvedMark id={`break/${path}`} isSaved={steps !== undefined} />
             <p class="text-muted">{about}</p>
           </th>
           <td class={CELL_CLASS}>{steps ?? "–"}</td>

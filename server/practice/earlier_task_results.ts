@@ -9,6 +9,8 @@ export interface EarlierTaskResults {
   readonly fewestStepsText: string;
   /** True if the site's own solution sends writes to the cluster. */
   readonly hasWrites: boolean;
+  /** True if the visitor has a saved run. */
+  readonly isSolved: boolean;
 }
 
 /**
@@ -17,10 +19,12 @@ export interface EarlierTaskResults {
  * @param task `name`: the name under which results are stored. `run`: a run that solves the task.
  */
 export async function readEarlierTaskResults(
-  { services: { taskRuns } }: PracticeContext["state"],
+  { learner, services: { taskRuns } }: PracticeContext["state"],
   task: { readonly name: string; readonly run: string },
 ): Promise<EarlierTaskResults> {
+  const ownRuns = learner === undefined ? [] : await taskRuns.list(learner.id);
   return {
+    isSolved: ownRuns.some((run) => run.task === task.name),
     fewestStepsText: formatStepCount(findFewestSteps(task, await taskRuns.records())),
     hasWrites: decodeActions(task.run)!.some(({ action }) => action.kind === "command"),
   };

@@ -1,35 +1,29 @@
+import { createRaftNode } from "@/engine/raft/create_raft_node.ts";
 import type { BreakTaskName } from "@/lib/raft_lab/break_tasks.ts";
-import { createLabSetup, createTaskLabState, LAB_SEED } from "@/lib/raft_lab/lab.ts";
-import { createCourseProgramMonitors } from "@/lib/raft_lab/properties.ts";
-import { type HandlerCall, recordCluster, simulateCluster } from "@/lib/raft_lab/record_cluster.ts";
+import {
+  createDailyLabState,
+  createLabSetup,
+  createTaskLabState,
+  LAB_SEED,
+} from "@/lib/raft_lab/lab.ts";
+import { type HandlerCall, recordCluster } from "@/lib/raft_lab/record_cluster.ts";
+import { DAILY_RUN_END_MS, findTaskOutcome, TASK_RUN_LIMITS } from "@/lib/raft_lab/task_outcome.ts";
 import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
-import { Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
-import { fitsTaskRunLimits, TASK_RUN_LIMITS } from "@/lib/task_run_limits.ts";
+import { Simulation, type SimulationSetup, type TimedAction } from "@/lib/scene/simulation.ts";
 import { loadTaskProgram } from "./daily_task.ts";
 import type { RaftMistake } from "./raft_mistake.ts";
 
-/** Simulated time between two checks of the properties. */
-const JUDGE_INTERVAL_MS = 5;
-/**
- * Maximum duration of a run that is recorded for the lab, which requests two seconds more than it
- * shows.
- */
-const RECORDED_MS_MAX = TASK_RUN_LIMITS.stepAtMs + 2_000;
+/** Simulated time between two looks at the outcome. */
+const JUDGE_INTERVAL_MS = 100;
 
 /**
  * Simulates a learner's run of a "Break it" task. Returns the number of actions until a property
- * broke, or undefined if all properties hold or the run is invalid.
+ * broke, or undefined if none breaks within the limits, or the run is invalid.
  *
  * @param actionsText Actions in the format of the lab's links.
  */
 export function judgeTaskRun(task: BreakTaskName, actionsText: string): number | undefined {
-  return countStepsToFailure(actionsText, (opening) =>
-    new Simulation({
-      ...createLabSetup(createTaskLabState(task)),
-      opening,
-      goals: [{ text: "" }],
-      describe: () => "",
-    }));
+  return countStepsToFailure(createLabSetup(createTaskLabState(task)), actionsText);
 }
 
 /** Like `judgeTaskRun`, for the task of a day. */
@@ -37,16 +31,9 @@ export function judgeDailyRun(
   task: Pick<RaftMistake, "servers" | "code">,
   actionsText: string,
 ): number | undefined {
-  const { servers } = task;
-  return countStepsToFailure(
-    actionsText,
-    (actions) =>
-      simulateCluster(
-        loadTaskProgram(task),
-        { servers, seed: LAB_SEED, actions },
-        { monitors: () => createCourseProgramMonitors(servers), describe: () => "" },
-      ),
-  );
+  const setup = createLabSetup(createDailyLabState({ date: "", servers: task.servers }));
+  const guest = () => loadTaskProgram(task);
+  return countStepsToFailure({ ...setup, spawn: createRaftNode, guest }, actionsText);
 }
 
 /**
@@ -58,33 +45,26 @@ export function recordDailyRun(
   { actions: actionsText, untilMs }: { readonly actions: string; readonly untilMs: number },
 ): readonly HandlerCall[] | undefined {
   const actions = readValidActions(actionsText);
-  const isValidDuration = Number.isInteger(untilMs) && untilMs >= 0 && untilMs <= RECORDED_MS_MAX;
+  const isValidDuration = Number.isInteger(untilMs) && untilMs >= 0 && untilMs <= DAILY_RUN_END_MS;
   if (actions === undefined || !isValidDuration) return undefined;
   const { servers } = task;
   return recordCluster(loadTaskProgram(task), { servers, seed: LAB_SEED, actions, untilMs });
 }
 
-/** Returns undefined if the text is not a run, or the run is too long. */
+/** Returns undefined if the text is not a run, or has too many steps. */
 export function readValidActions(actionsText: string): TimedAction[] | undefined {
   const actions = decodeActions(actionsText);
-  return actions !== undefined && fitsTaskRunLimits(actions) ? actions : undefined;
+  return actions !== undefined && actions.length <= TASK_RUN_LIMITS.steps ? actions : undefined;
 }
 
-function countStepsToFailure(
-  actionsText: string,
-  simulate: (actions: readonly TimedAction[]) => Simulation,
-): number | undefined {
+function countStepsToFailure(setup: SimulationSetup, actionsText: string): number | undefined {
   const actions = readValidActions(actionsText);
   if (actions === undefined) return undefined;
-  const endMs = actions.at(-1)?.atMs ?? 0;
-  const simulation = simulate(actions);
-  const { world } = simulation;
-  while (
-    simulation.nowMs < endMs + TASK_RUN_LIMITS.afterLastStepMs && world.exception === undefined
-  ) {
+  const simulation = new Simulation({ ...setup, describe: () => "" });
+  simulation.load(actions, 0);
+  while (findTaskOutcome(simulation).kind === "open") {
     simulation.advanceTo(simulation.nowMs + JUDGE_INTERVAL_MS);
-    if (world.violations.every((violation) => violation === undefined)) continue;
-    return actions.filter(({ atMs }) => atMs <= simulation.nowMs).length;
   }
-  return undefined;
+  const outcome = findTaskOutcome(simulation);
+  return outcome.kind === "won" ? outcome.actions.length : undefined;
 }

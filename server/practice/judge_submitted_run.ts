@@ -1,8 +1,4 @@
-import {
-  fitsTaskRunLimits,
-  TASK_RUN_LIMITS,
-  TASK_RUN_TOO_LONG_MESSAGE,
-} from "@/lib/task_run_limits.ts";
+import { TASK_RUN_LIMITS, TASK_RUN_LIMITS_TEXT } from "@/lib/raft_lab/task_outcome.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import type { PracticeContext } from "./task_runs.ts";
 import { readJsonBody } from "@/server/http/read_body.ts";
@@ -30,7 +26,7 @@ export async function judgeSubmittedRun(
   ensureLearner: () => Promise<{ learner: Learner; headers: Headers }>,
 ): Promise<Response> {
   const { taskRuns } = ctx.state.services;
-  const { actions } = await readJsonBody(ctx.req).catch(explainTooLarge(TASK_RUN_TOO_LONG_MESSAGE));
+  const { actions } = await readJsonBody(ctx.req).catch(explainTooLarge(TASK_RUN_LIMITS_TEXT));
   const { learner, headers } = await ensureLearner();
   await taskRuns.countRequest(learner.id);
   const steps = countStepsToFailure(String(actions));
@@ -47,14 +43,13 @@ export async function judgeSubmittedRun(
 const STEP_PATTERN = /^\d+[a-z]/;
 
 function explainRejectedRun(actions: string): RequestError {
-  if (readValidActions(actions) !== undefined) {
-    const message = "No property breaks in this run, or within " +
-      `${TASK_RUN_LIMITS.afterLastStepMs} ms of its last step.`;
-    return new RequestError(422, "nothing-breaks", message);
-  }
   const words = actions.split(".");
-  const steps = words.map((word) => ({ atMs: parseInt(word) }));
-  return words.every((word) => STEP_PATTERN.test(word)) && !fitsTaskRunLimits(steps)
-    ? new RequestError(422, "run-too-long", TASK_RUN_TOO_LONG_MESSAGE)
-    : new RequestError(422, "invalid-run", "Send { actions } as in the lab's links: 240x1.300c12.");
+  const isTooLong = words.length > TASK_RUN_LIMITS.steps ||
+    parseInt(words.at(-1)!) > TASK_RUN_LIMITS.durationMs;
+  if (isTooLong && words.every((word) => STEP_PATTERN.test(word))) {
+    return new RequestError(422, "run-too-long", TASK_RUN_LIMITS_TEXT);
+  }
+  return readValidActions(actions) === undefined
+    ? new RequestError(422, "invalid-run", "Send { actions } as in the lab's links: 240x1.300c12.")
+    : new RequestError(422, "nothing-breaks", `Nothing breaks in time. ${TASK_RUN_LIMITS_TEXT}`);
 }

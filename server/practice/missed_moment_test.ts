@@ -64,4 +64,6 @@ Deno.test("a miss has its reason, and a wrong move is not called late", () => {
     /^n1's message to n3 had/,
   );
   assert.equal(explain("0c12.300x2.320r2"), undefined);
+  // This run wins after three seconds.
+  assert.equal(explain("400c14.400c34", "two-leaders-of-four"), undefined);
 });

@@ -26,6 +26,11 @@ Deno.test("a run that breaks a task's program counts, and the table shows the st
 
     const table = await (await site.get("/break", { headers: { cookie } })).text();
     assert.match(table, /Two leaders in one term.*?<td[^>]*>3<\/td><td[^>]*>1<\/td>/s);
+    const showsSolved = async (headers = {}) =>
+      (await (await site.get("/break/two-leaders-one-term", { headers })).text()).includes(
+        "✓ Solved",
+      );
+    assert.deepEqual([await showsSolved({ cookie }), await showsSolved()], [true, false]);
     const pageOfOthers = await (await site.get("/break")).text();
     assert.match(pageOfOthers, /Two leaders in one term.*?<td[^>]*>–<\/td><td[^>]*>1<\/td>/s);
   }));
@@ -108,10 +113,10 @@ Deno.test("a run past the limits is refused with them, and one at the limits cou
     const withSteps = (count: number) => ["160t5", ...Array(count - 1).fill("900m1")].join(".");
     const readError = async (actions: string) => (await (await submit(site, actions)).json()).error;
 
-    assert.equal((await submit(site, "160t5.10000x1")).status, 200);
+    assert.equal((await submit(site, "160t5.20000x1")).status, 200);
     assert.equal((await submit(site, withSteps(60))).status, 200);
-    for (const run of ["160t5.10001x1", "100001x1", ...[61, 301, 100_000].map(withSteps)]) {
-      assert.match((await readError(run)).message, /limit is 60 steps, all within the first 10 s/);
+    for (const run of ["11001t5", "100001x1", ...[61, 301, 100_000].map(withSteps)]) {
+      assert.match((await readError(run)).message, /within 60 steps and 11 seconds/);
     }
     assert.equal((await readError(withSteps(61))).code, "run-too-long");
     assert.equal((await readError("5m1")).code, "nothing-breaks");

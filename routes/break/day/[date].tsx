@@ -2,6 +2,7 @@ import { page } from "fresh";
 import { Breadcrumbs } from "@/components/Breadcrumbs.tsx";
 import { PageHead } from "@/components/Page.tsx";
 import DailyLab from "@/islands/DailyLab.tsx";
+import SolvedMark from "@/islands/SolvedMark.tsx";
 import { define } from "@/server/site/define.ts";
 import { formatDay, formatUtcDate, loadDailyTask } from "@/server/practice/daily_task.ts";
 import { readEarlierTaskResults } from "@/server/practice/earlier_task_results.ts";
@@ -26,7 +27,10 @@ export default define.page<typeof handler>(({ data: { date, servers, query, ...d
     />
     <header class="lab-task-header">
       <Breadcrumbs trail={[{ href: "/break", label: "Break a cluster" }]} />
-      <h1>Task of the day: {formatDay(date)}</h1>
+      <h1>
+        Task of the day: {formatDay(date)}{" "}
+        <SolvedMark id={`break/day/${date}`} isSaved={data.isSolved} />
+      </h1>
     </header>
     <DailyLab date={date} servers={servers} query={query} />
     <p class="lab-rules">

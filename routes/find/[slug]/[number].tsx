@@ -25,6 +25,7 @@ import { parseLineField } from "@/server/practice/CodeChoice.tsx";
 import { MistakeAnswer } from "@/server/practice/MistakeAnswer.tsx";
 import { MistakeForm, type WrongAnswer } from "@/server/practice/MistakeForm.tsx";
 import { getProgram, ProgramVersions } from "@/server/practice/ProgramVersions.tsx";
+import SolvedMark from "@/islands/SolvedMark.tsx";
 import MarkStopDone from "@/islands/MarkStopDone.tsx";
 
 export const handler = define.handlers({
@@ -153,13 +154,16 @@ export default define.page<typeof handler>(({ data, state }) => {
   const { stopId, next, section, isCoreTask } = data;
   const { title, about, tasks } = group;
   const number = tasks.indexOf(task) + 1;
+  // The stop is also done if the learner has asked for the answer, so a win has its own mark.
+  const winId: StopId = `find/${group.slug}/${number}/found`;
   return (
     <div class="puzzle px-4 py-6 sm:px-8">
       <PageHead title={`Break: ${title}, mistake ${number}`} about={about} />
       <header>
         <Breadcrumbs trail={[{ href: "/find", label: "Break a program" }]} />
         <h1 class="mt-2 text-2xl font-semibold tracking-[-0.03em]">
-          {isCoreTask ? title : `${title}, mistake ${number} of ${tasks.length}`}
+          {isCoreTask ? title : `${title}, mistake ${number} of ${tasks.length}`}{" "}
+          <SolvedMark id={winId} isSaved={result === "found"} />
         </h1>
         <p class="mt-3 max-w-[64ch] font-serif leading-relaxed text-muted">{about}</p>
         {section !== undefined && (
@@ -192,6 +196,7 @@ export default define.page<typeof handler>(({ data, state }) => {
             isFound={result === "found"}
           >
             {state.isStranger && group.kind !== "exercise" && <MarkStopDone id={stopId} />}
+            {state.isStranger && result === "found" && <MarkStopDone id={winId} />}
             <Continue after={stopId} rendered={next} />
           </MistakeAnswer>
         )}

@@ -177,6 +177,29 @@ Deno.test("on a phone: a task waits for Play, gives hints, and leads on after th
   }
 });
 
+Deno.test("a late win without a network is kept, and the next page saves it", async () => {
+  const { page, errors, close } = await visit(browser, { reducedMotion: "reduce" });
+  try {
+    const link = `${url}/break/two-leaders-of-four?at=1340&actions=0c14.0c34`;
+    const figure = await openFigure(page, link, "figure-raft-lab");
+    await figure.getByText("Steps: 2").waitFor();
+    await page.route("**/api/break/*", (route) => route.abort());
+    await figure.getByRole("button", { name: "Cut the link between n2 and n4" }).press("Enter");
+    await stepUntil(figure, /A property is broken/);
+    await page.getByText("This browser keeps it, and will send it again.").waitFor();
+    await page.getByRole("heading", { name: "✓ Solved" }).waitFor();
+
+    await page.goto("about:blank");
+    await page.unrouteAll();
+    const saved = page.waitForResponse("**/api/break/*");
+    await page.goto(`${url}/glossary`);
+    assert.equal((await saved).status(), 200);
+    assert.deepEqual(errors.filter((error) => !error.includes("ERR_FAILED")), []);
+  } finally {
+    await close();
+  }
+});
+
 Deno.test("an action without effect is explained, and is no step", async () => {
   const { page, errors, close } = await visit(browser, { reducedMotion: "reduce" });
   try {

@@ -3,6 +3,7 @@
  * actions at earlier times. It needs no rules about a game, and reveals no move that the reader has
  * not made.
  */
+import { TASK_RUN_LIMITS } from "@/lib/raft_lab/task_outcome.ts";
 import { EVENTS_MAX, Simulation, type TimedAction } from "@/lib/scene/simulation.ts";
 import { explainLateness } from "./explain_lateness.ts";
 
@@ -24,8 +25,6 @@ const LATE_ACTIONS_MAX = 5;
 const MOMENTS_PER_END = 20;
 /** Time that moved actions get to reach the goal: enough for two elections. */
 const EFFECT_MS_MAX = 600;
-/** Time that the reader's own run gets. It is longer, so that a slow win is not called a miss. */
-const OWN_EFFECT_MS_MAX = 2_000;
 
 /** Returns the latest missed moment, if it finds one. Yields between replays, to let a page draw. */
 export function* findMissedMoment(
@@ -35,14 +34,24 @@ export function* findMissedMoment(
   const goalStartMs = goalTimes.at(-1) ?? startMs;
   const movableCount = pastActions.filter(({ atMs }) => atMs > goalStartMs).length;
   if (simulation.isDone || movableCount === 0 || events.length === EVENTS_MAX) return undefined;
-  const reachesGoal = createGoalTest(simulation);
-  if (reachesGoal(pastActions, OWN_EFFECT_MS_MAX)) return undefined;
+  const replay = createReplay(simulation);
+  const reachesGoal = (actions: readonly TimedAction[]): boolean => {
+    replay.load(actions, actions.at(-1)!.atMs + EFFECT_MS_MAX);
+    return replay.isDone;
+  };
+  // A slow win is no miss, so the reader's own run gets as much time as a game allows.
+  reachesGoal(pastActions);
+  while (!replay.isDone && replay.nowMs < TASK_RUN_LIMITS.durationMs) {
+    yield;
+    replay.advanceTo(replay.nowMs + EFFECT_MS_MAX);
+  }
+  if (replay.isDone) return undefined;
   for (let count = 1; count <= Math.min(movableCount, LATE_ACTIONS_MAX); count++) {
     const [kept, late] = [pastActions.slice(0, -count), pastActions.slice(-count)];
     const earliestMs = Math.max(goalStartMs, kept.at(-1)?.atMs ?? 0);
     for (const atMs of listMoments(simulation, earliestMs, late[0].atMs)) {
       const moved = listTimings(late, atMs)
-        .find((timing) => reachesGoal([...kept, ...timing], EFFECT_MS_MAX));
+        .find((timing) => reachesGoal([...kept, ...timing]));
       if (moved !== undefined) {
         return { atMs, kept, moved, reason: explainLateness(simulation, late, moved) };
       }
@@ -51,14 +60,10 @@ export function* findMissedMoment(
   }
 }
 
-/** Returns a function that replays the run with other actions, and tests for the current goal. */
-function createGoalTest({ setup, goalIndex }: Simulation) {
+/** Returns a simulation for other actions, which is done once it reaches the current goal. */
+function createReplay({ setup, goalIndex }: Simulation): Simulation {
   const goals = [...setup.goals.slice(0, goalIndex + 1), { text: "" }];
-  const replay = new Simulation({ ...setup, goals, describe: () => "" });
-  return (actions: readonly TimedAction[], waitMs: number): boolean => {
-    replay.load(actions, actions.at(-1)!.atMs + waitMs);
-    return replay.isDone;
-  };
+  return new Simulation({ ...setup, goals, describe: () => "" });
 }
 
 /** Lists times at which something happened, the latest first. */
