@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { SearchHitText } from "@/components/SearchHitText.tsx";
 import { findHits, QUERY_CHARS_MAX, type SearchHit, type SearchIndex } from "@/lib/search.ts";
+import { listTerms } from "@/lib/search/terms.ts";
 import { loadSearchIndex } from "./load_index.ts";
 
 export { loadSearchIndex as loadIndex };
@@ -30,6 +31,13 @@ export function SearchDialog({ initialQuery, onClose }: SearchDialogProps) {
     dialog.current!.close();
   };
   const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === "Escape" && !event.isComposing) {
+      // Close the dialog at once. By default, the first Escape only empties the search field.
+      event.preventDefault();
+      dialog.current!.close();
+    }
+    // On the Close button, Enter presses that button.
+    if (!(event.target instanceof HTMLInputElement)) return;
     const offset = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (offset !== undefined && hits.length > 0) {
       event.preventDefault();
@@ -37,10 +45,6 @@ export function SearchDialog({ initialQuery, onClose }: SearchDialogProps) {
     } else if (event.key === "Enter" && !event.isComposing && hits.length > 0) {
       event.preventDefault();
       openHit(hits[chosenIndex]);
-    } else if (event.key === "Escape" && !event.isComposing) {
-      // Close the dialog at once. By default, the first Escape only empties the search field.
-      event.preventDefault();
-      dialog.current!.close();
     }
   };
   return (
@@ -157,7 +161,7 @@ function describeSearchState(state: {
   index: SearchIndex | undefined;
 }): string {
   const { query, hits, index } = state;
-  if (query.trim() === "") {
+  if (listTerms(query).length === 0) {
     return "Type a term or a question to search the sections, the glossary and the exercises.";
   }
   if (index === undefined) return "Loading the index.";

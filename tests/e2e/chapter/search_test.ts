@@ -60,6 +60,21 @@ Deno.test("Escape closes the search, and the focus returns to where it was", () 
     assert.equal(await opener.evaluate((node) => node === document.activeElement), true);
   }));
 
+Deno.test("Enter on the Close button closes the search, and opens no result", () =>
+  chapter.on("/glossary", async (page) => {
+    await page.getByRole("button", { name: /^Search/ }).click();
+    await page.getByRole("combobox", { name: /^Search/ }).fill("quorum");
+    await page.getByRole("option").first().waitFor();
+    const opened = [];
+    page.on("request", (request) => request.isNavigationRequest() && opened.push(request.url()));
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page.getByRole("dialog", { name: "Search" }).waitFor({ state: "hidden" });
+
+    assert.deepEqual(opened, []);
+    assert.equal(new URL(page.url()).pathname, "/glossary");
+  }));
+
 Deno.test("a search without results says so, and a slash in a text field is a slash", () =>
   chapter.on("/search", async (page) => {
     await page.locator("a[aria-keyshortcuts]").waitFor();
