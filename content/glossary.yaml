@@ -355,6 +355,10 @@ Raft:
 read repair:
   is: Updating stale replicas during a read, by sending them the newest value that the read found.
   see: quorums
+read your writes:
+  is: The session guarantee that a client sees everything that it has written, whichever replica answers.
+  also: [read-after-write]
+  see: guarantees
 ReadIndex:
   is: A way to read up-to-date values from a Raft leader without writing to the log. The leader first asks a majority whether it is still the leader.
   see: leader-reads

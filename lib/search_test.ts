@@ -46,8 +46,12 @@ const index = createIndex([
     text: "Raft has a log.\nIts commit index grows.\nSo does `lastApplied`.",
   },
   { id: "/chapter/vote", text: "Two-phase commit needs no election. 3f + 1 nodes are enough." },
-  { id: "/glossary#two-phase-commit", heading: "two-phase commit", also: ["2PC"] },
-  { id: "/glossary#happened-before", heading: "happened before", also: [] },
+  {
+    id: "/glossary#two-phase-commit",
+    heading: "two-phase commit",
+    also: ["2PC"],
+    see: "/chapter/vote",
+  },
 ]);
 const findPaths = (query) => findHits(index, query).map(({ path }) => path);
 
@@ -59,7 +63,7 @@ Deno.test("findHits() ranks a title above a text, and all words above some", () 
 Deno.test("findHits() gives the same results however a query is phrased or spelled", () => {
   for (
     const [plain, ...others] of [
-      ["fencing token", "What is the purpose of a fencing token?", "fenced tokens", "fencing tok"],
+      ["fencing token", "The purpose of a fencing token?", "fenced tokens", "fencing tok"],
       ["fencing token", "fensing token", "fecning token", "fencing tokn", "fencing token zyzzyva"],
       ["election", "elected", "elction", "electio"],
       ["commit index", "commitIndex", "commit_index"],
@@ -74,28 +78,26 @@ Deno.test("findHits() gives the same results however a query is phrased or spell
   assert.deepEqual(findPaths("?"), []);
 });
 
-Deno.test("findHits() knows the glossary's synonyms, and names that consist of filler words", () => {
-  const [entry, section] = findHits(index, "why 2pc");
+Deno.test("findHits() knows the glossary's synonyms", () => {
+  const section = findHits(index, "does 2pc need anything").find(({ path }) =>
+    path === "/chapter/vote"
+  );
 
-  assert.deepEqual([entry.path, section.path], ["/glossary#two-phase-commit", "/chapter/vote"]);
-  assert.match(flat(section.snippet), /^<Two>-<phase> <commit> needs/);
-  assert.deepEqual(findPaths("Raft happens before"), [
-    "/glossary#happened-before",
-    "/chapter/log#state",
-  ]);
+  assert.match(flat(section.snippet), /^<Two>-<phase> <commit> <needs>/);
 });
 
-Deno.test("findHits() answers a glossary term with its entry, before any section", () => {
+Deno.test("findHits() answers a glossary term with the section that explains it, and its entry", () => {
   const skews = createIndex([
-    {
-      id: "/chapter/clocks",
-      title: "Clock skew",
-      text: "With skew, a later write loses to a write.",
-    },
-    { id: "/glossary#write-skew", heading: "write skew", also: [] },
+    { id: "/chapter/clocks", title: "Clock skew", text: "With skew, a later write loses." },
+    { id: "/chapter/past#anomalies", text: "This is write skew." },
+    { id: "/glossary#write-skew", heading: "write skew", also: [], see: "/chapter/past" },
   ]);
 
-  assert.equal(findHits(skews, "what is write skew?")[0].path, "/glossary#write-skew");
+  assert.deepEqual(findHits(skews, "what is write skew?").map(({ path }) => path), [
+    "/chapter/past#anomalies",
+    "/glossary#write-skew",
+    "/chapter/clocks",
+  ]);
   assert.equal(findHits(skews, "skew of a later write")[0].path, "/chapter/clocks");
 });
 

@@ -13,37 +13,39 @@ export interface Passage {
   readonly text: string;
   /** The parts of the text in bold. A section introduces its terms that way. */
   readonly bold?: string;
+  /** The questions that the passage answers, as a reader would ask them. */
+  readonly questions?: string;
   /** For a glossary entry: the synonyms of its heading. */
   readonly also?: readonly string[];
+  /** For a glossary entry: the URL of the section that explains it. */
+  readonly see?: string;
 }
 
 /** The fields of a passage that the index returns. */
-export type StoredPassage = Omit<Passage, "bold">;
+export type StoredPassage = Omit<Passage, "bold" | "questions">;
 
-/** Terms that almost every passage has. Leaving them out keeps the index small. */
-const COMMON_TERMS = [
-  "a",
-  "an",
-  "and",
-  "for",
-  "in",
-  "is",
-  "it",
-  "of",
-  "s",
-  "that",
-  "the",
-  "to",
-  "you",
-];
+/** How many times a word counts in each part of a passage. */
+const WEIGHTS = { questions: 8, title: 4, heading: 4, also: 4, bold: 3, text: 1 };
 
-/** Options for creating and for loading the index. They must be equal. */
+/**
+ * Options for creating and for loading the index. They must be equal.
+ *
+ * All parts of a passage go into one field, as in BM25F. With a field for each part, a common word
+ * would count as rare in a heading, and outweigh the word that names the subject.
+ */
 export const INDEX_OPTIONS = {
-  fields: ["title", "heading", "text", "bold"],
-  storeFields: ["title", "heading", "text", "also"],
+  fields: ["words"],
+  storeFields: ["title", "heading", "text", "also", "see"],
+  extractField: (passage: Passage, name: string) =>
+    name === "words" ? repeatByWeight(passage) : passage[name as keyof Passage],
   tokenize: listTerms,
-  processTerm: (term: string) => COMMON_TERMS.includes(term) ? null : term,
 };
+
+function repeatByWeight(passage: Passage): string {
+  return Object.entries(WEIGHTS)
+    .map(([part, weight]) => `${passage[part as keyof Passage] ?? ""} `.repeat(weight))
+    .join("");
+}
 
 export type SearchIndex = Pick<MiniSearch, "search">;
 

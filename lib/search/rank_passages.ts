@@ -1,105 +1,71 @@
-import type { SearchResult } from "minisearch";
 import type { SearchIndex, StoredPassage } from "./passage.ts";
-import type { Keyword } from "./read_query.ts";
-import { listTerms, readName } from "./terms.ts";
+import type { Query } from "./read_query.ts";
 
-const FIELD_WEIGHTS = { title: 2, heading: 2, text: 1, bold: 0.6 };
-/** Weight of a word that is in the page's title, but not in the passage itself. */
-const TITLE_ONLY_WEIGHT = 0.6;
-/** Weight of a synonym, compared with the word that was typed. */
-const SYNONYM_WEIGHT = 0.7;
-/** Weight of a task or a glossary entry. A section explains more, so it wins a close race. */
-const OTHER_PAGES_WEIGHT = 0.8;
-/** Weight of each further hit in the same task or in the glossary, compared with the one before. */
-const REPEAT_WEIGHT = 0.5;
-
-/** A passage's score for each keyword; 0 if it lacks that keyword. */
-type Scores = number[];
-
+/** Compared with the defaults, repeating a word helps more, and a long text hurts less. */
+const BM25 = { k: 2, b: 0.3, d: 0 };
 /**
- * Returns the passages that have at least one of the keywords, best first. If the keywords are just
- * a term of the glossary, its entry comes first.
+ * Favors a rare term a little more than BM25 does, so that the name in "how does Lifeguard work"
+ * outweighs the other words. With a larger value, a rare word that is beside the point wins too.
  */
-export function rankPassages(index: SearchIndex, keywords: readonly Keyword[]): StoredPassage[] {
-  const passages = new Map<string, StoredPassage>();
-  const scoresByPassage = new Map<string, Scores>();
-  const scoresByTopic = new Map<string, Scores>();
-  for (const [position, keyword] of keywords.entries()) {
-    const raise = (scoresByKey: Map<string, Scores>, key: string, score: number): void => {
-      const scores = scoresByKey.get(key) ?? keywords.map(() => 0);
-      scoresByKey.set(key, scores.with(position, Math.max(scores[position], score)));
-    };
-    for (const { passage, score } of searchKeyword(index, keyword)) {
-      passages.set(passage.id, passage);
-      raise(scoresByPassage, passage.id, score);
-      raise(scoresByTopic, findTopic(passage), score);
-    }
-  }
-  // A passage need not repeat what its page is about, so the rest of the page counts too.
-  const scored = [...passages.values()].map((passage) => ({
-    passage,
-    score: combine(scoresByPassage.get(passage.id)!) +
-      combine(scoresByTopic.get(findTopic(passage))!),
-  }));
-  const ranked = preferSections(scored).map(({ passage }) => passage);
-  return [...new Set([...ranked.filter((each) => isDefinitionOf(keywords, each)), ...ranked])];
-}
-
-/** Returns whether the keywords are exactly one of the names of a glossary entry. */
-function isDefinitionOf(keywords: readonly Keyword[], { heading, also }: StoredPassage): boolean {
-  const terms = keywords.map(({ term }) => term);
-  return also !== undefined &&
-    [heading, ...also].some((name) =>
-      readName(name).every((term) => terms.includes(term)) &&
-      terms.every((term) => listTerms(name).includes(term))
-    );
-}
+const RARITY_EXPONENT = 0.1;
+/** Weight of each further hit on the same page, compared with the one before. */
+const REPEAT_WEIGHT = 0.5;
 
 interface ScoredPassage {
   readonly passage: StoredPassage;
   readonly score: number;
 }
 
-function searchKeyword(index: SearchIndex, { term, synonyms }: Keyword): ScoredPassage[] {
-  const search = (terms: readonly string[], weight: number): ScoredPassage[] =>
-    index.search("", { tokenize: () => [...terms], combineWith: "AND", boost: FIELD_WEIGHTS })
-      .map((result) => ({
-        passage: result as unknown as StoredPassage,
-        // The library multiplies a score by the number of terms, which `combine` does here.
-        score: weight * weighPlace(result) * result.score / terms.length,
-      }));
-  return [
-    ...search([term], 1),
-    ...synonyms.flatMap(({ terms, replaces }) => search(terms, SYNONYM_WEIGHT / replaces)),
-  ];
+/**
+ * Returns the passages that have at least one of a query's terms, best first. If the best answer is
+ * an entry of the glossary, the section that explains its term comes before it.
+ */
+export function rankPassages(index: SearchIndex, { terms, entry }: Query): StoredPassage[] {
+  const ranked = spreadOverPages(scorePassages(index, terms)).map(({ passage }) => passage);
+  const best = entry ?? ranked.at(0);
+  if (best?.see === undefined) return ranked;
+  const first = [...ranked.filter((passage) => findPage(passage) === best.see).slice(0, 1), best];
+  return [...first, ...ranked.filter(({ id }) => !first.some((each) => each.id === id))];
 }
 
-function weighPlace({ match, heading }: SearchResult): number {
-  const isTitleOnly = Object.values(match).flat().every((field) => field === "title");
-  // The title serves as the heading of a page's first passage.
-  return isTitleOnly && heading !== "" ? TITLE_ONLY_WEIGHT : 1;
+/** A passage need not repeat what its page is about, so its page's best matches count too. */
+function scorePassages(index: SearchIndex, terms: readonly string[]): ScoredPassage[] {
+  const scored = new Map<string, ScoredPassage>();
+  const topicScores = new Map<string, number>();
+  for (const term of terms) {
+    const results = searchTerm(index, term);
+    for (const { passage, score } of results) {
+      scored.set(passage.id, { passage, score: score + (scored.get(passage.id)?.score ?? 0) });
+    }
+    for (const [topic, [best]] of Map.groupBy(results, ({ passage }) => findTopic(passage))) {
+      topicScores.set(topic, best.score + (topicScores.get(topic) ?? 0));
+    }
+  }
+  return [...scored.values()]
+    .map(({ passage, score }) => ({
+      passage,
+      score: score + topicScores.get(findTopic(passage))!,
+    }));
 }
 
-/** Adds up scores. Several keywords count for more than one rare keyword. */
-function combine(scores: Scores): number {
-  const found = scores.filter((score) => score > 0);
-  return found.reduce((sum, score) => sum + score, 0) * Math.sqrt(found.length);
+/** Returns the passages that have a term, best first. */
+function searchTerm(index: SearchIndex, term: string): ScoredPassage[] {
+  const results = index.search("", { tokenize: () => [term], bm25: BM25 });
+  const weight = results.length ** -RARITY_EXPONENT;
+  return results
+    .map((result) => ({
+      passage: result as unknown as StoredPassage,
+      score: weight * result.score,
+    }));
 }
 
-/** Sorts passages, and keeps one task or the glossary from filling the list. */
-function preferSections(scored: readonly ScoredPassage[]): ScoredPassage[] {
+/** Sorts passages, and keeps one page from filling the list. */
+function spreadOverPages(scored: readonly ScoredPassage[]): ScoredPassage[] {
   const byScore = (a: ScoredPassage, b: ScoredPassage) => b.score - a.score;
-  const nextWeights = new Map<string, number>();
-  return scored.toSorted(byScore).map(({ passage, score }) => {
-    if (isInSection(passage)) return { passage, score };
-    const weight = nextWeights.get(findPage(passage)) ?? OTHER_PAGES_WEIGHT;
-    nextWeights.set(findPage(passage), weight * REPEAT_WEIGHT);
-    return { passage, score: score * weight };
-  }).sort(byScore);
-}
-
-export function isInSection({ id }: StoredPassage): boolean {
-  return id.startsWith("/chapter/");
+  const pages = Map.groupBy(scored.toSorted(byScore), ({ passage }) => findPage(passage));
+  return [...pages.values()].flatMap((hits) =>
+    hits.map(({ passage, score }, place) => ({ passage, score: score * REPEAT_WEIGHT ** place }))
+  ).sort(byScore);
 }
 
 function findPage({ id }: StoredPassage): string {

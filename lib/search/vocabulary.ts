@@ -1,30 +1,28 @@
 import MiniSearch from "minisearch";
 import SearchableMap from "minisearch/SearchableMap";
-import { stemmer } from "stemmer";
 import type { SearchIndex, StoredPassage } from "./passage.ts";
-import { listWords, readName, toTerms } from "./terms.ts";
+import { isStopWord, listWords, readName } from "./terms.ts";
 
 /** The words of the course. The index has only stems, and a misspelled word has the wrong stem. */
 export interface Vocabulary {
   /** How often each word occurs. */
   readonly counts: SearchableMap<number>;
-  readonly terms: ReadonlySet<string>;
-  /** For each glossary entry: its names, longest first, each as a list of terms. */
-  readonly namesOfEntries: readonly (readonly string[])[][];
+  /** Returns whether the index has a word in some form. */
+  readonly has: (word: string) => boolean;
+  /** Every name of every glossary entry, as terms with spaces between them. */
+  readonly names: readonly { readonly name: string; readonly entry: StoredPassage }[];
 }
 
 const vocabularies = new WeakMap<SearchIndex, Vocabulary>();
 
 /** Returns the vocabulary of an index. Reads it from the stored texts, at the first call. */
 export function getVocabulary(index: SearchIndex): Vocabulary {
-  if (!vocabularies.has(index)) {
-    const passages = index.search(MiniSearch.wildcard) as unknown as StoredPassage[];
-    vocabularies.set(index, createVocabulary(passages));
-  }
+  if (!vocabularies.has(index)) vocabularies.set(index, createVocabulary(index));
   return vocabularies.get(index)!;
 }
 
-function createVocabulary(passages: readonly StoredPassage[]): Vocabulary {
+function createVocabulary(index: SearchIndex): Vocabulary {
+  const passages = index.search(MiniSearch.wildcard) as unknown as StoredPassage[];
   const counts = new Map<string, number>();
   for (const { title, heading, text, also = [] } of passages) {
     for (const word of listWords([title, heading, text, ...also].join(" "))) {
@@ -33,11 +31,15 @@ function createVocabulary(passages: readonly StoredPassage[]): Vocabulary {
   }
   return {
     counts: SearchableMap.from(counts),
-    terms: new Set(toTerms([...counts.keys()])),
-    namesOfEntries: passages.filter(({ also }) => also !== undefined).map(({ heading, also }) =>
-      [heading, ...also!].map(readName).sort((a, b) => b.length - a.length)
+    has: (word) => index.search(word).length > 0,
+    names: passages.flatMap((entry) =>
+      listNames(entry).map((name) => ({ name: readName(name).join(" "), entry }))
     ),
   };
+}
+
+function listNames({ heading, also }: StoredPassage): string[] {
+  return also === undefined ? [] : [heading, ...also];
 }
 
 /**
@@ -46,10 +48,10 @@ function createVocabulary(passages: readonly StoredPassage[]): Vocabulary {
  */
 export function correctSpelling(
   word: string,
-  { counts, terms }: Vocabulary,
+  { counts, has }: Vocabulary,
   options: { isUnfinished: boolean },
 ): string {
-  if (terms.has(stemmer(word))) return word;
+  if (isStopWord(word) || has(word)) return word;
   const completions = options.isUnfinished ? [...counts.atPrefix(word).keys()] : [];
   const candidates = completions.length > 0 ? completions : listSimilarWords(word, counts);
   return candidates.sort((a, b) => counts.get(b)! - counts.get(a)!)[0] ?? word;

@@ -134,9 +134,17 @@ async function compileSections(
   return passages;
 }
 
-function createTermPassage({ id, term, is, also }: SharedContent["glossary"][number]): Passage {
+function createTermPassage(entry: SharedContent["glossary"][number]): Passage {
+  const { id, term, is, also } = entry;
   const text = is.replace(/<[^>]*>/g, "");
-  return { id: `/glossary#${id}`, title: "Glossary", heading: term, text, also };
+  return {
+    id: `/glossary#${id}`,
+    title: "Glossary",
+    heading: term,
+    text,
+    also,
+    see: `/chapter/${entry.see}`,
+  };
 }
 
 export async function compileExercises(

@@ -24,6 +24,7 @@ questions:
 Start with something that goes wrong, in a few lines. Cite a source for each claim [@lamport-1978].
 
 ## What this is about
+{/* answers: Which questions does this part answer? How would a newcomer type them into the search? */}
 
 A figure is a component of \`islands/figures/\`: add its tag to show it. Until it exists, a comment
 announces it.

@@ -2,12 +2,14 @@ import { type Passage, toParagraphId } from "@/lib/search/passage.ts";
 import { textOf, type TreeNode, visitNodes } from "./tree.ts";
 
 /** Plain text below a heading of a section. */
-export interface FoundPassage extends Pick<Passage, "heading" | "text" | "bold"> {
+export interface FoundPassage extends Pick<Passage, "heading" | "text" | "bold" | "questions"> {
   /** The heading's id; empty before the first heading. */
   readonly anchor: string;
 }
 
 const BLOCK_TAGS = ["p", "li", "tr", "pre"];
+/** The MDX comment with the questions that the text under a heading answers. */
+const ANSWERS_PATTERN = /^\/\*\s*answers:([\s\S]*)\*\/$/;
 
 /**
  * A rehype plugin that lists the passages for the search index in the file's data. Must run after
@@ -17,13 +19,16 @@ const BLOCK_TAGS = ["p", "li", "tr", "pre"];
  */
 export function collectPassages(options: { addsIds: boolean }) {
   return () => (tree: TreeNode, file: { data: Record<string, unknown> }): void => {
-    const passages = [{ anchor: "", heading: "", blocks: [] as TreeNode[] }];
+    const passages = [startPassage("", "")];
     visitNodes(tree, (node) => {
       // A result must not show code in a language that the reader has not chosen.
       if (node.properties?.dataForLanguage !== undefined) return "stop";
+      if (node.type === "mdxFlowExpression") {
+        passages.at(-1)!.questions += node.value?.trim().match(ANSWERS_PATTERN)?.[1] ?? "";
+      }
       const name = node.tagName ?? "";
       if (/^h[2-4]$/.test(name)) {
-        passages.push({ anchor: String(node.properties?.id), heading: textOf(node), blocks: [] });
+        passages.push(startPassage(String(node.properties?.id), textOf(node)));
         return "stop";
       }
       if (!BLOCK_TAGS.includes(name) || (name === "li" && node.children?.some(isParagraph))) return;
@@ -42,6 +47,10 @@ export function collectPassages(options: { addsIds: boolean }) {
       }))
       .filter(({ heading, text }) => heading !== "" || text !== "");
   };
+}
+
+function startPassage(anchor: string, heading: string) {
+  return { anchor, heading, questions: "", blocks: [] as TreeNode[] };
 }
 
 /** Gives a text's passages the URL and the title of its page. */

@@ -106,19 +106,27 @@ Deno.test("the anchors of text that has moved lead to the paragraph that links t
   });
 });
 
-Deno.test("search passages contain text without citations and comments, each with its heading", async () => {
-  const body =
-    "Before{/* note */} [@a-2001].\n\n## Part\n\n- **one**\n- two\n\n| a | b |\n| - | - |\n| c | d |";
+Deno.test("search passages contain text without citations and comments, with its heading and questions", async () => {
+  const body = "Before{/* note */} [@a-2001].\n\n## Part\n{/* answers: Why? */}\n\n" +
+    "- **one**\n- two\n\n| a | b |\n| - | - |\n| c | d |";
   const { passages } = await compileSection(section(body), OPTIONS);
 
   assert.deepEqual(passages, [
-    { id: "/chapter/my-section", title: "T", heading: "", text: "Before.", bold: "" },
+    {
+      id: "/chapter/my-section",
+      title: "T",
+      heading: "",
+      text: "Before.",
+      bold: "",
+      questions: "",
+    },
     {
       id: "/chapter/my-section#part",
       title: "T",
       heading: "Part",
       text: "one\ntwo\na · b\nc · d",
       bold: "one",
+      questions: " Why? ",
     },
   ]);
 });
