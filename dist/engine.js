@@ -14310,7 +14310,7 @@ var BASIC_POINTS = 40;
 var COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
 var NO_BASIC_WORK = {
   score: 0,
-  scoreReason: "The program does not get through the simplest runs yet. Points begin with this basic work."
+  scoreReason: "The program does not get through the simplest runs yet. It earns no points until it does."
 };
 function awardPoints(scoring, { checks, doesBasicWork: doesBasicWork2 = false }) {
   const hasPassedAll = checks.every(({ verdict }) => verdict === "passed");

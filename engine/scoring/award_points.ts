@@ -13,7 +13,7 @@ const COSTLY_CHECKS_MAX = (POINTS_MAX - BASIC_POINTS) / POINTS_PER_CHECK;
 const NO_BASIC_WORK = {
   score: 0,
   scoreReason: "The program does not get through the simplest runs yet. " +
-    "Points begin with this basic work.",
+    "It earns no points until it does.",
 } as const;
 
 /** The results on which a score depends. */
