@@ -58,7 +58,7 @@ function HintGroup(
       setShown(await requestHint(slug, nextNumber));
       setNewHint(nextNumber);
     } catch (requestError) {
-      const isRefused = requestError instanceof ApiError && requestError.status === 409;
+      const isRefused = requestError instanceof ApiError && requestError.status > 0;
       setError(isRefused ? requestError.message : LOADING_FAILED_TEXT);
     }
   };

@@ -5,6 +5,7 @@ import { readSolutions } from "@/server/submissions/solutions/read_solutions.ts"
 import type { VerdictKind } from "@/lib/verdict_change.ts";
 import { createLearnerWithVerdict } from "../server/create_learner_with_verdict.ts";
 import { FAKE_EXERCISE, type FakeSite, withFakeSite } from "../server/with_fake_site.ts";
+import { joinClass } from "../support/storage/join_class.ts";
 
 const PAGE = `/exercises/${FAKE_EXERCISE.slug}/solution`;
 const SENTINEL = ["truthlab", "hidden", "7f3a"].join("-");
@@ -87,6 +88,12 @@ Deno.test("learners who have not passed cannot see any part of the solution", ()
     }
     const refused = await (await site.get(PAGE, { headers: { cookie: failed } })).text();
     assert.match(refused, /It opens when you have passed/);
+    await joinClass(site.db, "ada", {
+      slug: FAKE_EXERCISE.slug,
+      solutionsOpen: "never",
+      dueAt: null,
+    });
+    assert.match(await (await site.get(PAGE)).text(), /keeps the solution closed/);
   }));
 
 Deno.test("learners cannot compare the solution with somebody else's attempt", () =>

@@ -52,7 +52,8 @@ function describeSharingRule(
     return `In ${cohortName}, programs for this exercise cannot be shared.`;
   }
   const isOpen = dueAt === null ? solutionsOpen === "passed" : isLate(nowMs, dueAt);
-  return isOpen
-    ? undefined
+  if (isOpen) return undefined;
+  return dueAt === null
+    ? `In ${cohortName}, you can share your program only after a due time, and this exercise has none yet.`
     : `In ${cohortName}, you can share your program after the due time of the exercise.`;
 }

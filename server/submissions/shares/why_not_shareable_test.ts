@@ -23,7 +23,7 @@ const RULES: readonly [SolutionAccessRule, string | null, (RegExp | undefined)[]
   ["passed", DUE, [LATER, undefined]],
   ["due", DUE, [LATER, undefined]],
   ["passed", null, [undefined, undefined]],
-  ["passed and due", null, [LATER, LATER]],
+  ["passed and due", null, [/has none yet/, /has none yet/]],
   ["never", DUE, [/cannot be shared/, /cannot be shared/]],
 ];
 

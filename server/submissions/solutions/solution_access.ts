@@ -29,7 +29,11 @@ interface OpeningCost {
  */
 const RULE_WITHOUT_COHORT: SolutionRule = { solutionsOpen: "passed", dueAt: null };
 
-type SolutionRule = Pick<CohortRule, "solutionsOpen" | "dueAt"> & { readonly cohortId?: string };
+interface SolutionRule extends Pick<CohortRule, "solutionsOpen" | "dueAt"> {
+  readonly cohortId?: string;
+  /** Set only if the reader is a member. */
+  readonly cohortName?: string;
+}
 
 interface Reader {
   readonly learnerId: string;
@@ -80,9 +84,11 @@ export async function readSolutionAccessBySlug(
   const findOpening = await readSolutionOpenings(db, learnerId);
   return new Map(slugs.map((slug): [string, SolutionAccess] => {
     const exerciseRules: readonly SolutionRule[] = rules.filter((rule) => rule.slug === slug);
-    const reason = (exerciseRules.length > 0 ? exerciseRules : [RULE_WITHOUT_COHORT])
-      .map((each) => describeClosedSolution(each, didPass(slug, each), nowMs))
-      .find((each) => each !== undefined);
+    const reason = describeClosedSolution(
+      exerciseRules.length > 0 ? exerciseRules : [RULE_WITHOUT_COHORT],
+      { hasPassed: passedSlugs.has(slug), countsIn: (rule) => didPass(slug, rule) },
+      nowMs,
+    );
     if (reason !== undefined) return [slug, { isOpen: false, reason }];
     const atStake = cohortRules.filter((rule) =>
       rule.slug === slug && !didPass(slug, rule) && findOpening(rule) === undefined
@@ -112,9 +118,7 @@ export async function staysClosedAfterPass(
   slug: string,
 ): Promise<boolean> {
   const rules = await listCohortRules(db, learnerId, slug);
-  return rules.some((rule) =>
-    describeClosedSolution(toMemberRule(rule), true, Date.now()) !== undefined
-  );
+  return rules.some((rule) => describeWait(toMemberRule(rule), Date.now()) !== undefined);
 }
 
 /** Returns whether the current visitor may see an exercise's solution, and if not, why. */
@@ -135,7 +139,11 @@ export async function readVisitorSolutionAccessBySlug(
 ): Promise<ReadonlyMap<string, SolutionAccess>> {
   const { isInstructor, isStaff, learner, studentView, services: { db } } = state;
   const giveAll = (access: SolutionAccess) => new Map(slugs.map((slug) => [slug, access]));
-  if (learner === undefined) return giveAll({ isOpen: false, reason: NOT_PASSED_MESSAGE });
+  if (learner === undefined) {
+    const access = await readSolutionAccessBySlug(db, { learnerId: "", slugs });
+    const closed = { isOpen: false, reason: NOT_PASSED_MESSAGE } as const;
+    return new Map([...access].map(([slug, each]) => [slug, each.isOpen ? closed : each]));
+  }
   const access = isInstructor
     ? giveAll({ isOpen: true })
     : await readSolutionAccessBySlug(db, { learnerId: learner.id, isStaff, slugs });
@@ -155,21 +163,35 @@ export function closeIfCostly(access: SolutionAccess, reason: string): SolutionA
 }
 
 const NOT_PASSED_MESSAGE = "It opens when you have passed the exercise.";
-const NOT_DUE_MESSAGE = "It opens after the exercise's due time has passed for the whole class.";
-const NEVER_OPEN_MESSAGE = "The instructors do not publish it.";
 
-/**
- * Returns why a cohort's rule keeps the solution closed, or undefined. Without a due date, "after
- * the due date" never opens.
- */
+/** Returns why some rules keep the solution closed, or undefined. */
 function describeClosedSolution(
-  { solutionsOpen, dueAt }: SolutionRule,
-  didPass: boolean,
+  rules: readonly SolutionRule[],
+  { hasPassed, countsIn }: { hasPassed: boolean; countsIn: (rule: SolutionRule) => boolean },
   nowMs: number,
-) {
-  if (solutionsOpen === "never") return NEVER_OPEN_MESSAGE;
-  const isDue = dueAt !== null && isLate(nowMs, dueAt);
-  if (solutionsOpen !== "due" && !didPass) return NOT_PASSED_MESSAGE;
-  if (solutionsOpen !== "passed" && !isDue) return NOT_DUE_MESSAGE;
-  return undefined;
+): string | undefined {
+  const wait = rules.map((rule) => describeWait(rule, nowMs)).find((each) => each !== undefined);
+  const unmet = rules.find((rule) => rule.solutionsOpen.includes("passed") && !countsIn(rule));
+  if (unmet === undefined) return wait;
+  if (hasPassed) return wait ?? `It opens after a pass that counts in ${unmet.cohortName}.`;
+  return wait === undefined ? NOT_PASSED_MESSAGE : `${wait} You also need to pass the exercise.`;
+}
+
+/** Returns why a cohort's rule keeps the solution closed even after a pass, or undefined. */
+function describeWait(
+  { solutionsOpen, dueAt, cohortName }: SolutionRule,
+  nowMs: number,
+): string | undefined {
+  if (solutionsOpen === "never") {
+    return cohortName === undefined
+      ? "A class on this site uses this exercise and keeps the solution closed, also to people outside that class."
+      : `The instructors of ${cohortName} do not publish it.`;
+  }
+  if (solutionsOpen === "passed" || (dueAt !== null && isLate(nowMs, dueAt))) return undefined;
+  if (cohortName === undefined) {
+    return "A class on this site is still working on this exercise. Until it has finished, people outside that class have to wait too.";
+  }
+  return dueAt === null
+    ? `In ${cohortName}, it opens only after a due time, and this exercise has none yet.`
+    : `In ${cohortName}, it stays closed until the exercise's due time has passed for the whole class.`;
 }

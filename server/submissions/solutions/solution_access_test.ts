@@ -86,7 +86,7 @@ Deno.test("readSolutionAccess() applies the strictest rule of two cohorts, and e
 
     const access = await readSolutionAccess(db, { learnerId: "ada", slug: SLUG }, BEFORE_DUE_MS);
 
-    assert.match(access.isOpen ? "" : access.reason, /after the exercise's due time/);
+    assert.match(access.isOpen ? "" : access.reason, /until the exercise's due time/);
     assert.equal(await isOpen(db, AFTER_DUE_MS), true);
   }));
 
@@ -135,4 +135,22 @@ Deno.test("“never” outlasts archiving only for a site's own exercise", () =>
     });
 
     assert.deepEqual([...access.values()].map(({ isOpen }) => isOpen), [true, false, true]);
+  }));
+
+Deno.test("a refusal speaks of the reader's class only to its members, and names all that is missing", () =>
+  withDatabase(async (db) => {
+    const explain = async (learnerId: string) =>
+      (await readSolutionAccess(db, { learnerId, slug: SLUG }, BEFORE_DUE_MS)).reason;
+    await join(db, "passed and due", DUE);
+    await joinClass(db, "other", { slug: "gcounter", solutionsOpen: "never", dueAt: null });
+    await submit(db, "passed", SLUG, "alone");
+
+    assert.match(await explain("ada"), /^In Autumn, .* whole class\. You also need to pass/);
+    assert.match(await explain("other"), /^A class on this site .* You also need to pass/);
+    assert.match(await explain("alone"), /^A class on this site .* wait too\.$/);
+    await db.updateTable("cohort_exercises").set({ due_at: null }).execute();
+    assert.match(await explain("ada"), /has none yet/);
+    await db.updateTable("cohorts").set({ solutions_open: "never" }).execute();
+    assert.equal(await explain("ada"), "The instructors of Autumn do not publish it.");
+    assert.match(await explain("alone"), /^A class on this site .* keeps the solution closed/);
   }));
