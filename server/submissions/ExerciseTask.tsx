@@ -46,7 +46,10 @@ export function ExerciseTask(props: ExerciseTaskProps) {
   const { slug, minutes, summary } = exercise;
   return (
     <>
-      <p class="task-summary mt-5 font-serif text-xl leading-snug">{summary}</p>
+      {/* The task has its own introduction, and a second one would push stage 1 off the screen. */}
+      {props.stages.length === 0 && (
+        <p class="task-summary mt-5 font-serif text-xl leading-snug">{summary}</p>
+      )}
       <p class="task-summary mt-2 text-sm text-muted">
         Build, about {minutes} minutes
         {explainedIn.length > 0 && ". Explained in "}
@@ -85,7 +88,7 @@ function SolutionNote({ slug, didPass, access }: {
             {didPass ? "You passed. See our solution" : "See our solution"}
           </a>
         )
-        : `You passed. You can compare your program with our solution later. ${access.reason}`}
+        : `You passed, but our solution is closed. ${access.reason}`}
       {access.isOpen && access.cost !== undefined && (
         <span class="mt-1 block text-sm font-normal text-muted">
           Once you open it, only your earlier work counts, even if you get more time.

@@ -1,9 +1,11 @@
 /** An exercise in stages: in its workspace, and on the map. */
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
+import { listExercises } from "@/server/exercises/exercises.ts";
 import { readWalkthrough, writeUpToStage } from "@/tests/exercises/stages/write_up_to_stage.ts";
 import { openChapter } from "../chapter/open_chapter.ts";
 import { assertAccessible } from "../visit.ts";
+import { countInView, LAPTOP } from "./assert_in_view.ts";
 
 const site = await openChapter();
 
@@ -230,3 +232,30 @@ test(
     await page.getByRole("radio", { name: "Stage 1, Terms: passed" }).waitFor();
   },
 );
+
+for (const { slug, continues } of await listExercises(Deno.cwd())) {
+  if (!Deno.readTextFileSync(`exercises/${slug}/README.md`).includes("## Stage 1")) continue;
+  Deno.test(`${slug}: a small laptop shows the first stage's goal without scrolling`, () =>
+    site.on(`/exercises/${slug}`, async (page) => {
+      for (const language of ["TypeScript", "Python"]) {
+        await page.getByRole("button", { name: language, exact: true }).click();
+        if (continues) await page.getByRole("button", { name: "Start from ours" }).click();
+        // The run that opens the stage stands above the goal.
+        await page.waitForFunction(
+          (name) => {
+            const [latest] = JSON.parse(localStorage.getItem("truthlab:latest-work") ?? "[]");
+            return latest?.id.includes(name) && latest.work.tried;
+          },
+          language.toLowerCase(),
+        );
+        await page.evaluate(async () => void await document.fonts.ready);
+        const blocks = page.locator("#task .stage-note + .prose > *:visible");
+        const index = (await blocks.allInnerTexts()).findIndex((text) => text.startsWith("Goal:"));
+        // A goal is a paragraph or the list after it. Without that label, it comes first.
+        const isList = index >= 0 && await blocks.nth(index).innerText() === "Goal:";
+        const goal = blocks.nth(Math.max(0, index) + Number(isList));
+        console.log(slug, language, await goal.evaluate((e) => e.getBoundingClientRect().bottom));
+        assert.equal(await countInView(goal), 1, language);
+      }
+    }, LAPTOP));
+}
