@@ -10,10 +10,51 @@ export interface StageProgress {
   readonly carriedCount?: number;
 }
 
+/** How far one Run got. */
+export interface StageRun {
+  readonly passedCount: number;
+  /** The stage that the learner was working on. */
+  readonly current: number;
+  /** True if the program was unchanged from the earlier part. */
+  readonly isUntouched: boolean;
+  /** Number of submissions before the Run. */
+  readonly attemptCount: number;
+}
+
+/** What a learner last did in an exercise with stages. */
+export interface StageActivity {
+  readonly run?: StageRun;
+  /** True while the result of `run` is shown. */
+  readonly showsRun?: boolean;
+  /** Default: the first stage that has not passed. */
+  readonly chosenStage?: number;
+  /** Whether each submission has passed, oldest first. */
+  readonly passes?: readonly boolean[];
+}
+
 /** A stage is broken if it has passed before, and the last run failed in it. */
 export type StageState = "passed" | "broken" | "not yet";
 
 export const NO_PROGRESS: StageProgress = { passedCount: 0, bestCount: 0 };
+
+/**
+ * Derives all that the page and the terminal say about stages: the ticks, the stage to read, the
+ * headline of the latest Run, and the stage up to which the next Run shows failures.
+ */
+export function viewStages(
+  stages: readonly Stage[],
+  stored: StageProgress,
+  { run, showsRun, chosenStage, passes = [] }: StageActivity,
+): { progress: StageProgress; chosen: number; current: number; headline?: string } {
+  const best = passes.includes(true) ? addRun(stored, stages.length) : stored;
+  const isRunLatest = run && (showsRun || !passes.includes(true, run.attemptCount));
+  const progress = isRunLatest ? addRun(best, run.passedCount, run.isUntouched) : best;
+  const chosen = Math.min(chosenStage ?? progress.passedCount + 1, stages.length);
+  // A Run counts as a pass only if it gets further than any before it, or passes every stage.
+  const current = Math.min(Math.max(progress.bestCount + 1, chosen), stages.length);
+  const headline = run && describeStageRun(stages, progress, run.current);
+  return { progress, chosen, current, headline };
+}
 
 /** @param isUntouched true if the program is unchanged from the earlier part. */
 export function addRun(
@@ -46,7 +87,7 @@ export function findStageState(
  * Says what a run means for a learner who works on the stage `current`. If that stage did not pass,
  * names the one whose failures follow.
  */
-export function describeStageRun(
+function describeStageRun(
   stages: readonly Stage[],
   progress: StageProgress,
   current: number,

@@ -8,7 +8,7 @@ import {
   readStoredDraft,
   writeStoredDraft,
 } from "../drafts/stored_drafts.ts";
-import { getStorageOf, moveValue, readJson } from "./storage_keys.ts";
+import { getStorageOf, LATEST_WORK_KEY, moveValue, readJson } from "./storage_keys.ts";
 
 /** Storage key for the fingerprints of the guest's drafts that an account has declined. */
 const DECLINED_KEY = "truthlab:declined-guest";
@@ -31,6 +31,7 @@ export function adoptGuestDrafts(owner: string): void {
     if (own !== undefined) guest.removeItem(getHistoryKey(name));
     moveValue(guest, getDraftKey(name), () => writeStoredDraft(account, name, joined));
   }
+  guest.removeItem(LATEST_WORK_KEY);
   account.setItem(CLAIMED_KEY, String(Date.now()));
 }
 

@@ -12,6 +12,7 @@ import { adoptGuestDrafts, adoptGuestValues } from "./guest_work.ts";
 import {
   getStorageOf,
   LAST_OWNER_KEY,
+  LATEST_WORK_KEY,
   listStoredOwners,
   readLastOwner,
   SERVER_MARKS_KEY,
@@ -74,6 +75,7 @@ function followNote({ event, owner, fingerprints = [] }: BrowserNote): void {
     storage.removeItem(getHistoryKey(name));
   }
   storage.removeItem(SERVER_MARKS_KEY);
+  storage.removeItem(LATEST_WORK_KEY);
   storage.setItem(SIGNED_OUT_KEY, "true");
 }
 

@@ -16,6 +16,9 @@ export const SERVER_MARKS_KEY = `${STORAGE_PREFIX}server-progress`;
 /** Storage key for the winning runs of games that have not reached the server yet. */
 export const UNSENT_RUNS_KEY = `${STORAGE_PREFIX}unsent-runs`;
 
+/** Storage key for the latest results of Run, with their programs. A sign-out removes it. */
+export const LATEST_WORK_KEY = `${STORAGE_PREFIX}latest-work`;
+
 /** Storage key that asks `islands/sync/` to delete an account's confirmed progress. */
 export const SIGNED_OUT_KEY = `${STORAGE_PREFIX}signed-out`;
 

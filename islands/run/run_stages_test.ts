@@ -1,38 +1,11 @@
 import assert from "node:assert/strict";
-import { scriptedPlan } from "@/engine/schedulers/scripted_plan.ts";
 import { trustedGuest } from "@/engine/world/trusted_guest.ts";
 import { findStage } from "@/sandbox/find_stage.ts";
+import { createExercise, type Outcome } from "@/tests/support/create_exercise.ts";
 import { runToEnd } from "@/tests/support/run_to_end.ts";
 import { runStages } from "./run_stages.ts";
 
-type Outcome = "passes" | "judges nothing" | "fails";
-
 const guest = trustedGuest(() => ({}));
-const scenario = { nodes: ["n1"], spawn: () => ({}), stepsMax: 10 };
-const violation = { message: "n1 failed at step 1.", steps: [1], nodes: ["n1"] };
-
-/** Creates an exercise with one check for each stage. */
-function createExercise(outcomes: readonly Outcome[]) {
-  const checks = outcomes.map((outcome, index) => ({
-    name: `check-${index}`,
-    promise: "It holds.",
-    plans: [scriptedPlan(`plan ${index}`, scenario, "command n1 1")],
-    monitor: () => ({
-      observe: () => undefined,
-      finish: () => outcome === "fails" ? violation : undefined,
-      hasJudged: () => outcome !== "judges nothing",
-    }),
-  }));
-  const stages = checks.map(({ name }) => ({
-    title: name,
-    minutes: 1,
-    checks: [name],
-    plans: [],
-    needsWholeScripts: false,
-    demo: { plan: "", about: "" },
-  }));
-  return { suite: { slug: "toy", exports: {}, checks }, stages };
-}
 
 function run(outcomes: readonly Outcome[], current: number, firstSeed?: number) {
   const { suite, stages } = createExercise(outcomes);

@@ -2,34 +2,36 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import { useModule } from "../lazy/use_module.ts";
-import { createResultHeadline } from "./create_result_headline.ts";
+import { createResultHeadline, type ResultHeadline } from "./create_result_headline.ts";
 import type { RunStatus } from "./use_run_result.ts";
 import type { Workspace } from "./use_workspace.ts";
 
 /** Result of the last Run or Submit: a summary, and each check with its run. */
 export function Results({ workspace }: { workspace: Workspace }) {
-  const { status, language, showNewestAttempt } = workspace;
-  const needsDetails = status.kind !== "none" || workspace.hasPassed;
+  const { status, language, staging, showLatestAttempt } = workspace;
+  // A run starts workers, so one from before the page load waits until the workspace is in use.
+  const isAwake = !workspace.memory.isRestored || workspace.loadRunner !== undefined;
+  const needsDetails = status.kind === "none" ? workspace.hasPassed : isAwake;
   const details = useModule(needsDetails, () => import("./ResultDetails.tsx"));
-  const { verdict } = createResultHeadline(status);
+  const headline = createResultHeadline(status, staging.headline);
   return (
     <div class="results" data-status={status.kind}>
-      <Summary status={status} failure={details?.describeFirstFailure(status)}>
+      <Summary status={status} headline={headline} failure={details?.describeFirstFailure(status)}>
         {status.kind === "none" && (
           <RunAndSubmitHelp
             key={language}
-            onVisible={showNewestAttempt}
+            onVisible={showLatestAttempt}
           />
         )}
       </Summary>
       {status.kind === "none" && workspace.hasPassed && details && (
         <details.PassNote exercise={workspace.exercise} isNew={false} />
       )}
-      {status.kind !== "none" && details && (
+      {status.kind !== "none" && isAwake && details && (
         <details.ResultDetails
           key={language}
           workspace={workspace}
-          hasPassed={verdict === "passed"}
+          hasPassed={headline.verdict === "passed"}
         />
       )}
     </div>
@@ -57,13 +59,13 @@ function RunAndSubmitHelp({ onVisible }: { onVisible?: () => void }) {
 }
 
 /** The result in a line, with links. Screen readers announce it. */
-function Summary({ status, failure, children }: {
+function Summary({ status, headline: { title, detail, verdict }, failure, children }: {
   status: RunStatus;
+  headline: ResultHeadline;
   /** Only for the announcement, since the open check shows it. */
   failure: string | undefined;
   children: ComponentChildren;
 }) {
-  const { title, detail, verdict } = createResultHeadline(status);
   const reason = getReason(status);
   return (
     <div class="flex flex-wrap items-start gap-x-5 gap-y-1 px-4 py-1.5 text-[0.9375rem] leading-5">

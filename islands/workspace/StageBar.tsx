@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import { findStageState } from "@/explanations/stages/stage_progress.ts";
 import { useElementId } from "./id_prefix.ts";
@@ -15,6 +15,14 @@ export function StageBar(
     // A stage is read from its beginning.
     bar.current?.closest(".pane-body")?.scrollTo(0, 0);
   }, [shown]);
+  // A click from before the script ran counts, once the learner's language is known.
+  const [earlyChoice, setEarlyChoice] = useState<string>();
+  useLayoutEffect(() => {
+    setEarlyChoice(bar.current?.querySelector<HTMLInputElement>(":checked:not([checked])")?.value);
+  }, []);
+  useLayoutEffect(() => {
+    if (earlyChoice !== undefined) show(Number(earlyChoice) || "whole");
+  }, [earlyChoice]);
   useEffect(() => {
     if (focusRequests > 0) bar.current!.querySelector<HTMLElement>(":checked")!.focus();
   }, [focusRequests]);

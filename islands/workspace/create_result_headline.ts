@@ -20,7 +20,8 @@ const SIGN_IN_TEXTS = {
   "other-account": "Another account is signed in. Sign in to your own again in another tab",
 };
 
-export function createResultHeadline(status: RunStatus): ResultHeadline {
+/** @param stageHeadline of the latest Run, if the checks ran stage by stage. */
+export function createResultHeadline(status: RunStatus, stageHeadline?: string): ResultHeadline {
   switch (status.kind) {
     case "none":
       return { title: "", detail: "" };
@@ -38,6 +39,8 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
       return { title: status.title, detail: "" };
     case "sending":
       return { title: "Sending", detail: "", verdict: "queued" };
+    case "loading":
+      return { title: "Loading the result", detail: "", verdict: "queued" };
     case "too large":
       return { title: "Too large", detail: status.reason, verdict: "not gradable" };
     case "unanswered":
@@ -71,14 +74,15 @@ export function createResultHeadline(status: RunStatus): ResultHeadline {
           verdict: "queued",
         };
     case "ran":
-      return createRanHeadline(status);
+      return createRanHeadline(status, stageHeadline);
     case "graded":
       return createGradedHeadline(status);
   }
 }
 
 function createRanHeadline(
-  { outcome, stageHeadline, isUntouched }: Extract<RunStatus, { kind: "ran" }>,
+  { outcome, isUntouched }: Extract<RunStatus, { kind: "ran" }>,
+  stageHeadline: string | undefined,
 ): ResultHeadline {
   switch (outcome.kind) {
     case "not gradable":

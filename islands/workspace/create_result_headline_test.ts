@@ -91,7 +91,7 @@ Deno.test("createResultHeadline() never says that a stored program was not submi
 
 Deno.test("createResultHeadline() names the stage, unless only a saved test fails", () => {
   const readTitle = (...checks: CheckResult[]) =>
-    createResultHeadline({ ...ran("failed", checks), stageHeadline: "Stage 2" } as RunStatus).title;
+    createResultHeadline(ran("failed", checks), "Stage 2").title;
 
   assert.equal(readTitle(check("failed"), savedTest("failed")), "Stage 2");
   assert.match(readTitle(check("passed"), savedTest("failed")), /the saved test failed$/);

@@ -42,8 +42,7 @@ async function recheck(names, { outcome = PASSED, ...options } = {}) {
   const { verdict, title, detail } = createResultHeadline({
     kind: "ran",
     outcome: await recheckSubmission(outcome, { ...defaults, ...options }),
-    stageHeadline: "All 7 stages passed",
-  });
+  }, "All 7 stages passed");
   return { text: `${verdict}: ${title}. ${detail}`, asked };
 }
 

@@ -98,7 +98,7 @@ export async function runWithSavedTests(
 /** Puts results before those of an outcome, and updates its verdict. */
 export function addResults(outcome: DoneOutcome, results: readonly RunCheckResult[]): DoneOutcome {
   const checks = [...results, ...outcome.checks];
-  return { ...outcome, verdict: findFailedVerdict(checks) ?? "passed", checks };
+  return { ...outcome, verdict: findFailedVerdict(checks) ?? outcome.verdict, checks };
 }
 
 function findFailedVerdict(checks: readonly RunCheckResult[]): "failed" | "ran out" | undefined {

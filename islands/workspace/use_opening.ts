@@ -1,6 +1,5 @@
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect } from "preact/hooks";
 import type { Opening } from "@/explanations/results/choose_opening.ts";
-import type { LanguageName } from "@/languages/languages.ts";
 import type { RunOutcome } from "../run/protocol.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -9,7 +8,7 @@ export interface StageOpening extends Opening {
   readonly source: string | undefined;
 }
 
-interface TriedProgram {
+export interface TriedProgram {
   readonly source: string | undefined;
   readonly opening?: StageOpening;
 }
@@ -21,14 +20,14 @@ interface TriedProgram {
 export function useOpening(workspace: Workspace): StageOpening | undefined {
   const { language, status, staging, carry, program, loadRunner, exercise: { stages } } = workspace;
   const { progress, shown } = staging;
-  const [tried, setTried] = useState<Partial<Record<LanguageName, TriedProgram>>>({});
+  const { read, change, isRestored } = workspace.memory;
   const recordOpening = (source: string | undefined, outcome: RunOutcome): void => {
     const result = outcome.kind === "done" ? outcome.stages : undefined;
     const opening = result?.opening && { ...result.opening, source, stage: result.passedCount + 1 };
-    setTried((all) => ({ ...all, [language]: { source, opening } }));
+    change({ tried: { source, opening } });
   };
   useLayoutEffect(() => {
-    if (status.kind === "ran") recordOpening(status.source, status.outcome);
+    if (status.kind === "ran" && !isRestored) recordOpening(status.source, status.outcome);
   }, [status]);
   // Only a program from the earlier part gets ticks, so that nobody works on a stage that it passes.
   const hasJustArrived = carry.state === "untouched" && progress.carriedCount === undefined;
@@ -38,10 +37,11 @@ export function useOpening(workspace: Workspace): StageOpening | undefined {
   useEffect(() => {
     if (!isDue) return;
     const source = program.read();
-    // A Run that changes the shown stage gets here before it is recorded.
-    const hasRun = source === tried[language]?.source ||
-      (status.kind === "ran" && source === status.source);
+    const { tried } = read();
+    // A reload shows what the page showed before, even if the program has changed since.
+    const hasRun = tried !== undefined && (isRestored || source === tried.source);
     if (hasRun && !hasJustArrived) return;
+    if (tried !== undefined) change({ tried: undefined });
     // Up to the current stage, a failure ends the run without a wait for further seeds.
     const request = hasJustArrived ? staging.request! : { stages, current: stages.length };
     loadRunner().then(async (runner) => {
@@ -54,6 +54,6 @@ export function useOpening(workspace: Workspace): StageOpening | undefined {
       }
     });
   }, [isDue, hasJustArrived, language, shown]);
-  const { opening } = tried[language] ?? {};
+  const { opening } = read().tried ?? {};
   return isAhead && opening?.stage === shown ? opening : undefined;
 }

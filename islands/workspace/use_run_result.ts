@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { AttemptSummary } from "@/components/AttemptList.tsx";
 import type { CheckResult } from "@/engine/types.ts";
 import type { FirstAnswer } from "@/explanations/results/first_answers.ts";
@@ -9,6 +9,7 @@ import type { RunCheckResult, RunOutcome } from "../run/protocol.ts";
 import type { GradingStatus } from "../live/follow_submission.ts";
 import { findSizeError, type Submission } from "./api_client.ts";
 import type { ProgramRunner } from "./program_runner.ts";
+import type { WorkMemory } from "./use_latest_work.ts";
 import type { LearnerStages } from "./use_stages.ts";
 import { useSubmission } from "./use_submission.ts";
 
@@ -20,12 +21,10 @@ export type RunStatus =
   | { readonly kind: "trying more"; readonly answer: FirstAnswer }
   | { readonly kind: "stopped" }
   | { readonly kind: "too large"; readonly reason: string }
-  /** `stageHeadline` is set if the checks ran stage by stage. */
   | {
     readonly kind: "ran";
     readonly outcome: RunOutcome;
     readonly source?: string;
-    readonly stageHeadline?: string;
     readonly isUntouched?: boolean;
     /** The number of tries since the learner last made progress. */
     readonly failedTries?: number;
@@ -33,6 +32,8 @@ export type RunStatus =
   /** The run that opens a stage. It is no try of the learner's. */
   | { readonly kind: "opening"; readonly title: string; readonly check: RunCheckResult }
   | { readonly kind: "sending" }
+  /** The learner has asked for an attempt, whose result is on its way. */
+  | { readonly kind: "loading" }
   /** The submission may or may not have arrived. Unless `isFinal` is set, the page keeps asking. */
   | { readonly kind: "unanswered"; readonly isFinal?: boolean }
   | {
@@ -74,7 +75,8 @@ export type RunStatus =
 
 /** A click on Run or Submit. After the next click, its results are ignored. */
 export interface RunOrSubmit {
-  show(status: RunStatus): void;
+  /** @param attemptId an older attempt that a reload should show again. */
+  show(status: RunStatus, attemptId?: string): void;
   isLatest(): boolean;
 }
 
@@ -85,7 +87,7 @@ export interface RunResultOptions {
   /** Program of the newest of `attempts` in each language. */
   readonly sourceByLanguage: Partial<Record<LanguageName, string>>;
   readonly showsPoints: boolean;
-  readonly staging: LearnerStages;
+  readonly memory: WorkMemory;
   /** False until the worker that runs the program should load ahead of the first Run. */
   readonly warmsUp: boolean;
   readonly read: () => string;
@@ -99,21 +101,21 @@ const NO_RESULT: RunStatus = { kind: "none" };
 
 /** Runs and submits programs, and keeps the result of the latest Run or Submit in each language. */
 export function useRunResult(options: RunResultOptions) {
-  const { language, read, staging, isUntouched } = options;
-  const [statuses, setStatuses] = useState<Partial<Record<LanguageName, RunStatus>>>({});
+  const { language, read, memory, isUntouched } = options;
+  const { status = NO_RESULT } = memory.read();
   const latestOperations = useRef(new Map<LanguageName, RunOrSubmit>()).current;
   const runner = useRunner(options);
 
   const startOperation = (): RunOrSubmit => {
     const operation: RunOrSubmit = {
       isLatest: () => latestOperations.get(language) === operation,
-      show: (next) => operation.isLatest() && setStatuses((all) => ({ ...all, [language]: next })),
+      show: (status, attemptId) => operation.isLatest() && memory.change({ status, attemptId }),
     };
     latestOperations.set(language, operation);
     return operation;
   };
 
-  const run = async () => {
+  const run = async (staging: LearnerStages) => {
     const { show, isLatest } = startOperation();
     const reason = findSizeError(read());
     if (reason !== undefined) return show({ kind: "too large", reason });
@@ -129,10 +131,10 @@ export function useRunResult(options: RunResultOptions) {
     });
     if (outcome.kind === "stopped" || !isLatest()) return show({ kind: "stopped" });
     const stages = outcome.kind === "done" ? outcome.stages : undefined;
-    const stageHeadline = stages && staging.record(stages.passedCount, isUntouched);
+    if (stages !== undefined) staging.record(stages.passedCount, isUntouched);
     const program = { source, isGiven: source === options.givenSource };
     const failedTries = outcome.kind === "done" ? loaded.failedRuns.add(outcome, program) : 0;
-    show({ kind: "ran", outcome, source, stageHeadline, isUntouched, failedTries });
+    show({ kind: "ran", outcome, source, isUntouched, failedTries });
   };
 
   const stop = () => {
@@ -141,10 +143,10 @@ export function useRunResult(options: RunResultOptions) {
   };
   const showStatus = (next: RunStatus) => startOperation().show(next);
   const submission = useSubmission(options, () => {
-    runner.stop();
+    // The quiet run that opens a stage goes on.
+    if (["running", "trying more"].includes(status.kind)) runner.stop();
     return startOperation();
   });
-  const status = statuses[language] ?? NO_RESULT;
   const knowsOfPass = useRef(submission.hasPassed);
   knowsOfPass.current ||= status.kind === "graded" &&
     status.submission.verdict?.verdict === "passed";

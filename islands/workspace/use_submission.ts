@@ -27,7 +27,7 @@ export function useSubmission(options: RunResultOptions, startOperation: () => R
   const [loaded] = selectAttempts(options.attempts, language);
   if (loaded) sourcesById.set(loaded.id, options.sourceByLanguage[language]);
   const submit = useSubmitter(language);
-  usePassEffects(attempts, options);
+  usePathRefresh(attempts);
 
   const send = async (source = read()): Promise<void> => {
     if (isSubmitting) return;
@@ -61,6 +61,7 @@ export function useSubmission(options: RunResultOptions, startOperation: () => R
     lookUpAttempt(id, { attempts: ownAttempts, showsPoints, isQuiet, startOperation, follow });
   return {
     attempts,
+    ownAttempts,
     hasPassed: attempts.some(({ standing }) => standing === "passed"),
     failedSubmission: findFailedSubmission(attempts, language),
     isSubmitting,
@@ -68,7 +69,8 @@ export function useSubmission(options: RunResultOptions, startOperation: () => R
     /** Shows the result of an attempt in this language. Ignores those in other languages. */
     showAttempt: (id: string) => showAttempt(id),
     /** For a learner who returns to the page. Undefined without an attempt in this language. */
-    showNewestAttempt: ownAttempts.at(0) && (() => showAttempt(ownAttempts[0].id, true)),
+    showLatestAttempt: ownAttempts.at(0) &&
+      (() => showAttempt(options.memory.read().attemptId ?? ownAttempts[0].id, true)),
   };
 }
 
@@ -115,19 +117,13 @@ function useFollowedAttempts({ slug, language, attempts: initial, showsPoints }:
   return { attempts, follow, refresh };
 }
 
-/** Updates the learner's path after each new pass, and the stages once its language is shown. */
-function usePassEffects(attempts: readonly Attempt[], options: RunResultOptions): void {
-  const { language, staging } = options;
-  const isPass = ({ standing }: Attempt) => standing === "passed";
-  const knownIds = useRef(new Set(attempts.filter(isPass).map(({ id }) => id))).current;
-  const passes = attempts.filter((each) => isPass(each) && !knownIds.has(each.id));
+/** Updates the learner's path after each new pass. */
+function usePathRefresh(attempts: readonly Attempt[]): void {
+  const passCount = attempts.filter(({ standing }) => standing === "passed").length;
+  const firstCount = useRef(passCount).current;
   useEffect(() => {
-    if (passes.length > 0) refreshPath();
-    for (const { id } of selectAttempts(passes, language)) {
-      knownIds.add(id);
-      if (staging.request !== undefined) staging.record(staging.request.stages.length);
-    }
-  }, [attempts.filter(isPass).length, language]);
+    if (passCount > firstCount) refreshPath();
+  }, [passCount]);
 }
 
 /** Returns whether an attempt still waits, and no page has submitted another one since. */
@@ -171,9 +167,11 @@ async function lookUpAttempt(id: string, options: LookUpOptions): Promise<void> 
   const url = `/submissions/${id}`;
   const operation = startOperation();
   if (isWaiting(attempt)) return await follow(operation, attempt);
+  const isSuperseded = attempt !== attempts[0];
+  const attemptId = isSuperseded ? id : undefined;
+  if (!isQuiet) operation.show({ kind: "loading" }, attemptId);
   try {
     const submission = await readSubmission(id);
-    const isSuperseded = attempt !== attempts[0];
     operation.show({
       kind: "graded",
       url,
@@ -182,7 +180,7 @@ async function lookUpAttempt(id: string, options: LookUpOptions): Promise<void> 
       isEarlier: true,
       isSuperseded,
       isQuiet,
-    });
+    }, attemptId);
   } catch (error) {
     if (!isQuiet) showFailure(operation, error, { url, retry: () => lookUpAttempt(id, options) });
   }

@@ -6,6 +6,7 @@ import type { Definition } from "../language/protocol.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { useCarry } from "./use_carry.ts";
 import { useCodeDisplay } from "./use_code_display.ts";
+import { useLatestWork } from "./use_latest_work.ts";
 import { type ProgramEditor, useProgram } from "./use_program.ts";
 import { useRunResult } from "./use_run_result.ts";
 import { useShortcuts } from "./use_shortcuts.ts";
@@ -49,23 +50,24 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     showApi: (definition) => openFile({ name: "api", definition }),
   });
   const carry = useCarry({ ...edition, program });
-  const staging = useStages(exercise, language);
+  const memory = useLatestWork(exercise.slug, language);
   const result = useRunResult({
     ...exercise,
-    staging,
+    memory,
     language,
     warmsUp: layout.isInUse && program.hasEditor,
     read: program.read,
     isUntouched: carry.state === "untouched",
     givenSource: files?.beginning.source,
   });
+  const staging = useStages({ ...exercise, attempts: result.ownAttempts }, language, memory);
   const start = (operation: () => void): void => {
     // A page that is hidden after a sign-out still gets the keys.
     if (files === undefined || getPageOwner().ownership !== "own") return;
     layout.open("result");
     operation();
   };
-  const run = (): void => start(() => runWithDraft(exercise, program, result.run));
+  const run = (): void => start(() => runWithDraft(exercise, program, () => result.run(staging)));
   const send = (): void => start(result.send);
   const openProgram = () => {
     layout.open("code");
@@ -90,6 +92,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     openFile,
     program,
     carry,
+    memory,
     staging,
     run,
     send,

@@ -8,6 +8,7 @@ import Notices from "@/islands/Notices.tsx";
 import QuestionCard from "@/islands/Question.tsx";
 import { useFunctionEditor } from "@/islands/warm_ups/use_function_editor.ts";
 import { useWarmUp } from "@/islands/warm_ups/use_warm_up.ts";
+import { useLatestWork } from "@/islands/workspace/use_latest_work.ts";
 import { useProgram } from "@/islands/workspace/use_program.ts";
 import { useStages } from "@/islands/workspace/use_stages.ts";
 
@@ -64,6 +65,7 @@ function Stages() {
   const { progress, record } = useStages(
     { ...PROGRAM, stages: STAGES, attempts: [] },
     "typescript",
+    useLatestWork(PROGRAM.slug, "typescript"),
   );
   return (
     <>

@@ -40,6 +40,8 @@ export class Browser {
   readonly lateMessages: (() => unknown)[] = [];
   /** "working", or one of `NETWORK_FAULTS`. */
   network = "working";
+  /** The page that a new tab shows, and the modules that it replaces, by their paths. */
+  page = { show: (tab: Tab) => tab.import("tests/sync/CoursePage.tsx").showPage(), standIns: {} };
 
   constructor(readonly loop: EventLoop, readonly serve: typeof fetch) {}
 
@@ -116,14 +118,18 @@ export class Tab {
     this.#window = parseHTML(
       `<html ${attribute}><body><main></main><aside></aside></body></html>`,
     );
-    this.#importPath = createImporter(this.#createGlobals());
+    this.#importPath = createImporter(this.#createGlobals(), browser.page.standIns);
     browser.tabs.add(this);
-    this.#importPath("tests/sync/CoursePage.tsx").showPage();
+    browser.page.show(this);
   }
 
   /** Imports one of the site's modules as this page has it. */
   import(path: string) {
     return this.#importPath(path);
+  }
+
+  get document(): Document {
+    return this.#window.document;
   }
 
   get owner(): string {
@@ -183,13 +189,19 @@ export class Tab {
 
   #createGlobals() {
     const { loop } = this.browser;
-    const { document, HTMLElement } = this.#window;
+    const { document, HTMLElement, HTMLTextAreaElement, MutationObserver } = this.#window;
     Object.defineProperty(document, "cookie", {
       get: () => this.browser.cookieHeader,
       set: (line) => this.browser.storeCookies([line]),
     });
     // Preact asks elements which events they know.
-    Object.assign(HTMLElement.prototype, { oninput: null, onchange: null });
+    Object.assign(HTMLElement.prototype, { oninput: null, onchange: null, scrollTo() {} });
+    Object.defineProperty(HTMLTextAreaElement.prototype, "defaultValue", {
+      configurable: true,
+      set(text) {
+        this.value = text;
+      },
+    });
     const setTimeout = (run, ms = 0) => {
       const timer = { atMs: loop.nowMs + ms, tab: this, run };
       loop.timers.add(timer);
@@ -206,6 +218,7 @@ export class Tab {
       navigator: { onLine: true },
       // Only the old page matters: a test can open the new one.
       scrollTo() {},
+      scrollBy() {},
       location: { pathname: "/lesson", search: "", hash: "", reload: () => this.close() },
       addEventListener: this.#events.addEventListener.bind(this.#events),
       removeEventListener: this.#events.removeEventListener.bind(this.#events),
@@ -214,6 +227,22 @@ export class Tab {
       setTimeout,
       clearTimeout: (timer) => loop.timers.delete(timer),
       setInterval: () => {},
+      requestAnimationFrame: setTimeout,
+      cancelAnimationFrame: (timer) => loop.timers.delete(timer),
+      getComputedStyle: (element) => element.style,
+      MutationObserver,
+      // Everything is in view, unless it is in a hidden pane.
+      IntersectionObserver: class {
+        constructor(readonly notify) {}
+        observe = (element) => {
+          const isIntersecting = element.isConnected && !element.closest(".hidden");
+          if (this.timer) this.notify([{ isIntersecting }]);
+          if (!this.timer || !isIntersecting) {
+            this.timer = setTimeout(() => this.observe(element), 500);
+          }
+        };
+        disconnect = () => loop.timers.delete(this.timer);
+      },
       AbortSignal: { timeout, any: (signals) => AbortSignal.any(signals) },
       Math: Object.create(Math, { random: { value: () => 0.5 } }),
       Date: class extends Date {

@@ -22,8 +22,8 @@ const STAND_INS = {
 const compiled = new Map<string, (...values: unknown[]) => void>();
 
 /** Returns a function that imports a module by its path from the project's root. */
-export function createImporter(globals: Record<string, unknown>) {
-  const modules = new Map(Object.entries(STAND_INS));
+export function createImporter(globals: Record<string, unknown>, standIns = {}) {
+  const modules = new Map(Object.entries({ ...STAND_INS, ...standIns }));
   const importPath = (path: string) => {
     if (modules.has(path)) return modules.get(path);
     if (!compiled.has(path)) {

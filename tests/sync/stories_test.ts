@@ -29,6 +29,18 @@ Deno.test("a new browser shows the account's work", () =>
     assert.deepEqual(readPage(await campus.open(campus.phone)), own);
   }));
 
+Deno.test("a sign-out removes the latest results, a guest's too, since they contain programs", () =>
+  withCampus(async (campus) => {
+    const listResults = () => JSON.stringify(campus.lab.storage.entries()).match(/latest-work/g);
+    await work(campus, await campus.open(campus.lab));
+    await work(campus, await campus.signIn(campus.lab, "ada"), { stage: 2 });
+    assert.notEqual(listResults(), null);
+
+    await campus.signOut(campus.lab);
+
+    assert.equal(listResults(), null);
+  }));
+
 Deno.test("after an offline edit and an online one, both devices ask, and one choice settles it", () =>
   withCampus(async (campus) => {
     const laptop = await campus.open(campus.laptop);

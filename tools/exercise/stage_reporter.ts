@@ -4,13 +4,12 @@ import {
   OPENING_LEAD,
 } from "@/explanations/results/choose_opening.ts";
 import {
-  addRun,
   describeChallenge,
   describeHeadStart,
-  describeStageRun,
   findStageState,
   NO_PROGRESS,
   type StageProgress,
+  viewStages,
 } from "@/explanations/stages/stage_progress.ts";
 import { tellGist } from "@/explanations/story/tell_gist.ts";
 import type { StagesResult, Staging } from "@/islands/run/protocol.ts";
@@ -55,11 +54,9 @@ export class StageReporter {
     const isUntouched = origin === "earlier part";
     // A learner who has not begun cannot have failed.
     const isTry = origin === "edited" || !isNew || next === undefined;
-    const progress = this.#progress = addRun(
-      this.#progress ?? NO_PROGRESS,
-      passedCount,
-      isUntouched,
-    );
+    const run = { passedCount, current, isUntouched, attemptCount: 0 };
+    const { progress, headline } = viewStages(this.stages, this.#progress ?? NO_PROGRESS, { run });
+    this.#progress = progress;
     const isChallenge = next !== undefined && (!isTry || passedCount >= current);
     const opensStage = isChallenge && opening !== undefined;
     // A report has room for one run.
@@ -71,9 +68,7 @@ export class StageReporter {
     const passedStages = isNew ? this.stages.slice(current - 1, passedCount) : [];
     return {
       isChallenge,
-      headline: isTry
-        ? describeStageRun(this.stages, progress, current)
-        : describeChallenge(this.stages, passedCount + 1),
+      headline: isTry ? headline! : describeChallenge(this.stages, passedCount + 1),
       parts: [
         ...passedStages.map(({ knownAs = "" }) => wrapText(removeBoldMarkup(knownAs), format)),
         ...demoParts,
@@ -87,7 +82,8 @@ export class StageReporter {
 
   /** The first run may be of any program, so it shows the first stage that fails. */
   #findCurrentStage(): number {
-    return Math.min((this.#progress?.bestCount ?? Infinity) + 1, this.stages.length);
+    const { stages } = this;
+    return this.#progress ? viewStages(stages, this.#progress, {}).current : stages.length;
   }
 
   #formatList(progress: StageProgress, { hasColor }: Screen): string {
