@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { VerdictIcon } from "@/components/VerdictLabel.tsx";
 import { useModule } from "../lazy/use_module.ts";
-import { createResultHeadline, type ResultHeadline } from "./create_result_headline.ts";
+import { createStatusHeadline, type ResultHeadline } from "./create_status_headline.ts";
 import type { RunStatus } from "./use_run_result.ts";
 import type { Workspace } from "./use_workspace.ts";
 
@@ -13,7 +13,9 @@ export function Results({ workspace }: { workspace: Workspace }) {
   const isAwake = !workspace.memory.isRestored || workspace.loadRunner !== undefined;
   const needsDetails = status.kind === "none" ? workspace.hasPassed : isAwake;
   const details = useModule(needsDetails, () => import("./ResultDetails.tsx"));
-  const headline = createResultHeadline(status, staging.headline);
+  const verdicts = useModule(status.kind !== "none", () => import("./create_result_headline.ts"));
+  const headline = verdicts?.createResultHeadline(status, staging.headline) ??
+    createStatusHeadline(status);
   return (
     <div class="results" data-status={status.kind}>
       <Summary status={status} headline={headline} failure={details?.describeFirstFailure(status)}>

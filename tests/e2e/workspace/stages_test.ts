@@ -67,8 +67,9 @@ test(
     assert.equal(await page.evaluate(() => globalThis.runCount), 2);
 
     await page.reload();
-    await page.getByRole("radio", { name: "Stage 4, Timers: not yet", checked: true }).waitFor();
-    await page.getByRole("radio", { name: "Stage 3, Disk: passed" }).waitFor();
+    await page.getByRole("radio", { name: "Stage 3, Disk: passed", checked: true }).waitFor();
+    await page.getByRole("tab", { name: "Result" }).click();
+    await page.getByRole("button", { name: "Go on to stage 4" }).waitFor();
     await page.goto(`${site.url}/progress`);
     await page.getByText("3 of 5 stages passed. Next: Timers").waitFor({ state: "attached" });
   },
@@ -184,6 +185,18 @@ test(
     await run(workspace, writeUpToStage(2), "Stage 3 of 5, Disk: not yet");
   },
 );
+
+test("a stage chosen before the script runs stays chosen", "/healthz", async (page) => {
+  const mayLoad = Promise.withResolvers<void>();
+  await page.route(/Workspace-/, (route) => mayLoad.promise.then(() => route.continue()));
+  await page.goto(`${site.url}/exercises/raft-election`, { waitUntil: "commit" });
+  await page.getByRole("radio", { name: /^Stage 3/ }).check();
+
+  mayLoad.resolve();
+  await page.locator(".cm-content").waitFor();
+
+  assert.deepEqual(await listShownStages(page.locator(".workspace")), ["Stage 3: Disk"]);
+});
 
 test("a stage has its own hints, which stay open", "/exercises/raft-election", async (page) => {
   const openHints = async () => {
