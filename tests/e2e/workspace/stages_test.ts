@@ -267,7 +267,6 @@ for (const { slug, continues } of await listExercises(Deno.cwd())) {
         // A goal is a paragraph or the list after it. Without that label, it comes first.
         const isList = index >= 0 && await blocks.nth(index).innerText() === "Goal:";
         const goal = blocks.nth(Math.max(0, index) + Number(isList));
-        console.log(slug, language, await goal.evaluate((e) => e.getBoundingClientRect().bottom));
         assert.equal(await countInView(goal), 1, language);
       }
     }, LAPTOP));
