@@ -1,11 +1,11 @@
 import { type NextStop, planNextStop } from "@/lib/next_stop.ts";
-import { isInTextOf, isStep, type LearnerStop, type StopId } from "@/lib/path.ts";
+import { findStopOnward, isInTextOf, isStep, type LearnerStop, type StopId } from "@/lib/path.ts";
 import { saveStopSkipped } from "./chapter/progress.ts";
 import { ContinueLink } from "./path/ContinueLink.tsx";
 import { Provisional } from "./path/Provisional.tsx";
 import { usePath } from "./path/use_path.ts";
 
-/** Links to the next stop of the path that the learner has not done. */
+/** Links to the next stop. If that is on this page or behind the learner, a second link skips it. */
 export default function Continue({ after, rendered, isSkip = false }: {
   /** The stop that the learner is at. */
   after?: StopId;
@@ -17,8 +17,8 @@ export default function Continue({ after, rendered, isSkip = false }: {
   const { stops, isLoaded } = usePath();
   const isPathKnown = stops.length > 0;
   const next = isPathKnown ? planNextStop(stops, after) : rendered;
-  const isOnThisPage = isPathKnown && next !== undefined && isInTextOf(next, after);
   const stopsElsewhere = stops.filter((stop) => !isInTextOf(stop, after));
+  const onward = isPathKnown ? findStopOnward(stopsElsewhere, after) : rendered;
   /** Counts a skip for each open stop that a link leaves behind. */
   const leave = (isLeft: (stop: LearnerStop) => boolean) => (): void => {
     for (const stop of stops.filter(isLeft)) {
@@ -26,14 +26,15 @@ export default function Continue({ after, rendered, isSkip = false }: {
     }
   };
   const leaveStop = leave(({ id }) => id === after);
-  const leavePage = leave((stop) => stop.id === after || isInTextOf(stop, after));
-  const Link = isSkip ? SkipLink : ContinueLink;
+  const skipNext = leave((stop) => [after, next?.id].includes(stop.id) || isInTextOf(stop, after));
   return (
     <Provisional until={isLoaded}>
-      <Link next={next} onClick={leaveStop} />
-      {isOnThisPage && (
+      {isSkip
+        ? <SkipLink next={onward} onClick={leaveStop} />
+        : <ContinueLink next={next} onClick={leaveStop} />}
+      {!isSkip && next?.id !== onward?.id && (
         <span class="mt-3 block">
-          <SkipLink next={planNextStop(stopsElsewhere, after)} onClick={leavePage} />
+          <SkipLink next={onward} onClick={skipNext} />
         </span>
       )}
     </Provisional>

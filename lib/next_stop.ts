@@ -23,6 +23,10 @@ export function planNextStop(
   return next && { ...next, turn: describeTurn(stops, next, currentId) };
 }
 
+export function hasBegun(stops: readonly LearnerStop[]): boolean {
+  return stops.some(({ isDone, workedAt }) => isDone || workedAt !== undefined);
+}
+
 /** Lists the titles of a track's parts, in order. */
 export function listParts(stops: readonly Stop[], trackId: string | undefined): string[] {
   return [...new Set(stops.filter(({ track }) => track === trackId).map(({ part }) => part!))];

@@ -146,13 +146,31 @@ export function isOnTrack(stop: LearnerStop, trackId: string | undefined): boole
 }
 
 /**
- * Returns where "Continue" leads: to the next open stop of the current track, up to its finish. From
- * there, it leads to what was skipped, unless the track is finished, and then to another track.
- * Returns undefined if nothing is open.
+ * Returns where "Continue" leads: to the first open stop of the learner's own track. A program in
+ * progress and the rest of the current lesson come first. Returns undefined if nothing is open.
  *
  * @param currentId the stop that the learner is at. Default: where they left off.
  */
 export function findNextStop(
+  stops: readonly LearnerStop[],
+  currentId?: StopId,
+): LearnerStop | undefined {
+  const onward = findStopOnward(stops, currentId);
+  const current = stops.find(({ id }) => id === currentId);
+  if (current === undefined || onward?.section === current.section) return onward;
+  const own = findStopToResume(stops.filter((stop) => stop !== current), stops);
+  if (own === undefined || !isStillDue(own) || isTrackFinished(stops, trackAt(own)!)) return onward;
+  // Without a first lesson, there is no path to return to. That holds for every page that the
+  // server renders, since only the browser knows what is read.
+  const firstLesson = listOwnSteps(stops, own).find(({ kind }) => kind === "section");
+  return firstLesson?.isDone ? own : onward;
+}
+
+/**
+ * Returns the next open stop of the current track, up to its finish. From there, it leads to what
+ * was skipped, unless the track is finished, and then to another track.
+ */
+export function findStopOnward(
   allStops: readonly LearnerStop[],
   currentId?: StopId,
 ): LearnerStop | undefined {
@@ -190,23 +208,45 @@ function findUnfinishedWork(
   return latest?.workedAt !== undefined && !latest.isDone ? latest : undefined;
 }
 
-/** Resumes the unfinished track that the learner last worked on, or else begins the next one. */
+/** Resumes the unfinished track that the learner last followed, or else begins the next one. */
 function findStopToResume(
   stops: readonly LearnerStop[],
   allStops: readonly LearnerStop[],
 ): LearnerStop | undefined {
-  const isFinished = ({ track }: LearnerStop): boolean => isTrackFinished(allStops, track!);
-  for (const done of sortLatestFirst(stops.filter((stop) => stop.isDone && isStep(stop)))) {
+  const isFinished = (stop: LearnerStop): boolean => isTrackFinished(allStops, trackAt(stop)!);
+  const inOrder = stops.filter((stop) => stop.isDone && isStep(stop) && !isDetour(stop, allStops));
+  // A track's first step may have been looked up, so it pulls nobody away from an unfinished track.
+  const followed = inOrder.filter((done) =>
+    done.track === CORE_ID || done !== listOwnSteps(allStops, done)[0]
+  );
+  for (const done of sortLatestFirst(followed.every(isFinished) ? inOrder : followed)) {
     if (hasSeenFinish(allStops, trackAt(done)!)) continue;
     // The way into a track is no place to resume for a learner who has finished that track.
     if (done.entranceOf !== undefined && isTrackFinished(allStops, done.entranceOf)) continue;
     // A closed exercise keeps its track's finish open for good, which is no reason to return there.
     const open = splitOpenStops(stops, done).flat()
       .filter((stop) => isStep(stop) || isFinished(stop));
-    const unreadText = open.find(({ id }) => isInTextOf(done, id));
-    if (open.length > 0) return unreadText ?? open.find(isStep) ?? open[0];
+    const due = stops.find((stop) => open.includes(stop) && isStillDue(stop));
+    if (open.length > 0) return due ?? open.find(isStep) ?? open[0];
   }
-  return stops.find((stop) => isOpenStep(stop) && !isFinished(stop));
+  const open = stops.filter((stop) => isOpenStep(stop) && !isFinished(stop));
+  return open.find((stop) => stop.track === open[0].track && isStillDue(stop)) ?? open[0];
+}
+
+/**
+ * Returns whether a step was done out of order: one of the two steps before it is still due. That
+ * is no sign that the learner follows its track, unless they chose the track or have finished it.
+ */
+function isDetour(done: LearnerStop, stops: readonly LearnerStop[]): boolean {
+  if (done.enteredTrack !== undefined) return false;
+  if (done.kind === "exercise" && isTrackFinished(stops, done.track!)) return false;
+  const steps = listOwnSteps(stops, done);
+  return steps.slice(0, steps.indexOf(done)).slice(-2).some(isStillDue);
+}
+
+/** Lists the steps of the track that a learner is in while they are at a stop. */
+function listOwnSteps(stops: readonly LearnerStop[], at: LearnerStop): LearnerStop[] {
+  return stops.filter((stop) => isStep(stop) && isOnTrack(stop, trackAt(at)));
 }
 
 function sortLatestFirst(stops: readonly LearnerStop[]): LearnerStop[] {
@@ -234,4 +274,9 @@ function isOpen(stop: LearnerStop): boolean {
 
 function isOpenStep(stop: LearnerStop): boolean {
   return isOpen(stop) && isStep(stop);
+}
+
+/** Returns whether a step is open, and the learner has never chosen to skip it. */
+function isStillDue(stop: LearnerStop): boolean {
+  return isOpenStep(stop) && !stop.skipCount;
 }

@@ -47,8 +47,11 @@ Deno.test("Continue leaves out what is done, and what is optional", () => {
 
 Deno.test("a skipped stop does not bar the way to the finish, which leads back to it", () => {
   const done = ["section/a", "warm-up/a", "section/b"];
-  assert.equal(findNext(done, "exercise/b"), "finish");
-  assert.equal(findNext(done, "finish"), "break/a");
+  const changes = { "break/a": { skipCount: 1 } };
+  assert.equal(findNext(done, "exercise/b"), "break/a");
+  assert.equal(findNext(done, undefined, changes), "exercise/b");
+  assert.equal(findNext(done, "exercise/b", changes), "finish");
+  assert.equal(findNext(done, "finish", { ...changes, "exercise/b": { skipCount: 1 } }), "break/a");
 });
 
 Deno.test("its programs finish a track: Continue leads on, and never back to what was skipped", () => {
@@ -61,9 +64,10 @@ Deno.test("its programs finish a track: Continue leads on, and never back to wha
 });
 
 Deno.test("Continue resumes the unfinished track that the learner last worked on", () => {
-  assert.equal(findNext(["section/e", "section/a", "section/c"]), "exercise/c");
+  assert.equal(findNext(["section/e", "section/c"]), "exercise/c");
   assert.equal(findNext(["section/c", "section/e"], "section/z"), "exercise/e");
-  assert.equal(findNext(["section/a", "section/e", ...TRACKS.one], "finish/one"), "exercise/e");
+  assert.equal(findNext(["section/e", ...TRACKS.one], "finish/one"), "exercise/e");
+  assert.equal(findNext(["section/a", "section/c"]), "warm-up/a");
   assert.equal(findNext(["warm-up/a"]), "section/a");
 });
 
@@ -100,7 +104,7 @@ Deno.test("Continue leads back to the program that the learner worked on last", 
   assert.equal(findNext(["section/a"], undefined, changes), "exercise/e");
   changes["exercise/e"].isClosed = true;
   assert.equal(findNext(["section/a"], undefined, changes), "exercise/b");
-  assert.equal(findNext(["section/a", "section/c"], undefined, { "find/a": at(0) }), "exercise/c");
+  assert.equal(findNext(["section/c"], undefined, { "find/a": at(0) }), "exercise/c");
 });
 
 const IDS = Object.values(TRACKS).flat();

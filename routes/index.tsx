@@ -10,6 +10,7 @@ import { lazyIsland } from "@/server/assets/lazy_island.ts";
 import StartOrContinue from "@/islands/StartOrContinue.tsx";
 import { formatTime } from "@/islands/path/describe_progress.ts";
 import { TrackChoice } from "@/islands/path/TrackPitch.tsx";
+import { hasBegun, planNextStop } from "@/lib/next_stop.ts";
 import {
   CORE_ID,
   isInCore,
@@ -41,14 +42,15 @@ export default define.page<typeof handler>(({ data: { stops, failure }, state })
       isWholeTitle
       about="An interactive course on distributed systems: crash a live cluster, write Raft, a CRDT and a vector clock in TypeScript or Python, and watch a hostile simulator try to break them."
     />
-    <Hero core={stops.filter(isInCore)} isClosed={state.services.isMembersOnly} />
+    <Hero stops={stops} isClosed={state.services.isMembersOnly} />
     <CoreOverview stops={stops} />
     <TrackOverview stops={stops} />
     {failure && <ExampleVerdict failure={failure} />}
   </>
 ));
 
-function Hero({ core, isClosed }: { core: readonly LearnerStop[]; isClosed?: boolean }) {
+function Hero({ stops, isClosed }: { stops: readonly LearnerStop[]; isClosed?: boolean }) {
+  const core = stops.filter(isInCore);
   const hours = Math.round(sumMinutes(core) / 30) / 2;
   const election = core.find(({ entranceOf }) => entranceOf === RAFT_TRACK.id)!;
   return (
@@ -61,7 +63,10 @@ function Hero({ core, isClosed }: { core: readonly LearnerStop[]; isClosed?: boo
           Learn distributed systems by breaking them. Then write your own Raft, and take it home.
         </p>
         <div class="flex flex-wrap items-center gap-3">
-          <StartOrContinue core={core} />
+          <StartOrContinue
+            core={core}
+            rendered={hasBegun(stops) ? planNextStop(stops) : undefined}
+          />
           <ButtonLink href={locateEntrance(election)} kind="secondary">
             Go straight to Raft
           </ButtonLink>

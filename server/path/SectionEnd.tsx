@@ -20,7 +20,7 @@ export function SectionEnd({ section, place }: { section: Section; place: Sectio
       {ownTasks.length > 0 && <OwnTasks tasks={ownTasks} />}
       <div class="border-t-2 border-ink pt-4">
         {objectives.length > 0 && <Objectives objectives={objectives} />}
-        <nav aria-label="Continue" class="not-printed mb-3 grid sm:block">
+        <nav id="continue" aria-label="Continue" class="not-printed mb-3 grid sm:block">
           <Continue after={stop.id} rendered={next} />
         </nav>
         <ReadMark slug={slug} endId={endId} />

@@ -1,11 +1,20 @@
 /** The real plan, with the real sections, games and exercises. */
 import assert from "node:assert/strict";
+import * as fc from "fast-check";
 import { CORE, TRACKS } from "@/content/course_plan.ts";
 import { finishIdOf, PLACES } from "@/content/places.ts";
 import { ROOT } from "@/files/root.ts";
 import { NO_PROGRESS } from "@/islands/chapter/progress.ts";
 import { addBrowserMarks } from "@/islands/path/browser_marks.ts";
-import { ADDED_TRACK, findNextStop, isInCore, listSteps, sumMinutes } from "@/lib/path.ts";
+import {
+  ADDED_TRACK,
+  findNextStop,
+  isInCore,
+  isStep,
+  isTrackFinished,
+  listSteps,
+  sumMinutes,
+} from "@/lib/path.ts";
 import { listSections } from "@/server/chapter/sections.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { placeSection } from "./place_section.ts";
@@ -19,6 +28,7 @@ const core = stops.filter(isInCore);
 
 const listIds = (stops) => stops.map(({ id }) => id);
 const findStop = (id) => stops.find((each) => each.id === id);
+const findStepBefore = (stop) => stops.slice(0, stops.indexOf(stop)).findLast(isStep);
 const findSection = (slug) => sections.find((each) => each.slug === slug);
 
 /** Lists what a stop needs by its own files: sections, exercises, and a task's lesson. */
@@ -154,9 +164,46 @@ Deno.test("somebody who only wrote Raft's programs goes on to the core, not back
 Deno.test("somebody who had a look at Raft, and then read the core, stays in the core", () => {
   const lessons = core.filter(({ section }) => section !== "crdts");
   const read = Object.fromEntries(lessons.map(({ section }) => [section, true]));
-  const path = addBrowserMarks(stops, { ...NO_PROGRESS, read, enteredTrack: "raft" });
+  const doneStops = listIds(lessons);
+  const path = addBrowserMarks(stops, { ...NO_PROGRESS, read, doneStops, enteredTrack: "raft" });
 
   assert.equal(findNextStop(path, "exercise/raft-election")?.id, "section/crdts");
+});
+
+/** Marks stops as done, the latest last. */
+function markDone(done) {
+  return stops.map((stop) =>
+    done.includes(stop)
+      ? { ...stop, isDone: true, doneAt: new Date(done.indexOf(stop)).toISOString() }
+      : stop
+  );
+}
+
+Deno.test("whatever was done out of order, every Continue leads to the own track's first open stop", () => {
+  const histories = fc.record({
+    track: fc.constantFrom(CORE, ...TRACKS),
+    doneCount: fc.integer({ min: 2, max: 20 }),
+    detours: fc.shuffledSubarray(stops.filter(({ kind }) => kind !== "finish"), { maxLength: 6 }),
+    pages: fc.subarray(stops, { minLength: 5, maxLength: 5 }),
+  });
+  const check = ({ track, doneCount, detours, pages }) => {
+    const own = listSteps(stops, track.id);
+    const earlier = track === CORE ? [] : core;
+    // Two steps in a row may begin another track.
+    const lone = detours.filter((stop) => !detours.includes(findStepBefore(stop)));
+    const path = markDone([...earlier, ...own.slice(0, doneCount), ...lone]);
+    const firstOpen = listSteps(path, track.id).find(({ isDone }) => !isDone);
+    const hasReadLesson = own.slice(0, doneCount).some(({ kind }) => kind === "section");
+    fc.pre(hasReadLesson && !isTrackFinished(path, track.id));
+
+    assert.equal(findNextStop(path)?.id, firstOpen.id);
+    for (const { id, section } of [...lone, ...pages].filter(({ id }) => id !== firstOpen.id)) {
+      const next = findNextStop(path, id);
+      const isInSameLesson = section !== undefined && next.section === section;
+      if (!isInSameLesson) assert.equal(next.id, firstOpen.id, `at ${id}`);
+    }
+  };
+  fc.assert(fc.property(histories, check), { numRuns: 200 });
 });
 
 Deno.test("an optional lesson is offered after vector clocks, and counts toward nothing", () => {

@@ -7,6 +7,7 @@ import { waitUntil } from "@/tests/support/wait_until.ts";
 import { startSite } from "@/tests/server/start_site.ts";
 import { openFigure } from "./open_figure.ts";
 import { pasteProgram } from "./edit_program.ts";
+import { readLesson } from "./read_lesson.ts";
 import { openSharedBrowser } from "./shared_site.ts";
 import { assertAccessible, visit } from "./visit.ts";
 
@@ -58,8 +59,7 @@ function isExpected(error: string): boolean {
 Deno.test("after one visit, the course and Run work offline, and a draft is sent later", async () => {
   const { page, errors, close } = await visitOnce();
   try {
-    await page.locator("article footer").scrollIntoViewIfNeeded();
-    await page.getByText("Marked as read.").waitFor();
+    await readLesson(page);
     const data = { actions: BREAK_SOLUTIONS["two-leaders-of-four"].run };
     await page.request.post(`${url}/api/break/two-leaders-of-four`, { data });
     // TypeScript is large, so the browser caches it only after its first use.

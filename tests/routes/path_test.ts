@@ -71,6 +71,18 @@ Deno.test("without JavaScript, a section shows a done task, and Continue skips i
     assert.equal(response.headers.get("cache-control"), "no-store");
   }));
 
+Deno.test("without JavaScript, the front page and the contents continue with the same stop", () =>
+  withFakeSite(async (site) => {
+    const cookie = await createLearnerWithVerdict(site, { slug, verdict: "failed" });
+    await site.db.updateTable("submissions").set({ slug: "paxos" }).execute();
+    site.grading.exercises = () => Promise.resolve([{ ...FAKE_EXERCISE, slug: "paxos" }]);
+
+    for (const path of ["/", "/chapter", "/progress"]) {
+      const html = await (await site.get(path, { headers: { cookie } })).text();
+      assert.match(html, /href="\/exercises\/paxos"(?:(?!<\/a>).)*Continue: /s, path);
+    }
+  }));
+
 /** Puts a learner into a new class that assigns the exercise. */
 async function enroll(
   { db }: FakeSite,

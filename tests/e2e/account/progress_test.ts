@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { passExercise } from "../pass_exercise.ts";
+import { readLesson } from "../read_lesson.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, assertPartAccessible, visit } from "../visit.ts";
 
@@ -12,8 +13,7 @@ Deno.test("progress is shown, exported and deleted, while something is being gra
   const { page, errors, close } = await visit(site.browser);
   try {
     await page.goto(`${site.url}/chapter/vector-clocks`);
-    await page.locator("footer").first().scrollIntoViewIfNeeded();
-    await page.getByText("Marked as read.").waitFor();
+    await readLesson(page);
     await passExercise(page, SLUG);
 
     await page.locator('header a[href="/chapter"]').click();

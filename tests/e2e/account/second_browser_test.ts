@@ -4,6 +4,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { waitUntil } from "@/tests/support/wait_until.ts";
 import { appendText, pasteProgram } from "../edit_program.ts";
 import { passExercise } from "../pass_exercise.ts";
+import { readLesson } from "../read_lesson.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
 
@@ -40,8 +41,7 @@ async function readOffline(page, slug) {
   await page.goto(`${site.url}/chapter/${slug}`);
   await page.getByRole("button", { name: "Check" }).first().waitFor();
   await page.route("**/api/progress?*", (route) => route.abort());
-  await page.locator("article footer").scrollIntoViewIfNeeded();
-  await page.getByText("Marked as read.").waitFor();
+  await readLesson(page);
 }
 
 Deno.test("an account takes over a browser's progress, merges it, and gives it to nobody else", () =>

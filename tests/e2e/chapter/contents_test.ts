@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { CORE_ID, listSteps } from "@/lib/path.ts";
 import { passExercise } from "../pass_exercise.ts";
+import { readLesson } from "../read_lesson.ts";
 import { assertAccessible } from "../visit.ts";
 import { openChapter } from "./open_chapter.ts";
 
@@ -65,8 +66,7 @@ Deno.test("progress and answers are stored, shown, and deleted on request", () =
     const question = page.locator('section[id^="question-"]').first();
     await question.getByRole("radio").first().check();
     await question.getByRole("button", { name: "Check" }).click();
-    await page.locator("footer nav").first().scrollIntoViewIfNeeded();
-    await page.getByText("Marked as read.").waitFor();
+    await readLesson(page);
 
     await page.goto(`${chapter.url}/chapter`);
     await page.getByRole("link", { name: /^Play Done Vector clocks.* 1 of \d questions/ })
@@ -86,11 +86,7 @@ Deno.test("progress and answers are stored, shown, and deleted on request", () =
 
 Deno.test("a section can be marked as not yet read", () =>
   chapter.on("/chapter/vector-clocks", async (page) => {
-    // A click on a source does not count as reading to the end.
-    await page.locator(".cite").first().click();
-    await page.getByText("Marked as unread.").waitFor();
-    await page.goto(`${chapter.url}/chapter/vector-clocks`);
-    await page.locator("footer nav").first().scrollIntoViewIfNeeded();
+    await readLesson(page);
     await page.getByRole("button", { name: "Mark as unread" }).click();
     await page.reload();
     await page.goto(`${chapter.url}/chapter`);

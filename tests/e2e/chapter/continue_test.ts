@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { passExercise } from "../pass_exercise.ts";
+import { readLesson, scrollDownTo } from "../read_lesson.ts";
 import { assertAccessible } from "../visit.ts";
 import { openChapter } from "./open_chapter.ts";
 
@@ -18,13 +19,13 @@ async function giveUpOnMistake(page: Page): Promise<void> {
 
 Deno.test("Continue leads from stop to stop, and skips what is done", () =>
   chapter.on("/chapter/working-cluster", async (page) => {
-    await findContinue(page, /how sure are you/).scrollIntoViewIfNeeded();
-    await page.getByText("Marked as read.").waitFor();
+    await readLesson(page);
+    await findContinue(page, /how sure are you/).waitFor();
 
     // The reader leaves through the task in the text, with the page's end still out of sight.
     await page.goto(`${chapter.url}/chapter/vector-clocks`);
     const card = page.locator("#find-one-order-4");
-    await card.evaluate((node) => node.scrollIntoView({ block: "end" }));
+    await scrollDownTo(page, "#find-one-order-4");
     await page.getByText("Marked as read.").waitFor();
     await card.click();
     await page.getByRole("link", { name: "Skip for now, and go to “Vector clocks, in code”" })
@@ -54,8 +55,7 @@ Deno.test("one click leads to Raft's election, and Continue goes on to the log",
     await page.getByRole("heading", { level: 1, name: "Raft: electing a leader" }).waitFor();
     await page.getByRole("link", { name: /^Skip for now, and go to “A vote after a restart/ })
       .waitFor();
-    await page.locator("article footer").scrollIntoViewIfNeeded();
-    await page.getByText("Marked as read.").waitFor();
+    await readLesson(page);
     await passExercise(page, "raft-election");
 
     await page.goto(`${chapter.url}/exercises/raft-election`);
@@ -71,14 +71,44 @@ Deno.test("one click leads to Raft's election, and Continue goes on to the log",
     await assertAccessible(page);
   }));
 
-Deno.test("a link to an exercise does not mark its section as read", () =>
-  chapter.on("/chapter/crdts#exercise-gcounter", async (page) => {
-    await page.locator("article footer").scrollIntoViewIfNeeded();
-    await page.getByText("Marked as unread.").waitFor();
+const listRead = (page: Page) =>
+  page.evaluate(() => Object.keys(JSON.parse(localStorage["truthlab:progress"]).read));
 
-    await page.goto(`${chapter.url}/healthz`);
-    const stored = await page.evaluate(() => localStorage["truthlab:progress"] ?? "");
-    assert.doesNotMatch(stored, /"crdts":true/);
+Deno.test("links mark nothing as read, and Continue leads back from a lesson that was looked up", () =>
+  chapter.on("/chapter/truth-is-negotiated", async (page) => {
+    await readLesson(page);
+    await page.goto(`${chapter.url}/chapter/crdts#exercise-gcounter`);
+    await scrollDownTo(page, "#continue");
+    await page.goto(`${chapter.url}/chapter/unknown-outcome`);
+    await page.getByText("Marked as unread.").waitFor();
+    // This link glides through the whole text.
+    await page.locator(".cite").first().click();
+    await page.waitForFunction(() =>
+      document.querySelector(":target")!.getBoundingClientRect().top < innerHeight
+    );
+    await page.reload();
+    await findContinue(page, /How many votes/).waitFor();
+    assert.deepEqual(await listRead(page), ["truth-is-negotiated"]);
+
+    await page.getByRole("link", { name: /^Skip for now/ }).click();
+    await page.waitForURL(/failover$/);
+    await page.goto(chapter.url);
+    await page.locator('a[href="/chapter/working-cluster"]', { hasText: "Continue" }).waitFor();
+  }, { reducedMotion: "no-preference" }));
+
+Deno.test("a lesson is read across a reload, and on a tall screen once the reader goes on", () =>
+  chapter.on("/chapter/unknown-outcome", async (page) => {
+    await scrollDownTo(page, ".section-body > h2:last-of-type");
+    await page.reload();
+    await scrollDownTo(page, "#continue");
+    await page.getByText("Marked as read.").waitFor();
+
+    await page.setViewportSize({ width: 1280, height: 8000 });
+    await page.goto(`${chapter.url}/chapter/working-cluster`);
+    await page.getByText("Marked as unread.").waitFor();
+    await findContinue(page, /how sure are you/).press("Enter");
+    await page.waitForURL(/how-sure-are-you$/);
+    assert.deepEqual(await listRead(page), ["unknown-outcome", "working-cluster"]);
   }));
 
 Deno.test("on a phone, the first screen of a section has its opening text", () =>

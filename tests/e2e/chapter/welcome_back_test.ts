@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { shouldAskQuestions } from "@/islands/chapter/visits.ts";
+import { readLesson } from "../read_lesson.ts";
 import { assertPartAccessible } from "../visit.ts";
 import { openChapter } from "./open_chapter.ts";
 
@@ -27,8 +28,7 @@ Deno.test("after eight days, three questions from before are asked until they ar
       "question-",
       "question-vector-clocks-",
     );
-    await page.locator("footer nav").first().scrollIntoViewIfNeeded();
-    await page.getByText("Marked as read.").waitFor();
+    await readLesson(page);
     await page.evaluate(returnLater);
 
     const reviewQuestions = page.getByRole("region", {

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import { openFigure } from "../open_figure.ts";
 import { IN_MOTION, playUntil } from "../play_scene.ts";
+import { readLesson } from "../read_lesson.ts";
 import { openSharedSite } from "../shared_site.ts";
 import { assertAccessible, visit } from "../visit.ts";
 
@@ -36,8 +37,7 @@ Deno.test("on a phone, the home page's first screen has a cluster whose leader y
 Deno.test("the home page invites a newcomer to start, and a returning learner to continue", () =>
   onHomePage(async (_, page) => {
     await page.getByRole("link", { name: "Start the course" }).click();
-    await page.locator("article footer").scrollIntoViewIfNeeded();
-    await page.getByText("Marked as read.").waitFor();
+    await readLesson(page);
 
     await page.goto(url);
     await page.getByRole("link", { name: /Continue.*How many votes are enough/s }).waitFor();
