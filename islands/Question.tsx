@@ -1,17 +1,13 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Html } from "@/components/Html.tsx";
-import { QUESTION_INSTRUCTIONS } from "@/components/question_texts.ts";
 import { QuestionAnswer } from "@/components/QuestionAnswer.tsx";
 import type { Question } from "@/lib/section.ts";
-import { loadProgress, saveAnswer, type StoredAnswer } from "./chapter/progress.ts";
-import { getQuestionElementId, type QuestionProps } from "./chapter/QuestionParts.tsx";
+import type { StoredAnswer } from "./chapter/progress.ts";
+import { getQuestionElementId, QuestionFrame } from "./chapter/QuestionParts.tsx";
 import { ChoiceQuestion } from "./chapter/ChoiceQuestion.tsx";
 import { OrderingQuestion } from "./chapter/OrderingQuestion.tsx";
-import { LessonDraftNotes } from "./drafts/DraftNotes.tsx";
-import { useDraft } from "./drafts/use_draft.ts";
-import { type FollowedValue, followValue } from "./owner/watch_storage.ts";
+import { useStoredAnswer } from "./chapter/use_stored_answer.ts";
 
-/** A question of the chapter, with feedback after the answer. The answer is stored. */
+/** A question with a right answer, and feedback after the answer. The answer is stored. */
 export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
   question: Question;
   /**
@@ -20,7 +16,7 @@ export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
    */
   ignoreAnswersBeforeMs?: number;
 }) {
-  const { key, kind, ask } = question;
+  const { key, kind } = question;
   // Outside of its section, a question may be next to one of another section that has the same id.
   const id = ignoreAnswersBeforeMs === undefined
     ? getQuestionElementId(question)
@@ -41,24 +37,9 @@ export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
     if (!hasLostFocus) return;
     card.current!.querySelector<HTMLElement>(":is(button, input):enabled")?.focus();
   }, [answer]);
-  const AnswerForm = kind === "open"
-    ? OpenQuestion
-    : kind === "order"
-    ? OrderingQuestion
-    : ChoiceQuestion;
+  const AnswerForm = kind === "order" ? OrderingQuestion : ChoiceQuestion;
   return (
-    <section
-      ref={card}
-      id={id}
-      aria-labelledby={`${id}-kind ${id}-ask`}
-      class="scroll-mt-20 rounded-xl border border-line bg-panel px-5 py-5 font-sans text-base leading-normal sm:px-6"
-    >
-      <h3 id={`${id}-kind`} class="text-sm font-semibold text-accent">
-        {QUESTION_INSTRUCTIONS[kind]}
-      </h3>
-      <div id={`${id}-ask`}>
-        <Html html={ask} class="prose prose-small mt-2" />
-      </div>
+    <QuestionFrame question={question} id={id} cardRef={card}>
       <AnswerForm
         question={question}
         answer={answer}
@@ -67,39 +48,8 @@ export default function QuestionCard({ question, ignoreAnswersBeforeMs }: {
         onShowSolution={setWantsSolution}
       />
       {!isScriptLoaded && <AnswerWithoutScript question={question} />}
-    </section>
+    </QuestionFrame>
   );
-}
-
-/** Follows the stored answer to a question. One from before `sinceMs` counts as no answer. */
-function useStoredAnswer(key: string, sinceMs = 0): {
-  readonly answer: StoredAnswer | undefined;
-  readonly isScriptLoaded: boolean;
-  save(answer: StoredAnswer | undefined): void;
-} {
-  const [answer, setAnswer] = useState<StoredAnswer>();
-  const [stored, setStored] = useState<FollowedValue<StoredAnswer | undefined>>();
-  useEffect(() => {
-    const read = () => loadProgress().answers[key];
-    const show = (found: StoredAnswer | undefined) =>
-      setAnswer((found?.at ?? 0) >= sinceMs ? found : undefined);
-    const followed = followValue({
-      read,
-      write: (value: StoredAnswer | undefined) => saveAnswer(key, value),
-      show,
-    });
-    show(read());
-    setStored(followed);
-    return followed.stop;
-  }, []);
-  return {
-    answer,
-    isScriptLoaded: stored !== undefined,
-    save(newAnswer) {
-      setAnswer(newAnswer);
-      stored!.save(newAnswer && { ...newAnswer, at: Date.now() });
-    },
-  };
 }
 
 /** Shown until the script has loaded, so that the answer is available without JavaScript. */
@@ -113,45 +63,5 @@ function AnswerWithoutScript({ question }: { question: Question }) {
         <QuestionAnswer question={question} />
       </div>
     </details>
-  );
-}
-
-/**
- * A question that readers answer in their own words. Afterwards they can compare their answer with
- * a model answer.
- */
-function OpenQuestion({ question, answer, onAnswer }: QuestionProps) {
-  const id = `${getQuestionElementId(question)}-text`;
-  const [text, setText] = useState("");
-  const draft = useDraft(`answer/${question.key}`, (text) => setText(text ?? ""));
-  if (onAnswer === undefined) return null;
-  const saveText = (text: string) => {
-    setText(text);
-    draft.edit(text);
-    // Spaces and line breaks are no answer yet.
-    if (text.trim() === "") onAnswer(undefined);
-    else if (answer === undefined) onAnswer({ given: [], isRight: true });
-  };
-  return (
-    <>
-      <label for={id} class="mt-4 block text-sm text-muted">
-        Your answer, which instructors don't see
-      </label>
-      <textarea
-        id={id}
-        rows={4}
-        autocomplete="off"
-        value={text}
-        onInput={(event) => saveText(event.currentTarget.value)}
-        class="mt-1.5 block w-full rounded-lg border border-line bg-sunken px-3.5 py-2.5 leading-relaxed"
-      />
-      <LessonDraftNotes draft={draft} />
-      <details class="mt-4">
-        <summary class="inline-flex min-h-[2.5rem] items-center rounded-md border border-line px-4 text-[0.9375rem] font-semibold hover:border-muted">
-          Show a model answer
-        </summary>
-        <Html html={question.model} class="prose prose-small mt-3" />
-      </details>
-    </>
   );
 }

@@ -1,6 +1,7 @@
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, Ref } from "preact";
 import { Button } from "@/components/Button.tsx";
 import { Html } from "@/components/Html.tsx";
+import { QUESTION_INSTRUCTIONS } from "@/components/question_texts.ts";
 import type { Question } from "@/lib/section.ts";
 import type { StoredAnswer } from "./progress.ts";
 
@@ -18,6 +19,31 @@ export interface QuestionProps {
 /** Returns the id of a question's card. */
 export function getQuestionElementId({ key }: Question): string {
   return `question-${key.split("/")[1]}`;
+}
+
+/** The card around a question and the form for its answer. */
+export function QuestionFrame({ question: { kind, ask }, id, cardRef, children }: {
+  question: Question;
+  id: string;
+  cardRef?: Ref<HTMLElement>;
+  children: ComponentChildren;
+}) {
+  return (
+    <section
+      ref={cardRef}
+      id={id}
+      aria-labelledby={`${id}-kind ${id}-ask`}
+      class="scroll-mt-20 rounded-xl border border-line bg-panel px-5 py-5 font-sans text-base leading-normal sm:px-6"
+    >
+      <h3 id={`${id}-kind`} class="text-sm font-semibold text-accent">
+        {QUESTION_INSTRUCTIONS[kind]}
+      </h3>
+      <div id={`${id}-ask`}>
+        <Html html={ask} class="prose prose-small mt-2" />
+      </div>
+      {children}
+    </section>
+  );
 }
 
 /**

@@ -62,7 +62,7 @@ Deno.test("every section has its text, its anchors, and the answers to its quest
       }
       for (const question of questions) {
         const card = cut(body, `id="question-${question.key.split("/")[1]}"`, "</section>");
-        const answer = cut(card, "Show the answer</summary>", "</details>");
+        const answer = cut(card, " answer</summary>", "</details>");
         const texts = [question.model, ...listCorrectAnswers(question)];
         assert.ok(texts.every((text) => answer.includes(text)), `${question.key}: ${answer}`);
         assert.doesNotMatch(card, /<button/, question.key);

@@ -5,22 +5,13 @@ import { DeleteProgress } from "@/islands/contents/DeleteProgress.tsx";
 import { LessonDraftNotes } from "@/islands/drafts/DraftNotes.tsx";
 import { MAJORITY_WARM_UP } from "@/islands/figures/majority/warm_up.ts";
 import Notices from "@/islands/Notices.tsx";
-import QuestionCard from "@/islands/Question.tsx";
+import OpenAnswer from "@/islands/OpenAnswer.tsx";
 import { useFunctionEditor } from "@/islands/warm_ups/use_function_editor.ts";
 import { useWarmUp } from "@/islands/warm_ups/use_warm_up.ts";
 import { useLatestWork } from "@/islands/workspace/use_latest_work.ts";
 import { useProgram } from "@/islands/workspace/use_program.ts";
 import { useStages } from "@/islands/workspace/use_stages.ts";
 
-const QUESTION = {
-  key: "lesson/why",
-  kind: "open",
-  ask: "Why?",
-  model: "",
-  because: "",
-  options: [],
-  items: [],
-};
 const PROGRAM = { slug: "vector-clock", language: "typescript", files: { source: "", api: "" } };
 const STAGES = ["One", "Two", "Three"].map((title) => ({ title }));
 
@@ -38,7 +29,7 @@ export function showPage(): void {
 }
 
 function Answer() {
-  return <QuestionCard question={QUESTION} />;
+  return <OpenAnswer questionKey="lesson/why" id="why" />;
 }
 
 function WarmUp() {

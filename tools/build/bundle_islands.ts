@@ -14,7 +14,7 @@ const ISLAND_FILE_PATTERN = /^islands\/(figures\/)?[A-Z]\w*\.tsx$/;
 /** Entry points whose chunks are merged, by where a first visit loads them. */
 const ENTRY_POINTS_BY_PLACE = [
   ["fresh/client.ts", ...nameIslands("LocalTimes Notices Search")],
-  nameIslands("Continue Question ReadMark StopList StopsDone WelcomeBack"),
+  nameIslands("Continue OpenAnswer Question ReadMark StopList StopsDone WelcomeBack"),
   nameIslands("Workspace"),
   nameIslands("TraceViewer figures/TwoCopies"),
   ["islands/workspace/program_runner.ts"],

@@ -39,7 +39,9 @@ function importQuestions(ids: readonly string[], options: Options): string[] {
   if (missingId !== undefined) {
     throw new Error(`<Question id="${missingId}" /> is not among its front matter's questions`);
   }
-  const file = options.isPrinted ? "components/PrintedQuestion.tsx" : "islands/Question.tsx";
+  const file = options.isPrinted
+    ? "components/PrintedQuestion.tsx"
+    : "server/chapter/LessonQuestion.tsx";
   const questions = JSON.stringify(questionsById);
   return [
     `import QuestionCard from "@/${file}"`,
