@@ -159,7 +159,9 @@ export function findNextStop(
   const current = stops.find(({ id }) => id === currentId);
   if (current === undefined || onward?.section === current.section) return onward;
   const own = findStopToResume(stops.filter((stop) => stop !== current), stops);
-  if (own === undefined || !isStillDue(own) || isTrackFinished(stops, trackAt(own)!)) return onward;
+  if (own === undefined || !isStillDue(own, stops) || isTrackFinished(stops, trackAt(own)!)) {
+    return onward;
+  }
   // Without a first lesson, there is no path to return to. That holds for every page that the
   // server renders, since only the browser knows what is read.
   const firstLesson = listOwnSteps(stops, own).find(({ kind }) => kind === "section");
@@ -226,11 +228,11 @@ function findStopToResume(
     // A closed exercise keeps its track's finish open for good, which is no reason to return there.
     const open = splitOpenStops(stops, done).flat()
       .filter((stop) => isStep(stop) || isFinished(stop));
-    const due = stops.find((stop) => open.includes(stop) && isStillDue(stop));
+    const due = stops.find((stop) => open.includes(stop) && isStillDue(stop, allStops));
     if (open.length > 0) return due ?? open.find(isStep) ?? open[0];
   }
   const open = stops.filter((stop) => isOpenStep(stop) && !isFinished(stop));
-  return open.find((stop) => stop.track === open[0].track && isStillDue(stop)) ?? open[0];
+  return open.find((stop) => stop.track === open[0].track && isStillDue(stop, allStops)) ?? open[0];
 }
 
 /**
@@ -241,7 +243,7 @@ function isDetour(done: LearnerStop, stops: readonly LearnerStop[]): boolean {
   if (done.enteredTrack !== undefined) return false;
   if (done.kind === "exercise" && isTrackFinished(stops, done.track!)) return false;
   const steps = listOwnSteps(stops, done);
-  return steps.slice(0, steps.indexOf(done)).slice(-2).some(isStillDue);
+  return steps.slice(0, steps.indexOf(done)).slice(-2).some((stop) => isStillDue(stop, steps));
 }
 
 /** Lists the steps of the track that a learner is in while they are at a stop. */
@@ -276,7 +278,13 @@ function isOpenStep(stop: LearnerStop): boolean {
   return isOpen(stop) && isStep(stop);
 }
 
-/** Returns whether a step is open, and the learner has never chosen to skip it. */
-function isStillDue(stop: LearnerStop): boolean {
-  return isOpenStep(stop) && !stop.skipCount;
+/**
+ * Returns whether a step is open, and the learner has not skipped it. Passing an exercise skips the
+ * warm-ups and games that lead up to it.
+ */
+function isStillDue(stop: LearnerStop, stops: readonly LearnerStop[]): boolean {
+  if (!isOpenStep(stop) || stop.skipCount) return false;
+  if (stop.kind === "section" || stop.kind === "exercise") return true;
+  const exercise = stops.slice(stops.indexOf(stop)).find(({ kind }) => kind === "exercise");
+  return !(exercise?.isDone && exercise.section === stop.section);
 }

@@ -152,6 +152,14 @@ Deno.test("somebody who came for Raft goes from the election to the log", () => 
   assert.equal(visited.at(-1), "finish/raft");
 });
 
+Deno.test("a passed exercise skips the games that lead up to it, but not its lesson", () => {
+  const start = core.slice(0, core.indexOf(findStop("section/split-brain")));
+  const [lesson, exercise] = ["section/split-brain", "exercise/judge-election"].map(findStop);
+
+  assert.equal(findNextStop(markDone([...start, exercise])).id, lesson.id);
+  assert.equal(findNextStop(markDone([...start, lesson, exercise])).id, "section/clock-skew");
+});
+
 Deno.test("somebody who only wrote Raft's programs goes on to the core, not back into Raft", () => {
   const path = stops.map((stop) => ({ ...stop, isDone: stop.id.startsWith("exercise/raft-") }));
   for (const enteredTrack of ["raft", undefined]) {
@@ -195,6 +203,8 @@ Deno.test("whatever was done out of order, every Continue leads to the own track
     const firstOpen = listSteps(path, track.id).find(({ isDone }) => !isDone);
     const hasReadLesson = own.slice(0, doneCount).some(({ kind }) => kind === "section");
     fc.pre(hasReadLesson && !isTrackFinished(path, track.id));
+    // A passed exercise skips the games that lead up to it.
+    fc.pre(!lone.some(({ kind, section }) => kind === "exercise" && section === firstOpen.section));
 
     assert.equal(findNextStop(path)?.id, firstOpen.id);
     for (const { id, section } of [...lone, ...pages].filter(({ id }) => id !== firstOpen.id)) {
