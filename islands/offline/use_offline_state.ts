@@ -12,12 +12,10 @@ export function useOfflineState(): OfflineState | undefined {
   const [hasNetwork, setHasNetwork] = useState(navigator.onLine);
   const [isReachable, setIsReachable] = useState(false);
   useEffect(() => {
-    let hasAnswered = false;
     const check = async () => {
       setHasNetwork(navigator.onLine);
       readAbilities().then(setAbilities);
-      hasAnswered = navigator.onLine && (hasAnswered || await isServerReachable());
-      setIsReachable(hasAnswered);
+      setIsReachable(navigator.onLine && await isServerReachable());
     };
     const listening = new AbortController();
     const { signal } = listening;

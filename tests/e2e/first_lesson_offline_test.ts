@@ -137,6 +137,10 @@ Deno.test("a copy that replaces a slow page says so, and offers to wait for the 
 
   await page.reload();
   assert.match(await readBanner(page, "is answering again"), /offline copy, without your account/);
+  proxy.setMode("refuse");
+  await page.evaluate(() => dispatchEvent(new Event("online")));
+  await readBanner(page, "is not answering");
+  proxy.setMode("delay", /^GET \/$/);
   await page.getByRole("button", { name: "Reload from the server" }).click();
   await page.getByText("Signed in as Sam Slow").waitFor();
 
