@@ -1,7 +1,8 @@
 import { useState } from "preact/hooks";
+import { AnswerMark } from "@/components/AnswerMark.tsx";
 import { Button } from "@/components/Button.tsx";
 import { InlineHtml } from "@/components/Html.tsx";
-import { AnswerFeedback, AnswerMark, ButtonRow, type QuestionProps } from "./QuestionParts.tsx";
+import { AnswerFeedback, ButtonRow, type QuestionProps } from "./QuestionParts.tsx";
 
 /**
  * A question with one correct option. In questions of the kind "find", the options are events,

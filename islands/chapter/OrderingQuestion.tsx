@@ -1,7 +1,8 @@
 import { useRef, useState } from "preact/hooks";
+import { AnswerMark } from "@/components/AnswerMark.tsx";
 import { Button } from "@/components/Button.tsx";
 import { InlineHtml } from "@/components/Html.tsx";
-import { AnswerFeedback, AnswerMark, ButtonRow, type QuestionProps } from "./QuestionParts.tsx";
+import { AnswerFeedback, ButtonRow, type QuestionProps } from "./QuestionParts.tsx";
 
 /**
  * A question that asks for the right order of items. Each item has two buttons that move it, so

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { AnswerMark } from "@/components/AnswerMark.tsx";
 import { Button } from "@/components/Button.tsx";
 import { PhraseText } from "@/components/PhraseText.tsx";
 import type { ProgramQuestion } from "@/sandbox/questions/question.ts";
-import { AnswerMark } from "../chapter/QuestionParts.tsx";
 import { ChangeExcerpt, type ColoredProgram } from "./ChangedProgram.tsx";
 import {
   askQuestion,
