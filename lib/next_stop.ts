@@ -10,7 +10,7 @@ import {
 
 /** The stop that "Continue" leads to. */
 export interface NextStop extends LearnerStop {
-  /** Says that the path turns here: into a new part or track, or back to a skipped stop. */
+  /** Says that the path turns here: into a new part or track, or back to an earlier stop. */
   readonly turn?: string;
 }
 
@@ -45,7 +45,7 @@ function describeTurn(
   }
   const wasSkipped = stops.slice(stops.indexOf(next), stops.indexOf(current) + 1)
     .some((stop) => stop.isDone && isStep(stop));
-  if (wasSkipped) return "You skipped this earlier";
+  if (wasSkipped) return "Still open from earlier";
   const firstOfPart = stops.find(({ track, part }) => track === next.track && part === next.part);
   if (next !== firstOfPart) return undefined;
   return `Part ${listParts(stops, next.track).indexOf(next.part!) + 1} begins: ${next.part}`;

@@ -27,7 +27,7 @@ Deno.test("Continue announces a part only at its first stop", () => {
 });
 
 Deno.test("Continue says when it leads back, and names a track that the learner is not at", () => {
-  assert.equal(describeTurn(["break/a", "break/c"], "break/c"), "You skipped this earlier");
+  assert.equal(describeTurn(["break/a", "break/c"], "break/c"), "Still open from earlier");
   assert.equal(describeTurn(["break/a"], "break/c"), undefined);
   assert.equal(describeTurn(["break/a", "break/b"], "break/c"), "Raft");
   assert.equal(describeTurn([], undefined), "The core");
