@@ -20,7 +20,7 @@ export function toApiError(response: Response, body: string): ApiError {
 function describeRefusal({ status, headers }: Response, message: string | undefined): string {
   if (message !== undefined) return message;
   if (status === 401 || status === 403) {
-    return "The server refuses requests from this page. Reload the page, and try again.";
+    return "The server refuses requests from this page. Reload the page.";
   }
   if (status === 429) {
     return `Too many requests. Try again ${
