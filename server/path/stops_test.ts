@@ -187,7 +187,7 @@ function markDone(done) {
   );
 }
 
-Deno.test("whatever was done out of order, every Continue leads to the own track's first open stop", () => {
+Deno.test("whatever was done out of order, every Continue leads to the own track's first open stop", async () => {
   const histories = fc.record({
     track: fc.constantFrom(CORE, ...TRACKS),
     doneCount: fc.integer({ min: 2, max: 20 }),
@@ -213,7 +213,7 @@ Deno.test("whatever was done out of order, every Continue leads to the own track
       if (!isInSameLesson) assert.equal(next.id, firstOpen.id, `at ${id}`);
     }
   };
-  fc.assert(fc.property(histories, check), { numRuns: 200 });
+  await fc.assert(fc.property(histories, check), { numRuns: 200 });
 });
 
 Deno.test("an optional lesson is offered after vector clocks, and counts toward nothing", () => {
