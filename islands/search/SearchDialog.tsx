@@ -71,20 +71,26 @@ export function SearchDialog({ initialQuery, onClose }: SearchDialogProps) {
             setChosenIndex(0);
           }}
         />
-        <button
-          type="button"
-          onClick={() => dialog.current!.close()}
-          class="rounded border border-line px-2 py-1 text-xs text-muted hover:border-muted hover:text-ink"
-        >
-          <span class="sm:sr-only">Close</span>
-          <span aria-hidden="true" class="hidden sm:inline">Esc</span>
-        </button>
+        <CloseButton onClick={() => dialog.current!.close()} />
       </form>
       <SearchHits hits={hits} chosenIndex={chosenIndex} onOpenHit={openHit} />
       <p role="status" class={hits.length > 0 ? "sr-only" : "px-5 py-5 text-muted"}>
         {describeSearchState({ query, hits, index })}
       </p>
     </dialog>
+  );
+}
+
+function CloseButton({ onClick }: { onClick: () => void }) {
+  return (
+    <button
+      type="button"
+      onClick={onClick}
+      class="rounded border border-line px-2 py-1 text-xs text-muted hover:border-muted hover:text-ink"
+    >
+      <span class="sm:sr-only">Close</span>
+      <span aria-hidden="true" class="hidden sm:inline">Esc</span>
+    </button>
   );
 }
 
