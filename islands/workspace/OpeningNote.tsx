@@ -72,7 +72,7 @@ export function OpeningNote({ opening, program, onWatch }: OpeningNoteProps) {
 /** Returns how far below the screen the stage's goal ends, or else its first paragraph. */
 function measureHiddenGoal(gist: HTMLElement): number {
   const pane = gist.closest(".pane-body")!;
-  const blocks = [...gist.closest("[data-stage]")!.querySelectorAll(".prose > p, .prose li")];
+  const blocks = [...gist.closest("[data-stage]")!.querySelectorAll(".prose > *")];
   const index = Math.max(
     0,
     blocks.findIndex(({ textContent }) => textContent!.startsWith("Goal:")),
