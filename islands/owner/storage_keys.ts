@@ -13,6 +13,9 @@ export const CONFIRMED_KEY = `${STORAGE_PREFIX}confirmed`;
 /** Storage key for the passes and wins that the server has last reported. A sign-out removes it. */
 export const SERVER_MARKS_KEY = `${STORAGE_PREFIX}server-progress`;
 
+/** Storage key for the winning runs of games that the server lacks. They outlast a sign-out. */
+export const UNSENT_RUNS_KEY = `${STORAGE_PREFIX}unsent-runs`;
+
 /** Storage key for the latest results of Run, with their programs. A sign-out removes it. */
 export const LATEST_WORK_KEY = `${STORAGE_PREFIX}latest-work`;
 

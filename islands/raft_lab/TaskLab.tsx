@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { planNextStop } from "@/lib/next_stop.ts";
 import type { StopId } from "@/lib/path.ts";
 import type { TimedAction } from "@/lib/scene/simulation.ts";
@@ -8,7 +8,6 @@ import { usePath } from "../path/use_path.ts";
 import { LabResult } from "./LabResult.tsx";
 import { LabScene } from "./LabScene.tsx";
 import type { Recording } from "./recording.ts";
-import { saveUnsentRuns } from "./save_run.ts";
 import { SubmitRun } from "./SubmitRun.tsx";
 import { TaskHelp } from "./TaskHelp.tsx";
 import type { DisplayedLab } from "./use_lab.ts";
@@ -26,7 +25,6 @@ export function TaskLab(
   },
 ) {
   const [solutionRun, setSolutionRun] = useState<readonly TimedAction[]>([]);
-  useEffect(saveUnsentRuns, []);
   const { stops } = usePath();
   const stopId: StopId = `break/${task}`;
   // A link that appears after the win would otherwise wait for the refreshed path.

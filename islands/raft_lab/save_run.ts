@@ -1,6 +1,6 @@
 /** Sends winning runs of "Break it" to the server. The browser keeps each until the server answers. */
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
-import { readJson, STORAGE_PREFIX } from "../owner/storage_keys.ts";
+import { readJson, UNSENT_RUNS_KEY } from "../owner/storage_keys.ts";
 import { sendRequest } from "../request/send_request.ts";
 
 /** Length of a learner's run that breaks a task's program, compared with other solutions. */
@@ -15,8 +15,6 @@ export interface TaskStanding {
   readonly previous: number;
   readonly mistake: string;
 }
-
-const UNSENT_RUNS_KEY = `${STORAGE_PREFIX}unsent-runs`;
 
 /** The runs that this page has sent, each as `TASK ACTIONS`. */
 const sentRuns = new Set<string>();

@@ -7,7 +7,7 @@ import { listStoredDrafts } from "../drafts/stored_drafts.ts";
 import { useModule } from "../lazy/use_module.ts";
 import { getLearnerStorage } from "../owner/get_learner_storage.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
-import { listSignedOutAccounts } from "../owner/storage_keys.ts";
+import { listSignedOutAccounts, readJson, UNSENT_RUNS_KEY } from "../owner/storage_keys.ts";
 
 /**
  * Synchronizes the drafts and the progress of the page's learner, and warns if their account refuses
@@ -39,5 +39,6 @@ export function SyncNotice(): VNode {
 function hasWork(): boolean {
   const { learnerId } = getPageOwner();
   return isAccount(learnerId) || (learnerId !== NOBODY && listPageDrafts().length > 0) ||
-    listStoredDrafts(getLearnerStorage()).length > 0 || listSignedOutAccounts().length > 0;
+    listStoredDrafts(getLearnerStorage()).length > 0 || listSignedOutAccounts().length > 0 ||
+    readJson(getLearnerStorage(), UNSENT_RUNS_KEY) !== undefined;
 }

@@ -177,7 +177,7 @@ Deno.test("on a phone: a task waits for Play, gives hints, and leads on after th
   }
 });
 
-Deno.test("a late win without a network is kept, and the next visit saves it", async () => {
+Deno.test("a late win without a network is kept, and the next page saves it", async () => {
   const { page, errors, close } = await visit(browser, { reducedMotion: "reduce" });
   try {
     const link = `${url}/break/two-leaders-of-four?at=1340&actions=0c14.0c34`;
@@ -192,8 +192,9 @@ Deno.test("a late win without a network is kept, and the next visit saves it", a
     await page.goto("about:blank");
     await page.unrouteAll();
     const saved = page.waitForResponse("**/api/break/*");
-    await page.goto(`${url}/break/two-leaders-of-four`);
+    await page.goto(`${url}/glossary`);
     assert.equal((await saved).status(), 200);
+    await page.goto(`${url}/break/two-leaders-of-four`);
     await page.getByRole("heading", { name: "✓ Solved" }).waitFor();
     assert.deepEqual(errors.filter((error) => !error.includes("ERR_FAILED")), []);
   } finally {
