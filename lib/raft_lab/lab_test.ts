@@ -17,6 +17,7 @@ import {
 } from "./lab.ts";
 import { LAB_PRESETS } from "./presets.ts";
 import { LAB_PROGRAMS, type LabProgram } from "./programs.ts";
+import { readRaftState } from "./raft_state.ts";
 import { decodeActions, encodeActions } from "./timed_actions.ts";
 
 const read = (query: string) => parseLabQuery(new URLSearchParams(query));
@@ -79,10 +80,20 @@ Deno.test("a link opens any moment of a random run, or the lab says why there is
   for (const refusal of [explain(100_001, 0), explain(0, 301)]) assert.match(refusal!, /too long/);
 });
 
+Deno.test("a released link with a frozen server and lost messages opens the same run", () => {
+  const lab = read("preset=calm&at=1271&actions=108n30.172p4");
+  const simulation = new Simulation(createLabSetup(lab));
+  simulation.load(lab.moment!.actions, lab.moment!.atMs);
+  const { world } = simulation;
+
+  assert.deepEqual(world.nodes.map((node) => readRaftState(world, node).term), [6, 6, 6, 0, 6]);
+});
+
 Deno.test("the lab replaces invalid parts of a link, and says so", () => {
   const invalidQueries = [
     "preset=constructor",
     "preset=",
+    "preset=own",
     "program=__proto__&servers=-1",
     "servers=8",
     "servers=4.5",

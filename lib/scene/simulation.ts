@@ -372,14 +372,27 @@ export class Simulation {
     const event = nextItem;
     const performEvent = () => {
       if (isLost) this.#loseMessage(event);
-      // Events of a paused node are postponed until it resumes. They pile up, so they move together.
-      else if (world.states[event.node].isPaused) {
-        queue.rebuild((item) => {
-          if (item.node === event.node && item.atMs === atMs) item.atMs++;
-        });
-      } else this.#handle(event);
+      else if (world.states[event.node].isPaused) this.#postpone();
+      else this.#handle(event);
     };
     return { atMs, happen: performEvent };
+  }
+
+  /**
+   * Delays the events that are due at paused nodes by a millisecond. They move one by one, since
+   * the layout of the queue decides which messages get lost, and links must keep their runs.
+   */
+  #postpone(): void {
+    const { world } = this;
+    const { queue } = world;
+    const { atMs } = queue.peek()!;
+    const mustWait = ({ node, isGone, atMs: dueMs }: PendingEvent) =>
+      dueMs === atMs && !isGone && world.isRunning(node) && world.states[node].isPaused;
+    do {
+      const item = queue.pop()!;
+      item.atMs++;
+      queue.push(item);
+    } while (mustWait(queue.peek()!));
   }
 
   #handle(cause: PendingEvent): void {
