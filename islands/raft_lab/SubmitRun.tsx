@@ -88,7 +88,11 @@ function useRunSaving(task: string, actions: readonly TimedAction[], savesAtOnce
         setNote("This browser remembers your win. Only members of this site can set records.");
       } else {
         setLocalWin(undefined);
-        setNote(`Your run is not saved. ${(error as Error).message}`);
+        setNote(
+          `This browser remembers your win, but the server refused the run. ${
+            (error as Error).message
+          }`,
+        );
       }
     }
     setIsSaving(false);

@@ -90,9 +90,9 @@ export function parseLabQuery(query: URLSearchParams, fixedProgram?: FixedProgra
     servers: Number(query.get("servers")),
     ...readMoment(query),
   });
-  const isReplaced = (["preset", "program", "servers"] as const).some((name) =>
-    ![null, String(lab[name]), OWN_PROGRAM_QUERY_VALUE].includes(query.get(name))
-  );
+  const isReplaced = (["preset", "program", "servers"] as const)
+    .filter((name) => name !== "program" || program !== OWN_PROGRAM_QUERY_VALUE)
+    .some((name) => query.has(name) && query.get(name) !== String(lab[name]));
   return isReplaced ? { ...lab, isLinkInvalid: true } : lab;
 }
 

@@ -3,7 +3,7 @@ import type { Simulation, TimedAction } from "../scene/simulation.ts";
 
 /**
  * Steps and simulated time within which a property must break. The server simulates each run that it
- * gets, which blocks its other requests, so the limits are lower than those of the free lab.
+ * gets, so the limits are lower than those of the free lab.
  */
 export const TASK_RUN_LIMITS = { steps: 60, durationMs: 11_000 } as const;
 

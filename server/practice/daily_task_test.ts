@@ -12,9 +12,9 @@ Deno.test("every task of the day can be solved, and only because of its mistake"
   const chosen = parse(await Deno.readTextFile("puzzles/task_of_the_day.yaml"));
   assert.deepEqual(tasks.map(({ id }) => id), Object.keys(chosen));
   for (const task of tasks) {
-    assert.equal(judgeDailyRun(task, task.run), task.run.split(".").length, task.id);
+    assert.equal(await judgeDailyRun(task, task.run), task.run.split(".").length, task.id);
     const correctTask = { ...task, code: (await compileRaft(ROOT, task.id)).correct };
-    assert.equal(judgeDailyRun(correctTask, task.run), undefined, `${task.id}: ${task.run}`);
+    assert.equal(await judgeDailyRun(correctTask, task.run), undefined, `${task.id}: ${task.run}`);
     assert.match(task.mistake, /^[A-Z].*\.$/);
   }
 });

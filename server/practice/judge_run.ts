@@ -10,10 +10,11 @@ import { type HandlerCall, recordCluster } from "@/lib/raft_lab/record_cluster.t
 import { DAILY_RUN_END_MS, findTaskOutcome, TASK_RUN_LIMITS } from "@/lib/raft_lab/task_outcome.ts";
 import { decodeActions } from "@/lib/raft_lab/timed_actions.ts";
 import { Simulation, type SimulationSetup, type TimedAction } from "@/lib/scene/simulation.ts";
+import { giveWay } from "@/server/give_way.ts";
 import { loadTaskProgram } from "./daily_task.ts";
 import type { RaftMistake } from "./raft_mistake.ts";
 
-/** Simulated time between two looks at the outcome. */
+/** Simulated time between checks of the outcome. */
 const JUDGE_INTERVAL_MS = 100;
 
 /**
@@ -22,7 +23,10 @@ const JUDGE_INTERVAL_MS = 100;
  *
  * @param actionsText Actions in the format of the lab's links.
  */
-export function judgeTaskRun(task: BreakTaskName, actionsText: string): number | undefined {
+export function judgeTaskRun(
+  task: BreakTaskName,
+  actionsText: string,
+): Promise<number | undefined> {
   return countStepsToFailure(createLabSetup(createTaskLabState(task)), actionsText);
 }
 
@@ -30,7 +34,7 @@ export function judgeTaskRun(task: BreakTaskName, actionsText: string): number |
 export function judgeDailyRun(
   task: Pick<RaftMistake, "servers" | "code">,
   actionsText: string,
-): number | undefined {
+): Promise<number | undefined> {
   const setup = createLabSetup(createDailyLabState({ date: "", servers: task.servers }));
   const guest = () => loadTaskProgram(task);
   return countStepsToFailure({ ...setup, spawn: createRaftNode, guest }, actionsText);
@@ -57,13 +61,17 @@ export function readValidActions(actionsText: string): TimedAction[] | undefined
   return actions !== undefined && actions.length <= TASK_RUN_LIMITS.steps ? actions : undefined;
 }
 
-function countStepsToFailure(setup: SimulationSetup, actionsText: string): number | undefined {
+async function countStepsToFailure(
+  setup: SimulationSetup,
+  actionsText: string,
+): Promise<number | undefined> {
   const actions = readValidActions(actionsText);
   if (actions === undefined) return undefined;
   const simulation = new Simulation({ ...setup, describe: () => "" });
   simulation.load(actions, 0);
   while (findTaskOutcome(simulation).kind === "open") {
     simulation.advanceTo(simulation.nowMs + JUDGE_INTERVAL_MS);
+    await giveWay();
   }
   const outcome = findTaskOutcome(simulation);
   return outcome.kind === "won" ? outcome.actions.length : undefined;

@@ -9,8 +9,8 @@ import { BREAK_SOLUTIONS } from "./solutions.ts";
 
 for (const [task, { run }] of Object.entries(BREAK_SOLUTIONS)) {
   const name = task as BreakTaskName;
-  Deno.test(`the task ${name} can be solved, and only because of its mistake`, () => {
-    assert.equal(judgeTaskRun(name, run), run.split(".").length);
+  Deno.test(`the task ${name} can be solved, and only because of its mistake`, async () => {
+    assert.equal(await judgeTaskRun(name, run), run.split(".").length);
 
     const setup = createLabSetup({ ...createTaskLabState(name), program: "raft" });
     const simulation = new Simulation({ ...setup, opening: decodeActions(run) });
@@ -19,16 +19,16 @@ for (const [task, { run }] of Object.entries(BREAK_SOLUTIONS)) {
   });
 }
 
-Deno.test("the last hints of the core's tasks win, also for a learner who clicks late", () => {
-  assert.equal(judgeTaskRun("two-leaders-of-four", "0c13.0c14.0c23.0c24"), 4);
+Deno.test("the last hints of the core's tasks win, also for a learner who clicks late", async () => {
+  assert.equal(await judgeTaskRun("two-leaders-of-four", "0c13.0c14.0c23.0c24"), 4);
   for (let atMs = 195; atMs <= 295; atMs += 10) {
     const run = `0c12.${atMs}x3.${atMs + 20}r3`;
-    assert.equal(judgeTaskRun("vote-after-restart", run), 3, run);
+    assert.equal(await judgeTaskRun("vote-after-restart", run), 3, run);
   }
 });
 
-Deno.test("a run still wins if it uses a tool that its task does not show", () => {
-  assert.equal(judgeTaskRun("vote-after-restart", "0t3.13t2.22x1.22r1"), 4);
+Deno.test("a run still wins if it uses a tool that its task does not show", async () => {
+  assert.equal(await judgeTaskRun("vote-after-restart", "0t3.13t2.22x1.22r1"), 4);
 });
 
 Deno.test("the core's tasks have one tool, and their solutions need no other", () => {
@@ -45,9 +45,9 @@ Deno.test("the core's tasks have one tool, and their solutions need no other", (
   }
 });
 
-Deno.test("judgeTaskRun() counts only actions before the failure", () => {
+Deno.test("judgeTaskRun() counts only actions before the failure", async () => {
   assert.equal(
-    judgeTaskRun(
+    await judgeTaskRun(
       "two-leaders-one-term",
       `${BREAK_SOLUTIONS["two-leaders-one-term"].run}.900m1.950m1`,
     ),
@@ -55,8 +55,8 @@ Deno.test("judgeTaskRun() counts only actions before the failure", () => {
   );
 });
 
-Deno.test("judgeTaskRun() refuses runs that break nothing, are invalid or too long", () => {
+Deno.test("judgeTaskRun() refuses runs that break nothing, are invalid or too long", async () => {
   const runs = ["", "5m1", "160t5.", "9999999t5", "20000t5", Array(61).fill("0p9").join(".")];
 
-  for (const run of runs) assert.equal(judgeTaskRun("figure-8", run), undefined, run);
+  for (const run of runs) assert.equal(await judgeTaskRun("figure-8", run), undefined, run);
 });

@@ -12,7 +12,7 @@ interface JudgedTask extends BreakSolution {
   /** Name under which results are stored. */
   readonly name: string;
   /** Returns the number of actions until a property broke; undefined if none did. */
-  readonly countStepsToFailure: (actions: string) => number | undefined;
+  readonly countStepsToFailure: (actions: string) => Promise<number | undefined>;
 }
 
 /**
@@ -29,7 +29,7 @@ export async function judgeSubmittedRun(
   const { actions } = await readJsonBody(ctx.req).catch(explainTooLarge(TASK_RUN_LIMITS_TEXT));
   const { learner, headers } = await ensureLearner();
   await taskRuns.countRequest(learner.id);
-  const steps = countStepsToFailure(String(actions));
+  const steps = await countStepsToFailure(String(actions));
   if (steps === undefined) throw explainRejectedRun(String(actions));
   const previous = findFewestSteps({ name, run }, await taskRuns.records());
   await taskRuns.add(learner, { task: name, steps, actions: String(actions) });

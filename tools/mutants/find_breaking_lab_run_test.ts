@@ -10,8 +10,8 @@ Deno.test("findBreakingLabRun() finds a short run that breaks a mutant, but not 
   const labRun = findBreakingLabRun(mutant!, correct)!;
 
   assert.equal(
-    judgeDailyRun({ ...labRun, code: mutant! }, labRun.run),
+    await judgeDailyRun({ ...labRun, code: mutant! }, labRun.run),
     labRun.run.split(".").length,
   );
-  assert.equal(judgeDailyRun({ ...labRun, code: correct }, labRun.run), undefined);
+  assert.equal(await judgeDailyRun({ ...labRun, code: correct }, labRun.run), undefined);
 });

@@ -7,7 +7,7 @@ import { RequestError } from "@/server/http/request_error.ts";
 import { loadDailyTask } from "@/server/practice/daily_task.ts";
 import { recordDailyRun } from "@/server/practice/judge_run.ts";
 
-const TOO_LONG_MESSAGE = `The task of the day takes only ${TASK_RUN_LIMITS.steps} steps. ` +
+const TOO_LONG_MESSAGE = `The task of the day allows at most ${TASK_RUN_LIMITS.steps} steps. ` +
   "Start again, or go back in time.";
 
 export const handler = define.handlers({
