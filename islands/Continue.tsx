@@ -47,6 +47,7 @@ function SkipLink({ next, onClick }: { next: NextStop | undefined; onClick: () =
       href={next?.href ?? "/chapter"}
       onClick={onClick}
       aria-current={false}
+      data-skip
       class="touch font-sans text-[0.9375rem] text-muted underline decoration-line underline-offset-4 hover:text-ink"
     >
       Skip for now{next !== undefined && `, and go to “${next.title}”`}

@@ -158,7 +158,7 @@ export function findNextStop(
   const onward = findStopOnward(stops, currentId);
   const current = stops.find(({ id }) => id === currentId);
   if (current === undefined || onward?.section === current.section) return onward;
-  const own = findStopToResume(stops.filter((stop) => stop !== current), stops);
+  const own = findStopOnward(stops.filter((stop) => stop !== current || stop.isDone));
   if (own === undefined || !isStillDue(own, stops) || isTrackFinished(stops, trackAt(own)!)) {
     return onward;
   }
@@ -217,7 +217,7 @@ function findStopToResume(
 ): LearnerStop | undefined {
   const isFinished = (stop: LearnerStop): boolean => isTrackFinished(allStops, trackAt(stop)!);
   const inOrder = stops.filter((stop) => stop.isDone && isStep(stop) && !isDetour(stop, allStops));
-  // A track's first step may have been looked up, so it pulls nobody away from an unfinished track.
+  // A track's first step may have been looked up, so it does not change an unfinished track.
   const followed = inOrder.filter((done) =>
     done.track === CORE_ID || done !== listOwnSteps(allStops, done)[0]
   );

@@ -1,3 +1,6 @@
+import { getPageOwner } from "../owner/page_owner.ts";
+import { STORAGE_PREFIX } from "../owner/storage_keys.ts";
+
 /** Share of a lesson's paragraphs that a reader must have had on screen. */
 const SEEN_SHARE_MIN = 0.75;
 const INPUT_EVENTS = ["wheel", "touchstart", "pointerdown", "keydown"];
@@ -45,7 +48,7 @@ export function watchReading(endId: string, onRead: () => void, signal: AbortSig
     const isIn = (selector: string) => (target as Element).closest(selector) !== null;
     const isGoingOn = hasSeenMost()
       ? isIn(`${CONTINUE_LINKS}, #${endId}, #${endId} ~ a, #${endId} + div a`)
-      : isIn(CONTINUE_LINKS) && seen.has(0);
+      : isIn(`${CONTINUE_LINKS}:not([data-skip])`) && seen.has(0);
     if (isGoingOn) onRead();
   });
   listen("pagehide", () => saveSeen(seen));
@@ -55,7 +58,10 @@ export function watchReading(endId: string, onRead: () => void, signal: AbortSig
 /** The tab remembers what was on screen, so a reader can follow a link, come back and finish. */
 function loadSeen(): Set<number> {
   try {
-    return new Set(JSON.parse(sessionStorage[`truthlab-seen${location.pathname}`]));
+    const stored = sessionStorage[getSeenKey()];
+    // It is stored again unless the lesson gets its mark.
+    sessionStorage.removeItem(getSeenKey());
+    return new Set(JSON.parse(stored));
   } catch {
     return new Set();
   }
@@ -63,8 +69,12 @@ function loadSeen(): Set<number> {
 
 function saveSeen(seen: ReadonlySet<number>): void {
   try {
-    sessionStorage[`truthlab-seen${location.pathname}`] = JSON.stringify([...seen]);
+    sessionStorage[getSeenKey()] = JSON.stringify([...seen]);
   } catch {
     // Without storage, the count starts over on each visit.
   }
+}
+
+function getSeenKey(): string {
+  return `${STORAGE_PREFIX}seen:${getPageOwner().learnerId}${location.pathname}`;
 }

@@ -187,7 +187,7 @@ function markDone(done) {
   );
 }
 
-Deno.test("whatever was done out of order, every Continue leads to the own track's first open stop", async () => {
+Deno.test("whatever was done out of order, every Continue leads to the learner's first open stop", async () => {
   const histories = fc.record({
     track: fc.constantFrom(CORE, ...TRACKS),
     doneCount: fc.integer({ min: 2, max: 20 }),
@@ -214,6 +214,14 @@ Deno.test("whatever was done out of order, every Continue leads to the own track
     }
   };
   await fc.assert(fc.property(histories, check), { numRuns: 200 });
+});
+
+Deno.test("a learner who changes track gets the same Continue on every page", () => {
+  const done = [...core, ...listSteps(stops, "raft").slice(0, 3)];
+  const [first, second, third] = listSteps(stops, "one-copy");
+  const path = markDone([...done, first, second]);
+
+  assert.deepEqual([findNextStop(path).id, findNextStop(path, second.id).id], [third.id, third.id]);
 });
 
 Deno.test("an optional lesson is offered after vector clocks, and counts toward nothing", () => {
