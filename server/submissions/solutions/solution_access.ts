@@ -170,11 +170,15 @@ function describeClosedSolution(
   { hasPassed, countsIn }: { hasPassed: boolean; countsIn: (rule: SolutionRule) => boolean },
   nowMs: number,
 ): string | undefined {
+  const never = rules.find(({ solutionsOpen }) => solutionsOpen === "never");
+  if (never !== undefined) return describeWait(never, nowMs);
   const wait = rules.map((rule) => describeWait(rule, nowMs)).find((each) => each !== undefined);
   const unmet = rules.find((rule) => rule.solutionsOpen.includes("passed") && !countsIn(rule));
   if (unmet === undefined) return wait;
   if (hasPassed) return wait ?? `It opens after a pass that counts in ${unmet.cohortName}.`;
-  return wait === undefined ? NOT_PASSED_MESSAGE : `${wait} You also need to pass the exercise.`;
+  if (wait === undefined) return NOT_PASSED_MESSAGE;
+  // An outsider may no longer need a pass once the wait is over.
+  return unmet.cohortName === undefined ? wait : `${wait} You also need to pass the exercise.`;
 }
 
 /** Returns why a cohort's rule keeps the solution closed even after a pass, or undefined. */
@@ -184,12 +188,12 @@ function describeWait(
 ): string | undefined {
   if (solutionsOpen === "never") {
     return cohortName === undefined
-      ? "A class on this site uses this exercise and keeps the solution closed, also to people outside that class."
+      ? "A class on this site uses this exercise and keeps the solution closed, even for people outside that class."
       : `The instructors of ${cohortName} do not publish it.`;
   }
   if (solutionsOpen === "passed" || (dueAt !== null && isLate(nowMs, dueAt))) return undefined;
   if (cohortName === undefined) {
-    return "A class on this site is still working on this exercise. Until it has finished, people outside that class have to wait too.";
+    return "A class on this site is still working on this exercise. Until it has finished, the solution stays closed for everybody.";
   }
   return dueAt === null
     ? `In ${cohortName}, it opens only after a due time, and this exercise has none yet.`

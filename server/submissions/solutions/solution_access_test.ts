@@ -146,8 +146,8 @@ Deno.test("a refusal speaks of the reader's class only to its members, and names
     await submit(db, "passed", SLUG, "alone");
 
     assert.match(await explain("ada"), /^In Autumn, .* whole class\. You also need to pass/);
-    assert.match(await explain("other"), /^A class on this site .* You also need to pass/);
-    assert.match(await explain("alone"), /^A class on this site .* wait too\.$/);
+    assert.match(await explain("other"), /^A class on this site .* closed for everybody\.$/);
+    assert.match(await explain("alone"), /^A class on this site .* closed for everybody\.$/);
     await db.updateTable("cohort_exercises").set({ due_at: null }).execute();
     assert.match(await explain("ada"), /has none yet/);
     await db.updateTable("cohorts").set({ solutions_open: "never" }).execute();
