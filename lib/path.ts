@@ -158,7 +158,8 @@ export function findNextStop(
   const onward = findStopOnward(stops, currentId);
   const current = stops.find(({ id }) => id === currentId);
   if (current === undefined || onward?.section === current.section) return onward;
-  const own = findStopOnward(stops.filter((stop) => stop !== current || stop.isDone));
+  const others = stops.filter((stop) => stop !== current || stop.isDone);
+  const own = findUnfinishedWork(others) ?? findStopToResume(others, stops);
   if (own === undefined || !isStillDue(own, stops) || isTrackFinished(stops, trackAt(own)!)) {
     return onward;
   }
