@@ -50,7 +50,7 @@ export function viewStages(
   const isRunLatest = run && (showsRun || !passes.includes(true, run.attemptCount));
   const progress = isRunLatest ? addRun(best, run.passedCount, run.isUntouched) : best;
   const chosen = Math.min(chosenStage ?? progress.passedCount + 1, stages.length);
-  // A Run counts as a pass only if it gets further than any before it, or passes every stage.
+  // The next Run must pass this stage to get a green tick.
   const current = Math.min(Math.max(progress.bestCount + 1, chosen), stages.length);
   const headline = run && describeStageRun(stages, progress, run.current);
   return { progress, chosen, current, headline };

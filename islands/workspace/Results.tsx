@@ -9,7 +9,7 @@ import type { Workspace } from "./use_workspace.ts";
 /** Result of the last Run or Submit: a summary, and each check with its run. */
 export function Results({ workspace }: { workspace: Workspace }) {
   const { status, language, staging, showLatestAttempt } = workspace;
-  // A run starts workers, so one from before the page load waits until the workspace is in use.
+  // Showing a result starts workers, so a restored one waits until the workspace is in use.
   const isAwake = !workspace.memory.isRestored || workspace.loadRunner !== undefined;
   const needsDetails = status.kind === "none" ? workspace.hasPassed : isAwake;
   const details = useModule(needsDetails, () => import("./ResultDetails.tsx"));

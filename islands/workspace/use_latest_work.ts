@@ -2,6 +2,7 @@ import { asset } from "fresh/runtime";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { NO_PROGRESS, type StageRun } from "@/explanations/stages/stage_progress.ts";
 import type { LanguageName } from "@/languages/languages.ts";
+import type { ExerciseWork } from "@/lib/workspace/exercise_work.ts";
 import { getPageOwner } from "../owner/page_owner.ts";
 import { getStorageOf, LATEST_WORK_KEY, readJson } from "../owner/storage_keys.ts";
 import { useSyncCount } from "../sync/use_sync_count.ts";
@@ -11,14 +12,14 @@ import type { RunStatus } from "./use_run_result.ts";
 
 /** Maximum number of stored characters for all exercises together. A result has up to about 60,000. */
 const STORED_LENGTH_MAX = 512 * 1024;
-/** The other results come from the server, or end with the page. */
-const STORED_KINDS: readonly RunStatus["kind"][] = ["ran", "opening", "stopped", "too large"];
 
 /** What the learner last did with an exercise in one language. A reload brings it back. */
 export interface LatestWork {
   readonly status?: RunStatus;
   /** The attempt to show without a status. Default: the newest. */
   readonly attemptId?: string;
+  /** The newest attempt at the time of `status`. A newer one from elsewhere replaces the status. */
+  readonly newestAttemptId?: string;
   readonly run?: StageRun;
   readonly chosenStage?: number;
   /** Reading the whole task leaves the chosen stage, and so the next Run, as it was. */
@@ -35,25 +36,35 @@ interface StoredWork {
 
 export type WorkMemory = ReturnType<typeof useLatestWork>;
 
-/** Keeps the learner's latest work, and reads their progress. Nothing else holds either. */
-export function useLatestWork(slug: string, language: LanguageName) {
+/** Keeps the learner's latest work, and reads their progress. */
+export function useLatestWork({ slug, attempts }: ExerciseWork, language: LanguageName) {
   const [isHydrated, setHydrated] = useState(false);
   useLayoutEffect(() => setHydrated(true), []);
   // A result can arrive after the learner has switched to another language.
   const changed = useRef(new Map<LanguageName, LatestWork>()).current;
   const [lastChange, setLastChange] = useState<LatestWork>();
-  const syncCount = useSyncCount(() => readStageProgress(slug), lastChange);
+  const syncCount = useSyncCount(() => [readStageProgress(slug), readStoredWork()[0]], lastChange);
   const readProgress = () => readStageProgress(slug)[language] ?? NO_PROGRESS;
   const id = asset(`/${slug}/${language}`);
-  const restored = useRef(new Map<LanguageName, LatestWork | undefined>()).current;
+  const restored = useRef(new Map<LanguageName, LatestWork>()).current;
   useMemo(() => {
     if (!isHydrated) return;
     const { passedCount } = readProgress();
-    // With another count, the learner has run a program in another tab or browser since.
-    const { run } = changed.get(language) ?? {};
-    if (run && run.passedCount !== passedCount) changed.delete(language);
     const stored = readStoredWork().find((each) => each.id === id);
-    restored.set(language, stored?.passedCount === passedCount ? stored.work : undefined);
+    // With another count, the learner has run a program in another browser since.
+    const { run } = changed.get(language) ?? {};
+    const hasRunInOtherTab = stored?.work.status?.kind === "ran" &&
+      JSON.stringify(stored.work) !== JSON.stringify(changed.get(language));
+    if (hasRunInOtherTab || (run && run.passedCount !== passedCount)) changed.delete(language);
+    const work = stored?.passedCount === passedCount ? stored.work : {};
+    const { newestAttemptId = "" } = work;
+    const isOutdated = attempts.some((each) =>
+      each.language === language && each.id > newestAttemptId
+    );
+    restored.set(
+      language,
+      isOutdated ? { ...work, status: undefined, attemptId: undefined } : work,
+    );
   }, [id, syncCount, isHydrated]);
   const read = (): LatestWork => changed.get(language) ?? restored.get(language) ?? {};
   return {
@@ -65,13 +76,17 @@ export function useLatestWork(slug: string, language: LanguageName) {
       const work = { ...read(), ...changes };
       changed.set(language, work);
       setLastChange(work);
-      const status = work.status && STORED_KINDS.includes(work.status.kind)
-        ? work.status
-        : undefined;
+      const status = work.status && isLasting(work.status) ? work.status : undefined;
       const { passedCount } = work.run ?? readProgress();
       storeWork({ id, passedCount, work: { ...work, status } });
     },
   };
+}
+
+/** The other results come from the server, or end with the page. */
+function isLasting(status: RunStatus): boolean {
+  if (status.kind === "ran") return status.outcome.kind !== "our fault";
+  return ["opening", "stopped", "too large"].includes(status.kind);
 }
 
 /** Returns the newest first. */

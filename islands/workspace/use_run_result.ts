@@ -103,13 +103,16 @@ const NO_RESULT: RunStatus = { kind: "none" };
 export function useRunResult(options: RunResultOptions) {
   const { language, read, memory, isUntouched } = options;
   const { status = NO_RESULT } = memory.read();
+  const newestAttemptId = useRef<string>(undefined);
   const latestOperations = useRef(new Map<LanguageName, RunOrSubmit>()).current;
   const runner = useRunner(options);
 
   const startOperation = (): RunOrSubmit => {
     const operation: RunOrSubmit = {
       isLatest: () => latestOperations.get(language) === operation,
-      show: (status, attemptId) => operation.isLatest() && memory.change({ status, attemptId }),
+      show: (status, attemptId) =>
+        operation.isLatest() &&
+        memory.change({ status, attemptId, newestAttemptId: newestAttemptId.current }),
     };
     latestOperations.set(language, operation);
     return operation;
@@ -147,6 +150,7 @@ export function useRunResult(options: RunResultOptions) {
     if (["running", "trying more"].includes(status.kind)) runner.stop();
     return startOperation();
   });
+  newestAttemptId.current = submission.ownAttempts[0]?.id;
   const knowsOfPass = useRef(submission.hasPassed);
   knowsOfPass.current ||= status.kind === "graded" &&
     status.submission.verdict?.verdict === "passed";

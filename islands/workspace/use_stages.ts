@@ -48,7 +48,9 @@ export function useStages(
       // Meanwhile, the account may have brought the progress of another browser.
       if (readProgress().bestCount > stored.bestCount) return;
       store(passedCount, true);
-      change({ chosenStage: read().chosenStage ?? chosen });
+      const { status, chosenStage = chosen } = read();
+      // The result of a Run belongs to the program that this one has replaced.
+      change({ chosenStage, status: status?.kind === "ran" ? undefined : status });
     },
     /** Records how far a Run got. Shows the stage that its headline names, unless a click came later. */
     record(passedCount: number, isUntouched = false): void {

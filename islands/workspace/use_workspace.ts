@@ -50,7 +50,7 @@ export function useWorkspace(exercise: ExerciseWork, layout: WorkspaceLayout) {
     showApi: (definition) => openFile({ name: "api", definition }),
   });
   const carry = useCarry({ ...edition, program });
-  const memory = useLatestWork(exercise.slug, language);
+  const memory = useLatestWork(exercise, language);
   const result = useRunResult({
     ...exercise,
     memory,

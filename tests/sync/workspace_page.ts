@@ -51,17 +51,17 @@ const STAND_INS = {
 };
 
 /** Returns a browser whose tabs show the exercise, on a site that grades at once. */
-export function createBrowser(stages: typeof STAGES): Browser {
+export function createBrowser(stages: typeof STAGES) {
   const submissions = [];
+  const submit = ({ source, language }) => {
+    const verdict = { verdict: source === SOLUTION ? "passed" : "failed", checks: [] };
+    const id = `s${100 + submissions.length}`;
+    const createdAt = "2027-01-01T00:00:00.000Z";
+    submissions.unshift({ id, language, createdAt, state: "done", verdict, comments: 0 });
+    return { id };
+  };
   const browser = new Browser(new EventLoop(), (path, { body }) => {
-    if (path === "/api/submissions") {
-      const { source, language } = JSON.parse(body);
-      const verdict = { verdict: source === SOLUTION ? "passed" : "failed", checks: [] };
-      const id = `s${100 + submissions.length}`;
-      const createdAt = "2027-01-01T00:00:00.000Z";
-      submissions.unshift({ id, language, createdAt, state: "done", verdict, comments: 0 });
-      return Response.json({ id });
-    }
+    if (path === "/api/submissions") return Response.json(submit(JSON.parse(body)));
     if (path.endsWith("/attempts")) return Response.json(submissions);
     const submission = submissions.find(({ id }) => path.endsWith(id));
     return Response.json(submission ?? {}, { status: submission ? 200 : 404 });
@@ -76,7 +76,7 @@ export function createBrowser(stages: typeof STAGES): Browser {
     render(h(tab.import("islands/Workspace.tsx").default, props), tab.document.body);
   };
   browser.page = { show, standIns: STAND_INS };
-  return browser;
+  return Object.assign(browser, { submit });
 }
 
 /** The real worker would lock down the process that the tests share. */

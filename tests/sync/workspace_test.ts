@@ -81,6 +81,26 @@ Deno.test("a click on an attempt shows that attempt, however slow the server is"
   assert.match(look(await settle(tab)).title, /^Not yet/);
 });
 
+Deno.test("a Run in another tab replaces the result", async () => {
+  const browser = createBrowser([]);
+  const [first, second] = [await browser.open(false), await browser.open(false)];
+  await run(await settle(first), SOLUTION);
+  await run(second, STARTER);
+
+  assert.deepEqual(look(await settle(first)), look(second));
+});
+
+Deno.test("a submission from elsewhere replaces an older Run", async () => {
+  const browser = createBrowser(STAGES);
+  const tab = await settle(await browser.open(false));
+  await run(tab, "passes,fails,fails");
+  tab.close();
+  browser.submit({ source: SOLUTION, language: "typescript" });
+  const { ticks } = look(await settle(await browser.open(false)));
+
+  assert.equal(ticks.filter((tick) => tick.endsWith(": passed")).length, STAGES.length);
+});
+
 /** Runs a program. Asserts that only passes are green, and that an old stage's failure shows. */
 async function run(tab: Tab, source: string): Promise<void> {
   const countTicks = () => look(tab).ticks.filter((tick) => tick.endsWith(": passed")).length;
