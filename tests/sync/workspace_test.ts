@@ -81,6 +81,15 @@ Deno.test("a click on an attempt shows that attempt, however slow the server is"
   assert.match(look(await settle(tab)).title, /^Not yet/);
 });
 
+Deno.test("breaking the last stage shows its failure, whichever stage is open", async () => {
+  const tab = await settle(await createBrowser(STAGES).open(false));
+  await run(tab, SOLUTION);
+  send(select(tab, ".stage-bar input")[0], "change");
+  await run(await settle(tab), "passes,passes,fails");
+
+  assert.match(look(tab).title, /^Stage 3 of 3.*: passed before, but fails now$/);
+});
+
 Deno.test("a Run in another tab replaces the result", async () => {
   const browser = createBrowser([]);
   const [first, second] = [await browser.open(false), await browser.open(false)];
