@@ -35,6 +35,7 @@ export function OwnerNotice({ account }: {
       setFormRefused(false);
     });
     guardForms(owner, { onRefused: () => setFormRefused(true), signal: unmounted.signal });
+    addEventListener("online", () => setFormRefused(false), { signal: unmounted.signal });
     // This tab may have missed a sign-in in another tab.
     const refresh = () => !document.hidden && owner.ownership !== "own" && askWhoIsSignedIn();
     document.addEventListener("visibilitychange", refresh, { signal: unmounted.signal });
@@ -54,6 +55,9 @@ export function OwnerNotice({ account }: {
             ? <OtherVisitor />
             : <OtherAccount account={account} />}
         </BottomNotice>
+      )}
+      {ownership === "own" && isFormRefused && (
+        <BottomNotice isWarning>You're offline, so nothing was sent. Try again later.</BottomNotice>
       )}
       {ownership === "own" && guestWorkPath !== undefined && (
         <BottomNotice>
@@ -80,9 +84,9 @@ function hideContent(): () => void {
   };
 }
 
-/** The answer updates the page's owner. Without one, nothing changes. */
-async function askWhoIsSignedIn(): Promise<void> {
-  await sendRequest("/api/owner").catch(() => {});
+/** Returns whether there was an answer, which updates the page's owner. */
+function askWhoIsSignedIn(): Promise<boolean> {
+  return sendRequest("/api/owner").then(() => true, () => false);
 }
 
 function SignedOut({ account }: { account: string | undefined }) {
@@ -130,7 +134,8 @@ function NewTab({ href, children }: { href: string; children: ComponentChildren 
 /**
  * Adds the page's owner to the URL of each submitted form, so that the server can reject forms from
  * a page of another account. If the server would reject a form with text that the learner has
- * typed, the browser does not submit it, and the text stays on the page.
+ * typed, the browser does not submit it, and the text stays on the page. The same goes for any form
+ * without a network, which the browser would replace with its error page.
  */
 function guardForms(owner: PageOwner, options: {
   readonly onRefused: () => void;
@@ -148,10 +153,11 @@ function guardForms(owner: PageOwner, options: {
     action.searchParams.set(OWNER_PARAMETER, owner.learnerId);
     form.setAttribute("action", action.href);
     // A second click is not checked again, since the first may have signed the learner out.
-    if (confirmedForms.has(form) || !hasTypedText(form)) return;
+    if (confirmedForms.has(form) || (navigator.onLine && !hasTypedText(form))) return;
     event.preventDefault();
-    await askWhoIsSignedIn();
-    if (owner.ownership !== "own") return options.onRefused();
+    // A site on the learner's own computer answers without a network.
+    const isOffline = !await askWhoIsSignedIn() && !navigator.onLine;
+    if (isOffline || owner.ownership !== "own") return options.onRefused();
     confirmedForms.add(form);
     form.requestSubmit(event.submitter);
   }, { signal: options.signal });

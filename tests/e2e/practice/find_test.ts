@@ -22,6 +22,11 @@ Deno.test("by keyboard: a learner finds a mistake, and watches the program fail"
     for (let count = 0; count < 40 && !await isRight.isChecked(); count++) {
       await page.keyboard.press("ArrowDown");
     }
+    await page.context().setOffline(true);
+    await page.getByRole("button", { name: "Check my answer" }).press("Enter");
+    await page.getByText("You're offline, so nothing was sent.").waitFor();
+    await page.context().setOffline(false);
+    errors.length = 0;
     await page.getByRole("button", { name: "Check my answer" }).press("Enter");
 
     await page.getByText("Your prediction was right.").waitFor();
