@@ -32,8 +32,11 @@ export interface StageActivity {
   readonly passes?: readonly boolean[];
 }
 
-/** A stage is broken if it has passed before, and the last run failed in it. */
-export type StageState = "passed" | "broken" | "not yet";
+/**
+ * A stage is broken if it has passed before, and the last run failed in it. That run did not reach
+ * the later stages that have passed before.
+ */
+export type StageState = "passed" | "broken" | "not reached" | "not yet";
 
 export const NO_PROGRESS: StageProgress = { passedCount: 0, bestCount: 0 };
 
@@ -80,7 +83,8 @@ export function findStageState(
   number: number,
 ): StageState {
   if (number <= passedCount) return "passed";
-  return number === passedCount + 1 && number <= bestCount ? "broken" : "not yet";
+  if (number > bestCount) return "not yet";
+  return number === passedCount + 1 ? "broken" : "not reached";
 }
 
 /**

@@ -46,7 +46,7 @@ export function StageBar(
               {...describeInput(number)}
             />
             <span aria-hidden="true" class="contents">
-              {state === "not yet"
+              {state === "not yet" || state === "not reached"
                 ? <span class="stage-number">{number}</span>
                 : <VerdictIcon verdict={state === "passed" ? "passed" : "failed"} />}
               <span class="stage-title">{title}</span>

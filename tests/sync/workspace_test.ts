@@ -88,6 +88,8 @@ Deno.test("breaking the last stage shows its failure, whichever stage is open", 
   await run(await settle(tab), "passes,passes,fails");
 
   assert.match(look(tab).title, /^Stage 3 of 3.*: passed before, but fails now$/);
+  await run(tab, STARTER);
+  assert.match(look(tab).ticks.join(), /: broken,.*: not reached,.*: not reached/);
 });
 
 Deno.test("a Run in another tab replaces the result", async () => {

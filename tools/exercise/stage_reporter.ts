@@ -21,7 +21,12 @@ import { createStoryPart } from "../terminal/format_story.ts";
 import { createPaint } from "../terminal/paint.ts";
 import { countLines, type Screen, wrapText } from "../terminal/wrap_text.ts";
 
-const STATE_COLORS = { passed: "green", broken: "red", "not yet": "dim" } as const;
+const STATE_COLORS = {
+  passed: "green",
+  broken: "red",
+  "not reached": "dim",
+  "not yet": "dim",
+} as const;
 
 /** Says whether the learner has changed a program, or else where it comes from. */
 export type ProgramOrigin = "edited" | "starter" | "earlier part";
