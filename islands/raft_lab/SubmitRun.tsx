@@ -109,6 +109,6 @@ function describeStanding({ steps, own, fewest, previous }: TaskStanding): strin
     ? `New record: ${formatStepCount(steps)}, down from ${previous}.`
     : own === fewest
     ? `Nobody has done it in fewer than ${formatStepCount(fewest)}.`
-    : `Your best run has ${formatStepCount(own)}. The record is ${fewest}.`;
+    : `Your best run has ${formatStepCount(own)}. The record is ${formatStepCount(fewest)}.`;
   return `Your run is saved. ${comparison}`;
 }

@@ -26,7 +26,9 @@ export function MistakeAnswer({ group, task, predictedProperty, isFound, nextPat
   const program = { slug, sources: Object.fromEntries(sources) };
   const predicted = properties.find(({ name }) => name === predictedProperty);
   // With a prediction, the right line is only half of the answer.
-  const foundTitle = predicted === undefined ? "You found the mistake" : "The line you found";
+  const foundTitle = predicted === undefined
+    ? "You found the mistake"
+    : "You found the right place";
   return (
     <section id="answer">
       {predicted !== undefined && <PredictionVerdict program={program} predicted={predicted} />}

@@ -35,7 +35,7 @@ Deno.test("by keyboard: a learner breaks a task's program, and finds the steps i
     await stepUntil(figure, /A property is broken/);
 
     await page.getByText("The mistake: Each server").waitFor();
-    await page.getByText("Your run is saved. Your best run has 2 steps. The record is 1.")
+    await page.getByText("Your run is saved. Your best run has 2 steps. The record is 1 step.")
       .waitFor();
     assert.equal(await isInView(page.getByText("You broke it in 2 steps!")), true);
     assert.equal(await isInView(figure.getByRole("button", { name: "Next step" })), true);

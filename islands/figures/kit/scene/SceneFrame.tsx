@@ -104,7 +104,7 @@ function Caption({ scene, notice }: { scene: Scene; notice: string | undefined }
   const { simulation, prefersReducedMotion, isPaused } = scene;
   const isCaused = useHasEntered(scene.frame) &&
     (prefersReducedMotion || isPaused || notice !== undefined || hasJustActed(simulation));
-  const lastAction = simulation.actions.at(-1)?.action;
+  const lastAction = simulation.pastActions.at(-1)?.action;
   return (
     <>
       {/* The caption can stay the same, as for a second cut link. */}

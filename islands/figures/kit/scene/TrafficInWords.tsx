@@ -22,7 +22,7 @@ export function TrafficInWords({ scene, nameOf }: {
   const listNews = (): string[] => [
     ...events.filter(({ cause }) => cause.atMs === nowMs).flatMap(({ cause, sent }) => [
       `${describe(cause)} has ${cause.kind === "timer" ? "run out" : "arrived"}.`,
-      ...sent.map((message) => `${describe(message)} is on its way.`),
+      ...sent.map((message) => `${describe(message)} was sent.`),
     ]),
     ...lostMessages.filter(({ lostMs }) => lostMs === nowMs)
       .map(({ message }) => `${describe(message)} is lost.`),
