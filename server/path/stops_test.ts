@@ -216,7 +216,7 @@ Deno.test("whatever was done out of order, every Continue leads to the learner's
       if (!isInSameLesson) assert.equal(next.id, firstOpen.id, `at ${id}`);
     }
   };
-  await fc.assert(fc.property(histories, check), { numRuns: 200, seed: 1 });
+  await fc.assert(fc.property(histories, check), { numRuns: 200 });
 });
 
 Deno.test("a learner who changes track gets the same Continue on every page", () => {
