@@ -31,7 +31,7 @@ export default function ReadMark({ slug, endId }: {
     <p class="not-printed flex min-h-[1.5rem] flex-wrap items-baseline gap-x-3 text-sm text-muted">
       {isRead !== undefined && (
         <>
-          <span>{isRead ? "Marked as read." : "Not marked as read."}</span>
+          <span>{isRead ? "Marked as read." : "Not read yet."}</span>
           <button
             type="button"
             onClick={() => changeMark(!isRead)}

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 /** Turns the wheel, a screen at a time, until the first element that matches is in view. */
 export async function scrollDownTo(page: Page, selector: string): Promise<void> {
   const { height } = page.viewportSize()!;
-  await page.getByText(/^Marked as/).waitFor();
+  await page.getByText(/^(?:Marked as read|Not read yet)/).waitFor();
   // The margin has no editor that would scroll instead.
   await page.mouse.move(2, height / 2);
   while ((await page.locator(selector).first().boundingBox())!.y >= height) {

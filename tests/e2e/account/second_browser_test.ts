@@ -77,7 +77,7 @@ Deno.test("an account takes over a browser's progress, merges it, and gives it t
     await phone.getByRole("button", { name: "Mark as unread" }).click();
     await waitForKey(phone, "reading|read|calm", "false");
     await laptop.goto(`${site.url}/chapter/calm`);
-    await laptop.getByText("Not marked as read.").waitFor();
+    await laptop.getByText("Not read yet.").waitFor();
 
     await laptop.request.post(`${site.url}/account/sign-out`, { form: {}, maxRedirects: 0 });
     await enter(laptop, "sign-up", "next-person");

@@ -80,7 +80,7 @@ Deno.test("links mark nothing as read, and Continue leads back from a lesson tha
     await page.goto(`${chapter.url}/chapter/crdts#exercise-gcounter`);
     await scrollDownTo(page, "#continue");
     await page.goto(`${chapter.url}/chapter/unknown-outcome`);
-    await page.getByText("Not marked as read.").waitFor();
+    await page.getByText("Not read yet.").waitFor();
     // This link glides through the whole text.
     await page.locator(".cite").first().click();
     await page.waitForFunction(() =>
@@ -105,7 +105,7 @@ Deno.test("a lesson is read across a reload, and on a tall screen once the reade
 
     await page.setViewportSize({ width: 1280, height: 8000 });
     await page.goto(`${chapter.url}/chapter/working-cluster`);
-    await page.getByText("Not marked as read.").waitFor();
+    await page.getByText("Not read yet.").waitFor();
     await findContinue(page, /how sure are you/).press("Enter");
     await page.waitForURL(/how-sure-are-you$/);
     assert.deepEqual(await listRead(page), ["unknown-outcome", "working-cluster"]);
