@@ -107,9 +107,10 @@ Deno.test("Run repeats a hidden failure until it is fixed, also after a reload",
 
     await page.reload();
     await pasteProgram(page, SOLUTION);
-    await page.route("**/plays", (route) => route.fulfill({ body: "cut off" }), { times: 1 });
+    await page.route("**/plays", (route) => route.fulfill({ body: "cut off" }));
     await run(page);
     await see("hidden failure not rechecked");
+    await page.unroute("**/plays");
     await run(page);
     await see(/failed runs? pass(es)? now/);
     assert.deepEqual(errors, []);
