@@ -37,7 +37,10 @@ interface StoredWork {
 export type WorkMemory = ReturnType<typeof useLatestWork>;
 
 /** Keeps the learner's latest work, and reads their progress. */
-export function useLatestWork({ slug, attempts }: ExerciseWork, language: LanguageName) {
+export function useLatestWork(
+  { slug, attempts }: Pick<ExerciseWork, "slug" | "attempts">,
+  language: LanguageName,
+) {
   const [isHydrated, setHydrated] = useState(false);
   useLayoutEffect(() => setHydrated(true), []);
   // A result can arrive after the learner has switched to another language.

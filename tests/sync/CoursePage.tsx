@@ -56,7 +56,7 @@ function Stages() {
   const { progress, record } = useStages(
     { ...PROGRAM, stages: STAGES, attempts: [] },
     "typescript",
-    useLatestWork(PROGRAM.slug, "typescript"),
+    useLatestWork({ ...PROGRAM, attempts: [] }, "typescript"),
   );
   return (
     <>
