@@ -24,7 +24,7 @@ Deno.test("the terminal prints a stage's task once, when the learner reaches it"
       ["Stage 1 of 5, Terms: passed before, but fails now", undefined],
     ],
   );
-  assert.match(reports[4].text, /Terms +broken\n.*Votes +not reached/);
+  assert.match(reports[4].text, /Terms +broken\n.*Votes +not yet/);
   assert.doesNotMatch(reports[0].text, /<!--/);
 });
 

@@ -79,7 +79,7 @@ Deno.test("questions and figures become islands, and text on the printed page", 
   const text = section(body, QUESTION);
 
   const code = (await compileSection(text, OPTIONS)).code;
-  assert.match(code, /from "@\/islands\/Question\.tsx"/);
+  assert.match(code, /from "@\/server\/chapter\/LessonQuestion\.tsx"/);
   assert.match(code, /from "@\/islands\/figures\/Known\.tsx"/);
   assert.match(code, /id: "part"/);
 
