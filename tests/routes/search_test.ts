@@ -19,6 +19,7 @@ Deno.test("a plain question opens the lesson on its subject", () => {
     "how do I avoid charging a customer twice": "unknown-outcome",
     "my order vanished after the standby took over": "failover",
     "why do deleted things keep coming back": "crdt-operations",
+    "What is the purpose of a fencing token?": "leader-reads",
     "how does Lifeguard work": "gossip-membership",
   };
 
