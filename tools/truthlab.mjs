@@ -9,6 +9,7 @@ import { basename, delimiter, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { isatty } from "node:tty";
+import { parseEnv } from "node:util";
 import { asksForHelp, COMMANDS, INSTALLED_COMMANDS, listFixedPermissions } from "./commands.mjs";
 import { locateHelp, locateSource } from "./commands.mjs";
 import { findProgram, locateBuild } from "./install/build_program.mjs";
@@ -30,6 +31,8 @@ import {
 const PACKAGE = dirname(import.meta.dirname);
 const read = (path) => JSON.parse(readFileSync(join(PACKAGE, path), "utf8"));
 const EXIT_USAGE = 64;
+const CONFIG_FOLDER = process.env.XDG_CONFIG_HOME || join(homedir(), ".config");
+const SETTINGS_FILE = join(CONFIG_FOLDER, "truthlab.env");
 
 function formatHelp() {
   const lines = INSTALLED_COMMANDS
@@ -42,7 +45,7 @@ ${lines.join("\n")}
 
 "truthlab COMMAND --help" explains a command. The site's data is in ${dataDir()}.
 Set DATA_DIR to use another folder, PORT for a port other than 8000, and EXERCISES_DIR to add
-exercises of your own.
+exercises of your own. Every command also reads its settings from ${SETTINGS_FILE}.
 
 The manuals (docs/) and the course's own exercises are in ${PACKAGE}`;
 }
@@ -51,6 +54,12 @@ The manuals (docs/) and the course's own exercises are in ${PACKAGE}`;
 function readHelp(name) {
   return COMMANDS[name].installed.authorHelp ??
     replaceTaskNames(readFileSync(join(PACKAGE, locateHelp(name)), "utf8")).trimEnd();
+}
+
+/** A backup or a new token must reach the same data as the service. The shell takes precedence. */
+function loadSettings() {
+  const settings = parseEnv(new TextDecoder().decode(readFileSync(SETTINGS_FILE)));
+  for (const [name, value] of Object.entries(settings)) process.env[name] ??= value;
 }
 
 function dataDir() {
@@ -265,4 +274,5 @@ function main([name, ...args]) {
 }
 
 refuseWindows();
+if (existsSync(SETTINGS_FILE)) loadSettings();
 await main(process.argv.slice(2));

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { COMMANDS, locateHelp } from "../commands.mjs";
 
 /** Runs a program after `setup`, a script that simulates a system. */
-async function run(args: readonly string[], setup = "") {
+async function run(args: readonly string[], setup = "", env = {}) {
   const preload = `--preload=data:text/javascript,${encodeURIComponent(setup)}`;
   const { code, stdout, stderr } = await new Deno.Command(Deno.execPath(), {
     args: ["run", "--no-prompt", "-R", "-E", "-S", preload, ...args],
-    env: { EXERCISES_DIR: "", PATH: "/nowhere" },
+    env: { EXERCISES_DIR: "", PATH: "/nowhere", ...env },
     signal: AbortSignal.timeout(120_000),
   }).output();
   return { code, text: new TextDecoder().decode(code === 0 ? stdout : stderr) };
@@ -57,6 +57,16 @@ Deno.test("the installed program says which commands need a checkout or EXERCISE
     assert.match(text, message);
     assert.equal(code, 64);
   }
+});
+
+Deno.test("the installed program reads the settings file, unless the shell overrides it", async () => {
+  const XDG_CONFIG_HOME = await Deno.makeTempDir();
+  await Deno.writeTextFile(`${XDG_CONFIG_HOME}/truthlab.env`, "\uFEFFDATA_DIR=/srv/our data\r\n");
+  const help = async (env: object) => (await run(["tools/truthlab.mjs"], "", env)).text;
+
+  assert.match(await help({ XDG_CONFIG_HOME }), /data is in \/srv\/our data\./);
+  assert.match(await help({ XDG_CONFIG_HOME, DATA_DIR: "/other" }), /data is in \/other\./);
+  await Deno.remove(XDG_CONFIG_HOME, { recursive: true });
 });
 
 Deno.test("a system without Deno gets a message that says what to do", async () => {

@@ -43,7 +43,8 @@ export async function runModule(
       ...hasBuild ? [] : NO_BUILD_FLAGS,
       module,
     ], {
-      env: { ...env, TMPDIR: tempDir },
+      // The settings of the developer's own site must not reach a test.
+      env: { ...env, TMPDIR: tempDir, XDG_CONFIG_HOME: tempDir },
       signal: hang.signal,
       onResult() {
         clearTimeout(timer);
