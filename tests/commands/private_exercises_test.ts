@@ -12,6 +12,8 @@ import { scaffoldExercise } from "@/tools/new/scaffold_exercise.ts";
 const SECRET = "secret-lab";
 /** The chapter embeds this exercise, and "Find it" uses its solution. */
 const REPLACED = "gcounter";
+/** The home page and the task of the day show runs of this exercise. */
+const SHOWCASED = "raft-election";
 const PUBLISHED = "open-lab";
 const SERVICE = "visitors";
 /** A search for the first word finds the second, which no response may contain. */
@@ -43,6 +45,16 @@ async function copyExercise(
     const text = (await Deno.readTextFile(path)).replaceAll(from, to);
     await Deno.mkdir(dirname(copy), { recursive: true });
     await Deno.writeTextFile(copy, edit(text, path));
+  }
+}
+
+/** Writes a published service, whose task has a line that begins with a comment. */
+async function writeService(): Promise<void> {
+  for (const [path, text] of Object.entries(await scaffoldExercise(SERVICE))) {
+    const wrapped = path.endsWith("README.md") ? "A rule.\n<!-- note --> Its end.\n\n" : "";
+    const published = text.replace("needs:", "isPublic: true, $&");
+    await Deno.mkdir(dirname(`${home}/own/${path}`), { recursive: true });
+    await Deno.writeTextFile(`${home}/own/${path}`, wrapped + published);
   }
 }
 
@@ -236,24 +248,30 @@ const BUILD_MS_MAX = 900_000;
 Deno.test("own exercises are private until they open, and a backup has them", async (t) => {
   await copyExercise("judge-payments", SECRET, addMarker);
   await copyExercise(REPLACED, REPLACED, addMarker);
+  await copyExercise(SHOWCASED, SHOWCASED, (text) => text);
   await copyExercise(
     "judge-payments",
     PUBLISHED,
     (text) => text.replace("needs:", "isPublic: true, $&"),
   );
-  for (const [path, text] of Object.entries(await scaffoldExercise(SERVICE))) {
-    await Deno.mkdir(dirname(`${home}/own/${path}`), { recursive: true });
-    await Deno.writeTextFile(`${home}/own/${path}`, text.replace("needs:", "isPublic: true, $&"));
-  }
+  await writeService();
   {
     await using site = truthlab("start", { EXERCISES_DIR: `${home}/own` });
     [, url] = await site.find(/Truthlab is ready: (\S+)\//, BUILD_MS_MAX);
-    await site.find(new RegExp(`Private until a class opens them: ${REPLACED}, ${SECRET}\n`));
+    await site.find(
+      new RegExp(`Private until a class opens them: ${SHOWCASED}, ${REPLACED}, ${SECRET}\n`),
+    );
     const [token] = await site.find(/teach-[\w-]+/);
     const staff = (await post("/teach/open", { token })).cookie;
     const member = await enroll("ada", toTimeFields(SECRET, { opens: "2020-01-10T12:00" }), staff);
 
     await t.step("on every route and in every file", () => checkRoutes(staff, member));
+    await t.step("nobody sees their runs on the home page or in the task of the day", async () => {
+      assert.doesNotMatch((await send("GET /", "")).text, /saves its term, but not its vote/);
+      const tasks = await Deno.readTextFile(`${locateBuild()}/mistakes/raft.json`);
+      assert.match(tasks, /"raft-replication\//);
+      assert.doesNotMatch(tasks, /"raft-election\//);
+    });
     await t.step("a later opening time also hides submissions", () => checkPostponement(staff));
     await t.step(
       "the learner's command works with a token",
@@ -261,6 +279,7 @@ Deno.test("own exercises are private until they open, and a backup has them", as
     );
     await t.step("a service runs and is graded without examples.ts or a grader", async () => {
       assert.equal((await send(`GET /run/${SERVICE}.js`, "")).status, 200);
+      assert.match((await send(`GET /exercises/${SERVICE}`, "")).text, /A rule\. Its end\./);
       await checkLearnCommand(member, SERVICE, `${home}/own/solutions/${SERVICE}/solution.ts`);
     });
     await t.step("a published exercise is for everybody, in its own languages", async () => {

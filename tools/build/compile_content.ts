@@ -5,6 +5,7 @@ import { listFiles, sha256 } from "@/files/hash_files.ts";
 import type { BuiltFile } from "@/server/assets/build_manifest.ts";
 import { DEFAULT_LANGUAGE, getLanguage } from "@/languages/languages.ts";
 import type { Exercise } from "@/engine/exercise_files.ts";
+import { removeComments } from "@/explanations/rules/remove_comments.ts";
 import { parseTaskRules } from "@/explanations/rules/task_rules.ts";
 import { removeRecipes } from "@/lib/stages/recipes.ts";
 import { INDEX_OPTIONS, type Passage } from "@/lib/search.ts";
@@ -160,8 +161,10 @@ export async function compileExercises(
       const isDefault = language === DEFAULT_LANGUAGE;
       // A page contains the task in all languages, so their headings need different ids.
       const prefix = isDefault ? "" : `${language.name}-`;
-      const compileOnce = (source: string) =>
-        textCache.compileOnce([source, prefix], () => compileText(source, prefix));
+      const compileOnce = (markdown: string) => {
+        const source = removeComments(markdown);
+        return textCache.compileOnce([source, prefix], () => compileText(source, prefix));
+      };
       const compileFile = async (name: string, source: string) => {
         const { code } = await compileOnce(source);
         await write(`exercises/${slug}/${language.subfolder}${name}.js`, code);

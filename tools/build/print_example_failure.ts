@@ -6,6 +6,7 @@ import { runSuite } from "@/engine/run_suite.ts";
 import { ROOT } from "@/files/root.ts";
 import { createGuest } from "@/sandbox/inner/create_guest.ts";
 import { HIDDEN_SUITE_SEED } from "@/server/submissions/grader/grader.ts";
+import { listPrivateSlugs } from "./list_private_slugs.ts";
 import { readSolutionAndMutants } from "./mistakes/read_solution_and_mutants.ts";
 import { loadHiddenSuite } from "@/server/exercises/load_suites.ts";
 
@@ -16,10 +17,11 @@ const EXAMPLE_PROGRAM = {
   caption: "The grader's result for a Raft node that saves its term, but not its vote",
 };
 
-/** Returns null if a host has removed the exercise, or replaced it with one without this mistake. */
+/** Returns null if a host has removed the exercise, or theirs is private or lacks this mistake. */
 async function findFailure(): Promise<ExampleFailure | null> {
   const { slug, mutant, check, caption } = EXAMPLE_PROGRAM;
   if (!existsSync(`${ROOT}/solutions/${slug}`)) return null;
+  if ((await listPrivateSlugs(ROOT)).includes(slug)) return null;
   const program = (await readSolutionAndMutants(ROOT, slug)).mutate(mutant);
   if (program === undefined) return null;
   const suite = await loadHiddenSuite(slug);

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
+import { removeComments } from "@/explanations/rules/remove_comments.ts";
 import { sha256 } from "@/files/hash_files.ts";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { UsageError } from "../terminal/usage_error.ts";
@@ -81,7 +82,7 @@ export async function writeExerciseFolder(
     const record = await readRecord(folder);
     if (record === undefined) await assertNoOtherProject(folder, Object.keys(files));
     const programFile = PROGRAM_FILES.find((name) => name in files)!;
-    const { [programFile]: starter, ...others } = moveRecipesOut(removeComments(files));
+    const { [programFile]: starter, ...others } = moveRecipesOut(removeMarkdownComments(files));
     const hashes = { ...record?.hashes };
     const outdated: string[] = [];
     for (const [name, text] of Object.entries(others)) {
@@ -132,11 +133,8 @@ export async function isUntouchedCopy(path: string, source: string): Promise<boo
   return (await readRecord(dirname(path)))?.hashes?.[basename(path)] === await sha256(source);
 }
 
-/** Removes the comments that tie a task to its checks, since an editor shows them. Keeps code. */
-function removeComments(files: ExerciseFiles): ExerciseFiles {
-  const pattern = /(```.*?```|`[^`]*`)|\s*<!--.*?-->/gs;
-  const strip = (name: string, text: string) =>
-    name.endsWith(".md") ? text.replace(pattern, "$1") : text;
+function removeMarkdownComments(files: ExerciseFiles): ExerciseFiles {
+  const strip = (name: string, text: string) => name.endsWith(".md") ? removeComments(text) : text;
   return Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strip(name, text)]));
 }
 
