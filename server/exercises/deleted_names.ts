@@ -4,7 +4,7 @@ import { StartError } from "../start_error.ts";
 
 /** Ends an error that a deleted name can cause in an exercise. */
 export const UPGRADE_ADVICE = "If this exercise worked with an earlier Truthlab, follow " +
-  '"Upgrade your exercises" in CHANGELOG.md. `truthlab --help` shows where that file is.';
+  '"Upgrade steps" in CHANGELOG.md. `truthlab --help` shows where that file is.';
 
 /** Deleted fields of suites, checks and plans. Ignoring one would change verdicts or points. */
 const DELETED_FIELDS = ["excludedFaults", "passedByStarter", "penalties", "survey", "weight"];

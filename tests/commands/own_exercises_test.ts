@@ -102,7 +102,7 @@ const STEPS = {
     for (const line of oldLines) {
       await append(GRADER, `${line}\n`);
       const { errors } = await truthlab(`check --quick ${SLUG}`, 1);
-      assert.match(errors, /grader\.ts[^]*"Upgrade your exercises" in CHANGELOG\.md/, line);
+      assert.match(errors, /grader\.ts[^]*"Upgrade steps" in CHANGELOG\.md/, line);
       copyFiles([GRADER], own);
     }
   },
