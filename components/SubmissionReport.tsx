@@ -253,7 +253,7 @@ function ReproductionData(
     <section class="mt-14">
       <h2 class="text-2xl font-semibold tracking-tight">Reproduce the verdict</h2>
       <p class="mt-3 max-w-[60ch] font-serif text-[1.0625rem] leading-relaxed text-muted">
-        With the repository,{" "}
+        With the version of the repository that graded it,{" "}
         <code class="text-[0.85em] text-ink">
           {`deno task grade ${slug} ${file}${verdict.isFromDeepCheck ? " --deep" : ""}`}
         </code>{" "}

@@ -27,7 +27,8 @@ export default define.page<typeof handler>(({ data: { links, revoked } }) => (
     <p class="mt-4 max-w-[56ch] font-serif text-lg leading-relaxed text-muted">
       Anyone with the link to a run can see the run, and your program only if you included it.
       Anyone with the link to a program can read it, and try to break it in the Raft lab. You can
-      stop sharing at any time.
+      stop sharing the links listed here. A link with a # in it contains the whole run, so it is not
+      listed and keeps working.
     </p>
     {links.length === 0
       ? (

@@ -78,13 +78,13 @@ export default define.page<typeof handler>((
     <h1 class="mt-6 text-4xl font-semibold tracking-[-0.03em]">Tokens</h1>
     <p class="mt-4 max-w-[56ch] font-serif text-lg leading-relaxed text-muted">
       A token lets programs on your own machine submit in your name. It works for exercises and
-      submissions only. Keep it secret: anyone who has it can submit as you.
+      submissions only. Keep it secret: anyone who has it can submit as you and read your programs.
     </p>
     {state.isStranger && <p class="mt-4 max-w-[56ch]">{describeWaysIn(state)}</p>}
     {!state.isStranger && state.learner?.hasAccount !== true && (
       <p class="mt-4 max-w-[56ch] text-[0.9375rem] text-muted">
-        You are not signed in. A token that you create now stops working when you sign in or create
-        an account.
+        You are not signed in. A token that you create now stops working when you create an account,
+        or add this browser's work to one.
       </p>
     )}
     {newToken !== undefined && <NewToken {...newToken} origin={origin} />}

@@ -78,8 +78,7 @@ function OwnDataSection(
           {" "}
           {hasAccount
             ? "It includes your progress and answers, but not saved tests or the checklist."
-            : "It does not include what only your browser stores, such as sections read."}{" "}
-          Ask your instructor for a roster's private details, such as your student number.
+            : "It does not include what only your browser stores, such as sections read."}
         </p>
         {isMember && (
           <p class="mt-2 max-w-[75ch] text-[0.9375rem] text-muted">

@@ -84,7 +84,8 @@ export function CellGroupForm(
 /** Returns what staff should know before they send the scores of a group. */
 function describeLimit(course: CohortCourse, { cause, cells }: CellGroup): string {
   if (cause === "failed") return "Truthlab tries again by itself, at least once an hour.";
-  if (cause === "hidden entries" || cause === "archived") return "";
+  // The first three explain this risk themselves.
+  if (["hidden entries", "unread excuse", "edited", "archived"].includes(cause)) return "";
   if (cells.some((cell) => mayHideEntries(course, cell))) {
     return "A score can overwrite an entry that Truthlab cannot see, such as “Excused”.";
   }

@@ -119,7 +119,7 @@ export function ExtensionFields({ draft, exercises }: {
 export function ReasonField(props: { value: string; error?: string }) {
   return (
     <TextField
-      label="Reason, shown to the learner if they have joined already"
+      label="Reason, shown to the learner"
       name="reason"
       required
       maxLength={REASON_LENGTH_MAX}

@@ -264,8 +264,8 @@ function ArchiveSection({ cohortPath }: { cohortPath: string }) {
       <h2 class="text-2xl font-semibold tracking-tight">The whole class</h2>
       <p class="mt-2 text-[0.9375rem] text-muted">
         Settings, members, submissions, verdicts, comments, manual grades and checkoffs in one file.
-        Another Truthlab site can import it as a new class. It contains the addresses on the roster
-        and those given when joining, but no passwords and no join code.
+        Another Truthlab site can import it as a new class. It contains addresses, student numbers,
+        and the reasons for grades, extensions and excuses, but no passwords and no join code.
       </p>
       <div class="mt-5">
         <ButtonLink href={`${cohortPath}/exports/archive`} kind="secondary">

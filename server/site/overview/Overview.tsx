@@ -59,11 +59,6 @@ export function Overview({ cohort, overview, isInstructor }: {
             mistakes={mistakes}
             exercises={exercises}
           />
-          {mistakes.length > 0 && (
-            <p class="text-sm text-muted">
-              Programs that fail alike often have the same mistake, but not always.
-            </p>
-          )}
         </Part>
       </div>
       <div class="min-w-0 space-y-6">

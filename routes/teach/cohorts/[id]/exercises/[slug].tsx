@@ -201,8 +201,7 @@ function Mistakes({ mistakes, ...listProps }: MistakeListProps) {
         <div id="symptoms">
           <Section title="Cause not identified">
             <p class={NOTE_STYLE}>
-              These programs are sorted by their first failure. Those in one row may have no mistake
-              in common, and a broken promise does not tell you which function is wrong.
+              These programs are grouped only by their first failure.
             </p>
             <MistakeList mistakes={symptoms} {...listProps} />
           </Section>
