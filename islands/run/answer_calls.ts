@@ -3,6 +3,7 @@ import type { Data } from "@/engine/types.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import { formatData } from "@/engine/world/format_data.ts";
 import { type Guest, LimitExceededError } from "@/engine/world/guest.ts";
+import { PythonNotation } from "@/languages/python/notation.ts";
 import type {
   Call,
   CallOutcome,
@@ -54,7 +55,9 @@ export function createCallAnswerer(runtime: Runtime): (request: CallsRequest) =>
         ? lastGuest
         : listen(() => load({ source, exports }));
       lastGuest = guest;
-      return { outcomes: calls.map((call) => answerCall({ ...runtime, guest, listen }, call)) };
+      const classes = guest.notation instanceof PythonNotation ? guest.notation.classes : undefined;
+      const program = { ...runtime, classes, guest, listen };
+      return { outcomes: calls.map((call) => answerCall(program, call)) };
     } catch (error) {
       return { problem: toErrorOutcome(error).reason };
     }

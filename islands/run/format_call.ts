@@ -1,14 +1,16 @@
 import type { Data } from "@/engine/types.ts";
 import { formatData } from "@/engine/world/format_data.ts";
-import { PythonNotation } from "@/languages/python/notation.ts";
-import { readApiClasses } from "@/languages/python/read_api_classes.ts";
+import { type PythonClasses, PythonNotation } from "@/languages/python/notation.ts";
 import type { Call } from "./call_protocol.ts";
 import type { Runtime } from "./runtime.ts";
 
 const SHOWN_LENGTH_MAX = 120;
 
 /** A program's language and API, which decide how messages about it spell names and values. */
-export type Notation = Pick<Runtime, "language" | "api">;
+export interface Notation extends Pick<Runtime, "language" | "api"> {
+  /** For Python. Default: none, so every object is shown as a dict. */
+  readonly classes?: PythonClasses;
+}
 
 /** Formats a call for a message: `merge({Ana: 1}, {})`. */
 export function formatCall({ name, args }: Call, notation: Notation): string {
@@ -17,9 +19,9 @@ export function formatCall({ name, args }: Call, notation: Notation): string {
 }
 
 /** Formats a value for a message, and cuts off a long one. */
-export function formatShortData(value: Data, { language, api }: Notation): string {
+export function formatShortData(value: Data, { language, classes }: Notation): string {
   const text = language.name === "python"
-    ? new PythonNotation(readApiClasses(api)).format(value)
+    ? new PythonNotation(classes ?? { findClass: () => undefined }).format(value)
     : formatData(value);
   return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
 }

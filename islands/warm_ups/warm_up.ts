@@ -1,5 +1,6 @@
 import type { Data } from "@/engine/types.ts";
 import { getLanguage, type LanguageName } from "@/languages/languages.ts";
+import type { PythonClasses } from "@/languages/python/notation.ts";
 import type { WarmUpName } from "@/lib/warm_ups.ts";
 import type { ProgramSource } from "../run/call_protocol.ts";
 
@@ -46,10 +47,12 @@ export interface WarmUpCode {
   readonly solution: string;
   /** For a language whose runtime reads an API file: one that declares the function. */
   readonly api?: string;
+  /** The classes of `api`, for the page's messages. Python runs only in a worker. */
+  readonly classes?: PythonClasses;
 }
 
 /** A learner's program, with everything that a runtime needs to load it. */
-export interface LearnerCode extends ProgramSource {
+export interface LearnerCode extends ProgramSource, Pick<WarmUpCode, "classes"> {
   readonly language: ReturnType<typeof getLanguage>;
   readonly api: string;
 }
@@ -68,9 +71,9 @@ export function createFunctionCode(
   language: LanguageName,
   source = warmUp.code[language].starter,
 ): LearnerCode {
-  const { api = "" } = warmUp.code[language];
+  const { api = "", classes } = warmUp.code[language];
   const exports = { [warmUp.function.name]: "function" } as const;
-  return { source, exports, language: getLanguage(language), api };
+  return { source, exports, language: getLanguage(language), api, classes };
 }
 
 /** Describes a function that returns true or false. */

@@ -1,4 +1,5 @@
 import type { NodeId } from "@/engine/types.ts";
+import type { PythonClass } from "@/languages/python/notation.ts";
 import { describePredicate, type WarmUp } from "../../warm_ups/warm_up.ts";
 
 type VoteArgs = [
@@ -8,6 +9,12 @@ type VoteArgs = [
 ];
 
 export const MAY_VOTE = describePredicate<VoteArgs>("mayVote");
+
+const VOTER_CLASS: PythonClass = {
+  name: "Voter",
+  constants: [],
+  names: new Map([["term", "term"], ["votedFor", "voted_for"]]),
+};
 
 const writeFunction = (body: string) => `export function mayVote(
   me: { term: number; votedFor: string | null },
@@ -55,6 +62,7 @@ class Voter:
 class Program(Protocol):
     def may_vote(self, me: Voter, candidate: str, term: int) -> bool: ...
 `,
+      classes: { findClass: (object) => "votedFor" in object ? VOTER_CLASS : undefined },
     },
   },
   runStarter: (me, _candidate, term) => term >= me.term,
