@@ -82,7 +82,10 @@ export type CApi =
 export const OFFSET = {
   referenceCountOfObject: 0,
   typeOfObject: 4,
+  numberMethodsOfType: 48,
+  hashOfType: 60,
   flagsOfType: 84,
+  boolOfNumberMethods: 36,
   tagOfInt: 8,
   digitsOfInt: 12,
   lengthOfTuple: 8,

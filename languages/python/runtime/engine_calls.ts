@@ -18,12 +18,15 @@ const CHECKED_CALLS: ReadonlySet<string> = new Set(["apply", "note", "reply"]);
 const RANDOM_PLACE = -2;
 const CLOCK_PLACE = -3;
 
+/** Gets the engine's answer to a request of the program. A `Twin` records and repeats answers. */
+export type Ask = (request: Data, answer: () => Data) => Data;
+
 /** The object on whose behalf Python runs. */
 export interface Caller {
   /** The context and the functions that its constructor got. */
   readonly engineValues: readonly object[];
   /** `random` serves the modules `random` and `uuid` if it has no context. */
-  readonly globals: { readonly random: () => number };
+  readonly globals: { readonly random: () => number; readonly ask: Ask };
 }
 
 /** Returns whether a constructor's argument is a function or a context, and so no data. */
@@ -73,10 +76,11 @@ export class EngineCalls {
     const place = python.readSmallInt(pointers[0]) ?? -1;
     if (place === RANDOM_PLACE) {
       const random = this.#findMethod(engineValues[0], "random") ?? globals.random;
-      return this.#writer.write(this.random.draw(random));
+      return this.#writer.write(globals.ask(place, () => this.random.draw(random)));
     }
     if (place === CLOCK_PLACE) {
-      return this.#writer.write(this.#findMethod(engineValues[0], "now")?.() ?? null);
+      const now = this.#findMethod(engineValues[0], "now");
+      return this.#writer.write(globals.ask(place, () => now?.() ?? null));
     }
     const target = engineValues[place];
     const signature = this.#loaded.context[python.readSmallInt(pointers[1]) ?? -1];
@@ -94,7 +98,7 @@ export class EngineCalls {
     }
     let result: Data;
     try {
-      result = f(...values);
+      result = globals.ask([place, signature?.key, values] as Data, () => f(...values));
     } catch (error) {
       // A context may call back into the program.
       if (error instanceof LimitExceededError || isStackOverflow(error)) throw error;

@@ -21,6 +21,8 @@ export interface Signature {
   readonly result: Use;
   /** True if the program has written it with `async def`. */
   readonly isAsync?: boolean;
+  /** The line at which the program defines it. */
+  readonly line?: number;
 }
 
 /**
@@ -42,8 +44,8 @@ export interface LoadedProgram {
   readonly attributes: readonly string[];
   /** By name of an export: the function, or the methods of the class. */
   readonly exports: Readonly<Record<string, readonly Signature[]>>;
-  /** By name of a class: the number of arguments that its constructor requires, at least 1. */
-  readonly argumentCounts: Readonly<Record<string, number>>;
+  /** By name of a class: the number of arguments that it requires, at least 1, and its line. */
+  readonly constructors: Readonly<Record<string, { argumentCount: number; line: number | null }>>;
   /** True if it has variables outside of its objects. */
   readonly hasState: boolean;
   readonly literals: readonly number[];

@@ -7,7 +7,7 @@ import type { DataWriter } from "./data_writer.ts";
 import { NotDataError } from "./errors.ts";
 import type { FuelMeter } from "./fuel_meter.ts";
 import type { Interpreter } from "./interpreter.ts";
-import type { Handle } from "./object_store.ts";
+import type { Handle, Instance } from "./object_store.ts";
 
 /** Number of arguments and results of an object that stay connected after a handler has ended. */
 const LASTING_MIRRORS_MAX = 4;
@@ -35,6 +35,7 @@ export class Mirror {
     readonly pointer: Pointer,
     readonly copy: object,
     readonly partCount: number,
+    readonly instance: Instance,
     callCount: number,
   ) {
     this.#latest = copy as Data;
@@ -85,14 +86,22 @@ export class Mirrors {
     owners.clear();
   }
 
+  countCall(): void {
+    this.callCount++;
+  }
+
   /** Returns a new reference to an argument for a method of `handle`. */
   write(handle: Handle, value: Data): Pointer {
     const writer = this.#writer;
     if (typeof value !== "object" || value === null) return writer.write(value);
     const frozen = this.#frozen.get(value);
-    if (frozen !== undefined) return this.python.hold(frozen);
+    if (frozen !== undefined) {
+      handle.instance.isDisturbed = true;
+      return this.python.hold(frozen);
+    }
     const known = mirrors.get(value);
     if (known instanceof Mirror && known.ownerKey === this.#key && !known.isReleased) {
+      handle.instance.isDisturbed = known.instance.isDisturbed = true;
       return this.python.hold(known.pointer);
     }
     const { mutableCount, partCount } = writer;
@@ -165,7 +174,7 @@ export class Mirrors {
 
   #add(handle: Handle, pointer: Pointer, copy: object, partCount: number): void {
     const held = this.python.hold(pointer);
-    const mirror = new Mirror(this.#key, held, copy, partCount, this.callCount);
+    const mirror = new Mirror(this.#key, held, copy, partCount, handle.instance, this.callCount);
     if (!owners.has(this.#key)) owners.set(this.#key, this);
     mirrors.set(copy, mirror);
     handle.mirrors.push(mirror);

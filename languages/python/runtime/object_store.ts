@@ -18,6 +18,11 @@ const BATCH_SIZE = 25;
 export interface Instance {
   /** True once the engine has said that it will use none of its objects again. */
   isDiscarded: boolean;
+  /**
+   * True once one of its objects was pickled, or passed on without a copy. That changes what `is`
+   * says and the order of sets, so a `Twin` could differ although nothing is wrong.
+   */
+  isDisturbed?: boolean;
 }
 
 /** An object of Python that the engine refers to. */
@@ -141,6 +146,7 @@ export class ObjectStore {
       if (!this.#pickleAll(batch)) batch.forEach((handle) => this.#pickleAll([handle]));
     }
     for (const handle of handles) {
+      handle.instance.isDisturbed = true;
       for (const mirror of handle.mirrors.splice(0)) mirror.release(this.#python);
       if ((handle.pickled === undefined || handle.isPinned) && !handle.instance.isDiscarded) {
         if (handle.globals !== undefined) handle.globals.isPinned = true;

@@ -5,6 +5,7 @@ import type { OpenRuntime, Program, ProgramListeners } from "../../language.ts";
 import { createOwnRandom } from "../../library_random.ts";
 import { LoadError } from "../../load_error.ts";
 import { PythonNotation } from "../notation.ts";
+import { CheckedProgram } from "./checked_program.ts";
 import { findException } from "./errors.ts";
 import { FUEL_PER_STEP } from "./fuel_meter.ts";
 import { type Image, unpackImage } from "./image/image_format.ts";
@@ -13,7 +14,7 @@ import { isAboutRefusal, listRefusedUses, listSlips, selectWarnings } from "./li
 import { describeException, type Signature } from "./load_program.ts";
 import type { Instance } from "./object_store.ts";
 import { restoreAliases } from "./restore_aliases.ts";
-import { type Globals, type Receiver, RunningProgram } from "./running_program.ts";
+import { type Globals, type Receiver, RunningProgram, type Start } from "./running_program.ts";
 
 /** Maximum number of calls of `print` that are kept from the top level of a file. */
 const TOP_LEVEL_LOGS_MAX = 1_000;
@@ -72,7 +73,7 @@ class RestartingProgram {
     readonly topLevelLogs: readonly unknown[],
     readonly listeners: ProgramListeners,
   ) {
-    this.running = new RunningProgram(image, program, 0, listeners);
+    this.running = startProgram(image, program, listeners);
     for (const [name, kind] of Object.entries(program.exports)) {
       if (kind === "class") this.classes.set(name, defineClass(this.running.loaded.exports[name]));
     }
@@ -89,8 +90,14 @@ class RestartingProgram {
     if (exceeded === undefined) return this.running;
     if (used > total) throw exceeded;
     const { probe } = this.listeners;
-    return this.running = new RunningProgram(this.image, this.program, used, { probe });
+    return this.running = startProgram(this.image, this.program, { probe, usedFuel: used });
   }
+}
+
+/** The debugger only shows a run, so it needs no twins. */
+function startProgram(image: Image, program: Program, start: Start): RunningProgram {
+  const Class = start.probe === undefined ? CheckedProgram : RunningProgram;
+  return new Class(image, program, start);
 }
 
 function createGuest(program: RestartingProgram, listeners: ProgramListeners): Guest {
@@ -194,7 +201,7 @@ function createExports(program: RestartingProgram, random: () => number): Export
     };
     // As for a class in JavaScript. `createRaftNode` reads it.
     Object.defineProperty(exports[name], "length", {
-      value: program.running.loaded.argumentCounts[name],
+      value: program.running.loaded.constructors[name].argumentCount,
     });
   }
   return exports;

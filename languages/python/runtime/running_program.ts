@@ -5,7 +5,7 @@ import type { Outline } from "../../probe.ts";
 import type { Pointer } from "./c_api.ts";
 import { DataReader } from "./data_reader.ts";
 import { DataWriter } from "./data_writer.ts";
-import { EngineCalls, isEngineValue } from "./engine_calls.ts";
+import { type Ask, EngineCalls, isEngineValue } from "./engine_calls.ts";
 import { FUEL_PER_CALL } from "./errors.ts";
 import { FieldsReader } from "./fields_reader.ts";
 import { FuelMeter } from "./fuel_meter.ts";
@@ -31,12 +31,16 @@ import { StateReader } from "./state_reader.ts";
 const SWEEP_FUEL = 50 * FUEL_PER_CALL;
 /** Fuel for a call that also reports to a probe. */
 const PROBED_CALL_FUEL = 10 * FUEL_PER_CALL;
+/** Fuel for a twin's call. It may take a little more than the node's, since the heaps differ. */
+const TWIN_CALL_FUEL = 2 * FUEL_PER_CALL;
 
 /** Maximum size of the pickled variables that a search reads. It keeps them for each state. */
 const READ_VARIABLES_BYTES_MAX = 4_000;
 
 /** The variables outside of objects, which belong to one call of `instantiate`. */
 export class Globals extends Handle {
+  ask: Ask = (_request, answer) => answer();
+
   constructor(instance: Instance, readonly random: () => number) {
     super(instance);
   }
@@ -49,6 +53,13 @@ export interface Receiver {
   readonly handle: Handle;
   /** The context and the functions that its constructor got. */
   readonly engineValues: readonly object[];
+}
+
+export interface Start extends ProgramListeners {
+  /** Fuel that the submission has used so far. Default: 0. */
+  readonly usedFuel?: number;
+  /** True for the second interpreter of a `CheckedProgram`. No check sees its values. */
+  readonly isForTwins?: boolean;
 }
 
 /** A program in an interpreter of its own, until it exceeds a limit. */
@@ -66,7 +77,7 @@ export class RunningProgram {
   readonly #reader: DataReader;
   readonly #fieldsReader: FieldsReader;
   #labeledFieldsReader: LabeledFieldsReader | undefined;
-  readonly #mirrors: Mirrors;
+  readonly #mirrors: Mirrors | undefined;
   readonly #stateReader: StateReader;
   readonly #engineCalls: EngineCalls;
   /** The variables outside of objects, as the top level of the file has left them. */
@@ -77,16 +88,17 @@ export class RunningProgram {
   #listeners: ProgramListeners;
 
   /**
-   * @param listeners `onLog` receives what the top level of the file prints.
+   * @param start `onLog` receives what the top level of the file prints.
    * @throws GuestError, LimitExceededError
    */
-  constructor(image: Image, program: Program, usedFuel: number, listeners: ProgramListeners) {
-    this.#listeners = { onLog: listeners.onLog };
+  constructor(image: Image, program: Program, start: Start) {
+    this.#listeners = { onLog: start.onLog };
     const python = this.#python = new Interpreter(image);
-    const meter = this.meter = new FuelMeter(python, usedFuel, program.fuelTotal);
+    const meter = this.meter = new FuelMeter(python, start.usedFuel ?? 0, program.fuelTotal);
     this.#connect();
     compileProgram(python, meter, program);
-    if (listeners.probe !== undefined) {
+    if (start.isForTwins) meter.perCall = TWIN_CALL_FUEL;
+    if (start.probe !== undefined) {
       meter.perCall = PROBED_CALL_FUEL;
       const createReader = this.#createReader.bind(this);
       this.#hooks = meter.guard(() => new ProbeHooks(python, program.source, createReader));
@@ -97,7 +109,7 @@ export class RunningProgram {
     const writer = this.#writer = new DataWriter(python, shapes);
     const reader = this.#reader = meter.guard(() => new DataReader(python, shapes));
     this.#fieldsReader = meter.guard(() => new FieldsReader(python, shapes));
-    this.#mirrors = new Mirrors(python, meter, reader, writer);
+    if (!start.isForTwins) this.#mirrors = new Mirrors(python, meter, reader, writer);
     this.#stateReader = meter.guard(() => new StateReader(python, shapes));
     this.#engineCalls = new EngineCalls(
       python,
@@ -156,7 +168,7 @@ export class RunningProgram {
     const { meter } = this;
     meter.stop();
     if (meter.exceeded !== undefined) throw meter.exceeded;
-    this.#mirrors.releaseOld();
+    this.#mirrors?.releaseOld();
   }
 
   /** Creates an instance of an exported class. */
@@ -171,7 +183,7 @@ export class RunningProgram {
           ? this.#engineCalls.write(value, engineValues.indexOf(value))
           : this.#writer.write(value as Data)
       );
-      this.#mirrors.callCount++;
+      this.#mirrors?.countCall();
       this.#store.add(receiver.handle, python.call(this.#module, python.name(name), pointers));
       return receiver;
     });
@@ -193,6 +205,7 @@ export class RunningProgram {
     const { name, result, isAsync } = signature;
     // A node's handlers get copies that no check looks at again.
     const isNode = engineValues.length > 0 && typeof engineValues[0] === "object";
+    const mirrors = isNode ? undefined : this.#mirrors;
     return this.#runAs(receiver, () => {
       const object = this.#store.load(handle);
       handle.pickled = undefined;
@@ -200,9 +213,9 @@ export class RunningProgram {
       const pointers: Pointer[] = [];
       for (let index = 0; index < values.length; index++) {
         const value = values[index] as Data;
-        pointers.push(isNode ? this.#writer.write(value) : this.#mirrors.write(handle, value));
+        pointers.push(mirrors?.write(handle, value) ?? this.#writer.write(value));
       }
-      this.#mirrors.callCount++;
+      this.#mirrors?.countCall();
       const self = handle === globals ? this.#module : object;
       const pointer = python.call(self, python.name(name), pointers);
       if (isAsync) python.run("refuse_unstarted", python.hold(pointer));
@@ -260,6 +273,11 @@ export class RunningProgram {
     });
   }
 
+  /** Makes the next call start as if another node had run before it. */
+  uninstallGlobals(): void {
+    this.#installedGlobals = undefined;
+  }
+
   /** Runs Python with a receiver's variables, and with access to its context only. */
   #runAs<Result>(receiver: Receiver, body: () => Result): Result {
     const outerCaller = this.#caller;
@@ -291,8 +309,9 @@ export class RunningProgram {
 
   #readResult(handle: Handle, pointer: Pointer, { kind, name }: Use): unknown {
     if (kind === "none" || pointer === this.#python.none) return undefined;
-    return kind === "plain"
-      ? this.#reader.read(pointer, kind, name)
+    if (kind === "plain") return this.#reader.read(pointer, kind, name);
+    return this.#mirrors === undefined
+      ? this.#reader.read(pointer, "exact", name)
       : this.#mirrors.read(handle, pointer, name);
   }
 

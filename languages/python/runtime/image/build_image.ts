@@ -3,6 +3,7 @@ import { listFolder } from "@/files/hash_files.ts";
 import { WORKING_MODULES } from "../../modules.ts";
 import { C_NAMES } from "../c_api.ts";
 import { Machine } from "../machine.ts";
+import { hideAddresses } from "./hide_addresses.ts";
 import { packImage } from "./image_format.ts";
 import { meterModule } from "./meter_module.ts";
 import { createStartupImports } from "./startup_imports.ts";
@@ -60,6 +61,7 @@ export function buildImage(root: string): Uint8Array<ArrayBuffer> {
   const { c } = machine;
   const start = c as unknown as Record<string, (argument?: number) => number>;
   start.__wasm_call_ctors();
+  hideAddresses(machine);
   start.Py_InitializeEx(0);
   if (start.PyRun_SimpleString(machine.newText(createStartScript(root))) !== 0) {
     throw new Error(`Python cannot start: ${output}`);

@@ -33,7 +33,6 @@ import simulator
 import slips
 import timer_names
 from shared_state import SharedState
-from simulator import hide_addresses
 
 # The same limit as for TypeScript.
 DEPTH_MAX = 1_200
@@ -169,6 +168,9 @@ def describe_program(exports: str) -> str:
         for method in interface.list_methods(protocol)
     }
     methods = interface.list_methods(context) if context else []
+    classes = {
+        key: vars(program).get(key) for key, kind in json.loads(exports).items() if kind == "class"
+    }
     numbers = (node.value for node in nodes if isinstance(node, ast.Constant))
     return json.dumps(
         {
@@ -180,10 +182,8 @@ def describe_program(exports: str) -> str:
                 key: interface.describe_export(program, key, kind, list(signatures.values()))
                 for key, kind in json.loads(exports).items()
             },
-            "argumentCounts": {
-                key: interface.count_required_arguments(vars(program)[key])
-                for key, kind in json.loads(exports).items()
-                if kind == "class"
+            "constructors": {
+                key: interface.describe_constructor(cls) for key, cls in classes.items()
             },
             "hasState": bool(state.variables or state.caches),
             "literals": [
@@ -198,7 +198,6 @@ def prepare_class(cls: Any) -> None:
     namesakes.classify(cls, nodes)
     shapes.add_own_class(cls)
     deep_copies.add_class(cls)
-    library.hide_address(cls)
     if issubclass(cls, enum.Enum):
         library.seal_members(cls)
     # A class that inherits from a protocol would look up its __init__ at its first use.
@@ -319,7 +318,7 @@ def explain(error: BaseException) -> str:
     except BaseException:  # noqa: BLE001 - the program's __str__ may raise anything
         message = "something that cannot be shown"
     name = type(error).__name__[:MESSAGE_LENGTH_MAX]
-    return json.dumps([name, hide_addresses(message), isinstance(error, ValueError), line, column])
+    return json.dumps([name, message, isinstance(error, ValueError), line, column])
 
 
 def finish_image(working_modules: list[str]) -> None:
@@ -337,7 +336,7 @@ def finish_image(working_modules: list[str]) -> None:
     sys.monitoring.use_tool_id(TOOL, "truthlab")
     sys.monitoring.set_events(TOOL, EVENTS.RAISE)
     # Compiles our own patterns once, and that of Template while its class can still change.
-    hide_addresses(shapes.to_key(string.Template("").substitute()))
+    shapes.to_key(string.Template("").substitute())
     gc.collect()
     LIBRARY_CLASSES.extend(each for each in gc.get_objects() if isinstance(each, type))
     # The collector's timing would depend on earlier runs. It runs only when the host sweeps.

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 import shapes
+from parts import is_program_function
 
 
 class ProgramError(Exception):
@@ -77,14 +78,19 @@ def describe_export(
         if not callable(vars(module).get(signature["name"])):
             name = signature["name"]
             raise ProgramError(f"Your file must have a function named {name}: write `def {name}`.")
-        return [mark_async(signature, vars(module)[signature["name"]])]
+        return [describe_definition(signature, vars(module)[signature["name"]])]
     cls = vars(module).get(key)
     if not isinstance(cls, type):
         raise ProgramError(f"Your file must have a class named {key}: write `class {key}:`.")
     for signature in signatures:
         check_method(cls, signature["name"], signature["key"])
     methods = ((each, getattr(cls, each["name"], None)) for each in signatures)
-    return [mark_async(each, method) for each, method in methods if callable(method)]
+    return [describe_definition(each, method) for each, method in methods if callable(method)]
+
+
+def describe_constructor(cls: Any) -> dict[str, object]:
+    line = getattr(cls, "__firstlineno__", None)
+    return {"argumentCount": count_required_arguments(cls), "line": line}
 
 
 def count_required_arguments(cls: type) -> int:
@@ -97,8 +103,10 @@ def count_required_arguments(cls: type) -> int:
     return 1
 
 
-def mark_async(signature: dict[str, Any], function: Any) -> dict[str, Any]:
-    return signature | {"isAsync": inspect.iscoroutinefunction(inspect.unwrap(function))}
+def describe_definition(signature: dict[str, Any], function: Any) -> dict[str, Any]:
+    function = inspect.unwrap(function)
+    place = {"line": function.__code__.co_firstlineno} if is_program_function(function) else {}
+    return signature | place | {"isAsync": inspect.iscoroutinefunction(function)}
 
 
 def check_method(cls: type, name: str, engine_name: str) -> None:

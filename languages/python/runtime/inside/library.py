@@ -146,9 +146,6 @@ def load_imports(nodes: list[ast.AST]) -> list[type]:
         load_module(name)
     # Leaves out the image's objects, which the collector has frozen.
     classes = [each for each in gc.get_objects() if isinstance(each, type)]
-    for cls in classes:
-        if cls.__module__.startswith("own_"):
-            hide_address(cls)
     return [cls for cls in classes if cls.__module__ != "api"]
 
 
@@ -188,14 +185,6 @@ def has_state(value: object) -> bool:
     module = type(value).__module__
     is_configurable = isinstance(value, types.SimpleNamespace | decimal.Context)
     return is_configurable or module in MODULES_WITH_STATE.split()
-
-
-def hide_address(cls: Any) -> None:
-    """Replaces the default hash and repr. They use an address, which depends on earlier runs."""
-    if cls.__hash__ is object.__hash__:
-        cls.__hash__ = lambda _self: 0
-    if cls.__repr__ is object.__repr__:
-        cls.__repr__ = lambda self: f"<{type(self).__name__}>"
 
 
 def seal_members(cls: Any) -> None:

@@ -121,12 +121,16 @@ class SharedState:
             if value.__module__ == "program":
                 self.classes.append(value)
                 self._visit_attributes(value)
+                self._visit_factories(value)
                 for base in value.__bases__:
                     self._visit_constant(base)
         elif isinstance(value, CACHE_TYPE):
             self.caches.append(value)
         elif isinstance(value, staticmethod | classmethod):
             self._visit_constant(value.__func__)
+        elif isinstance(value, property):
+            self._visit_constant(value.fget)
+            self._visit_constant(value.fset)
         elif saving.is_program_function(value):
             self._visit_function(value)
         elif isinstance(value, tuple | frozenset):
@@ -137,6 +141,14 @@ class SharedState:
             for part in vars(value).values():
                 if isinstance(part, types.FunctionType):
                     self._visit_constant(part)
+
+    def _visit_factories(self, cls: type) -> None:
+        """Finds a dataclass's default factories, which its `__init__` has in a closure."""
+        init = vars(cls).get("__init__")
+        if dataclasses.is_dataclass(cls) and isinstance(init, types.FunctionType):
+            for name, cell in zip(init.__code__.co_freevars, init.__closure__ or ()):
+                if name.startswith("__dataclass_dflt_"):
+                    self._visit(cell, "cell_contents", cell.cell_contents)
 
     def _visit_function(self, function: types.FunctionType) -> None:
         self.functions.append(function)
@@ -199,7 +211,7 @@ def can_change(value: Any) -> bool:
         return False
     if library.has_state(value):
         return True
-    if isinstance(value, types.MethodType | types.BuiltinMethodType):
+    if isinstance(value, types.MethodType | types.BuiltinMethodType | types.MethodWrapperType):
         return can_change(value.__self__)
     if isinstance(value, functools.partial):
         return can_change((value.func, *value.args, *value.keywords.values()))

@@ -1,6 +1,5 @@
 """Gives the library a node's output, random numbers, clock and variables."""
 
-import re
 import sys
 import types
 from collections.abc import Callable
@@ -26,14 +25,10 @@ noticed: set[tuple[int, str]] = set()
 after_loading: list[Callable[[], None]] = []
 
 
-def hide_addresses(text: str) -> str:
-    return re.sub(r" at 0x[0-9a-f]+", "", text)
-
-
 def write(text: str) -> None:
     """Shows a line of output, if anybody listens."""
     if is_printing:
-        on_print(hide_addresses(text[:PRINTED_LENGTH_MAX]))
+        on_print(text[:PRINTED_LENGTH_MAX])
 
 
 class Stream:

@@ -17,7 +17,6 @@ from typing import Any
 
 import parts
 import shapes
-from simulator import hide_addresses
 
 DEPTH_MAX = 20
 INT_BITS_MAX = 6_000
@@ -139,7 +138,7 @@ def describe_whole(value: Any, room: int) -> str:
     if issubclass(cls, float):
         return float.__repr__(value)
     if cls in READABLE_CLASSES or cls.__module__ in READABLE_MODULES:
-        return hide_addresses(repr(value)).removeprefix("datetime.")
+        return repr(value).removeprefix("datetime.")
     if cls in (bytes, bytearray):
         return repr(value[:room])
     if issubclass(cls, type):
