@@ -2,14 +2,19 @@
  * Fills the database with a large class, for trying out the site. See `deno task generate --help`.
  */
 import { ROOT } from "@/files/root.ts";
-import { openUpgradedDatabase } from "@/server/backups/upgrade_database.ts";
+import { DatabaseError } from "@/server/db/database_error.ts";
+import { openDatabase } from "@/server/db/open_database.ts";
 import { openGrader } from "@/server/submissions/grader/grader.ts";
 import { prepareDataDir } from "@/server/site/serve.ts";
 import { readSettings } from "@/server/site/settings.ts";
 import { listExercises } from "@/server/exercises/exercises.ts";
 import { gradePrograms } from "./check/grade_programs.ts";
 import { chooseExamples } from "./generate/choose_examples.ts";
-import { generateClass, type GradedMutant } from "@/server/site/generator/generate_class.ts";
+import {
+  generateClass,
+  type GradedMutant,
+  hasRealData,
+} from "@/server/site/generator/generate_class.ts";
 import { planTerm } from "@/server/site/generator/plan_term.ts";
 import HELP from "./help/generate.txt" with { type: "text" };
 import { runCommand } from "./terminal/run_command.ts";
@@ -32,12 +37,20 @@ await runCommand({
     const seed = readCount("seed", values.seed);
     const settings = readSettings();
     await prepareDataDir(settings.dataDir);
-    const db = await openUpgradedDatabase(settings.dataDir, settings.databaseUrl);
+    await using db = await openDatabase(settings.dataDir, settings.databaseUrl);
+    if (await hasRealData(db)) {
+      const place = settings.databaseUrl === undefined
+        ? "DATA_DIR to a new folder"
+        : "DATABASE_URL to a new database";
+      throw new DatabaseError(
+        "Nothing was added: this database has real accounts or classes, and made-up learners " +
+          `cannot be removed. To try a large class, set ${place}.`,
+      );
+    }
     const examples = values["without-examples"] ? undefined : await gradeExamples();
     const options = { learners, submissions, seed, examples };
     const id = await generateClass(db, { root: ROOT, currentSlug: CURRENT_SLUG, ...options });
     console.log(`${learners} learners with ${submissions} submissions: /teach/cohorts/${id}`);
-    await db.destroy();
   },
 });
 

@@ -92,7 +92,8 @@ export async function tryInstalledProgram(t: Deno.TestContext, folder: string, {
     const grader = typeInTerminal(`exec ${format("grader")}`, shell);
     await grader.see(/Grading\. Sandbox/);
     await grader.quit();
-    await truthlab("generate --learners 2 --submissions 2 --without-examples");
+    const generate = format("generate --learners 2 --submissions 2 --without-examples");
+    await runInTerminal(`DATA_DIR=generated ${generate}`, shell);
     await truthlab("token");
     await truthlab("backup installed.tar");
     await truthlab("restore installed.tar --replace");

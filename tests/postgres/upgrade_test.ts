@@ -13,7 +13,7 @@ Deno.test("an older database is migrated only by the command that the refusal pr
     assert.ifError((await new Migrator({ db, provider }).migrateToLatest()).error);
     const env = { DATABASE_URL: url, DATA_DIR: await Deno.makeTempDir(), GRADERS: "0" };
 
-    for (const task of ["start", "grader", "generate"]) {
+    for (const task of ["start", "grader"]) {
       const { code, output } = await runTask(task, [], env);
 
       assert.equal(code, 1, output);

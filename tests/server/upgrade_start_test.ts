@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { detectOsSandbox } from "@/sandbox/os_sandbox.ts";
 import { DATABASE_FILE } from "@/server/data_files.ts";
 import { dumpDatabase, listNames, unpackRelease } from "@/tests/support/storage/released_data.ts";
-import { runTask } from "./run_task.ts";
 import { type CommandWrapper, startSite } from "./start_site.ts";
 
 const { hasNamespaces } = await detectOsSandbox();
@@ -19,15 +18,6 @@ Deno.test("sites that start together make one backup, and one prints the way bac
   for (const site of sites) await site.stop();
   assert.equal(countBackups(dataDir), 1);
   assert.equal(sites.filter((site) => site.printed().includes("To go back")).length, 1);
-});
-
-Deno.test("generate backs up an older database too", async () => {
-  const DATA_DIR = await unpackRelease("1.0.0");
-  const args = "--learners 2 --submissions 2 --without-examples".split(" ");
-
-  const { code, output } = await runTask("generate", args, { DATA_DIR });
-
-  assert.deepEqual([code, countBackups(DATA_DIR)], [0, 1], output);
 });
 
 /** Runs the site on a small disk, which has a copy of `original`. Then copies the disk to `result`. */

@@ -51,6 +51,7 @@ const NOT_JOINED_SHARE = 0.03;
 const DRAFT_AGE_MS_MAX = 2 * 24 * 3_600_000;
 /** Databases limit the number of parameters per statement. Each row needs about ten. */
 const ROWS_PER_INSERT = 500;
+const DRAWN_ID_PREFIX = "drawn-";
 
 /**
  * Creates a cohort in the middle of its term. Its people and submissions are drawn from a seed: the
@@ -73,7 +74,7 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
   // A class of another time gets its own learners, whose submissions fit its due times.
   const members = people.slice(0, learners).map((person, index): Member =>
     sampleFor === undefined
-      ? { ...person, id: `drawn-${seed}-${nowMs.toString(36)}-${index}` }
+      ? { ...person, id: `${DRAWN_ID_PREFIX}${seed}-${nowMs.toString(36)}-${index}` }
       : { ...person, id: MADE_UP_ID_PREFIX + newId(), ownName: person.name, language: "typescript" }
   );
   const openExercises = term.filter(({ opensMs }) => opensMs <= nowMs);
@@ -96,6 +97,17 @@ export async function generateClass(db: Database, options: ClassOptions): Promis
   const learnerIds = members.map(({ id }) => id);
   await addExtensions(db, random, { cohortId, actorId, slug: currentSlug, learnerIds });
   return cohortId;
+}
+
+/** Returns whether a database has any learner or cohort that `deno task generate` did not add. */
+export async function hasRealData(db: Database): Promise<boolean> {
+  const pattern = `${DRAWN_ID_PREFIX}%`;
+  const generated = db.selectFrom("memberships").where("learner_id", "like", pattern)
+    .select("cohort_id");
+  const row = await db.selectFrom("learners").where("id", "not like", pattern).select("id")
+    .unionAll(db.selectFrom("cohorts").where("id", "not in", generated).select("id"))
+    .limit(1).executeTakeFirst();
+  return row !== undefined;
 }
 
 async function createPlannedCohort(
