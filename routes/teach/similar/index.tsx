@@ -234,9 +234,10 @@ function MethodExplanation() {
         Between learners, the percentage refers to the shorter program. With ten or more programs in
         one language, code that more than half of them share does not count. In a large class, a
         sample of {SAMPLE_SIZE}{" "}
-        decides that. It does count in the comparison with our solution, its variants and the
-        starters of later parts. There, a program is listed if it contains{" "}
-        {CONTAINED_MIN.usual * 100}% of one of ours, or{" "}
+        decides that. It does count in the comparison with our solution, its variants, the starters
+        of later parts, and the programs in figures and other exercises that nearly solve this one.
+        There, a program is listed if it contains {CONTAINED_MIN.usual * 100}% of one of ours, or
+        {" "}
         {CONTAINED_MIN.small * 100}% of a small one. If ours is little more than the starter and
         hints, only a word-for-word copy is listed.
       </p>

@@ -13,6 +13,16 @@ export interface OurProgram extends ComparedProgram {
   readonly language: LanguageName;
 }
 
+/** The TypeScript programs that browsers download, with the exercises that they nearly solve. */
+const PUBLIC_PROGRAMS: Readonly<Record<string, readonly string[]>> = {
+  "lib/raft_lab/raft_node.ts": ["raft-election", "raft-replication", "raft-persistence"],
+  "exercises/raft-kv/raft.ts": ["raft-election", "raft-replication", "raft-persistence"],
+  "exercises/judge-election/raft.ts": ["raft-election"],
+  "exercises/judge-register/programs.ts": ["quorum-register"],
+  "exercises/judge-payments/programs.ts": ["retry-once"],
+  "exercises/judge-causality/forum.ts": ["causal-broadcast"],
+};
+
 /** Returns the starters, types and hints of an exercise, and of the parts that it continues. */
 export async function readGivenCode(
   exercises: readonly ExerciseEntry[],
@@ -30,7 +40,7 @@ export async function readGivenCode(
   return texts;
 }
 
-/** Returns an exercise's solution first, then its variants and the starters of later parts. */
+/** Returns an exercise's solution first, then its variants, later starters and public programs. */
 export async function readOurPrograms(
   exercises: readonly ExerciseEntry[],
   { slug }: ExerciseEntry,
@@ -46,6 +56,13 @@ export async function readOurPrograms(
     if (!listEarlierParts(exercises, later).some((part) => part.slug === slug)) continue;
     const files = await readLanguageFiles(ROOT, later.slug, language);
     if (files) programs.push({ title: `the starter of “${later.title}”`, source: files.starter });
+  }
+  for (const [path, slugs] of Object.entries(PUBLIC_PROGRAMS)) {
+    if (language !== "typescript" || !slugs.includes(slug)) continue;
+    // The wrong programs follow as subclasses, and a copy has no use for them.
+    const text = await Deno.readTextFile(`${ROOT}/${path}`);
+    const [source] = text.split(/^\/\*\*.*\nexport class \w+ extends /m);
+    programs.push({ title: `the public file ${path}`, source });
   }
   return programs.map((each, index) => ({ ...each, language, id: `${slug}-${language}-${index}` }));
 }
