@@ -2,11 +2,13 @@ import type { Database } from "@/server/db/schema.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import {
   assertLossesAgreed,
+  listCutExercises,
   listDroppedExercises,
   listLoweredScores,
   readCohortScores,
 } from "./grades/lowered_scores.ts";
 import { recordClockTimes } from "./due_times/clock_times.ts";
+import { readSchedule, type Schedule } from "./due_times/schedule.ts";
 import { notifyOfNewDueTimes } from "./due_times/notify_due_times.ts";
 
 /** The instructor who changes a cohort, and whether the change may lower scores. */
@@ -33,12 +35,14 @@ export async function runCohortChange(
     const runAndCheck = async () => {
       if (mayLowerScores) return await change(transaction);
       const previousScores = await readCohortScores(transaction, cohortId);
-      const previousSlugs = await listSlugs(transaction, cohortId);
+      const before = await readSchedule(transaction, cohortId);
       await change(transaction);
-      const droppedSlugs = previousSlugs.difference(await listSlugs(transaction, cohortId));
+      const after = await readSchedule(transaction, cohortId);
+      const droppedSlugs = listSlugs(before).difference(listSlugs(after));
       const losses = [
         ...await listDroppedExercises(transaction, cohortId, [...droppedSlugs]),
         ...listLoweredScores(previousScores, await readCohortScores(transaction, cohortId)),
+        ...listCutExercises(previousScores, before, after),
       ];
       assertLossesAgreed(losses, agreedLosses);
     };
@@ -48,8 +52,6 @@ export async function runCohortChange(
   });
 }
 
-async function listSlugs(db: Database, cohortId: string): Promise<Set<string>> {
-  const rows = await db.selectFrom("cohort_exercises").where("cohort_id", "=", cohortId)
-    .orderBy("slug").select("slug").execute();
-  return new Set(rows.map(({ slug }) => slug));
+function listSlugs({ exercises }: Schedule): Set<string> {
+  return new Set(exercises.map(({ slug }) => slug));
 }

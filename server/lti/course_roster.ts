@@ -93,9 +93,10 @@ export async function takeOffRoster(
   actorId: string,
 ): Promise<void> {
   if ((await findCohort(transaction, cohortId))?.archived_at !== null) return;
-  for (
-    const [{ learnerId = null }, { id }] of await findRosterEntries(transaction, cohortId, people)
-  ) {
+  const entries = await findRosterEntries(transaction, cohortId, people);
+  for (const [{ learnerId = null }, { id, has_record }] of entries) {
+    // The entry has the only copy of a deleted account's scores.
+    if (learnerId === null && has_record === 1) continue;
     await leaveHoldingsToAccount(transaction, cohortId, { entryId: id, learnerId });
     await transaction.deleteFrom("roster").where("id", "=", id).execute();
   }

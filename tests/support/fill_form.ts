@@ -40,7 +40,7 @@ export async function fillForm(
 export function agreeToLosses(page: string): Fields {
   const form = readForms(page).find(({ fields }) => "asked" in fields);
   if (form === undefined) throw new Error("The page does not ask about lowered scores");
-  const [button] = form.html.match(/<button[^>]*>(?=Save and (lower|drop))/)!;
+  const [button] = form.html.match(/<button[^>]*>(?=Save and (lower|drop|cut)|Remove and delete)/)!;
   const { name, value } = readAttributes(button);
   return name === undefined ? form.fields : { ...form.fields, [name]: value };
 }

@@ -19,7 +19,6 @@ import * as roster from "./model_roster.ts";
 import {
   describePerson,
   pathOf,
-  post,
   postAndDecide,
   send,
   type Step,
@@ -175,7 +174,7 @@ const remove: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
   const person = choose(listPeople(cohort));
   term.story.push(`The instructor removes ${describePerson(person)} from ${cohort.name}.`);
-  await post(term.instructor, pageOf(cohort, person), { action: "remove" });
+  await postAndDecide(term, pageOf(cohort, person), { action: "remove" }, true);
   const { account, entry } = person;
   if (account !== undefined) {
     const { email } = cohort.members.get(account)!;

@@ -9,11 +9,11 @@ import { actorIdOf } from "../load_cohort.ts";
 import { personKey } from "../roster/list_people.ts";
 import { setSection } from "../sections/change_sections.ts";
 import { findSectionNameError, toSectionName } from "../sections/section_name.ts";
-import { SectionMoveNote, SectionNameField } from "../sections/SectionField.tsx";
+import { SectionNameField } from "../sections/SectionField.tsx";
 import { listSections, readSectionsOfPeople } from "../sections/sections.ts";
 import type { ActionOutcome, ActionRequest } from "./action_request.ts";
 
-/** Moves the chosen people to a section. Asks first if that lowers a score. */
+/** Moves the chosen people to a section. Asks first if that lowers a score or cuts an exercise short. */
 export async function runSectionAction(request: ActionRequest): Promise<ActionOutcome> {
   const { ctx, cohort, exercises, readField, chosen, step, returnUrl } = request;
   const { db } = ctx.state.services;
@@ -37,7 +37,6 @@ export async function runSectionAction(request: ActionRequest): Promise<ActionOu
         value={section ?? ""}
         error={error}
       />
-      <SectionMoveNote cohortId={cohort.id} ids={chosen.map(({ id }) => id)} />
       {lowered
         ? <ConfirmLoweredScores scores={lowered} titles={titles} cancelUrl={returnUrl} />
         : <Button class="justify-self-start">Set section</Button>}

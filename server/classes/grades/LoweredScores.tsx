@@ -2,6 +2,7 @@ import { ConfirmChange } from "@/components/ConfirmChange.tsx";
 import { formatCount } from "@/lib/format_count.ts";
 import type { CohortChangeOptions } from "../run_cohort_change.ts";
 import {
+  type CutExercise,
   type DroppedExercise,
   type LoweredScore,
   LoweredScoresError,
@@ -48,20 +49,28 @@ export function ConfirmLoweredScores({ scores, titles, cancelUrl, action }: {
   /** Name and value of the button, if the form has several actions. */
   action?: { readonly name: string; readonly value: string };
 }) {
-  const lowered = scores.filter((each) => "learner" in each);
+  const lowered = scores.filter((each) => "after" in each);
+  const cut = scores.filter((each) => "becomes" in each);
   const dropped = scores.filter((each) => "grades" in each);
   const dropText = dropped.length > 0 && `drop ${formatCount(dropped.length, "exercise")}`;
   const lowerText = lowered.length > 0 && `lower ${formatCount(lowered.length, "score")}`;
-  const question = [dropText, lowerText].filter(Boolean).join(" and ");
+  const cutText = cut.length > 0 && `cut short ${formatCount(cut.length, "exercise")}`;
+  const question = [dropText, lowerText, cutText].filter(Boolean).join(" and ");
   return (
     <ConfirmChange
       question={`${question[0].toUpperCase()}${question.slice(1)}?`}
-      saveLabel={lowerText ? "Save and lower scores" : `Save and ${dropText}`}
+      saveLabel={lowerText ? "Save and lower scores" : `Save and ${question}`}
       cancelUrl={cancelUrl}
       action={action}
     >
       {dropped.length > 0 && <DroppedList exercises={dropped} titles={titles} />}
-      {lowered.length > 0 && <LoweredList scores={lowered} titles={titles} />}
+      <LossList losses={lowered} titles={titles}>
+        With these changes, work that was already accepted would count less:
+      </LossList>
+      <LossList losses={cut} titles={titles}>
+        In the new section, the time for these unfinished exercises has already passed. To keep one
+        open, give an extension first.
+      </LossList>
       <input type="hidden" name="asked" value={[...new Set(scores.map(nameLoss))].join(" ")} />
     </ConfirmChange>
   );
@@ -92,24 +101,26 @@ function DroppedList({ exercises, titles }: {
   );
 }
 
-function LoweredList({ scores, titles }: {
-  scores: readonly LoweredScore[];
+function LossList({ losses, titles, children }: {
+  losses: readonly (LoweredScore | CutExercise)[];
   titles: ReadonlyMap<string, string>;
+  children: string;
 }) {
+  if (losses.length === 0) return null;
+  const describe = (loss: LoweredScore | CutExercise): string =>
+    "becomes" in loss ? loss.becomes : `${loss.after} instead of ${loss.before}`;
   return (
     <>
-      <p class="mt-2 text-[0.9375rem]">
-        With these changes, work that was already accepted would count less:
-      </p>
+      <p class="mt-2 text-[0.9375rem]">{children}</p>
       <ul class="mt-2 space-y-1 text-[0.9375rem]">
-        {scores.slice(0, SCORES_SHOWN_MAX).map(({ learner, slug, before, after }) => (
-          <li key={`${learner} ${slug}`} class="break-words">
-            <bdi>{learner}</bdi>
-            {`, ${titles.get(slug) ?? slug}: ${after} instead of ${before}`}
+        {losses.slice(0, SCORES_SHOWN_MAX).map((loss) => (
+          <li key={`${loss.learner} ${loss.slug}`} class="break-words">
+            <bdi>{loss.learner}</bdi>
+            {`, ${titles.get(loss.slug) ?? loss.slug}: ${describe(loss)}`}
           </li>
         ))}
-        {scores.length > SCORES_SHOWN_MAX && (
-          <li>{`and ${scores.length - SCORES_SHOWN_MAX} more`}</li>
+        {losses.length > SCORES_SHOWN_MAX && (
+          <li>{`and ${losses.length - SCORES_SHOWN_MAX} more`}</li>
         )}
       </ul>
     </>

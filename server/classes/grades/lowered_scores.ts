@@ -3,9 +3,11 @@ import type { Database } from "@/server/db/schema.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 import { rosterName } from "@/server/people/roster_names.ts";
 import { sortByName } from "@/server/people/compare_names.ts";
+import type { Schedule } from "../due_times/schedule.ts";
 import { listMemberIds } from "../roster/list_member_ids.ts";
 import { listMembers } from "../roster/members.ts";
 import { IS_STAFF_MEMBER } from "../roster/staff_members.ts";
+import { SCORE_MAX } from "./score_max.ts";
 import { listEntryStandings } from "./standings.ts";
 
 /**
@@ -29,10 +31,19 @@ export interface DroppedExercise {
   readonly checkoffs: number;
 }
 
-export type ScoreLoss = LoweredScore | DroppedExercise;
+/** An unfinished exercise that is overdue or closed in a member's new section, unlike in the old one. */
+export interface CutExercise {
+  /** Name of the member. */
+  readonly learner: string;
+  readonly slug: string;
+  readonly becomes: "overdue" | "closed";
+}
+
+export type ScoreLoss = LoweredScore | DroppedExercise | CutExercise;
 
 /** Names the kind of a loss and its exercise, which is what an instructor agrees to. */
 export function nameLoss(loss: ScoreLoss): string {
+  if ("becomes" in loss) return `cut:${loss.slug}`;
   return `${"learner" in loss ? "lower" : "drop"}:${loss.slug}`;
 }
 
@@ -74,6 +85,26 @@ export function listLoweredScores(
       if (isOfEntry && !newScores.has(slug)) return [];
       const newScore = newScores.get(slug) ?? 0;
       return newScore < score ? [{ learner: name, slug, before: score, after: newScore }] : [];
+    });
+  });
+}
+
+/** Lists the unfinished exercises that members have no time left for, since they changed sections. */
+export function listCutExercises(
+  people: ReadonlyMap<string, PersonScores>,
+  before: Schedule,
+  after: Schedule,
+): CutExercise[] {
+  const moved = [...people].map(([id, person]) => ({ ...person, id }))
+    .filter(({ id, isOfEntry }) => !isOfEntry && before.sectionOf(id) !== after.sectionOf(id));
+  return sortByName(moved).flatMap(({ id, name: learner, scores }) => {
+    const scoresBySlug = parseScores(scores);
+    return after.exercises.flatMap(({ slug }): CutExercise[] => {
+      if (scoresBySlug.get(slug) === SCORE_MAX || after.isExcused(id, slug)) return [];
+      const hasJustPassed = (time: "dueTimeOf" | "closingTimeOf") =>
+        after.hasPassed(after[time](id, slug)) && !before.hasPassed(before[time](id, slug));
+      if (hasJustPassed("closingTimeOf")) return [{ learner, slug, becomes: "closed" }];
+      return hasJustPassed("dueTimeOf") ? [{ learner, slug, becomes: "overdue" }] : [];
     });
   });
 }

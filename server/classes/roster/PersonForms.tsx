@@ -1,11 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { Button } from "@/components/Button.tsx";
+import { ConfirmChange } from "@/components/ConfirmChange.tsx";
 import { SelectField, TextField } from "@/components/Field.tsx";
 import type { RosterEntry } from "./roster.ts";
 import { findIdentifier, type Person, personKey } from "./list_people.ts";
 import type { RosterEntryError } from "./find_entry_error.ts";
 import { toSeenPerson } from "./replaced_person_values.ts";
-import { SectionMoveNote, SectionNameField } from "../sections/SectionField.tsx";
+import { SectionNameField } from "../sections/SectionField.tsx";
 import { SeenField } from "@/server/forms/SeenField.tsx";
 
 /** Submitted values of a form about a person, and error messages by field. */
@@ -15,8 +16,7 @@ export interface RosterEntryDraft {
 }
 
 /** Form to edit a roster entry. */
-export function RosterEntryForm({ cohortId, person, sections, draft, children }: {
-  cohortId: string;
+export function RosterEntryForm({ person, sections, draft, children }: {
   person: Person;
   sections: readonly string[];
   draft: RosterEntryDraft | undefined;
@@ -47,7 +47,6 @@ export function RosterEntryForm({ cohortId, person, sections, draft, children }:
           value={section ?? ""}
           error={errorOf("section")}
         />
-        {sections.length > 0 && <SectionMoveNote cohortId={cohortId} ids={[personKey(person)]} />}
       </div>
       <p class="mt-3 text-sm text-muted">
         {person.member === null ? "Not joined yet." : (
@@ -128,14 +127,39 @@ export function RemovePersonForm({ person }: { person: Person }) {
         {isMember
           ? "This person leaves the class and keeps everything they submitted. They can return only " +
             'if you readmit them, under "Removed" on "People".'
-          : "This person's personal link stops working. Extensions and grades that only this row has " +
-            "are deleted."}
+          : "This person's personal link stops working."}
       </p>
       <div class="mt-4">
         <Button kind="danger" name="action" value="remove">
           {isMember ? "Remove from the class" : "Remove from the roster"}
         </Button>
       </div>
+    </form>
+  );
+}
+
+/** Asks before a removal deletes what only a roster entry has: see `describeSoleHoldings`. */
+export function ConfirmRemovalForm({ cohortId, person, holdings }: {
+  cohortId: string;
+  person: Person;
+  holdings: readonly string[];
+}) {
+  return (
+    <form method="post" class="max-w-2xl">
+      <SeenField values={toSeenPerson(person)} />
+      <input type="hidden" name="asked" value={holdings.join()} />
+      <ConfirmChange
+        question="Delete this person's records?"
+        saveLabel="Remove and delete records"
+        cancelUrl={`/teach/cohorts/${cohortId}/people`}
+        action={{ name: "action", value: "remove" }}
+      >
+        <p class="mt-2 text-[0.9375rem]">
+          This row has the only copy of{" "}
+          {holdings.join(", ")}. You cannot undo the removal. If the person has another row, merge
+          the two instead.
+        </p>
+      </ConfirmChange>
     </form>
   );
 }

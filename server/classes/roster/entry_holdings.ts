@@ -5,6 +5,7 @@
  * A row with `entry_id` belongs to that entry. Its `learner_id` names the member who has the entry.
  */
 import { sql } from "kysely";
+import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
 import {
   leaveExtensionsToAccount,
@@ -20,6 +21,30 @@ const RECORD_TABLES = ["kept_attempts", "checkoffs", "solution_openings"] as con
 
 /** All tables whose rows can belong to a roster entry. */
 export const HOLDING_TABLES = ["extensions", "overrides", ...RECORD_TABLES] as const;
+
+const HOLDING_NOUNS: Readonly<Record<typeof HOLDING_TABLES[number], string>> = {
+  extensions: "extension",
+  overrides: "manual grade",
+  kept_attempts: "submission result",
+  checkoffs: "checkoff mark",
+  solution_openings: "opened solution",
+};
+
+/** Describes the holdings that no account has, and that would go with the entry: "2 extensions". */
+export async function describeSoleHoldings(db: Database, entryId: string): Promise<string[]> {
+  const texts: string[] = [];
+  for (const table of HOLDING_TABLES) {
+    const rows = await db.selectFrom(table).where("entry_id", "=", entryId)
+      .where("learner_id", "is", null).selectAll().execute();
+    const nouns = rows.map((row) =>
+      "is_excuse" in row && row.is_excuse === 1 ? "excuse" : HOLDING_NOUNS[table]
+    );
+    for (const [noun, { length }] of Map.groupBy(nouns, (noun) => noun)) {
+      texts.push(formatCount(length, noun));
+    }
+  }
+  return texts;
+}
 
 /**
  * Gives members the holdings of the entries that they have claimed, as part of a transaction. Call

@@ -2,7 +2,6 @@ import { SelectField, TextField } from "@/components/Field.tsx";
 import type { Database } from "@/server/db/schema.ts";
 import { SECTION_LENGTH_MAX } from "./section_name.ts";
 import { listSections } from "./sections.ts";
-import { actionUrl } from "../actions/action_url.ts";
 
 /** A cohort's sections, and the one by which a list is filtered. */
 export interface SectionFilter {
@@ -58,23 +57,5 @@ export function SectionNameField({ sections, ...field }: {
         {sections.map((name) => <option key={name} value={name} />)}
       </datalist>
     </>
-  );
-}
-
-/** Keeps a link short. With more people, its form starts without ticks. */
-const LINKED_PEOPLE_MAX = 50;
-
-/** Warns that moving these people affects past exercises, and says how to prevent that. */
-export function SectionMoveNote({ cohortId, ids }: { cohortId: string; ids: readonly string[] }) {
-  const ticks = ids.length > LINKED_PEOPLE_MAX ? [] : ids.map((id) => [`learner-${id}`, "on"]);
-  const url = actionUrl(cohortId, "extend", Object.fromEntries(ticks));
-  return (
-    <p class="col-span-full text-[0.9375rem]">
-      Moving a whole section to a new name keeps its due times. Otherwise, the new section's times
-      apply to past exercises too. An earlier time can lower a score or close an unfinished
-      exercise. To prevent that, first{" "}
-      <a href={url} class="text-accent underline">give an extension</a>{" "}
-      for that exercise, with the current due time as "New due time".
-    </p>
   );
 }

@@ -7,7 +7,7 @@ import { markCheckoff } from "@/server/classes/checkoffs/checkoffs.ts";
 import { readCohortNotes } from "@/server/classes/cohort_notes.ts";
 import { storeAssistant } from "@/server/classes/cohort_staff.ts";
 import { archiveCohort } from "@/server/classes/cohorts.ts";
-import { giveExtension } from "@/server/classes/due_times/extensions.ts";
+import { giveExcuses, giveExtension } from "@/server/classes/due_times/extensions.ts";
 import { listGrades } from "@/server/classes/grades/grades.ts";
 import { readCohortScores } from "@/server/classes/grades/lowered_scores.ts";
 import { storeSolutionOpening } from "@/server/classes/grades/solution_openings.ts";
@@ -17,8 +17,10 @@ import { mergePeople, separateAccount } from "@/server/classes/roster/roster_ent
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { findLearner, insertLearnerIfMissing } from "@/server/learners/learners.ts";
+import { takeOffRoster } from "@/server/lti/course_roster.ts";
 import { listLearnerStops } from "@/server/path/learner_stops.ts";
 import { readStopNotes } from "@/server/path/stop_notes.ts";
+import { agreeToLosses } from "@/tests/support/fill_form.ts";
 import { type Clock } from "@/tests/support/stop_clock.ts";
 import { confirmClaims } from "@/tests/support/storage/confirm_claims.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
@@ -66,6 +68,34 @@ test(
     ]);
   },
 );
+
+test("a removal asks before it deletes a kept score", async ({ db, id, ask }, clock) => {
+  await submit(db, clock, "ada", 100);
+  await deleteLearner(db, "ada");
+  const entryId = await findEntryId(db, id);
+  const remove = (fields = {}) => ask(`/people/${entryId}`, { action: "remove", ...fields });
+
+  const first = await remove();
+  assert.match(first.html, /only copy of 1 submission result\./);
+  await giveExcuses(db, id, { personIds: [entryId], slugs: [slug], reason: "Ill" }, ACTOR);
+  const second = await remove(agreeToLosses(first.html));
+  assert.match(second.html, /only copy of 1 excuse, 1 submission result\./);
+  assert.equal((await listGrades(db, id)).length, 1);
+
+  await remove(agreeToLosses(second.html));
+  assert.deepEqual(await listGrades(db, id), []);
+});
+
+test("a kept score outlasts a new role on a learning platform", async ({ db, id }, clock) => {
+  await submit(db, clock, "ada", 100);
+  await deleteLearner(db, "ada");
+  const email = "ada@uni.example";
+  await db.updateTable("roster").set({ email }).where("name", "=", "ada").execute();
+
+  await takeOffRoster(db, id, [{ subject: "7", role: "assistant", email }], "owner");
+
+  assert.equal(await listScores(db, id), "ada 100");
+});
 
 test("a kept score keeps its extension, and follows a later one", async ({ db, id }, clock) => {
   const extension = { slug, days: 1, percent: null, due_at: null, reason: "Ill" };

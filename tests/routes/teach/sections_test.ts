@@ -113,6 +113,28 @@ for (
     assert.equal(await readScore(), 100);
     assert.equal((await listPeople(db, id)).find(({ entryId }) => entryId)?.section, "Early");
   });
+
+  for (const [late_rule, becomes] of [["refuse", "closed"], ["percent", "overdue"]] as const) {
+    testInClass(`${page} asks before a new section leaves work ${becomes}`, async (pages) => {
+      const { db, id, send, saveTimes } = pages;
+      await send("people/import", { deed: "import", text: "name\nada" });
+      await confirmClaims(db, id);
+      await saveTimes({ "section-0": "Early", [LAB_TIME]: PAST });
+      await db.updateTable("cohorts").set({ late_rule }).execute();
+      await db.deleteFrom("standings").execute();
+      const readSection = async () => (await readSchedule(db, id)).sectionOf("ada");
+
+      const question = await send(page, move);
+
+      assert.match(
+        question,
+        new RegExp(`Cut short 1 exercise\\?.*ada</bdi>, .*: ${becomes}<`, "s"),
+      );
+      assert.equal(await readSection(), "Lab T");
+      await send(page, agreeToLosses(question));
+      assert.equal(await readSection(), "Early");
+    });
+  }
 }
 
 testInClass("the roster's export reads back, and its preview shows moves", async (pages) => {

@@ -2,6 +2,7 @@ import { type Context, HttpError, page } from "fresh";
 import { Page } from "@/components/Page.tsx";
 import { CohortHeader } from "@/server/classes/CohortHeader.tsx";
 import { createSimilaritySort } from "@/server/classes/roster/similarity_sort.ts";
+import { describeSoleHoldings } from "@/server/classes/roster/entry_holdings.ts";
 import { removePerson } from "@/server/classes/roster/removals.ts";
 import {
   changeRosterEntry,
@@ -20,6 +21,7 @@ import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { findDuplicateError, findEntryError } from "@/server/classes/roster/find_entry_error.ts";
 import {
+  ConfirmRemovalForm,
   MergePeopleForm,
   RemovePersonForm,
   type RosterEntryDraft,
@@ -60,6 +62,8 @@ interface PageData {
     /** Key of the other row of a merge. */
     readonly otherKey?: string;
   };
+  /** The records that a removal would delete. */
+  readonly holdings?: readonly string[];
 }
 
 export const handler = define.handlers({
@@ -91,7 +95,7 @@ export const handler = define.handlers({
       throw error;
     }) ?? personKey(shown!.person);
     if (typeof result !== "string") {
-      return page<PageData>({ ...shown!, ...result }, { status: result.lowered ? 200 : 422 });
+      return page<PageData>({ ...shown!, ...result }, { status: result.draft?.error ? 422 : 200 });
     }
     const anchor = encodeURIComponent(result);
     return ctx.redirect(`${rosterUrl}?saved=${anchor}#${anchor}`, 303);
@@ -146,9 +150,14 @@ async function changePerson(
       const scores = await tryCohortChange(() => separateAccount(db, cohort.id, entryId, options));
       return scores === undefined ? entryId : { lowered: { scores, titles } };
     }
-    case "remove":
+    case "remove": {
+      const holdings = person.member === null
+        ? await describeSoleHoldings(db, person.entryId!)
+        : [];
+      if (holdings.length > 0 && holdings.join() !== readField("asked")) return { holdings };
       await removePerson(db, cohort.id, toPersonKey(person), actorId);
       return personKey(person);
+    }
     default:
       throw new HttpError(400, "The form is incomplete: reload the page and try again.");
   }
@@ -179,7 +188,7 @@ function listMergeable(person: Person, others: readonly Person[]): readonly Pers
 }
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { cohort, person, others, draft, lowered } = data;
+  const { cohort, person, others, draft, lowered, holdings } = data;
   const mergeable = listMergeable(person, others);
   const question = lowered && (
     <ConfirmLoweredScores
@@ -204,13 +213,9 @@ export default define.page<typeof handler>(({ data, state }) => {
           {question}
         </form>
       )}
+      {holdings && <ConfirmRemovalForm cohortId={cohort.id} person={person} holdings={holdings} />}
       <div class="mt-8 max-w-2xl space-y-12">
-        <RosterEntryForm
-          cohortId={cohort.id}
-          person={person}
-          sections={data.sections}
-          draft={draft}
-        >
+        <RosterEntryForm person={person} sections={data.sections} draft={draft}>
           {draft && question}
         </RosterEntryForm>
         {mergeable.length > 0 && <MergePeopleForm person={person} others={mergeable} />}
