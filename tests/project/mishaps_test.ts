@@ -1,12 +1,14 @@
-/** What real nodes do with old files, damaged files, garbage and crowds. */
+/** What real nodes do with old, lost and damaged files, strangers and crowds. */
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
+import { once } from "node:events";
+import { createServer } from "node:net";
 import { serialize } from "node:v8";
 import { unpackTar } from "modern-tar";
 import { LANGUAGES } from "@/languages/languages.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
-import { openProject, readSolutions } from "./run_project.ts";
+import { openProject, readSolutions, START } from "./run_project.ts";
 
 /** Copies the programs and data of a release's project, killed after it had added 1 to 14 to `sum`. */
 async function copyOldProject(version, language, cwd) {
@@ -25,6 +27,17 @@ async function startNodes(project, nodes) {
   const ends = nodes.map((node) => project.start(node));
   await waitUntil(`${nodes} run`, () => countStarts() === goal);
   return () => project.kill().then(() => Promise.all(ends.map((end) => end())));
+}
+
+/** Starts a node that must refuse to run. Returns what it prints. */
+async function readRefusal(project, node) {
+  const before = project.text().length;
+  const end = project.start(node);
+  const read = () => project.text().slice(before);
+  await waitUntil(`${node} runs or refuses`, () => /is process|data\//.test(read()));
+  assert.doesNotMatch(read(), /is process|too old/);
+  assert.equal(await end(), 1);
+  return read();
 }
 
 function ask(project, node, key, init = {}) {
@@ -50,12 +63,13 @@ for (const language of LANGUAGES) {
     await using project = await openProject(readSolutions(language));
     await copyOldProject("1.7.0", language.name, project.cwd);
     await startNodes(project, ["n1", "n2", "n3"]);
+    assert.equal((await Deno.stat(`${project.cwd}/data`)).mode & 0o077, 0);
     for (const node of ["n1", "n2", "n3"]) {
       assert.equal((await ask(project, node, "sum")).value, 105);
     }
   });
 
-  Deno.test(`${language.title} opens 1.6's data, and stops at a damaged file`, async () => {
+  Deno.test(`${language.title} opens 1.6's data, and refuses a bad or lost file`, async () => {
     await using project = await openProject(readSolutions(language));
     await copyOldProject("1.6.0", language.name, project.cwd);
     let stop = await startNodes(project, ["n1", "n2", "n3"]);
@@ -68,11 +82,12 @@ for (const language of LANGUAGES) {
     const flip = (at) => whole.with(at, whole[at] ^ 1);
     for (const damaged of [flip(0), flip(whole.length >> 1), whole.subarray(0, -20), Buffer.of()]) {
       await Deno.writeFile(path, damaged);
-      const before = project.text().length;
-      assert.equal(await project.start("n1")(), 1);
-      assert.match(project.text().slice(before), /^data\/n1 is damaged[^]*Don't delete the file/m);
-      assert.doesNotMatch(project.text(), /too old/);
+      assert.match(await readRefusal(project, "n1"), /^data\/n1 is damaged[^]*see\n'If a file is/m);
     }
+    await Deno.copyFile(`${project.cwd}/data/n2`, path);
+    assert.match(await readRefusal(project, "n1"), /^data\/n1 belongs to n2/m);
+    await Deno.remove(path);
+    assert.match(await readRefusal(project, "n1"), /^data\/n1 is missing/m);
 
     // The README's repair.
     stop = await startNodes(project, ["n2", "n3"]);
@@ -80,9 +95,53 @@ for (const language of LANGUAGES) {
     await stop();
     const follower = leader === "n2" ? "n3" : "n2";
     await Deno.copyFile(`${project.cwd}/data/${follower}`, path);
+    await Deno.writeTextFile(`${project.cwd}/data/cluster/n1.adopt`, "");
     await startNodes(project, ["n1", follower]);
     assert.equal((await ask(project, "n1", "sum")).value, 105);
     assert.equal((await ask(project, "n1", "seats")).value, 42);
+  });
+
+  Deno.test(`${language.title} tells a first start from lost data, and trusts no stranger`, async () => {
+    await using project = await openProject(readSolutions(language));
+    const { cwd, cluster } = project;
+    // A crash has interrupted the first start.
+    await project.run("mkdir -p data/cluster.new-1 && touch data/cluster.new-1/secret");
+    let stop = await startNodes(project, ["n2", "n3"]);
+    await ask(project, "n2", "seats", { method: "PUT", body: "42" });
+    const oldToken = await project.readAuthorization("n2");
+
+    // A stranger takes n1's port, and passes a packet for n1 on to n2.
+    const stranger = createServer().listen(cluster.n1.peerPort, "127.0.0.1");
+    const reading = ask(project, "n2", "seats");
+    const heard = await new Promise((resolve) =>
+      stranger.on("connection", (socket) =>
+        socket.on("error", () => {}).once("data", (bytes) => {
+          resolve(bytes);
+          stranger.close();
+        }).on("data", () => socket.destroy()))
+    );
+    await Promise.all([reading, once(stranger, "close")]);
+    assert.doesNotMatch(heard.toString("latin1"), /raft|store|command/);
+    const socket = await Deno.connect({ port: cluster.n2.peerPort });
+    await socket.write(heard);
+    assert.equal(await readToEnd(socket), "");
+
+    // n1 runs in a folder of its own, which has no data.
+    await project.run("mkdir own && cp -r host raft store *.json own");
+    const alone = await project.test(`cd own && ${START[language.name]} n1`);
+    assert.match(alone.output, /^data\/cluster is missing, but n2's port/m);
+    await stop();
+
+    await Deno.rename(`${cwd}/data`, `${cwd}/old`);
+    stop = await startNodes(project, ["n1", "n2"]);
+    assert.equal((await ask(project, "n2", "seats")).value, 0);
+    const headers = { Authorization: oldToken };
+    assert.equal((await project.request("n2", "seats", { headers })).status, 401);
+    await stop();
+    await Deno.copyFile(`${cwd}/old/n2`, `${cwd}/data/n2`);
+    assert.match(await readRefusal(project, "n2"), /^data\/n2 is from another cluster/m);
+    await Deno.remove(`${cwd}/data/n1`);
+    assert.match(await readRefusal(project, "n1"), /^data\/n1 is missing/m);
   });
 
   Deno.test(`${language.title} hangs up on garbage, and serves 50 clients at once`, async () => {
@@ -102,8 +161,9 @@ for (const language of LANGUAGES) {
     const address = { port: project.cluster.n1.httpPort, signal: AbortSignal.timeout(PATIENCE_MS) };
     const sockets = await Promise.all(Array.from({ length: 50 }, () => Deno.connect(address)));
     await project.run(`kill -CONT ${pid}`);
+    const head = `POST /sum HTTP/1.0\r\nAuthorization: ${await project.readAuthorization("n1")}`;
     const answers = await Promise.all(sockets.map(async (socket) => {
-      await socket.write(Buffer.from("POST /sum HTTP/1.0\r\nContent-Length: 1\r\n\r\n1"));
+      await socket.write(Buffer.from(`${head}\r\nContent-Length: 1\r\n\r\n1`));
       return await readToEnd(socket);
     }));
 
@@ -115,6 +175,16 @@ for (const language of LANGUAGES) {
     assert.doesNotMatch(project.text(), /has stopped/);
   });
 }
+
+Deno.test("Python's nodes end if the process that started them is killed", async () => {
+  await using project = await openProject(readSolutions(PYTHON));
+  const end = project.run("echo $$ >pid && exec python3 -m host");
+  await waitUntil("all nodes run", () => project.text().match(/is process/g)?.length === 3);
+
+  await project.run("kill -9 $(cat pid)");
+
+  await end; // Each of the nodes keeps the output open.
+});
 
 /** Makes asyncio raise whenever it closes a connection, as it can on Windows. */
 const WINDOWS_SCRIPT = `

@@ -15,7 +15,7 @@ const HABITS = {
     [
       "export class RaftNode {",
       "class Term { constructor(readonly n: number) {} toJSON() { return this.n; } }\n" +
-      "export class RaftNode {",
+      "Math.sumPrecise([1]);\nexport class RaftNode {",
     ],
   ],
   python: [
@@ -48,7 +48,7 @@ for (const language of LANGUAGES) {
 
     assert.equal((await put("seats", "many")).status, 400);
     assert.equal((await put("a/b", "1")).status, 400);
-    assert.equal((await put("seats", "1", { Origin: "https://example.org" })).status, 403);
+    assert.equal((await put("seats", "1", { Authorization: "" })).status, 401);
     assert.equal(await project.start("n1")(), 1);
     assert.match(project.text(), /Is n1 running already\?/);
     assert.match((await put("seats", "1")).error, /No node answered/);
@@ -60,7 +60,7 @@ for (const language of LANGUAGES) {
     await using project = await openProject({ ...solutions, raft });
 
     assert.equal(await project.start("n2")(), 1);
-    assert.match(project.text(), /missing[^]*n2 has stopped.*Differences from the course/);
+    assert.match(project.text(), /missing[^]*n2 has stopped.*(run npm test|Differences from)/);
     assert.doesNotMatch(project.text(), /too old/);
   });
 }

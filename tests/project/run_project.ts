@@ -9,7 +9,7 @@ import { PATIENCE_MS, waitUntil } from "@/tests/support/wait_until.ts";
 import { checkHistory } from "@/tools/real/check_history.ts";
 
 const NODES = ["n1", "n2", "n3"];
-const START = { typescript: "npm start", python: "python3 -m host" };
+export const START = { typescript: "npm start", python: "python3 -m host" };
 const TEST = { typescript: "npm test --silent", python: "python3 -m tests" };
 
 export function readSolutions(language) {
@@ -55,9 +55,14 @@ export async function openProject({ language, raft, store }) {
     await run(`kill -9 ${pids.join(" ")}`);
   };
   if (language === "typescript") assert.equal(await run("npm install --prefer-offline"), 0, text());
+  /** Returns the header that `curl -K` would send. A node that has never run has none. */
+  const readAuthorization = async (node) =>
+    (await Deno.readTextFile(`${cwd}/data/${node}.auth`).catch(() => ""))
+      .match(/Authorization: (.*)"/)?.[1] ?? "";
   return {
     cwd,
     cluster,
+    readAuthorization,
     run,
     text,
     kill,
@@ -72,7 +77,11 @@ export async function openProject({ language, raft, store }) {
       const url = `http://127.0.0.1:${cluster[node].httpPort}/${path}`;
       // If a reused connection breaks, `fetch` tries a new one. It would then report a refusal,
       // although the node got the request before it died.
-      const headers = { ...init.headers, Connection: "close" };
+      const headers = {
+        Authorization: await readAuthorization(node),
+        ...init.headers,
+        Connection: "close",
+      };
       const signal = AbortSignal.timeout(PATIENCE_MS);
       const response = await fetch(url, { ...init, headers, signal });
       return { status: response.status, ...await response.json() };
@@ -157,7 +166,8 @@ async function callOnce(project, history, node) {
     const body = method === "GET" ? undefined : String(id);
     const { status, value } = await project.request(node, input.key, { method, body });
     const answer = { answer: {}, output: value, returnedAt: performance.now() };
-    history.push(status === 200 ? { ...call, ...answer } : call);
+    // A restarted node refuses its earlier token.
+    if (status !== 401) history.push(status === 200 ? { ...call, ...answer } : call);
   } catch (error) {
     // A request that has reached a node may take effect, although that node has died.
     if (!/Connection refused/.test(`${error} ${error.cause}`)) history.push(call);

@@ -7,21 +7,24 @@ import pickle
 import signal
 import sys
 import traceback
+from asyncio.subprocess import PIPE
 from contextlib import suppress
 from io import TextIOWrapper
 from pathlib import Path
+from threading import Thread
 from typing import Any
 
 from .advice import STALL_ADVICE, stop
 from .client import Client
+from .data_folder import claim_file, compute_cluster_id, open_data_folder
 from .http import serve_http
 from .machine import Channel, Machine
 from .network import Cluster, Network
 from .replica import Replica
 from .system import System
 
-DATA = Path("data")
-SECRET_BYTES = 32
+# Environment variable of the nodes that `run_child` starts.
+CHILD_MARK = "HOST_IS_CHILD"
 # Every new leader commits an entry, so a node that has none after this time is stuck.
 FIRST_ENTRY_SECONDS_MAX = 10
 
@@ -50,12 +53,12 @@ async def run_node(id: str, cluster: Cluster, secret: bytes) -> None:
     await network.listen(lambda packet: receive(*pickle.loads(packet)))
     system = System(network)
     machine = Machine(system)
+    claim_file(machine.disk, id, compute_cluster_id(cluster, secret))
     client = Client(machine)
     replica = Replica(machine)
-    host, port = cluster[id]["host"], cluster[id]["httpPort"]
-    serve_http((host, port), client, replica)
+    curl = serve_http((cluster[id]["host"], cluster[id]["httpPort"]), client, replica)
 
-    system.say(f"is process {os.getpid()}, at http://{host}:{port}")
+    system.say(f"is process {os.getpid()}. Try: {curl}seats")
     loop.call_later(FIRST_ENTRY_SECONDS_MAX, warn_if_stuck)
     await asyncio.gather(*map(network.stay_connected, cluster))
 
@@ -68,7 +71,9 @@ def is_lost_connection(error: BaseException) -> bool:
 
 
 async def run_child(id: str) -> None:
-    child = await asyncio.create_subprocess_exec(sys.executable, "-m", "host", id)
+    child = await asyncio.create_subprocess_exec(
+        sys.executable, "-m", "host", id, stdin=PIPE, env={**os.environ, CHILD_MARK: "1"}
+    )
     try:
         await child.wait()
         print(f"{id} is down. To restart it, run: python3 -m host {id}")
@@ -82,22 +87,20 @@ async def run_all_nodes(cluster: Cluster) -> None:
     await asyncio.gather(*map(run_child, cluster))
 
 
-def read_secret() -> bytes:
-    """Returns the secret with which the nodes sign their packets. The first start creates it."""
-    DATA.mkdir(mode=0o700, exist_ok=True)
-    with suppress(FileExistsError), (DATA / "secret").open("xb") as file:
-        file.write(os.urandom(SECRET_BYTES))
-    secret = (DATA / "secret").read_bytes()
-    if len(secret) < SECRET_BYTES:
-        sys.exit("data/secret is too short. Try again. If that doesn't help, delete the file.")
-    return secret
+def exit_with_parent() -> None:
+    """A child's input ends when its parent does, even after `kill -9`."""
+    os.read(sys.stdin.fileno(), 1)
+    os._exit(0)
 
 
 # The nodes share one output. Each line must be a single write, also with PYTHONUNBUFFERED.
 if isinstance(sys.stdout, TextIOWrapper):
     sys.stdout.reconfigure(line_buffering=True, write_through=False)
 cluster: Cluster = json.loads(Path("cluster.json").read_text())
-secret = read_secret()
+os.umask(0o077)  # Only you may read the files that a node creates.
+secret = open_data_folder(cluster)
+if CHILD_MARK in os.environ:
+    Thread(target=exit_with_parent, daemon=True).start()
 signal.signal(signal.SIGTERM, signal.default_int_handler)  # `kill` works like Ctrl+C.
 with suppress(KeyboardInterrupt):
     if len(sys.argv) == 1:

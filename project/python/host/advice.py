@@ -8,7 +8,7 @@ import traceback
 from types import ModuleType
 from typing import NoReturn
 
-from .disk import DamagedFileError
+from .disk import UnusableFileError
 
 DIFFERENCES = "see 'Differences from the course' in README.md"
 STALL_ADVICE = f"Are most nodes running? If so, run python3 -m tests, and {DIFFERENCES}."
@@ -18,11 +18,12 @@ def stop(id: str, error: BaseException) -> NoReturn:
     """Ends the node, whose state is unknown after an exception. Raft expects crashes anyway."""
     if isinstance(error, OSError) and error.errno == errno.EADDRINUSE:
         text = f"{error}\nIs {id} running already? If not, change cluster.json."
-    elif isinstance(error, DamagedFileError):
+    elif isinstance(error, UnusableFileError):
         text = (
             f"{error}, so {id} has stopped. The other nodes can go on without it.\n"
-            "Don't delete the file or bring back an older copy: that can lose confirmed writes.\n"
-            "To replace it safely, see 'If a file is damaged' in README.md."
+            "An empty file or an older copy could lose confirmed writes. To replace it safely, "
+            "see\n'If a file is lost or damaged' in README.md. "
+            "To start over, delete the whole data folder."
         )
     else:
         advice = advise_on_version(error) or f"If this code passed in the course, {DIFFERENCES}."

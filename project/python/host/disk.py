@@ -12,7 +12,7 @@ MARK = b"sum1"
 HEADER_BYTES = len(MARK) + 32
 
 
-class DamagedFileError(Exception):
+class UnusableFileError(Exception):
     pass
 
 
@@ -41,7 +41,7 @@ class Disk:
         """
         if self._waiting is None:
             self._waiting = []
-            self._system.schedule_flush(self._flush)
+            self._system.schedule_flush(self.flush)
 
     def when_durable(self, action: Action) -> None:
         """Runs an action as soon as every earlier `sync` has reached the disk."""
@@ -50,7 +50,7 @@ class Disk:
         else:
             self._waiting.append(action)
 
-    def _flush(self) -> None:
+    def flush(self) -> None:
         """Renaming is atomic, so a crash leaves the old file or the new one, never half of each."""
         files, new_path = self._system.files, f"{self._path}.new"
         content = pickle.dumps(self._values)
@@ -74,4 +74,4 @@ def parse_file(path: str, file: bytes) -> dict[str, bytes]:
     if file.startswith(pickle.PROTO):  # Truthlab 1.6 wrote no header.
         with suppress(Exception):
             return pickle.loads(file)
-    raise DamagedFileError(f"{path} is damaged")
+    raise UnusableFileError(f"{path} is damaged")

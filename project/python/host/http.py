@@ -4,8 +4,10 @@ import asyncio
 import json
 import os
 import re
+import secrets
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from threading import Thread
 
 from store.api import Add, Command, Get, Put
@@ -21,8 +23,16 @@ BODY_BYTES_MAX = 100
 Response = tuple[int, dict[str, object]]
 
 
-def serve_http(address: tuple[str, int], client: Client, replica: Replica) -> None:
+def serve_http(address: tuple[str, int], client: Client, replica: Replica) -> str:
+    """Returns a command that sends a request.
+
+    Serves only requests with a token, which curl reads from a file in data/. Each start has a new
+    token, so a stranger who takes this port while the node is down gets a worthless one.
+    """
     loop = asyncio.get_running_loop()
+    authorization = f"Bearer {secrets.token_hex(32)}"
+    token_path = f"data/{replica.machine.system.id}.auth"
+    curl = f"curl -K {token_path} {address[0]}:{address[1]}/"
 
     class Handler(BaseHTTPRequestHandler):
         """Each request has a thread. Raft and the store only ever run in the event loop's."""
@@ -31,8 +41,12 @@ def serve_http(address: tuple[str, int], client: Client, replica: Replica) -> No
             length = self.headers.get("Content-Length", "")
             is_short = length.isdecimal() and int(length) <= BODY_BYTES_MAX
             body = self.rfile.read(int(length)) if is_short else b""
-            responding = respond(self, body.strip(), client, replica)
-            status, content = asyncio.run_coroutine_threadsafe(responding, loop).result()
+            sent = self.headers.get("Authorization", "")
+            if secrets.compare_digest(sent.encode(), authorization.encode()):
+                responding = respond(self, body.strip(), client, replica)
+                status, content = asyncio.run_coroutine_threadsafe(responding, loop).result()
+            else:
+                status, content = 401, {"error": f"Send this node's token, as in: {curl}"}
             with suppress(ConnectionError):  # The caller has given up.
                 self.send_response_only(status)
                 self.send_header("Content-Type", "application/json")
@@ -44,17 +58,18 @@ def serve_http(address: tuple[str, int], client: Client, replica: Replica) -> No
     class Server(ThreadingHTTPServer):
         # With the default of 5, the system resets connections when many clients arrive at once.
         request_queue_size = 128
+        # On Windows, this option would let another program take a port that is in use.
+        allow_reuse_address = os.name != "nt"
 
     server = Server(address, Handler)
     Thread(target=server.serve_forever, daemon=True).start()
+    Path(token_path).write_text(f'header = "Authorization: {authorization}"\n')
+    return curl
 
 
 async def respond(
     request: BaseHTTPRequestHandler, body: bytes, client: Client, replica: Replica
 ) -> Response:
-    # Any web page that you visit could send requests to 127.0.0.1. Browsers mark its writes.
-    if "Origin" in request.headers:
-        return 403, {"error": "Web pages may not use this store."}
     method, key = request.command, request.path[1:]
     if key == "" and method == "GET":
         status = {"term": replica.role.term, "isLeader": replica.role.is_leader}

@@ -1,23 +1,25 @@
 """What `context.send` stood for: TCP. It still loses messages, whenever a connection breaks."""
 
 import asyncio
-import hmac
+import socket
 import struct
 from collections.abc import Callable
 from contextlib import closing, suppress
 from typing import Any
 
+from .seal import seal, unseal
+
 # The content of cluster.json: the address of each node, by its id.
 Cluster = dict[str, dict[str, Any]]
 
-# TCP is just a stream of bytes, so each packet starts with its length. A signature follows:
-# unpickling can run any code, so a node only accepts packets from those who know the secret.
-HEADER = struct.Struct("!I32s")
+# TCP is just a stream of bytes, so each packet starts with its length.
+HEADER = struct.Struct("!I")
 # Anything that claims to be longer is not from a node. It may be curl, at the wrong port.
 PACKET_BYTES_MAX = 100_000_000
 # A node that doesn't read its packets loses the next ones, so that they can't fill our memory.
 BACKLOG_BYTES_MAX = 1_000_000
 RECONNECT_SECONDS = 0.05
+CONNECT_SECONDS_MAX = 1
 
 
 class Network:
@@ -32,7 +34,7 @@ class Network:
     async def listen(self, receive: Callable[[bytes], None]) -> None:
         """Accepts connections, and calls `receive` with each packet. Garbage ends a connection."""
         await asyncio.get_running_loop().create_server(
-            lambda: PacketReader(self._sign, receive), *self._locate(self.id)
+            lambda: PacketReader(self._unseal, receive), *self._locate(self.id)
         )
 
     async def stay_connected(self, to: str) -> None:
@@ -49,20 +51,29 @@ class Network:
         if writer is None or writer.is_closing():
             return
         if writer.transport.get_write_buffer_size() <= BACKLOG_BYTES_MAX:
-            writer.write(HEADER.pack(len(packet), self._sign(packet)) + packet)
+            sealed = seal(packet, self._secret, to)
+            writer.write(HEADER.pack(len(sealed)) + sealed)
 
-    def _sign(self, packet: bytes) -> bytes:
-        return hmac.digest(self._secret, packet, "sha256")
+    def _unseal(self, sealed: bytes) -> bytes | None:
+        return unseal(sealed, self._secret, self.id)
 
     def _locate(self, id: str) -> tuple[str, int]:
         return self.cluster[id]["host"], self.cluster[id]["peerPort"]
 
 
+def is_listening(host: str, port: int) -> bool:
+    with suppress(OSError), socket.create_connection((host, port), CONNECT_SECONDS_MAX):
+        return True
+    return False
+
+
 class PacketReader(asyncio.Protocol):
     """Cuts a stream into packets. A chunk may hold several of them, or only a part of one."""
 
-    def __init__(self, sign: Callable[[bytes], bytes], receive: Callable[[bytes], None]) -> None:
-        self._sign = sign
+    def __init__(
+        self, unseal: Callable[[bytes], bytes | None], receive: Callable[[bytes], None]
+    ) -> None:
+        self._unseal = unseal
         self._receive = receive
         self._unread = b""
 
@@ -72,14 +83,15 @@ class PacketReader(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         self._unread += data
         while len(self._unread) >= HEADER.size:
-            length, signature = HEADER.unpack_from(self._unread)
+            (length,) = HEADER.unpack_from(self._unread)
             end = HEADER.size + length
             if end > PACKET_BYTES_MAX:
                 self._transport.close()
             if end > len(self._unread):
                 return
-            packet, self._unread = self._unread[HEADER.size : end], self._unread[end:]
-            if not hmac.compare_digest(signature, self._sign(packet)):
+            packet = self._unseal(self._unread[HEADER.size : end])
+            self._unread = self._unread[end:]
+            if packet is None:
                 self._transport.close()
                 return
             self._receive(packet)

@@ -9,7 +9,7 @@ import type { System } from "./system.ts";
 const MARK = Buffer.from("sum1");
 const HEADER_BYTES = MARK.length + 32;
 
-export class DamagedFile extends Error {}
+export class UnusableFile extends Error {}
 
 /** All values of one node. They live in memory, and in one file that each flush replaces. */
 export class Disk {
@@ -43,7 +43,7 @@ export class Disk {
     if (this.#waiting !== undefined) return;
     const waiting = this.#waiting = [] as (() => void)[];
     this.#system.scheduleFlush(() => {
-      this.#flush();
+      this.flush();
       this.#waiting = undefined;
       for (const action of waiting) action();
     });
@@ -56,7 +56,7 @@ export class Disk {
   }
 
   /** Renaming is atomic, so a crash leaves the old file or the new one, never half of each. */
-  #flush(): void {
+  flush(): void {
     const { files } = this.#system;
     const newPath = `${this.#path}.new`;
     const content = serialize(this.#values);
@@ -77,6 +77,6 @@ function parseFile(path: string, bytes: Buffer): Map<string, Buffer> {
   try {
     return deserialize(bytes); // Truthlab 1.6 wrote no header. With one, this throws.
   } catch {
-    throw new DamagedFile(`${path} is damaged`);
+    throw new UnusableFile(`${path} is damaged`);
   }
 }

@@ -1,5 +1,7 @@
 /** The store's front door: each HTTP request becomes a command. */
+import { hash, randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { writeFileSync } from "node:fs";
 import { createServer, type IncomingMessage } from "node:http";
 import process from "node:process";
 import { text } from "node:stream/consumers";
@@ -15,20 +17,33 @@ const NUMBER_ADVICE = "Send an integer of up to 10 digits, with a Content-Length
 const BODY_BYTES_MAX = 100;
 
 type Response = [status: number, body: object];
-type Node = { readonly client: Client; readonly replica: Replica };
+type Node = { readonly id: string; readonly client: Client; readonly replica: Replica };
 
-export async function serveHttp({ host, httpPort }: Cluster[string], node: Node): Promise<void> {
+/**
+ * Serves only requests with a token, which curl reads from a file in data/. Each start has a new
+ * token, so a stranger who takes this port while the node is down gets a worthless one.
+ *
+ * @returns a command that sends a request.
+ */
+export async function serveHttp({ host, httpPort }: Cluster[string], node: Node): Promise<string> {
+  const authorization = `Bearer ${randomBytes(32).toString("hex")}`;
+  const tokenPath = `data/${node.id}.auth`;
+  const curl = `curl -K ${tokenPath} ${host}:${httpPort}/`;
+  const refusal: Response = [401, { error: `Send this node's token, as in: ${curl}` }];
   const server = createServer(async (request, response) => {
-    const [status, body] = await respond(request, node);
+    // Comparing hashes keeps the time that it takes from giving the token away.
+    const isOwner = hash("sha256", request.headers.authorization ?? "") ===
+      hash("sha256", authorization);
+    const [status, body] = isOwner ? await respond(request, node) : refusal;
     response.writeHead(status, { "Content-Type": "application/json" });
     response.end(`${JSON.stringify(body)}\n`);
   });
   await once(server.listen(httpPort, host), "listening");
+  writeFileSync(tokenPath, `header = "Authorization: ${authorization}"\n`);
+  return curl;
 }
 
 async function respond(request: IncomingMessage, { client, replica }: Node): Promise<Response> {
-  // Any web page that you visit could send requests to 127.0.0.1. Browsers mark its writes.
-  if (request.headers.origin) return [403, { error: "Web pages may not use this store." }];
   const key = request.url!.slice(1);
   if (key === "" && request.method === "GET") {
     const { term, isLeader } = replica.role;

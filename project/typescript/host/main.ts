@@ -1,10 +1,12 @@
 /** `npm start` runs all nodes of cluster.json, each in its own process. `npm start n2` runs one. */
 import "./refuse_old_node.ts";
+import "./sum_precise.ts";
 import { fork } from "node:child_process";
 import { readFileSync } from "node:fs";
 import process from "node:process";
 import { STALL_ADVICE, stop } from "./advice.ts";
 import { Client } from "./client.ts";
+import { claimFile, computeClusterId, openDataFolder } from "./data_folder.ts";
 import { serveHttp } from "./http.ts";
 import { Machine, type Packet } from "./machine.ts";
 import { type Cluster, Network } from "./network.ts";
@@ -24,22 +26,25 @@ async function runNode(id: string, cluster: Cluster): Promise<void> {
     else replica.receive(packet);
   }
 
+  const secret = await openDataFolder(cluster);
   // Listen first. A second copy of this node then fails before it touches the first one's file.
-  const network = new Network(id, cluster);
+  const network = new Network(id, cluster, secret);
   await network.listen(receive);
   const system = createRealSystem(network);
   const machine = new Machine(system);
+  claimFile(machine.disk, id, computeClusterId(cluster, secret));
   const client = new Client(machine);
   const replica = new Replica(machine);
-  await serveHttp(cluster[id], { client, replica });
+  const curl = await serveHttp(cluster[id], { id, client, replica });
 
-  system.say(`is process ${process.pid}, at http://${cluster[id].host}:${cluster[id].httpPort}`);
+  system.say(`is process ${process.pid}. Try: ${curl}seats`);
   setTimeout(() => {
     if (replica.appliedIndex === 0) system.say(`has applied no entry so far. ${STALL_ADVICE}`);
   }, FIRST_ENTRY_SECONDS_MAX * 1000);
 }
 
-function runAllNodes(script: string, cluster: Cluster): void {
+async function runAllNodes(script: string, cluster: Cluster): Promise<void> {
+  await openDataFolder(cluster).catch((error) => stop("The cluster", error));
   for (const id of Object.keys(cluster)) {
     const child = fork(script, [id]);
     child.on("exit", () => console.log(`${id} is down. To restart it, run: npm start ${id}`));
@@ -47,8 +52,9 @@ function runAllNodes(script: string, cluster: Cluster): void {
 }
 
 const cluster: Cluster = JSON.parse(readFileSync("cluster.json", "utf8"));
+process.umask(0o077); // Only you may read the files that a node creates.
 const [, script, id] = process.argv;
-if (id === undefined) runAllNodes(script, cluster);
+if (id === undefined) await runAllNodes(script, cluster);
 else if (Object.hasOwn(cluster, id)) await runNode(id, cluster);
 else {
   console.error(`There is no node ${id}. Choose one of: ${Object.keys(cluster).join(", ")}`);

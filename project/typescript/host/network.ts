@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import { decode } from "./bytes.ts";
 import type { Packet } from "./machine.ts";
+import { seal, unseal } from "./seal.ts";
 
 /** The content of cluster.json: the address of each node, by its id. */
 export type Cluster = Record<string, { host: string; httpPort: number; peerPort: number }>;
@@ -13,21 +14,22 @@ const HEADER_BYTES = 4;
 const PACKET_BYTES_MAX = 100_000_000;
 /** A node that doesn't read its packets loses the next ones, so that they can't fill our memory. */
 const BACKLOG_BYTES_MAX = 1_000_000;
+const CONNECT_MS_MAX = 1_000;
 
 /** One node's connections. TCP is just a stream of bytes, so each packet starts with its length. */
 export class Network {
   readonly #sockets = new Map<string, Socket>();
 
-  constructor(readonly id: string, readonly cluster: Cluster) {}
+  constructor(readonly id: string, readonly cluster: Cluster, private readonly secret: Buffer) {}
 
   /** Accepts connections, and calls `receive` with each packet. Garbage ends its connection. */
   async listen(receive: (packet: Packet) => void): Promise<void> {
     const { host, peerPort } = this.cluster[this.id];
     const server = createServer((socket) =>
       readPackets(socket, (bytes) => {
-        const packet = this.#parse(bytes);
+        const packet = unseal(bytes, this.secret, this.id);
         if (packet === undefined) socket.destroy();
-        else receive(packet);
+        else receive(decode(packet) as Packet);
       })
     );
     await once(server.listen(peerPort, host), "listening");
@@ -43,20 +45,19 @@ export class Network {
       this.#sockets.set(to, socket);
     }
     if (socket.writableLength > BACKLOG_BYTES_MAX) return;
+    const sealed = seal(packet, this.secret, to);
     const header = Buffer.alloc(HEADER_BYTES);
-    header.writeUInt32BE(packet.length);
-    socket.write(Buffer.concat([header, packet]));
+    header.writeUInt32BE(sealed.length);
+    socket.write(Buffer.concat([header, sealed]));
   }
+}
 
-  /** Returns undefined if the bytes aren't a packet from a node of this cluster. */
-  #parse(bytes: Buffer): Packet | undefined {
-    try {
-      const [channel, from, message] = decode(bytes) as Packet;
-      return Object.hasOwn(this.cluster, from) ? [channel, from, message] : undefined;
-    } catch {
-      return undefined;
-    }
-  }
+export async function isListening({ host, peerPort }: Cluster[string]): Promise<boolean> {
+  const socket = connect(peerPort, host);
+  const signal = AbortSignal.timeout(CONNECT_MS_MAX);
+  const isConnected = await once(socket, "connect", { signal }).then(() => true, () => false);
+  socket.destroy();
+  return isConnected;
 }
 
 /** Cuts a stream into packets. A chunk may hold several of them, or only a part of one. */

@@ -39,7 +39,6 @@ export interface Files {
 
 export function createRealSystem(network: Network): System {
   const { id, cluster } = network;
-  fs.mkdirSync("data", { recursive: true });
   return {
     id,
     nodes: Object.keys(cluster),
@@ -58,7 +57,7 @@ export function createRealSystem(network: Network): System {
   };
 }
 
-const REAL_FILES: Files = {
+export const REAL_FILES: Files = {
   read: (path) => fs.existsSync(path) ? fs.readFileSync(path) : undefined,
   write: (path, bytes) => fs.writeFileSync(path, bytes),
   append(path, bytes) {

@@ -1,4 +1,5 @@
 /** Plays one run, and catches its failure. */
+import "../host/sum_precise.ts";
 import assert from "node:assert/strict";
 import { createPlan } from "./plan.ts";
 import { play } from "./scenario.ts";
