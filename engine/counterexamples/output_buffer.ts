@@ -19,14 +19,19 @@ export class OutputBuffer {
 
   /** Reads the program's values, so it must run under the fuel meter unless they are JSON data. */
   add(values: readonly unknown[], place: Omit<PrintedLine, "text"> = {}): void {
-    const text = values.map((value) => typeof value === "string" ? value : formatPrinted(value))
-      .join(" ");
-    const shown = text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}…` : text;
-    this.#lines.push({ ...place, text: shown.toWellFormed() });
+    this.#lines.push({ ...place, text: formatPrintedLine(values) });
     if (this.#lines.length <= 2 * LINES_AT_EACH_END) return;
     this.#lines.splice(LINES_AT_EACH_END, 1);
     this.#isCut = true;
   }
+}
+
+/** Joins the values of one call, and shortens a long line. See `add` for the fuel meter. */
+export function formatPrintedLine(values: readonly unknown[]): string {
+  const text = values.map((value) => typeof value === "string" ? value : formatPrinted(value))
+    .join(" ");
+  const shown = text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}…` : text;
+  return shown.toWellFormed();
 }
 
 function formatPrinted(value: unknown): string {

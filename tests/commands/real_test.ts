@@ -48,17 +48,19 @@ async function withCluster(
 
 Deno.test("a store on the learner's Raft answers curl, survives kills, and is linearizable", async () => {
   const { waitFor, ended } = startProgram("--store", STORE, "--raft", RAFT);
-  const [, address] = await waitFor(/curl (127\S+)[^]*leads term/);
-  const request = async (init: RequestInit) =>
-    await (await fetch(`http://${address}`, init)).json();
+  const [, tokenPath, address] = await waitFor(/curl -K (\S+) (127\S+)[^]*leads term/);
+  const curl = async (...args: string[]) => {
+    const { stdout } = await new Deno.Command("curl", { args: [...args, address] }).output();
+    return JSON.parse(new TextDecoder().decode(stdout));
+  };
 
-  const refusal = await request({ method: "PUT", body: "7", headers: { Origin: "null" } });
-  await waitUntil("a put is done", async () => (await request({ method: "PUT", body: "42" })).ok);
-  const value = await waitUntil("a get is done", async () => (await request({})).value);
+  const refusal = await curl("-X", "PUT", "-d", "7");
+  await waitUntil("a put is done", async () => (await curl("-K", tokenPath, "-XPUT", "-d42")).ok);
+  const value = await waitUntil("a get is done", async () => (await curl("-K", tokenPath)).value);
 
   const { code, output } = await ended;
   assert.equal(code, 0, output);
-  assert.match(refusal.error, /^Web pages may not/);
+  assert.match(refusal.error, /^Send this run's token/);
   assert.equal(value, 42);
   assert.match(output, /Killed all nodes[^]*Reads work again[^]*2 from curl\n/);
   assert.match(output, /next write: \d+ ms, \d+ ms, \d+ ms\n\nLinearizable/);

@@ -145,11 +145,13 @@ function createChildCommand(argument: string, denoOptions: readonly string[]): C
   // Deno would keep using the file of an earlier version.
   if (url.protocol !== "file:") url.search = VERSION;
   const { HOME = "", PATH = "" } = process.env;
+  // The site has `Math.sumPrecise`, which Node 26 turns off.
+  const nodeOptions = "sumPrecise" in Math ? [] : ["--js-sum-precise"];
   return {
     program: process.execPath,
     args: "Deno" in globalThis
       ? ["run", ...denoOptions, url.href, argument]
-      : [fileURLToPath(url), argument],
+      : [...nodeOptions, fileURLToPath(url), argument],
     env: { HOME, PATH, NO_COLOR: "1" },
   };
 }

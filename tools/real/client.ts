@@ -2,7 +2,7 @@ import type { Operation } from "@/engine/linearizability/model.ts";
 import type { NodeId } from "@/engine/types.ts";
 import type { Add, Command, Get, Put } from "@/exercises/raft-kv/api.ts";
 import { Endpoint } from "./endpoint.ts";
-import { NODES, type Packet } from "./protocol.ts";
+import { CLIENT, NODES, type Packet } from "./protocol.ts";
 
 /** Time after which a client gives up. Its command may still take effect. */
 export const ANSWER_MS_MAX = 5_000;
@@ -23,7 +23,7 @@ export interface Call extends Operation<Command, number | undefined> {
 
 /** Sends the commands of all clients to the nodes, and records their history. */
 export class Client {
-  readonly endpoint = new Endpoint((packet) => this.#receive(packet));
+  readonly endpoint: Endpoint;
   readonly history: Call[] = [];
   answeredCount = 0;
   readonly #now: () => number;
@@ -35,7 +35,8 @@ export class Client {
   #leader = NODES[0];
   #isClosed = false;
 
-  constructor(now: () => number, onAnswer: (call: Call) => void) {
+  constructor(secret: string, now: () => number, onAnswer: (call: Call) => void) {
+    this.endpoint = new Endpoint({ name: CLIENT, secret }, (packet) => this.#receive(packet));
     this.#now = now;
     this.#onAnswer = onAnswer;
   }

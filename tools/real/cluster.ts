@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pid } from "node:process";
@@ -8,6 +8,7 @@ import { type Call, Client } from "./client.ts";
 import { type NodeCommand, NodeProcess } from "./node_process.ts";
 import { CLIENT, type Failure, NODES, type NodeStatus, type Report } from "./protocol.ts";
 import { countEntries, type Source, type Sources } from "./protocol.ts";
+import { createSecret } from "./secret.ts";
 
 export interface ClusterNode {
   readonly id: NodeId;
@@ -37,7 +38,7 @@ export interface ClusterOptions {
   /** Without `raft`, the store runs on the provided Raft. */
   readonly programs: { readonly store: ProgramInput; readonly raft?: ProgramInput };
   readonly nodeCommand: NodeCommand;
-  /** Called with a sentence about each election, kill and restart. */
+  /** Called with a sentence about each election, kill and restart, and with printed lines. */
   readonly onEvent?: (text: string) => void;
 }
 
@@ -48,8 +49,14 @@ const CATCH_UP_ENTRIES_MIN = 10;
 /** Three processes that run a store, with their files in a new folder, and their client. */
 export class Cluster {
   readonly nodes: readonly ClusterNode[] = NODES.map((id) => ({ id, status: FIRST_STATUS }));
+  /** Only this user may open it. */
   readonly folder = mkdtempSync(join(tmpdir(), "truthlab-"));
-  readonly client = new Client(() => this.now(), (call) => this.#measureFailover(call));
+  readonly #secret = createSecret();
+  readonly client = new Client(
+    this.#secret,
+    () => this.now(),
+    (call) => this.#measureFailover(call),
+  );
   readonly kills: Kill[] = [];
   readonly outages: Outage[] = [];
   /** The first failure of a node. */
@@ -111,6 +118,10 @@ export class Cluster {
     const downNodes = this.nodes.filter(({ process }) => process === undefined);
     if (downNodes.length === 0) this.announce("No node is down");
     for (const node of downNodes) {
+      if (this.hasStarted && !existsSync(join(this.folder, node.id))) {
+        this.announce(`${node.id} stays down: without its file, it could lose writes`);
+        continue;
+      }
       this.#spawn(node);
       this.announce(`Restarted ${node.id} from its file`);
     }
@@ -140,14 +151,20 @@ export class Cluster {
 
   #spawn(node: ClusterNode): void {
     const { nodeCommand } = this.#options;
-    const sources = this.#sources;
     const process: NodeProcess = new NodeProcess(nodeCommand(this.folder), (report) => {
       if (node.process === process) this.#receive(node, report);
     });
     node.process = process;
     node.status = FIRST_STATUS;
     this.#processes.add(process);
-    process.instruct({ kind: "load", id: node.id, folder: this.folder, commandPid: pid, sources });
+    process.instruct({
+      kind: "load",
+      id: node.id,
+      folder: this.folder,
+      secret: this.#secret,
+      commandPid: pid,
+      sources: this.#sources,
+    });
     process.closed.then(() => {
       this.#processes.delete(process);
       if (node.process !== process || this.failure !== undefined) return;
@@ -160,6 +177,8 @@ export class Cluster {
       const { verdict, message } = report.failure;
       const place = verdict === "not gradable" ? "" : `${node.id}: `;
       this.failure ??= { verdict, message: place + message };
+    } else if (report.kind === "output") {
+      for (const line of report.text.split("\n")) this.announce(`${node.id} > ${line}`);
     } else if (report.kind === "listening") {
       node.port = report.port;
       this.hasStarted ||= this.nodes.every(({ port }) => port !== undefined);

@@ -3,12 +3,10 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { deserialize, serialize } from "node:v8";
 import { encodeFrame, readFrameLength, splitFrames } from "./frames.ts";
-import { LOOPBACK, type Packet, type Ports } from "./protocol.ts";
+import { CLIENT, LOOPBACK, NODES, type Packet, type Ports } from "./protocol.ts";
+import { decrypt, deriveKey, encrypt } from "./secret.ts";
 
-/**
- * Maximum length of a frame. Read as a length, the first bytes of every HTTP request are larger, so
- * a web page cannot send packets.
- */
+/** Maximum length of a frame. Read as a length, the first bytes of an HTTP request are larger. */
 const FRAME_BYTES_MAX = 64 * 2 ** 20;
 /** Maximum number of bytes that wait for a slow receiver. Further packets are lost. */
 const BACKLOG_BYTES_MAX = 2 ** 20;
@@ -21,13 +19,18 @@ export class Endpoint {
   readonly #server: Server;
   readonly #incoming = new Set<Socket>();
   readonly #outgoing = new Map<number, Socket>();
+  readonly #keys: Readonly<Record<string, Buffer>>;
   #ports: Ports = {};
 
-  constructor(receive: (packet: Packet) => void) {
+  constructor(
+    { name, secret }: { readonly name: string; readonly secret: string },
+    receive: (packet: Packet) => void,
+  ) {
+    this.#keys = Object.fromEntries([...NODES, CLIENT].map((to) => [to, deriveKey(secret, to)]));
     this.#server = createServer((socket) => {
       this.#incoming.add(socket);
       socket.on("error", () => {}).on("close", () => this.#incoming.delete(socket));
-      readPackets(socket, receive);
+      readPackets(socket, this.#keys[name], receive);
     });
   }
 
@@ -44,7 +47,8 @@ export class Endpoint {
     const port = this.#ports[to];
     if (port === undefined) return;
     const socket = this.#outgoing.get(port) ?? this.#connect(port);
-    if (socket.writableLength < BACKLOG_BYTES_MAX) socket.write(encodeFrame(serialize(packets)));
+    if (socket.writableLength >= BACKLOG_BYTES_MAX) return;
+    socket.write(encodeFrame(encrypt(serialize(packets), this.#keys[to])));
   }
 
   async close(): Promise<void> {
@@ -68,25 +72,16 @@ export async function listenOnLoopback(server: Server, port: number): Promise<nu
 }
 
 /** Passes on a connection's packets. Closes the connection if it sends anything else. */
-function readPackets(socket: Socket, receive: (packet: Packet) => void): void {
+function readPackets(socket: Socket, key: Buffer, receive: (packet: Packet) => void): void {
   let unread: Buffer = Buffer.alloc(0);
   socket.on("data", (chunk: Buffer) => {
     const { bodies, rest } = splitFrames(Buffer.concat([unread, chunk]));
     unread = rest;
     for (const body of bodies) {
-      const packets = decodePackets(body);
-      if (packets === undefined) return void socket.destroy();
-      for (const packet of packets) receive(packet);
+      const content = decrypt(body, key);
+      if (content === undefined) return void socket.destroy();
+      for (const packet of deserialize(content)) receive(packet);
     }
     if (readFrameLength(rest) > FRAME_BYTES_MAX) socket.destroy();
   });
-}
-
-function decodePackets(body: Buffer): Packet[] | undefined {
-  try {
-    const packets = deserialize(body);
-    return Array.isArray(packets) ? packets : undefined;
-  } catch {
-    return undefined;
-  }
 }

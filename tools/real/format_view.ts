@@ -1,6 +1,8 @@
 import { formatCount } from "@/lib/format_count.ts";
 import { escapeControlCharacters } from "@/lib/control_characters.ts";
+import { quoteArgument } from "@/server/quote_argument.ts";
 import { countEntries, LOOPBACK, type NodeStatus, type Role } from "./protocol.ts";
+import type { HttpServers } from "./serve_http.ts";
 
 const LOG_WIDTH_MAX = 36;
 const EVENTS_SHOWN_MAX = 6;
@@ -22,7 +24,7 @@ export interface View {
   readonly answeredCount: number;
   readonly waitingCount: number;
   readonly events: readonly string[];
-  readonly httpPorts: readonly number[];
+  readonly http: Pick<HttpServers, "ports" | "tokenPath">;
 }
 
 export interface TerminalSize {
@@ -47,7 +49,7 @@ export function formatView(view: View, { columns, rows }: TerminalSize): string[
     freeRows -= lines.length;
     return lines;
   };
-  const curlLines = takeIfRoom([...formatCurlLines(view.httpPorts, isWide), ""]);
+  const curlLines = takeIfRoom([...formatCurlLines(view.http, columns), ""]);
   const headingLines = [...view.heading.flatMap((line) => wrap(line, columns)), ""];
   const heading = takeIfRoom(headingLines, EVENTS_SHOWN_MAX / 2);
   const eventCount = Math.max(0, Math.min(EVENTS_SHOWN_MAX, freeRows - 1));
@@ -58,21 +60,26 @@ export function formatView(view: View, { columns, rows }: TerminalSize): string[
     .slice(0, rows).map((line) => escapeControlCharacters(line).slice(0, columns).trimEnd());
 }
 
+/** Returns example requests in the first layout that fits, since a cut line cannot be pasted. */
 export function formatCurlLines(
-  [one, two, three]: readonly number[],
-  hasComments = true,
+  { ports: [one, two, three], tokenPath }: View["http"],
+  columns = Infinity,
 ): string[] {
+  const curl = `curl -K ${quoteArgument(tokenPath)}`;
   const examples = [
-    [`curl -X PUT -d 42 ${LOOPBACK}:${one}/seats`, "set, at n1"],
-    [`curl -d -1 ${LOOPBACK}:${two}/seats`, "add, at n2"],
-    [`curl ${LOOPBACK}:${three}/seats`, "read, at n3"],
+    [`-X PUT -d 42 ${LOOPBACK}:${one}/seats`, "set"],
+    [`-d -1 ${LOOPBACK}:${two}/seats`, "add"],
+    [`${LOOPBACK}:${three}/seats`, "read"],
   ];
-  return [
-    "Try this in another terminal:",
-    ...examples.map(([command, comment]) =>
-      hasComments ? `  ${command.padEnd(41)}# ${comment}` : command
-    ),
+  const width = examples[0][0].length;
+  const layouts = [
+    examples.map(([request, comment]) => `  ${curl} ${request.padEnd(width)}  # ${comment}`),
+    examples.map(([request]) => `${curl} ${request}`),
+    examples.flatMap(([request]) => [`${curl} \\`, `  ${request}`]),
   ];
+  const lines = layouts.find((layout) => layout.every(({ length }) => length <= columns));
+  if (lines === undefined) return ["Widen this window to see curl lines."];
+  return ["Try this in another terminal:", ...lines];
 }
 
 function formatNodes(nodes: readonly NodeView[], columns: number): string[] {

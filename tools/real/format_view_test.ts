@@ -21,7 +21,7 @@ const VIEW: View = {
   answeredCount: 700,
   waitingCount: 0,
   events: ["curl read \x1b[2J"],
-  httpPorts: [1, 2, 3],
+  http: { ports: [1, 2, 3], tokenPath: "/tmp/truthlab-jhuZjL/auth" },
 };
 
 Deno.test("logs are drawn to one scale, and a key's name cannot move the cursor", () => {
@@ -38,4 +38,16 @@ Deno.test("the view fits small terminals, and keeps the nodes and the keys", () 
     assert.ok(lines.length <= rows && lines.every((line) => line.length <= columns));
     assert.match(lines.join("\n"), /^n2 .*leader[^]*^\[k\] kill/m);
   }
+});
+
+Deno.test("a curl line is never cut, even with the long temporary folder of macOS", () => {
+  const tokenPath = "/var/folders/zz/zyxvpxvq6csfxvn_n0000000000000/T/truthlab-jhuZjL/auth";
+  const view = { ...VIEW, http: { ports: [8151, 8152, 8153], tokenPath } };
+  const draw = (columns: number) => formatView(view, { columns, rows: 24 }).join("\n");
+
+  for (const columns of [80, 112, 130]) {
+    const command = `curl -K ${tokenPath} -X PUT -d 42 127.0.0.1:8151/seats`;
+    assert.ok(draw(columns).replaceAll("\\\n  ", "").includes(command), draw(columns));
+  }
+  assert.doesNotMatch(draw(70), /curl -K/);
 });

@@ -28,8 +28,9 @@ export class NodeProcess {
     // An instruction may cross the end of the process.
     child.stdin.on("error", () => {});
     createInterface({ input: child.stdout }).on("line", (line) => {
-      clearTimeout(startTimer);
-      onReport(JSON.parse(line));
+      const report: Report = JSON.parse(line);
+      if (report.kind !== "output") clearTimeout(startTimer);
+      onReport(report);
     });
     this.closed = new Promise<void>((resolve) => {
       child.on("error", (error) => {

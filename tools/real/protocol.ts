@@ -47,6 +47,8 @@ export type Instruction =
     readonly kind: "load";
     readonly id: NodeId;
     readonly folder: string;
+    /** It travels here because other users can see a process's arguments. */
+    readonly secret: string;
     readonly commandPid: number;
     readonly sources: Sources;
   }
@@ -56,6 +58,7 @@ export type Instruction =
 export type Report =
   | { readonly kind: "listening"; readonly port: number }
   | { readonly kind: "status"; readonly status: NodeStatus }
+  | { readonly kind: "output"; readonly text: string }
   | { readonly kind: "failure"; readonly failure: Failure };
 
 export type Role = "follower" | "candidate" | "leader";

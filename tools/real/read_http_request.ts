@@ -1,4 +1,3 @@
-import type { IncomingHttpHeaders } from "node:http";
 import type { Request } from "./client.ts";
 
 const KEY_LENGTH_MAX = 100;
@@ -11,21 +10,6 @@ const USAGE = "GET /KEY reads a key, PUT /KEY sets it to the number in the body,
 export class Refusal extends Error {
   constructor(readonly status: number, message: string) {
     super(message);
-  }
-}
-
-/**
- * Refuses the requests of web pages. Browsers name the page in `Origin` whenever it writes. A page
- * whose own host name points to this machine (DNS rebinding) shows in `Host`.
- *
- * @throws Refusal
- */
-export function assertNotFromWebPage(headers: IncomingHttpHeaders): void {
-  if (headers.origin !== undefined || (headers["sec-fetch-site"] ?? "none") !== "none") {
-    throw new Refusal(403, "Web pages may not use this store: use curl");
-  }
-  if (!/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/i.test(headers.host ?? "")) {
-    throw new Refusal(403, "This store answers only at 127.0.0.1 and localhost");
   }
 }
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { assertNotFromWebPage, readHttpRequest } from "./read_http_request.ts";
+import { readHttpRequest } from "./read_http_request.ts";
 
 Deno.test("GET reads, PUT sets and POST adds", () => {
   assert.deepEqual(readHttpRequest("GET", "/a%20b", ""), { op: "get", key: "a b" });
@@ -19,20 +19,5 @@ Deno.test("a request past a limit is refused", () => {
 
   for (const [status, method, target, body] of refusals) {
     assert.throws(() => readHttpRequest(method, target, body), { status });
-  }
-});
-
-Deno.test("web pages are refused, but not curl or the browser's address bar", () => {
-  const host = "127.0.0.1:8151";
-  const fromPages = [
-    { host, origin: "null" },
-    { host, "sec-fetch-site": "same-site" },
-    { host: "localhost.example:8151" },
-  ];
-
-  assertNotFromWebPage({ host });
-  assertNotFromWebPage({ host: "localhost:8151", "sec-fetch-site": "none" });
-  for (const headers of fromPages) {
-    assert.throws(() => assertNotFromWebPage(headers), { status: 403 });
   }
 });

@@ -21,7 +21,7 @@ import { readBackAfterOutages } from "./outages.ts";
 import { STOP_SIGNALS } from "./protocol.ts";
 import { runBackgroundClients } from "./run_background_clients.ts";
 import { Screen } from "./screen.ts";
-import { serveHttp } from "./serve_http.ts";
+import { type HttpServers, serveHttp } from "./serve_http.ts";
 
 /** Maximum length of a run. Logs and snapshots only grow here, and many Rafts save them whole. */
 export const RUN_MINUTES_MAX = 20;
@@ -44,7 +44,7 @@ interface Run {
   readonly cluster: Cluster;
   readonly heading: readonly string[];
   readonly events: readonly string[];
-  readonly httpPorts: readonly number[];
+  readonly http: HttpServers;
   readonly ending: AbortController;
 }
 
@@ -89,7 +89,7 @@ export async function runForReal(
   });
   let problem: string | undefined;
   try {
-    const run = { cluster, heading, events, httpPorts: http.ports, ending };
+    const run = { cluster, heading, events, http, ending };
     await cluster.start();
     startClients(run);
     if (isLive) await showLive(run);
@@ -132,14 +132,14 @@ async function showLive({ cluster, ending, ...texts }: Run): Promise<void> {
 }
 
 function toNodeView({ id, process, port, status }: ClusterNode): NodeView {
-  const state = process === undefined ? "down" : port === undefined ? "starting" : status.role;
-  return { id, state, pid: process?.pid, status };
+  if (process === undefined) return { id, state: "down", pid: undefined, status };
+  return { id, state: port === undefined ? "starting" : status.role, pid: process.pid, status };
 }
 
-function playUnattended({ cluster, heading, httpPorts, ending }: Run): Promise<string | undefined> {
+function playUnattended({ cluster, heading, http, ending }: Run): Promise<string | undefined> {
   const plan = "There is no terminal for the keys, so all nodes are killed once, and then the " +
     `leader ${UNATTENDED_KILL_COUNT} times.`;
-  print([...heading, "", ...formatCurlLines(httpPorts), "", plan, ""].join("\n"));
+  print([...heading, "", ...formatCurlLines(http), "", plan, ""].join("\n"));
   return killAllThenLeaders(cluster, UNATTENDED_KILL_COUNT, ending.signal);
 }
 

@@ -1,8 +1,12 @@
+import { hash } from "node:crypto";
+import { writeFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type Server } from "node:http";
+import { join } from "node:path";
 import { ANSWER_MS_MAX, type Call } from "./client.ts";
 import type { Cluster, ClusterNode } from "./cluster.ts";
 import { listenOnLoopback } from "./endpoint.ts";
-import { assertNotFromWebPage, readHttpRequest, Refusal } from "./read_http_request.ts";
+import { readHttpRequest, Refusal } from "./read_http_request.ts";
+import { createSecret } from "./secret.ts";
 import { toPrintableJson } from "@/lib/control_characters.ts";
 
 /** Name of the client that makes the HTTP requests. */
@@ -23,17 +27,32 @@ export interface HttpOptions {
 export interface HttpServers {
   /** In the order of the nodes. */
   readonly ports: readonly number[];
+  /** The file from which `curl -K` reads the header with the token. */
+  readonly tokenPath: string;
+  /** The value of that header. */
+  readonly authorization: string;
   close(): Promise<void>;
 }
 
 /**
  * Opens an HTTP port for each node. The ports belong to this process, since the history must keep a
- * request even if its node is killed.
+ * request even if its node is killed. A request needs the run's token, which keeps out other users
+ * and web pages.
  */
 export async function serveHttp(cluster: Cluster, options: HttpOptions = {}): Promise<HttpServers> {
+  const authorization = `Bearer ${createSecret()}`;
+  const tokenPath = join(cluster.folder, "auth");
+  writeFileSync(tokenPath, `header = "Authorization: ${authorization}"\n`, { mode: 0o600 });
+  const askAsOwner = async (node: ClusterNode, request: IncomingMessage) => {
+    // Comparing hashes keeps the time that it takes from giving the token away.
+    if (hash("sha256", request.headers.authorization ?? "") !== hash("sha256", authorization)) {
+      throw new Refusal(401, "Send this run's token: copy a curl line from its terminal");
+    }
+    return await askStore(cluster, node, request);
+  };
   const servers = cluster.nodes.map((node) =>
     createServer(async (request, response) => {
-      const [status, content] = await askStore(cluster, node, request).then((call) => {
+      const [status, content] = await askAsOwner(node, request).then((call) => {
         options.onCall?.(call);
         return [200, describeAnswer(call)] as const;
       }).catch((error) => [error.status ?? 400, { error: error.message }] as const);
@@ -50,12 +69,12 @@ export async function serveHttp(cluster: Cluster, options: HttpOptions = {}): Pr
         .catch(() => listenOnLoopback(server, 0))
     ),
   );
-  return { ports, close: async () => void await Promise.all(servers.map(closeServer)) };
+  const close = async () => void await Promise.all(servers.map(closeServer));
+  return { ports, tokenPath, authorization, close };
 }
 
 /** @throws Refusal */
 async function askStore(cluster: Cluster, node: ClusterNode, http: IncomingMessage): Promise<Call> {
-  assertNotFromWebPage(http.headers);
   const request = readHttpRequest(http.method!, http.url!, await readBody(http));
   const { client } = cluster;
   if (node.process === undefined) {

@@ -36,13 +36,14 @@ export async function withStore<Result>(
     const node = cluster.leader ?? cluster.nodes.find(({ process }) => process !== undefined)!;
     return `http://${LOOPBACK}:${http.ports[cluster.nodes.indexOf(node)]}/${key}`;
   };
+  const headers = { Authorization: http.authorization };
   let result: Result;
   try {
     await cluster.start();
     await waitForLeader(cluster);
     result = await measure({
-      get: (key) => isAnswered(toUrl(key)),
-      put: (key, value) => isAnswered(toUrl(key), { method: "PUT", body: String(value) }),
+      get: (key) => isAnswered(toUrl(key), { headers }),
+      put: (key, value) => isAnswered(toUrl(key), { method: "PUT", body: String(value), headers }),
     }, cluster);
   } finally {
     await Promise.all([cluster.stop(), http.close()]);

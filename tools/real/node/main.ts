@@ -8,6 +8,7 @@ import { join } from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
+import { formatPrintedLine } from "@/engine/counterexamples/output_buffer.ts";
 import { copyData } from "@/engine/world/copy_data.ts";
 import type { CreateGuest } from "@/languages/language.ts";
 import type { LanguageName } from "@/languages/languages.ts";
@@ -23,21 +24,26 @@ import { StoreServer } from "./store_server.ts";
 const STATUS_INTERVAL_MS = 50;
 /** Time between the end of a killed command's pipes and the end of its process, at most. */
 const COMMAND_EXIT_MS = 200;
+/** Maximum number of lines that a process prints in a second. Further ones would stall it. */
+const LINES_PER_SECOND_MAX = 100;
 
 type LoadInstruction = Extract<Instruction, { kind: "load" }>;
 
 /** Store and Raft share the compiled code of a language. */
 const openRuntimes: Partial<Record<LanguageName, CreateGuest>> = {};
 let reportedStatus: NodeStatus | undefined;
+let printed = { second: 0, lineCount: 0 };
 
 /** Loads the programs and listens. Returns the function that takes the ports and starts the node. */
-async function load({ id, folder, sources }: LoadInstruction): Promise<(ports: Ports) => void> {
+async function load(
+  { id, folder, secret, sources }: LoadInstruction,
+): Promise<(ports: Ports) => void> {
   const programs = {
     store: loadProgram("store", "Store", sources.store),
     raft: sources.raft === undefined ? undefined : loadProgram("Raft", "RaftNode", sources.raft),
   };
   let server: StoreServer | undefined;
-  const endpoint = new Endpoint((packet) => {
+  const endpoint = new Endpoint({ name: id, secret }, (packet) => {
     if (server === undefined) return;
     host.handle(() => server!.receive(packet));
     // Report an election before the first answer of its winner.
@@ -67,7 +73,19 @@ function loadProgram(
   const exports = { [className]: "class" } as const;
   // The grader's total is meant for seconds of work, and a node runs for minutes.
   const fuelTotal = Infinity;
-  return new Program(name, className, () => createGuest({ source, exports, api, fuelTotal }));
+  const load = () => createGuest({ source, exports, api, fuelTotal }, { onLog: reportOutput });
+  return new Program(name, className, load);
+}
+
+function reportOutput(...values: unknown[]): void {
+  const second = Math.floor(performance.now() / 1000);
+  if (second !== printed.second) printed = { second, lineCount: 0 };
+  printed.lineCount++;
+  if (printed.lineCount <= LINES_PER_SECOND_MAX) {
+    report({ kind: "output", text: formatPrintedLine(values) });
+  } else if (printed.lineCount === LINES_PER_SECOND_MAX + 1) {
+    report({ kind: "output", text: "(the other lines of this second are left out)" });
+  }
 }
 
 function reportStatus(status: NodeStatus): void {
