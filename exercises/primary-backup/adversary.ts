@@ -26,6 +26,14 @@ export function planAttack(name: string, serverCount: number, runs: number, atta
 
 /** Work after which a run's messages and timers stand still, since some programs never rest. */
 const WORK_MAX = 20_000;
+/** The view service is the first node of every cluster. */
+const VIEW_SERVICE_INDEX = 0;
+/** Time after which `runSteps` gives up, since the servers may have nothing left to do. */
+const STEPS_MS_MAX = 300;
+/** Time that `stabilize` leaves for the pings and their answers. */
+const PING_ROUND_MS = 25;
+/** The view service's messages are copied less often than the servers' own, by this factor. */
+const VIEW_SERVICE_COPY_FACTOR = 1 / 4;
 
 /**
  * Controls the network and the view service's timeouts in one run. Servers ping and count as failed
@@ -41,7 +49,7 @@ export class Adversary extends SteeredNetwork {
 
   constructor(world: World, random: Random) {
     super(world, random);
-    this.servers = world.nodes.slice(1);
+    this.servers = world.nodes.filter((node) => node !== VIEW_SERVICE_ID);
     const values = new ValueDraws(random, readProgramConstants(""));
     this.workload = new Workload(random, values, random.pick([1, 2, 3]));
     world.watchReplies((id) => this.workload.recordAnswer(id));
@@ -58,12 +66,12 @@ export class Adversary extends SteeredNetwork {
 
   /** True as soon as the primary has acknowledged the view, before the view service hears of it. */
   get hasPrimaryAcknowledged(): boolean {
-    return this.#hostOf(this.view.primary).acknowledged === this.view.number;
+    return this.#hostOf(this.view.primary)?.acknowledged === this.view.number;
   }
 
   /** Returns the servers that are the primary of the last view that they know. */
   listPrimaries(): NodeId[] {
-    return this.servers.filter((server) => this.#hostOf(server).view?.primary === server);
+    return this.servers.filter((server) => this.#hostOf(server)?.view?.primary === server);
   }
 
   send(server: NodeId, command: Command | undefined): void {
@@ -76,7 +84,8 @@ export class Adversary extends SteeredNetwork {
   ask(...commands: readonly (Command | undefined)[]): void {
     for (const command of commands) this.send(this.view.primary, command);
     const { open } = this.workload;
-    this.run(RECOVERED_WITHIN_MS, () => commands.every((each) => !each || !open.has(each.id)));
+    const isOpen = (command: Command | undefined) => command !== undefined && open.has(command.id);
+    this.run(RECOVERED_WITHIN_MS, () => !commands.some(isOpen));
   }
 
   override run(forMs: number, isDone = () => false): void {
@@ -87,7 +96,7 @@ export class Adversary extends SteeredNetwork {
   runSteps(count: number, isDone = () => false): void {
     const countSteps = () => this.world.step - this.world.idleSteps;
     const lastStep = countSteps() + count;
-    this.run(300, () => countSteps() >= lastStep || isDone());
+    this.run(STEPS_MS_MAX, () => countSteps() >= lastStep || isDone());
   }
 
   /** Makes the view service time out on a server, which stays silent until `ping`. */
@@ -102,8 +111,9 @@ export class Adversary extends SteeredNetwork {
   /** Pauses a server while something happens, and stops its clock for that time. */
   freeze(server: NodeId, meanwhile: () => void): void {
     const { world } = this;
-    const [node, startMs] = [world.indexOf(server), world.nowMs];
     if (world.isOver) return;
+    const node = world.indexOf(server);
+    const startMs = world.nowMs;
     world.pause(node);
     meanwhile();
     if (world.isOver) return;
@@ -118,7 +128,7 @@ export class Adversary extends SteeredNetwork {
   /** Lets all servers ping, and waits until the view is acknowledged. */
   stabilize(): void {
     for (const server of this.servers) this.ping(server);
-    this.run(25);
+    this.run(PING_ROUND_MS);
     this.awaitAcknowledgment();
   }
 
@@ -127,19 +137,21 @@ export class Adversary extends SteeredNetwork {
   }
 
   protected override isManual({ node, name }: PendingEvent): boolean {
-    return node === 0 || name === PING_TIMER;
+    return node === VIEW_SERVICE_INDEX || name === PING_TIMER;
   }
 
   protected override sharesOf({ from, node }: PendingEvent): FaultShares {
     const { copyShare: copied, lateShare: late } = this;
-    return from === 0 || node === 0 ? { copied: copied / 4 } : { copied, late };
+    const isBetweenServers = from !== VIEW_SERVICE_INDEX && node !== VIEW_SERVICE_INDEX;
+    return isBetweenServers ? { copied, late } : { copied: copied * VIEW_SERVICE_COPY_FACTOR };
   }
 
   get #service(): ViewService {
-    return this.world.states[0].process.node as ViewService;
+    return this.world.states[VIEW_SERVICE_INDEX].process.node as ViewService;
   }
 
-  #hostOf(server: NodeId): ServerHost {
-    return this.world.states[this.world.indexOf(server)].process.node as ServerHost ?? {};
+  /** Returns undefined while the server is down. */
+  #hostOf(server: NodeId): ServerHost | undefined {
+    return this.world.states[this.world.indexOf(server)].process.node as ServerHost | undefined;
   }
 }
