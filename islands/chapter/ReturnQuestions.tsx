@@ -4,7 +4,8 @@ import { Button } from "@/components/Button.tsx";
 import type { Question, SectionQuestions } from "@/lib/section.ts";
 import { download } from "../lazy/download.ts";
 import QuestionCard from "../Question.tsx";
-import { changeProgress, type ChapterReadingProgress, loadProgress } from "./progress.ts";
+import { chooseQuestions } from "./choose_questions.ts";
+import { changeProgress, loadProgress } from "./progress.ts";
 import type { Visits } from "./visits.ts";
 
 interface AskedQuestion {
@@ -47,8 +48,7 @@ export function ReturnQuestions({ asked }: { asked: readonly AskedQuestion[] }) 
   if (asked.length === 0) return null;
   if (isSkipped) {
     return (
-      // Gets the focus, since the button that had it has disappeared.
-      <p ref={(text) => text?.focus()} tabIndex={-1} class="mt-10 text-[0.9375rem] text-muted">
+      <p ref={takeFocus} tabIndex={-1} class="mt-10 text-[0.9375rem] text-muted">
         Skipped. You will get new questions after your next break of a week.
       </p>
     );
@@ -57,7 +57,7 @@ export function ReturnQuestions({ asked }: { asked: readonly AskedQuestion[] }) 
     <section aria-labelledby="welcome-back" class="not-printed mt-10 max-w-4xl">
       <div class="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
         <h2 id="welcome-back" class="text-xl font-semibold tracking-tight">
-          Welcome back. Three questions from before:
+          Welcome back. A few questions from before:
         </h2>
         <Button type="button" kind="secondary" onClick={skip}>Skip questions</Button>
       </div>
@@ -78,34 +78,7 @@ export function ReturnQuestions({ asked }: { asked: readonly AskedQuestion[] }) 
   );
 }
 
-/** Number of questions that a reader gets after a break. */
-const QUESTIONS_PER_VISIT = 3;
-
-/**
- * Chooses questions for a reader who comes back after a break (see `visits.ts`). Each is from a
- * different section that the reader has read. Questions answered wrongly come first, then those
- * answered the longest ago, then unanswered ones.
- *
- * @param sections Sections in the order of the chapter.
- * @returns the keys of three questions, or none if the reader has read too few sections.
- */
-export function chooseQuestions(
-  { read, answers, visits }: ChapterReadingProgress,
-  sections: readonly {
-    readonly slug: string;
-    readonly questions: readonly { readonly key: string }[];
-  }[],
-): readonly string[] {
-  const rankOf = (key: string) => answers[key] === undefined ? 2 : answers[key].isRight ? 1 : 0;
-  const timeOf = (key: string) => answers[key]?.at ?? 0;
-  const compare = (one: string, other: string) =>
-    rankOf(one) - rankOf(other) || timeOf(one) - timeOf(other);
-  const chosenQuestions = sections
-    // Leave out the section that the reader has returned to, since its own questions are on the
-    // same page.
-    .filter(({ slug }) => read[slug] && slug !== visits.returnedTo)
-    .flatMap(({ questions }) => questions.map(({ key }) => key).toSorted(compare).slice(0, 1))
-    .toSorted(compare)
-    .slice(0, QUESTIONS_PER_VISIT);
-  return chosenQuestions.length === QUESTIONS_PER_VISIT ? chosenQuestions : [];
+/** Gives a note the focus, since the button that had it has disappeared. */
+function takeFocus(note: HTMLElement | null): void {
+  note?.focus();
 }

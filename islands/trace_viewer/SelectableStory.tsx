@@ -29,9 +29,9 @@ interface SelectableStoryProps {
 
 /** A story that scrolls, and whose rows the reader selects with the mouse or the arrow keys. */
 export function SelectableStory(props: SelectableStoryProps) {
-  const { trace, cast, rows, steps, causes, logs = [], onPress } = props;
-  const selected = steps.endRow ??
-    rows.find((row) => row.kind === "step" && row.step === steps.row + 1 && !props.isAtStart);
+  const { trace, cast, rows, steps, isAtStart, causes, logs = [], onPress } = props;
+  const stepRow = rows.find((row) => row.kind === "step" && row.step === steps.row + 1);
+  const selected = steps.endRow ?? (isAtStart ? undefined : stepRow);
   const scroller = useSelectionInView([selected, steps.selectionCount, rows, logs.length]);
   // Selecting a row of a long run must not render all the sentences again.
   const lines = useMemo(
@@ -39,18 +39,17 @@ export function SelectableStory(props: SelectableStoryProps) {
       rows.map((row, index) => (
         <RowLine key="line" row={row} trace={trace} previous={rows[index - 1]} />
       )),
-    [
-      rows,
-    ],
+    [rows, trace],
   );
   const press = (row: StoryRow) => {
     if (row.kind === "end") steps.goToEnd(row);
     else steps.go((row.kind === "step" ? row.step : row.firstStep) - 1);
     onPress?.(row);
   };
-  const onKeyDown = (key: KeyboardEvent) => {
-    if (key.key === "Enter" && key.target === scroller.current && selected) press(selected);
-    else steps.handleKey(key);
+  const onKeyDown = (event: KeyboardEvent) => {
+    const isEnterOnStory = event.key === "Enter" && event.target === scroller.current;
+    if (isEnterOnStory && selected !== undefined) press(selected);
+    else steps.handleKey(event);
   };
   return (
     <div
@@ -61,7 +60,7 @@ export function SelectableStory(props: SelectableStoryProps) {
       class="trace-scroller"
       onKeyDown={onKeyDown}
     >
-      {props.isAtStart && <p class="trace-start" aria-current="step">The nodes start.</p>}
+      {isAtStart && <p class="trace-start" aria-current="step">The nodes start.</p>}
       {logs[0]?.length > 0 && (
         <div class="px-4 pt-2">
           <p class="text-[0.8125rem] text-muted">Printed while the nodes start:</p>

@@ -21,14 +21,9 @@ export function WarmUpFrame({ state, children }: {
   /** The figure, in a `SceneFrame` or a `FigureFrame`. */
   children: ComponentChildren;
 }) {
-  const { warmUp: { name }, language, program, report } = state;
+  const { name } = state.warmUp;
   // A scene is rendered for every frame, but the panel need not be.
-  const panel = useMemo(() => <CodePanel state={state} />, [
-    language,
-    program,
-    program.problem,
-    report,
-  ]);
+  const panel = useMemo(() => <CodePanel state={state} />, [state]);
   return (
     <section id={`warm-up-${name}`} aria-label={`Warm-up: ${WARM_UP_TITLES[name]}`} class="warm-up">
       <div id={`warm-up-${name}-figure`} class="warm-up-figure">
@@ -41,9 +36,9 @@ export function WarmUpFrame({ state, children }: {
 }
 
 /** True if the figure runs wrong code, or the last run did not even reach the figure. */
-function hasWrongCode({ program, isRight, report }: WarmUpState): boolean {
-  return program.kind === "function" && !isRight || program.problem !== undefined ||
-    report?.kind === "wrong";
+function hasWrongCode({ program, problem, isRight, report }: WarmUpState): boolean {
+  const runsWrongFunction = program.kind === "function" && !isRight;
+  return runsWrongFunction || problem !== undefined || report?.kind === "wrong";
 }
 
 function CodePanel({ state }: { state: WarmUpState }) {
@@ -53,10 +48,11 @@ function CodePanel({ state }: { state: WarmUpState }) {
   const isHydrated = useHydration();
   const editor = useFunctionEditor(state);
   const { stops } = usePath();
-  const isDone = (stopId: string) => stops.some(({ id, isDone }) => isDone && id === stopId);
-  // Only somebody who was sent back here has nothing left to read below.
+  const isDone = (stopId: string) => stops.some((stop) => stop.id === stopId && stop.isDone);
+  // Only a learner who was sent back here has nothing left to read below.
   const section = stops.find(({ id }) => id === `warm-up/${name}`)?.section;
   const hasComeBack = isDone(`section/${section}`) && location.hash === `#warm-up-${name}`;
+  const offersNextStep = (hasComeBack && state.isRight) || state.program.kind === "exercise";
   return (
     <div class="warm-up-code">
       <div class="warm-up-head">
@@ -82,7 +78,7 @@ function CodePanel({ state }: { state: WarmUpState }) {
       </div>
       <Report state={state} />
       <ProgramOutput output={state.report?.output} class="pt-2" />
-      {((hasComeBack && state.isRight) || state.program.kind === "exercise") && (
+      {offersNextStep && (
         <p class="pt-3">
           <Continue after={`warm-up/${name}`} />
         </p>
@@ -131,13 +127,12 @@ function Editor({ editor, isHydrated }: { editor: FunctionEditorState; isHydrate
   );
 }
 
-function Report({ state: { warmUp, language, program, report } }: { state: WarmUpState }) {
+function Report({ state: { warmUp, language, problem, report } }: { state: WarmUpState }) {
   // The figure can make calls that fail although the examples pass.
-  const hasLaterProblem = program.problem !== undefined &&
+  const hasLaterProblem = problem !== undefined &&
     (report?.kind === "right" || report?.kind === "loaded");
-  const { kind, text } = hasLaterProblem
-    ? { kind: "wrong", text: `In the figure: ${program.problem}` }
-    : report ?? { kind: "none", text: "" };
+  const shown = hasLaterProblem ? { kind: "wrong", text: `In the figure: ${problem}` } : report;
+  const { kind, text } = shown ?? { kind: "none", text: "" };
   return (
     <div class={`warm-up-report warm-up-${kind}`}>
       <p role="status">
@@ -151,7 +146,7 @@ function Report({ state: { warmUp, language, program, report } }: { state: WarmU
   );
 }
 
-/** Shows the parts of a text that are in backticks as code. With a role, Orca speaks each twice. */
+/** Shows the parts of a text that are in backticks as code. Without `none`, Orca repeats them. */
 function TextWithCode({ text }: { text: string }) {
   return (
     <>

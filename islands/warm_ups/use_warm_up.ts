@@ -22,12 +22,14 @@ export interface RunReport {
   readonly output?: Output;
 }
 
-/** A warm-up with its state on the page. */
+/** A warm-up with its state on the page. The object stays the same until one of its fields changes. */
 export interface WarmUpState {
   readonly warmUp: WarmUp;
   readonly language: LanguageName;
   /** The code that drives the figure. Each run that loads replaces it. */
   readonly program: Program;
+  /** The program's problem so far. Any later call of the figure can reveal one. */
+  readonly problem: Program["problem"];
   /** True if `program` is the learner's function, and gets all examples right. */
   readonly isRight: boolean;
   readonly report: RunReport | undefined;
@@ -43,7 +45,7 @@ export function useWarmUp(warmUp: WarmUp): WarmUpState {
   const [language] = useLanguage();
   const starter = useMemo(
     () => ({ program: createStarterProgram(warmUp, language), isRight: false }),
-    [language],
+    [warmUp, language],
   );
   const [running, setRunning] = useState(starter);
   const [report, setReport] = useState<RunReport>();
@@ -57,34 +59,39 @@ export function useWarmUp(warmUp: WarmUp): WarmUpState {
     lastRunNumber.current++;
     setReport(undefined);
     setRunning(starter);
-  }, [language]);
+  }, [starter]);
 
-  const run = async (start: () => Promise<StartedRun>, onRight?: () => void) => {
-    const runNumber = ++lastRunNumber.current;
-    setReport({ kind: "running", text: "Running…" });
-    const { program, report } = await start().catch(({ message }: Error): StartedRun => ({
-      report: { kind: "wrong", text: message },
-    }));
-    if (runNumber !== lastRunNumber.current) return program?.close();
-    setReport({ ...report, output: program?.printed.output });
-    // The figure keeps its program if the new one cannot run at all.
-    if (program === undefined || program.fatalProblem !== undefined) return program?.close();
-    setRunning({ program, isRight: report.kind === "right" });
-    if (report.kind === "right") onRight?.();
-  };
-  const start = (source: string) =>
-    startFunction(warmUp, createFunctionCode(warmUp, language, source));
-  const runExercise = () => run(() => startExercise(warmUp, language));
-  useExerciseLink(warmUp, language, runExercise);
-  return {
-    warmUp,
-    language,
-    ...running,
-    report,
-    runFunction: (source) => run(() => start(source), () => saveStopDone(`warm-up/${warmUp.name}`)),
-    restoreFunction: (source) => run(() => start(source)),
-    runExercise,
-  };
+  const { problem } = program;
+  const state = useMemo((): WarmUpState => {
+    const run = async (start: () => Promise<StartedRun>, onRight?: () => void) => {
+      const runNumber = ++lastRunNumber.current;
+      setReport({ kind: "running", text: "Running…" });
+      const { program, report } = await start().catch(({ message }: Error): StartedRun => ({
+        report: { kind: "wrong", text: message },
+      }));
+      if (runNumber !== lastRunNumber.current) return program?.close();
+      setReport({ ...report, output: program?.printed.output });
+      // The figure keeps its program if the new one cannot run at all.
+      if (program === undefined || program.fatalProblem !== undefined) return program?.close();
+      setRunning({ program, isRight: report.kind === "right" });
+      if (report.kind === "right") onRight?.();
+    };
+    const start = (source: string) =>
+      startFunction(warmUp, createFunctionCode(warmUp, language, source));
+    const markDone = () => saveStopDone(`warm-up/${warmUp.name}`);
+    return {
+      warmUp,
+      language,
+      ...running,
+      problem,
+      report,
+      runFunction: (source) => run(() => start(source), markDone),
+      restoreFunction: (source) => run(() => start(source)),
+      runExercise: () => run(() => startExercise(warmUp, language)),
+    };
+  }, [warmUp, language, running, problem, report]);
+  useExerciseLink(warmUp, language, state.runExercise);
+  return state;
 }
 
 /** Runs the exercise's program when the learner follows the link that a pass offers. */

@@ -17,30 +17,39 @@ interface OpeningNoteProps {
   readonly onWatch: () => void;
 }
 
-export function OpeningNote({ opening, program, onWatch }: OpeningNoteProps) {
+export function OpeningNote({ opening, program: { read, changes }, onWatch }: OpeningNoteProps) {
   const { counterexample, stage, source } = opening;
   const { trace } = counterexample;
   const [isOutdated, setOutdated] = useState(false);
   useLayoutEffect(() => {
-    const compare = () => setOutdated(program.read() !== source);
+    const compare = () => setOutdated(read() !== source);
     compare();
-    program.changes.addEventListener("change", compare);
-    return () => program.changes.removeEventListener("change", compare);
-  }, [source]);
+    changes.addEventListener("change", compare);
+    return () => changes.removeEventListener("change", compare);
+  }, [read, changes, source]);
   const gist = useRef<HTMLDivElement>(null);
   const [rowsMax, setRowsMax] = useState(GIST_ROWS_MAX);
   const rows = useMemo(() => tellGist(counterexample, rowsMax), [counterexample, rowsMax]);
   useLayoutEffect(() => {
-    if (gist.current === null) return;
-    const hiddenPx = measureHiddenGoal(gist.current);
-    if (hiddenPx <= 0) return;
-    // A first stage has the task's introduction above it, and its finding is simple.
-    if (stage === 1) setRowsMax(0);
-    // On a phone, the goal may need scrolling anyway.
-    else if (hiddenPx < gist.current.clientHeight / 2) {
-      setRowsMax(Math.max(GIST_ROWS_MIN, rowsMax - 1));
-    }
-  });
+    const element = gist.current;
+    if (element === null) return;
+    const pane = element.closest(".pane-body")!;
+    const makeRoomForGoal = () => {
+      const hiddenPx = measureHiddenGoal(element, pane);
+      if (hiddenPx <= 0) return;
+      // A first stage has the task's introduction above it, and its finding is simple.
+      if (stage === 1) setRowsMax(0);
+      // On a phone, the goal may need scrolling anyway.
+      else if (hiddenPx < element.clientHeight / 2) {
+        setRowsMax(Math.max(GIST_ROWS_MIN, rowsMax - 1));
+      }
+    };
+    makeRoomForGoal();
+    // The pane has no size until its tab is shown.
+    const observer = new ResizeObserver(makeRoomForGoal);
+    observer.observe(pane);
+    return () => observer.disconnect();
+  }, [counterexample, stage, rowsMax, isOutdated]);
   return (
     <div>
       <p>
@@ -70,15 +79,9 @@ export function OpeningNote({ opening, program, onWatch }: OpeningNoteProps) {
 }
 
 /** Returns how far below the screen the stage's goal ends, or else its first paragraph. */
-function measureHiddenGoal(gist: HTMLElement): number {
-  const pane = gist.closest(".pane-body")!;
-  const blocks = [...gist.closest("[data-stage]")!.querySelectorAll(".prose > *")];
-  const index = Math.max(
-    0,
-    blocks.findIndex(({ textContent }) => textContent!.startsWith("Goal:")),
-  );
-  // A goal may be a list.
-  const goal = blocks[blocks[index]?.textContent === "Goal:" ? index + 1 : index];
-  if (goal === undefined || pane.clientHeight === 0) return 0;
+function measureHiddenGoal(gist: Element, pane: Element): number {
+  const stage = gist.closest("[data-stage]")!;
+  const goal = stage.querySelector("[data-goal]") ?? stage.querySelector(".prose > *");
+  if (goal === null || pane.clientHeight === 0) return 0;
   return goal.getBoundingClientRect().bottom + pane.scrollTop - pane.getBoundingClientRect().bottom;
 }

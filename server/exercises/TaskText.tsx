@@ -22,6 +22,8 @@ const RECIPE_PATTERN = new RegExp(
 );
 /** Parts that a learner does not need for the plain algorithm. */
 const FOLDED_HEADINGS = ["What is up to you", "Limits"];
+/** Ends inside the opening tag of a goal: the list below the label, or else the label's paragraph. */
+const GOAL_PATTERN = /<p><strong>Goal:<\/strong><\/p>\s*<\w+|<p(?=><strong>Goal:)/g;
 
 /**
  * An exercise's README. It has all stages, and the stylesheet shows the one that is chosen in the
@@ -31,7 +33,8 @@ export function TaskText({ Readme, stages }: {
   Readme: FunctionComponent;
   stages: readonly Stage[];
 }) {
-  const [introduction, ...rest] = renderToString(<Readme />).split(HEADING_PATTERN);
+  const [introduction, ...rest] = renderToString(<Readme />)
+    .replace(GOAL_PATTERN, "$& data-goal").split(HEADING_PATTERN);
   const parts = Array.from({ length: rest.length / 3 }, (_, index): TaskPart => {
     const [id, heading, html] = rest.slice(3 * index);
     return { id, heading, html };

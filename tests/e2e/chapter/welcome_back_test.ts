@@ -32,7 +32,7 @@ Deno.test("after eight days, three questions from before are asked until they ar
     await page.evaluate(returnLater);
 
     const reviewQuestions = page.getByRole("region", {
-      name: "Welcome back. Three questions from before:",
+      name: "Welcome back. A few questions from before:",
     });
     const cards = reviewQuestions.locator('section[id^="question-"]');
     await page.goto(chapter.url);

@@ -267,6 +267,7 @@ for (const { slug, continues } of await listExercises(Deno.cwd())) {
         // A goal is a paragraph or the list after it. Without that label, it comes first.
         const isList = index >= 0 && await blocks.nth(index).innerText() === "Goal:";
         const goal = blocks.nth(Math.max(0, index) + Number(isList));
+        assert.equal(await goal.evaluate((block) => "goal" in block.dataset), index >= 0);
         assert.equal(await countInView(goal), 1, language);
       }
     }, LAPTOP));

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { chooseQuestions } from "./ReturnQuestions.tsx";
+import { chooseQuestions } from "./choose_questions.ts";
 import { NO_PROGRESS } from "./progress.ts";
 
 const SECTIONS = ["a", "b", "c", "d", "e"].map((slug) => ({
