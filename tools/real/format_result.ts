@@ -56,7 +56,7 @@ export function formatDurability(history: readonly Call[], outages: readonly Out
   }
   return "This run does not show that your data is on disk: " +
     (outages.length === 0
-      ? "the nodes were never all down at\nonce. In a terminal, press a and then r."
+      ? "the nodes were never all down\nat once. In a terminal, press a and then r."
       : "no client read an earlier write\nafter all nodes had been down.");
 }
 
