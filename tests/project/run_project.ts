@@ -27,12 +27,7 @@ export async function openProject({ language, raft, store }) {
     await Deno.mkdir(dirname(`${temp}/${path}`), { recursive: true });
     await Deno.writeFile(`${temp}/${path}`, bytes);
   }
-  const cluster = JSON.parse(await Deno.readTextFile(`${cwd}/cluster.json`));
-  const ports = findFreePorts(2 * NODES.length);
-  for (const id of NODES) {
-    cluster[id] = { ...cluster[id], httpPort: ports.pop(), peerPort: ports.pop() };
-  }
-  await Deno.writeTextFile(`${cwd}/cluster.json`, JSON.stringify(cluster));
+  const cluster = await moveToFreePorts(cwd);
 
   const outputs = [];
   /** Starts a command. Returns a function that waits for its exit code. */
@@ -55,14 +50,10 @@ export async function openProject({ language, raft, store }) {
     await run(`kill -9 ${pids.join(" ")}`);
   };
   if (language === "typescript") assert.equal(await run("npm install --prefer-offline"), 0, text());
-  /** Returns the header that `curl -K` would send. A node that has never run has none. */
-  const readAuthorization = async (node) =>
-    (await Deno.readTextFile(`${cwd}/data/${node}.auth`).catch(() => ""))
-      .match(/Authorization: (.*)"/)?.[1] ?? "";
   return {
     cwd,
     cluster,
-    readAuthorization,
+    readAuthorization: (node) => readAuthorization(cwd, node),
     run,
     text,
     kill,
@@ -77,11 +68,8 @@ export async function openProject({ language, raft, store }) {
       const url = `http://127.0.0.1:${cluster[node].httpPort}/${path}`;
       // If a reused connection breaks, `fetch` tries a new one. It would then report a refusal,
       // although the node got the request before it died.
-      const headers = {
-        Authorization: await readAuthorization(node),
-        ...init.headers,
-        Connection: "close",
-      };
+      const Authorization = await readAuthorization(cwd, node);
+      const headers = { Authorization, ...init.headers, Connection: "close" };
       const signal = AbortSignal.timeout(PATIENCE_MS);
       const response = await fetch(url, { ...init, headers, signal });
       return { status: response.status, ...await response.json() };
@@ -94,6 +82,23 @@ export async function openProject({ language, raft, store }) {
       await Deno.remove(temp, { recursive: true });
     },
   };
+}
+
+/** Returns the header that `curl -K` would send. A node that has never run has none. */
+async function readAuthorization(cwd, node) {
+  const text = await Deno.readTextFile(`${cwd}/data/${node}.auth`).catch(() => "");
+  return text.match(/Authorization: (.*)"/)?.[1] ?? "";
+}
+
+/** Rewrites cluster.json, and returns its content. */
+async function moveToFreePorts(cwd) {
+  const cluster = JSON.parse(await Deno.readTextFile(`${cwd}/cluster.json`));
+  const ports = findFreePorts(2 * NODES.length);
+  for (const id of NODES) {
+    cluster[id] = { ...cluster[id], httpPort: ports.pop(), peerPort: ports.pop() };
+  }
+  await Deno.writeTextFile(`${cwd}/cluster.json`, JSON.stringify(cluster));
+  return cluster;
 }
 
 /** Stays below the ports of outgoing connections, which could take one while its node is down. */
