@@ -1,7 +1,7 @@
 import { Fragment } from "preact";
 import { type Context, page } from "fresh";
 import { canSignIn } from "@/server/accounts/account_queries.ts";
-import type { AuthError } from "@/server/accounts/accounts.ts";
+import { type AuthError, checkEmail, normalizeEmail } from "@/server/accounts/accounts.ts";
 import {
   checkLearnerName,
   LEARNER_NAME_LENGTH_MAX,
@@ -119,10 +119,11 @@ export const handler = define.handlers({
       return ctx.redirect("/account", 303);
     }
     if (form.has("roster-email")) {
-      const authError = await claimRosterEntry(ctx, decodeUtf8(form.get("roster-email")).trim());
-      return authError === undefined
-        ? ctx.redirect("/account", 303)
-        : await renderWithError(ctx, authError);
+      const email = normalizeEmail(decodeUtf8(form.get("roster-email")));
+      const authError = checkEmail(email);
+      if (authError !== undefined) return await renderWithError(ctx, authError);
+      await claimAddress(db, learner!.id, email);
+      return ctx.redirect("/account", 303);
     }
     if (form.has("reset-link")) {
       await ctx.state.services.resetLinks.revoke(learner!.id, learner!.id);
@@ -148,21 +149,6 @@ async function renderWithError(ctx: Context<State>, authError: AuthError) {
     { ...await loadAccountPage(ctx), authError },
     { status: statusOfAuthError(authError), headers: headersOfAuthError(authError) },
   );
-}
-
-/** Returns an error message if no roster of the learner's cohorts has this address. */
-async function claimRosterEntry(
-  ctx: Context<State>,
-  email: string,
-): Promise<AuthError | undefined> {
-  const { learner, services: { db } } = ctx.state;
-  const message =
-    "The class list does not have this address. Try another one, or ask your instructor.";
-  const authError = await limitAttempt<undefined>(
-    ctx,
-    async () => await claimAddress(db, learner!.id, email) ? undefined : { message },
-  );
-  return authError && { ...authError, field: "email" };
 }
 
 async function joinCohortByCode(ctx: Context<State>, code: string): Promise<AuthError | undefined> {
@@ -236,7 +222,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           <p class="mt-2 text-[0.9375rem] text-muted">
             Your account. You are {learner.role === "learner" ? "a learner" : describeRole(learner)}
             {" "}
-            here.
+            here. Account ID: <code class="select-all">{learner.id}</code>
           </p>
         </div>
         <form method="post" action="/account/sign-out">

@@ -5,11 +5,7 @@ import { Button, ButtonLink } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { canSignIn } from "@/server/accounts/account_queries.ts";
 import type { AuthError } from "@/server/accounts/accounts.ts";
-import {
-  headersOfAuthError,
-  readClientAddress,
-  statusOfAuthError,
-} from "@/server/accounts/auth_errors.ts";
+import { headersOfAuthError, readPlace, statusOfAuthError } from "@/server/accounts/auth_errors.ts";
 import { acceptInvitation, loadInvitation } from "@/server/accounts/cohort_assistants.ts";
 import { EmailField, errorOfField, NewPasswordField } from "@/server/accounts/PasswordFields.tsx";
 import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
@@ -43,10 +39,14 @@ export const handler = define.handlers({
     if (data.needsPassword) return page(data, { status: 422 });
     const result = learner.hasAccount
       ? learner
-      : await accounts.signUp(learner, { name, email, password, code: "" }, readClientAddress(ctx));
+      : await accounts.signUp(learner, { name, email, password, code: "" }, await readPlace(ctx));
     if ("message" in result) {
       const init = { status: statusOfAuthError(result), headers: headersOfAuthError(result) };
       return page({ ...data, authError: result }, init);
+    }
+    if (result.id !== learner.id) {
+      const redirectPath = ctx.url.pathname + ctx.url.search;
+      return await signInAndRedirect(ctx, result, { means: "password", redirectPath });
     }
     const role = await acceptInvitation(db, data.code, learner.id);
     if (role === learner.role) return ctx.redirect(data.cohortUrl, 303);

@@ -1,15 +1,11 @@
 import { type Context, page } from "fresh";
-import { type AuthError, EMAIL_TAKEN_ERROR, isRecovering } from "@/server/accounts/accounts.ts";
+import { type AuthError, isRecovering } from "@/server/accounts/accounts.ts";
 import { FormError } from "@/components/Alert.tsx";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
-import {
-  headersOfAuthError,
-  readClientAddress,
-  statusOfAuthError,
-} from "@/server/accounts/auth_errors.ts";
+import { headersOfAuthError, readPlace, statusOfAuthError } from "@/server/accounts/auth_errors.ts";
 import type { State } from "@/server/site/state.ts";
 import { define } from "@/server/site/define.ts";
 import { decodeUtf8, readForm } from "@/server/http/read_body.ts";
@@ -38,7 +34,7 @@ export const handler = define.handlers({
       decodeUtf8(form.get(name))
     );
     const fields = { email, password, currentPassword };
-    const authError = await accounts.changePassword(learner, fields, readClientAddress(ctx));
+    const authError = await accounts.changePassword(learner, fields, await readPlace(ctx));
     if (authError !== undefined) {
       const data: PageData = { ...await loadPasswordPage(ctx), email, authError };
       return page(data, {
@@ -99,9 +95,9 @@ export default define.page<typeof handler>(({ data, state, url }) => {
         </div>
       )}
       <SignInAlternatives>
-        {hasUsedToken && authError?.message === EMAIL_TAKEN_ERROR.message && (
+        {hasUsedToken && !hasPassword && (
           <p>
-            To get back into the account with this address, create a reset link for it under{" "}
+            To get back into an earlier account instead, create a reset link for it under{" "}
             <a href="/teach/people" class="font-semibold text-accent hover:underline">
               People and roles
             </a>.

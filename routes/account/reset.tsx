@@ -1,12 +1,14 @@
 import { type Context, page } from "fresh";
 import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
+import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
 import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import ResetCode from "@/islands/ResetCode.tsx";
 import {
   headersOfAuthError,
   limitProof,
+  readPlace,
   statusOfAuthError,
 } from "@/server/accounts/auth_errors.ts";
 import { signInAndRedirect } from "@/server/accounts/sign_in.ts";
@@ -39,7 +41,7 @@ export const handler = define.handlers({
     const [code, deed, email, password] = ["code", "deed", "email", "password"].map((name) =>
       decodeUtf8(form.get(name))
     );
-    const { resetLinks, db } = ctx.state.services;
+    const { accounts, resetLinks, db } = ctx.state.services;
     const accountOrError = await limitProof(ctx, () => resetLinks.findAccount(code));
     if ("message" in accountOrError) return showFormError({ authError: accountOrError });
     const { id, name } = accountOrError;
@@ -47,17 +49,16 @@ export const handler = define.handlers({
       const email = (await findPasswordOfLearner(db, id))?.email ?? "";
       return page<PageData>({ account: { code, name, email } }, { headers: NO_STORE_HEADERS });
     }
-    const credentials = deed === "password" ? { email, password } : undefined;
-    const learnerOrError = await resetLinks.use(code, credentials);
-    if (!("message" in learnerOrError)) {
-      const means = credentials === undefined ? "link" : "password";
-      return await signInAndRedirect(ctx, learnerOrError, { means, redirectPath: "/account" });
+    const credentials = deed === "password"
+      ? await accounts.hashCredentials(id, { email, password }, await readPlace(ctx))
+      : undefined;
+    if (credentials !== undefined && "message" in credentials) {
+      return showFormError({ authError: credentials, account: { code, name, email } });
     }
-    const isLinkInvalid = learnerOrError.field === undefined;
-    return showFormError({
-      authError: learnerOrError,
-      account: isLinkInvalid ? undefined : { code, name, email },
-    });
+    const learnerOrError = await resetLinks.use(code, credentials);
+    if ("message" in learnerOrError) return showFormError({ authError: learnerOrError });
+    const means = credentials === undefined ? "link" : "password";
+    return await signInAndRedirect(ctx, learnerOrError, { means, redirectPath: "/account" });
   },
 });
 
@@ -128,6 +129,7 @@ function NewPasswordForms(
         </p>
       )}
       <form method="post" class="space-y-5">
+        {authError && !authError.field && <FormError>{authError.message}</FormError>}
         <input type="hidden" name="code" value={code} />
         <EmailField value={email} authError={authError} />
         <NewPasswordField authError={authError} />

@@ -1,22 +1,19 @@
 import { type Context, page } from "fresh";
-import { type AuthError, normalizeEmail, type SignUpForm } from "@/server/accounts/accounts.ts";
-import { listAccountsByEmail } from "@/server/accounts/credentials.ts";
-import { KnownAddressHelp } from "@/server/accounts/KnownAddressHelp.tsx";
+import type { AuthError, SignUpForm } from "@/server/accounts/accounts.ts";
 import { isAuthError } from "@/server/accounts/sign_in_limiter.ts";
 import { LEARNER_NAME_LENGTH_MAX } from "@/server/learners/learner_name.ts";
 import { FormError } from "@/components/Alert.tsx";
-import { AccountPage, ProviderLink, SignInAlternatives } from "@/components/AccountPage.tsx";
+import { AccountPage, ProviderLink } from "@/components/AccountPage.tsx";
 import { Button } from "@/components/Button.tsx";
 import { TextField } from "@/components/Field.tsx";
 import PasskeyButton from "@/islands/PasskeyButton.tsx";
 import {
   headersOfAuthError,
   limitAttempt,
-  readClientAddress,
+  readPlace,
   statusOfAuthError,
 } from "@/server/accounts/auth_errors.ts";
 import {
-  findAccountByPassword,
   readReturnPath,
   readSignInPageProps,
   signInAndRedirect,
@@ -37,7 +34,6 @@ interface PageData extends SignInPageProps {
   readonly name: string;
   readonly joinCode: string;
   readonly email: string;
-  readonly isPersonalLink?: boolean;
   readonly authError?: AuthError;
 }
 
@@ -55,12 +51,7 @@ export const handler = define.handlers({
     const data: PageData = { ...readSignInPageProps(ctx), name: "", joinCode, email: "" };
     if (entry === undefined) return page(data);
     return entry.learnerId === null
-      ? page<PageData>({
-        ...data,
-        name: entry.name,
-        email: entry.email ?? "",
-        isPersonalLink: true,
-      })
+      ? page<PageData>({ ...data, name: entry.name, email: entry.email ?? "" })
       : page<PageData>({ ...data, authError: { message: USED_LINK_MESSAGE } });
   },
 
@@ -68,13 +59,11 @@ export const handler = define.handlers({
     if (ctx.state.learner?.hasAccount) return ctx.redirect(readReturnPath(ctx), 303);
     const form = await readFields(ctx);
     if (form.code === "") refuseStranger(ctx);
-    const { accounts, sessions } = ctx.state.services;
+    const { accounts, db, sessions } = ctx.state.services;
     const isGoingToClass = form.code !== "" && !ctx.url.searchParams.has("from");
     const redirectPath = isGoingToClass ? "/exercises" : readReturnPath(ctx);
-    const signedIn = await signInIfKnown(ctx, form, redirectPath);
-    if (signedIn !== undefined) return signedIn;
     const learner = ctx.state.learner ?? (await sessions.newLearner(ctx.req)).learner;
-    const result = await accounts.signUp(learner, form, readClientAddress(ctx));
+    const result = await accounts.signUp(learner, form, await readPlace(ctx));
     if ("message" in result) {
       const { name, code, email } = form;
       const data: PageData = {
@@ -86,31 +75,19 @@ export const handler = define.handlers({
       };
       return page(data, { status: statusOfAuthError(result), headers: headersOfAuthError(result) });
     }
-    ctx.state.learner = learner;
-    return await signInAndRedirect(ctx, result, { means: "password", redirectPath });
+    if (result.id === learner.id) {
+      ctx.state.learner = learner;
+      return await signInAndRedirect(ctx, result, { means: "password", redirectPath });
+    }
+    // A student has filled in the form a second time, for example on another device.
+    const isRefused = form.code !== "" &&
+      isAuthError(await limitAttempt(ctx, () => joinCohort(db, form.code, result.id, form.email)));
+    return await signInAndRedirect(ctx, result, {
+      means: "password",
+      redirectPath: isRefused ? createJoinPath(form.code) : redirectPath,
+    });
   },
 });
-
-/**
- * Signs in a student who has filled in the form a second time, for example on another device.
- * Undefined if address and password are not those of an account.
- */
-async function signInIfKnown(
-  ctx: Context<State>,
-  { email, password, code }: SignUpForm,
-  redirectPath: string,
-): Promise<Response | undefined> {
-  const { db } = ctx.state.services;
-  if ((await listAccountsByEmail(db, normalizeEmail(email))).length === 0) return undefined;
-  const account = await findAccountByPassword(ctx, email, password);
-  if ("message" in account) return undefined;
-  const isRefused = code !== "" &&
-    isAuthError(await limitAttempt(ctx, () => joinCohort(db, code, account.id, email)));
-  return await signInAndRedirect(ctx, account, {
-    means: "password",
-    redirectPath: isRefused ? createJoinPath(code) : redirectPath,
-  });
-}
 
 /** Returns the path of the account page with a join code filled in. */
 function createJoinPath(code: string): string {
@@ -125,7 +102,6 @@ async function readFields(ctx: Context<State>): Promise<SignUpForm> {
     code: read("code").trim(),
     email: read("email").trim(),
     password: read("password"),
-    disownsKnownAccount: form.has("disown"),
   };
 }
 
@@ -145,7 +121,11 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
         ? "Create an account to see what is assigned. Your work so far is kept."
         : "Your programs and your progress are kept, and available in every browser."}
     >
-      {data.isPersonalLink && <SignInFirst url={signInUrl} />}
+      <p class="mb-6 text-[0.9375rem]">
+        Been here before, even on another device? <a href={signInUrl} class={LINK_CLASS}>Sign in</a>
+        {" "}
+        instead, so that your work stays in one account.
+      </p>
       <form method="post" class="space-y-5">
         {authError !== undefined && authError.field === undefined && (
           <FormError>{authError.message}</FormError>
@@ -155,12 +135,6 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
           authError={authError}
           hint="In a class, use your university address, so that it matches the class list."
         />
-        {authError?.knownAddress !== undefined && (
-          <KnownAddressHelp
-            {...authError.knownAddress}
-            signInUrl={signInUrl}
-          />
-        )}
         <TextField
           label="Your name"
           name="name"
@@ -186,21 +160,6 @@ export default define.page<typeof handler>(({ data, state: { isStranger } }) => 
         <PasskeyButton purpose="add" label="Use a passkey instead" nextUrl={returnPath} />
       </form>
       {provider !== undefined && <ProviderLink name={provider} query={returnQuery} />}
-      <SignInAlternatives>
-        <p>
-          Already have an account? <a href={signInUrl} class={LINK_CLASS}>Sign in</a>.
-        </p>
-      </SignInAlternatives>
     </AccountPage>
   );
 });
-
-/** A personal link fills in the roster's address, which an earlier account may not have. */
-function SignInFirst({ url }: { url: string }) {
-  return (
-    <p class="mb-6 text-[0.9375rem]">
-      If you already have an account, even under another address,{" "}
-      <a href={url} class={LINK_CLASS}>sign in</a> instead.
-    </p>
-  );
-}

@@ -2,7 +2,7 @@ import { page } from "fresh";
 import { ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import WelcomeBack from "@/islands/WelcomeBack.tsx";
-import { AccountReminders, readReminders } from "@/server/accounts/AccountReminders.tsx";
+import { needsSignInMethod, PasswordReminder } from "@/server/accounts/PasswordReminder.tsx";
 import { CONTENTS_SCRIPT, EarlyContents } from "@/server/path/EarlyContents.tsx";
 import { loadContents } from "@/server/path/load_contents.ts";
 import { define } from "@/server/site/define.ts";
@@ -27,17 +27,17 @@ export const handler = define.handlers({
       showsPoints: await seesPoints(ctx),
     });
     const isMember = learner !== undefined && classWork.cohortNames.length > 0;
-    const reminders = isMember ? await readReminders(db, learner) : undefined;
+    const needsPassword = isMember && await needsSignInMethod(db, learner);
     // "Back" must ask the server again, since the learner may have passed an exercise.
     return page(
-      { contents, classWork, reminders },
+      { contents, classWork, needsPassword },
       { headers: { "Cache-Control": "private, no-store" } },
     );
   },
 });
 
 export default define.page<typeof handler>(({ data, state }) => {
-  const { contents, classWork: { cohortNames, remark }, reminders } = data;
+  const { contents, classWork: { cohortNames, remark }, needsPassword } = data;
   const head = contents.isNarrowed ? NARROWED_HEAD : WHOLE_HEAD;
   return (
     <Page {...head} script={CONTENTS_SCRIPT} width="max-w-5xl">
@@ -49,7 +49,7 @@ export default define.page<typeof handler>(({ data, state }) => {
           {remark}
         </p>
       )}
-      {reminders !== undefined && <AccountReminders {...reminders} />}
+      {needsPassword && <PasswordReminder />}
       {!contents.isNarrowed && <WelcomeBack />}
       <EarlyContents contents={contents} />
       {state.learner !== undefined && (

@@ -2,7 +2,7 @@ import { HttpError, page } from "fresh";
 import { Button, ButtonLink } from "@/components/Button.tsx";
 import { Page } from "@/components/Page.tsx";
 import { canSignIn } from "@/server/accounts/account_queries.ts";
-import { AccountReminders } from "@/server/accounts/AccountReminders.tsx";
+import { PasswordReminder } from "@/server/accounts/PasswordReminder.tsx";
 import { StaffNav } from "@/server/classes/StaffNav.tsx";
 import type { StoredCohort } from "@/server/classes/cohorts.ts";
 import { listVisibleCohorts, mayHaveSample } from "@/server/classes/cohort_staff.ts";
@@ -58,7 +58,7 @@ export default define.page<typeof handler>((
 ) => (
   <Page title="Classes" padding="medium">
     <StaffNav currentPath="/teach" user={state.learner!} />
-    <AccountReminders needsRosterEntry={false} needsSignInMethod={needsSignInMethod} />
+    {needsSignInMethod && <PasswordReminder />}
     {needsName && (
       <form
         method="post"

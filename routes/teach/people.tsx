@@ -112,7 +112,12 @@ export default define.page<typeof handler>((
     {accounts.length === 0 && <p class="mt-8 text-muted">No account matches.</p>}
     <ul class="mt-6 border-t-2 border-ink">
       {accounts.map((account) => (
-        <AccountItem key={account.id} account={account} isSelf={account.id === ownId} />
+        <AccountItem
+          key={account.id}
+          account={account}
+          isSelf={account.id === ownId}
+          searchText={searchText}
+        />
       ))}
     </ul>
     {accounts.length === ACCOUNTS_SHOWN_MAX && (
@@ -121,8 +126,12 @@ export default define.page<typeof handler>((
   </Page>
 ));
 
-function AccountItem({ account, isSelf }: { account: Account; isSelf: boolean }) {
-  const { id, name, email, role, site_role, account_since } = account;
+function AccountItem(
+  { account, isSelf, searchText }: { account: Account; isSelf: boolean; searchText: string },
+) {
+  const { id, name, email, role, account_since } = account;
+  // Anybody can sign up with a colleague's name and address.
+  const isAmbiguous = account.sharesAddress && role === "learner" && searchText.trim() !== id;
   return (
     <li class="flex flex-wrap items-center gap-x-6 gap-y-3 border-b border-line py-4">
       <div class="min-w-[12rem] flex-1">
@@ -139,23 +148,37 @@ function AccountItem({ account, isSelf }: { account: Account; isSelf: boolean })
           {email ?? "no e-mail address"}, since <Timestamp iso={account_since!} />
         </p>
       </div>
-      <form method="post" class="flex items-center gap-3">
-        <input type="hidden" name="id" value={id} />
-        <SeenField values={{ role: describeRole(account) }} />
-        <select
-          name="role"
-          aria-label={`Role of ${name}`}
-          class="min-h-[2.5rem] rounded-md border border-muted bg-panel px-3 text-[0.9375rem]"
-        >
-          {site_role !== null && <option value="" selected>{describeRole(account)}</option>}
-          {ROLES.map((each) => (
-            <option key={each} value={each} selected={site_role === null && each === role}>
-              {each}
-            </option>
-          ))}
-        </select>
-        <Button kind="secondary" aria-label={`Change the role of ${name}`}>Change</Button>
-      </form>
+      {isAmbiguous
+        ? (
+          <p class="max-w-[44ch] text-sm">
+            Several accounts have this address. Before you give a role, ask the person for the
+            account ID on their account page, and search for it.
+          </p>
+        )
+        : <RoleForm account={account} />}
     </li>
+  );
+}
+
+function RoleForm({ account }: { account: Account }) {
+  const { id, name, role, site_role } = account;
+  return (
+    <form method="post" class="flex items-center gap-3">
+      <input type="hidden" name="id" value={id} />
+      <SeenField values={{ role: describeRole(account) }} />
+      <select
+        name="role"
+        aria-label={`Role of ${name}`}
+        class="min-h-[2.5rem] rounded-md border border-muted bg-panel px-3 text-[0.9375rem]"
+      >
+        {site_role !== null && <option value="" selected>{describeRole(account)}</option>}
+        {ROLES.map((each) => (
+          <option key={each} value={each} selected={site_role === null && each === role}>
+            {each}
+          </option>
+        ))}
+      </select>
+      <Button kind="secondary" aria-label={`Change the role of ${name}`}>Change</Button>
+    </form>
   );
 }

@@ -58,6 +58,7 @@ function ClassItem(
       {`, with ${
         studentNumber ? "your student number and " : ""
       }a note that you deleted your data.`}
+      {!remains.isListed && " It may also keep the address that you joined with."}
       {grades.length > 0 &&
         ` Your scores stay there with the times of your attempts, and count again if you return: ${
           scores.join(", ")

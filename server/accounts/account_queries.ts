@@ -19,16 +19,18 @@ export interface Account {
   readonly site_role: Role | null;
   readonly email: string | null;
   readonly account_since: string | null;
+  /** True if another account signs in with the same address. */
+  readonly sharesAddress: boolean;
 }
 
-/** Lists the accounts that match a search, by role and then by name. Owners come first. */
+/** Lists the accounts that match a search or an id, by role and then by name. Owners come first. */
 export async function listAccounts(
   db: Database,
   { text, limit }: { readonly text: string; readonly limit: number },
 ): Promise<Account[]> {
   const ids = text.trim() === ""
     ? undefined
-    : await findPeople(db, text, undefined, { bySignInAddress: true });
+    : [text.trim(), ...await findPeople(db, text, undefined, { bySignInAddress: true })];
   const accounts = await db.selectFrom("learners")
     .leftJoin("passwords", "passwords.learner_id", "learners.id")
     .where("learners.account_since", "is not", null)
@@ -37,9 +39,13 @@ export async function listAccounts(
     .select(["learners.id", rosterName(undefined).as("name"), "learners.role"])
     .select(["learners.site_role", "learners.account_since", "passwords.email"])
     .execute();
+  const shared = await db.selectFrom("passwords").groupBy("email")
+    .having(({ fn }) => fn.countAll(), ">", 1).select("email").execute();
+  const sharedAddresses = new Set<string | null>(shared.map(({ email }) => email));
   return sortByName(accounts)
     .sort((one, other) => ROLES.indexOf(other.role) - ROLES.indexOf(one.role))
-    .slice(0, limit);
+    .slice(0, limit)
+    .map((account) => ({ ...account, sharesAddress: sharedAddresses.has(account.email) }));
 }
 
 /** Reason why a role was not changed. "no sign-in method": the person could not sign in again. */

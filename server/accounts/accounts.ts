@@ -1,14 +1,10 @@
 import { linkVerifiedMembers } from "@/server/classes/roster/link_entries.ts";
-import { joinCohort } from "@/server/classes/roster/members.ts";
-import { checkNewAccount, type NewAccount } from "./check_new_account.ts";
+import { findCodeRefusal, joinCohort } from "@/server/classes/roster/members.ts";
 import {
   findAccountByIdentity,
   findPasswordOfLearner,
   insertIdentity,
   listAccountsByEmail,
-  mayUseAddress,
-  replacePasswordHash,
-  setPassword,
   storePassword,
 } from "./credentials.ts";
 import {
@@ -16,13 +12,18 @@ import {
   promoteToAccount,
   type StoredLearner,
 } from "@/server/learners/learners.ts";
-import type { Database } from "@/server/db/schema.ts";
+import type { Database, PasswordTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import { findFamiliarAccount, type Place, rememberAddress } from "./familiar_places.ts";
-import { hashPassword, verifyPassword } from "./password_hash.ts";
+import { type Place, rememberAddress } from "./familiar_places.ts";
 import type { ProviderIdentity } from "./provider.ts";
 import { createSignInLimiter, type LimitAttempt } from "./sign_in_limiter.ts";
+import {
+  type Credentials,
+  matchPassword,
+  type PasswordServices,
+  tryPassword,
+} from "./try_password.ts";
 import type { RateLimiter } from "@/server/http/rate_limiter.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
@@ -35,42 +36,43 @@ export interface AuthError {
   readonly message: string;
   readonly field?: "name" | "code" | "email" | "password" | "current";
   readonly retryAfterSeconds?: number;
-  /** Set if the address has an account. `mayDisown` is true if the visitor may still create one. */
-  readonly knownAddress?: { readonly mayDisown: boolean };
 }
 
 /** The learner who signed in. */
 export type SignedInLearner = Pick<StoredLearner, "id" | "role">;
 
-export interface SignUpForm extends Omit<NewAccount, "id"> {
+export interface SignUpForm extends Credentials {
   readonly name: string;
-  readonly password: string;
+  /** Join code or personal code; empty if there is none. */
+  readonly code: string;
 }
 
-export interface NewPassword {
-  readonly email: string;
-  readonly password: string;
+/** A normalized address, and the hash of a password. */
+export type HashedCredentials = Pick<PasswordTable, "email" | "hash">;
+
+export interface NewPassword extends Credentials {
   /** Required if the account has a password, unless the learner `isRecovering`. */
   readonly currentPassword: string;
 }
 
 /** Manages accounts, which let a learner sign in from any browser. */
 export interface AccountService {
-  /** Creates an account for an anonymous learner, who keeps their work. */
-  signUp(
-    learner: Learner,
-    form: SignUpForm,
-    ipAddress: string,
-  ): Promise<SignedInLearner | AuthError>;
+  /**
+   * Creates an account for an anonymous learner, who keeps their work. If an account already has the
+   * address and the password, it returns that one, and changes nothing.
+   */
+  signUp(learner: Learner, form: SignUpForm, place: Place): Promise<SignedInLearner | AuthError>;
   /** Verifies an e-mail address and password. */
   signIn(email: string, password: string, place: Place): Promise<SignedInLearner | AuthError>;
   /** Stores the address from which a learner has signed in. */
   rememberAddress(learnerId: string, ipAddress: string): Promise<void>;
-  changePassword(
-    learner: Learner,
-    form: NewPassword,
-    ipAddress: string,
-  ): Promise<AuthError | undefined>;
+  changePassword(learner: Learner, form: NewPassword, place: Place): Promise<AuthError | undefined>;
+  /** Checks and hashes the credentials that an account is about to get. */
+  hashCredentials(
+    learnerId: string,
+    credentials: Credentials,
+    place: Place,
+  ): Promise<HashedCredentials | AuthError>;
   /** Limits attempts to sign in without a password, such as with a reset link. */
   readonly limitAttempt: LimitAttempt;
   /**
@@ -96,33 +98,43 @@ export function createAccountService(
 ): AccountService {
   const limitAttempt = createSignInLimiter(limits);
   const nowIso = () => new Date(now()).toISOString();
+  const services = { db, limits, limitAttempt };
   return {
-    async signUp({ id, role }, form, ipAddress) {
+    async signUp(learner, form, place) {
       const email = normalizeEmail(form.email);
       const name = normalizeName(form.name);
-      return checkLearnerName(name) ?? checkNewPassword(form) ??
-        await limitAttempt({ ipAddress }, async () => {
-          const hash = await hashPassword(form.password);
-          const account = { ...form, id, name, email, hash, createdAt: nowIso() };
-          return await createAccount(db, account) ?? { id, role };
-        });
+      return checkLearnerName(name) ?? checkNewPassword(form) ?? await tryPassword(
+        services,
+        { ...form, place },
+        (hash) => createAccount(db, learner, { ...form, name, email, hash, createdAt: nowIso() }),
+      );
     },
 
-    async signIn(text, password, place) {
-      const email = normalizeEmail(text);
-      const familiar = await findFamiliarAccount({ db, limits }, email, place);
-      const attempter = { ipAddress: place.ipAddress, account: email, familiar };
-      return await limitAttempt(attempter, () => signIn(db, email, password));
-    },
+    signIn: (email, password, place) =>
+      tryPassword<never>(
+        services,
+        { email, password, place },
+        () => Promise.resolve(WRONG_PASSWORD_ERROR),
+      ),
 
     rememberAddress: (learnerId, ipAddress) =>
       rememberAddress({ db, limits }, learnerId, ipAddress),
 
-    changePassword: async (learner, form, ipAddress) =>
-      checkNewPassword(form) ?? await limitAttempt(
-        { ipAddress, account: learner.id },
-        () => changePassword(db, learner, form, nowIso()),
-      ),
+    async changePassword(learner, form, place) {
+      const error = checkNewPassword(form) ?? await limitAttempt(
+        { ipAddress: place.ipAddress, account: learner.id },
+        () => checkCurrentPassword(services, learner, form.currentPassword),
+      );
+      if (error !== undefined) return error;
+      const hashed = await hashCredentials(services, learner.id, { ...form, place });
+      if ("message" in hashed) return hashed;
+      const row = { ...hashed, learner_id: learner.id, changed_at: nowIso() };
+      await inTransaction(db, (transaction) => storePassword(transaction, row));
+    },
+
+    hashCredentials: async (learnerId, credentials, place) =>
+      checkNewPassword(credentials) ??
+        await hashCredentials(services, learnerId, { ...credentials, place }),
 
     limitAttempt,
 
@@ -135,44 +147,35 @@ export function createAccountService(
   };
 }
 
-async function signIn(
-  db: Database,
-  email: string,
+async function checkCurrentPassword(
+  services: PasswordServices,
+  learner: Learner,
   password: string,
-): Promise<SignedInLearner | AuthError> {
-  const accounts = await listAccountsByEmail(db, email);
-  // An unknown address gets the message and the delay of a wrong password, so that signing in does
-  // not reveal which addresses have an account.
-  if (accounts.length === 0) await verifyPassword(password, undefined);
-  for (const account of accounts) {
-    const { isCorrect, isStale } = await verifyPassword(password, account.hash);
-    if (!isCorrect) continue;
-    if (isStale) await replacePasswordHash(db, account.id, await hashPassword(password));
-    return account;
-  }
-  return { message: WRONG_PASSWORD_MESSAGE, field: "password" };
+): Promise<AuthError | undefined> {
+  const stored = await findPasswordOfLearner(services.db, learner.id);
+  if (stored === undefined || isRecovering(learner)) return undefined;
+  const { accounts } = await matchPassword(services, { email: stored.email, password });
+  if (accounts.some(({ id }) => id === learner.id)) return undefined;
+  return { message: "The current password is wrong.", field: "current" };
 }
 
-async function changePassword(
-  db: Database,
-  learner: Learner,
-  form: NewPassword,
-  changedAt: string,
-): Promise<AuthError | undefined> {
-  const { id } = learner;
-  const currentPassword = await findPasswordOfLearner(db, id);
-  const needsCurrentPassword = currentPassword !== undefined && !isRecovering(learner);
-  if (
-    needsCurrentPassword &&
-    !(await verifyPassword(form.currentPassword, currentPassword.hash)).isCorrect
-  ) {
-    return { message: "The current password is wrong.", field: "current" };
-  }
-  if (await opensOtherAccount(db, id, form)) return EMAIL_TAKEN_ERROR;
-  const hash = await hashPassword(form.password);
-  const row = { learner_id: id, email: normalizeEmail(form.email), hash, changed_at: changedAt };
-  const isSet = await inTransaction(db, (transaction) => setPassword(transaction, row));
-  return isSet ? undefined : EMAIL_TAKEN_ERROR;
+async function hashCredentials(
+  services: PasswordServices,
+  learnerId: string,
+  guess: Credentials & { readonly place: Place },
+): Promise<HashedCredentials | AuthError> {
+  const email = normalizeEmail(guess.email);
+  const result = await tryPassword(
+    services,
+    guess,
+    (hash) => Promise.resolve({ hash, isNew: true }),
+  );
+  if ("hash" in result) return { email, hash: result.hash };
+  if ("id" in result && result.id !== learnerId) return OTHER_ACCOUNT_ERROR;
+  // Strangers' guesses must not keep anybody from replacing a password.
+  const keepsAddress = (await findPasswordOfLearner(services.db, learnerId))?.email === email;
+  if ("message" in result && !keepsAddress) return result;
+  return { email, hash: (await matchPassword(services, guess)).hash };
 }
 
 /** Returns whether a learner has signed in by a means that replaces a forgotten password. */
@@ -180,47 +183,30 @@ export function isRecovering({ means }: Learner): boolean {
   return means === "link" || means === "token";
 }
 
-/** Returns whether another account has this address and password. One would hide the other. */
-export async function opensOtherAccount(
-  db: Database,
-  learnerId: string,
-  { email, password }: Pick<NewPassword, "email" | "password">,
-): Promise<boolean> {
-  const address = normalizeEmail(email);
-  // This check must not let anybody else test a password.
-  if (!await mayUseAddress(db, learnerId, address)) return false;
-  for (const { id, hash } of await listAccountsByEmail(db, address)) {
-    if (id !== learnerId && (await verifyPassword(password, hash)).isCorrect) return true;
-  }
-  return false;
-}
-
-/** Checks a new e-mail address and password. */
-export function checkNewPassword(
-  { email, password }: Pick<NewPassword, "email" | "password">,
-): AuthError | undefined {
+function checkNewPassword({ email, password }: Credentials): AuthError | undefined {
   return checkEmail(normalizeEmail(email)) ?? checkPassword(password);
 }
 
-/**
- * Creates an account for a learner, and adds them to the cohort with the code.
- *
- * @returns the error of `checkNewAccount`. Then nothing is stored.
- */
+/** Creates an account for a learner, and adds them to the cohort with the code. */
 async function createAccount(
   db: Database,
-  account: NewAccount & Record<"name" | "hash" | "createdAt", string>,
-): Promise<AuthError | undefined> {
-  const { id, name, email, hash, code, createdAt } = account;
+  { id, role }: Learner,
+  account: Record<"name" | "email" | "hash" | "code" | "createdAt", string>,
+): Promise<SignedInLearner & { readonly isNew?: true } | AuthError> {
+  const { name, email, hash, code, createdAt } = account;
   return await inTransaction(db, async (transaction) => {
-    const error = await checkNewAccount(transaction, account);
-    if (error !== undefined) return error;
+    // The same form may have arrived from another browser while the password was being hashed.
+    const twin = (await listAccountsByEmail(transaction, email)).find((each) => each.hash === hash);
+    if (twin !== undefined) return { id: twin.id, role: twin.role };
+    const message = code === "" ? undefined : await findCodeRefusal(transaction, code, id);
+    if (message !== undefined) return { message, field: "code" };
     await insertLearnerIfMissing(transaction, { id, name, createdAt });
     await promoteToAccount(transaction, id, { since: createdAt, name });
     const detail = { means: "password" };
     await recordAudit(transaction, { actorId: id, action: "account.create", subject: id, detail });
     await storePassword(transaction, { learner_id: id, email, hash, changed_at: createdAt });
     if (code !== "") await joinCohort(transaction, code, id, email);
+    return { id, role, isNew: true };
   });
 }
 
@@ -268,14 +254,13 @@ async function storeVerifiedAddress(
 const IDENTITY_TAKEN_ERROR: AuthError = {
   message: "That sign-in belongs to another Truthlab account. To use that account, sign out first.",
 };
-const WRONG_PASSWORD_MESSAGE = "Wrong e-mail address or password.";
-/**
- * Error for an e-mail address that belongs to another account. Without sending e-mail, sign-up
- * cannot hide that the account exists. Rate limits slow down anyone who tries many addresses.
- */
-export const EMAIL_TAKEN_ERROR: AuthError = {
-  message: "This e-mail address cannot be used. If it is yours, sign in instead.",
-  field: "email",
+const WRONG_PASSWORD_ERROR: AuthError = {
+  message: "Wrong e-mail address or password.",
+  field: "password",
+};
+const OTHER_ACCOUNT_ERROR: AuthError = {
+  message: "This address and password already open another account. Choose a different password.",
+  field: "password",
 };
 
 export function checkEmail(email: string): AuthError | undefined {

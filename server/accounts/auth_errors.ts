@@ -1,12 +1,16 @@
 import type { AuthError } from "./accounts.ts";
 import { RequestError } from "@/server/http/request_error.ts";
-import { readBrowserOwner } from "./familiar_places.ts";
+import { type Place, readBrowserOwner } from "./familiar_places.ts";
 import { isAuthError } from "./sign_in_limiter.ts";
 import type { AccountContext } from "./account_context.ts";
 
 /** Returns the client's IP address, for rate limits on sign-ins. */
 export function readClientAddress({ req, info, state }: AccountContext): string {
   return state.services.clientInfo.readIpAddress(req, info.remoteAddr);
+}
+
+export async function readPlace(ctx: AccountContext): Promise<Place> {
+  return { ipAddress: readClientAddress(ctx), owner: await readBrowserOwner(ctx) };
 }
 
 export function statusOfAuthError({ retryAfterSeconds }: AuthError): number {
@@ -40,9 +44,10 @@ export async function limitProof<Result>(
   ctx: AccountContext,
   attempt: () => Promise<Result | AuthError>,
 ): Promise<Result | AuthError> {
-  const owner = await readBrowserOwner(ctx);
-  const familiar = owner === undefined ? undefined : { by: "browser", accountId: owner } as const;
-  const attempter = { ipAddress: readClientAddress(ctx), familiar };
+  const attempter = {
+    ipAddress: readClientAddress(ctx),
+    browserOwner: await readBrowserOwner(ctx),
+  };
   return await ctx.state.services.accounts.limitAttempt(attempter, attempt);
 }
 

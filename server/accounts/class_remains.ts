@@ -13,6 +13,8 @@ export interface ClassRemains {
   readonly cohortName: string;
   /** The person as the roster will list them. */
   readonly entry: RosterEntry;
+  /** False if the deletion adds that entry. */
+  readonly isListed: boolean;
   /** Set if the learner has been removed from the class, and has left this entry behind. */
   readonly leftEntryId: string | undefined;
   readonly grades: readonly { readonly slug: string; readonly score: number }[];
@@ -40,7 +42,9 @@ export async function listClassRemains(db: Database, learnerId: string): Promise
       ...record,
       cohortId,
       cohortName: name,
-      entry: entry ?? await describeMember(db, member),
+      // The member must not learn whether the roster has the address that they typed.
+      entry: entry ?? { ...await describeMember(db, member), email: null },
+      isListed: entry !== undefined,
       leftEntryId: isEnrolled ? undefined : entry!.id,
     });
   }

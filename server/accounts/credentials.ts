@@ -1,4 +1,3 @@
-import { sql } from "kysely";
 import type { Database, IdentityTable, PasswordTable } from "@/server/db/schema.ts";
 import type { StoredLearner } from "@/server/learners/learners.ts";
 
@@ -28,29 +27,6 @@ export async function findPasswordOfLearner(
 ): Promise<PasswordTable | undefined> {
   return await db.selectFrom("passwords").where("learner_id", "=", learnerId).selectAll()
     .executeTakeFirst();
-}
-
-/**
- * Returns whether a learner may sign in with an address. They can share another account's only if
- * they do so already (see `checkNewAccount`), or their roster entry has it.
- */
-export async function mayUseAddress(
-  db: Database,
-  learnerId: string,
-  email: string,
-): Promise<boolean> {
-  const accounts = await listAccountsByEmail(db, email);
-  if (accounts.length === 0 || accounts.some(({ id }) => id === learnerId)) return true;
-  const ownEntry = await db.selectFrom("roster").where("learner_id", "=", learnerId)
-    .where(sql`lower(email)`, "=", email).select("id").executeTakeFirst();
-  return ownEntry !== undefined;
-}
-
-/** Sets a learner's e-mail address and password. Returns false if they may not use the address. */
-export async function setPassword(db: Database, password: PasswordTable): Promise<boolean> {
-  if (!await mayUseAddress(db, password.learner_id, password.email)) return false;
-  await storePassword(db, password);
-  return true;
 }
 
 export async function storePassword(db: Database, password: PasswordTable): Promise<void> {

@@ -4,7 +4,6 @@ import { type RateLimiter, rateLimitKeyOfAddress } from "@/server/http/rate_limi
 import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { LEARNER_COOKIE_SECONDS } from "./sessions.ts";
-import type { Attempter } from "./sign_in_limiter.ts";
 
 /** Name of the cookie with the last account that has signed in. It outlasts a sign-out. */
 const FAMILIAR_COOKIE = "familiar";
@@ -45,21 +44,23 @@ export async function rememberAddress(
     .where("learner_id", "=", learnerId).execute();
 }
 
-/** Finds an account with an e-mail address that has signed in from a place before. */
-export async function findFamiliarAccount(
+/**
+ * Finds the accounts with an e-mail address that have signed in from a place before. `browserOwner`
+ * is set if the browser's cookie names one of them.
+ */
+export async function findFamiliarAccounts(
   { db, limits }: Services,
   email: string,
   { ipAddress, owner }: Place,
-): Promise<Attempter["familiar"]> {
+): Promise<{ readonly ids: readonly string[]; readonly browserOwner?: string }> {
   const accounts = await db.selectFrom("passwords").where("email", "=", email)
-    .select(["learner_id as id", "address_hash"]).orderBy("changed_at").execute();
+    .select(["learner_id as id", "address_hash"]).execute();
   for (const { id } of accounts) {
     const isOwner = owner === await createPageOwnerId({ id, hasAccount: true });
-    if (isOwner) return { by: "browser", accountId: id };
+    if (isOwner) return { ids: [id], browserOwner: owner };
   }
   const addressHash = await hashAddress(limits, ipAddress);
-  const account = accounts.find(({ address_hash }) => address_hash === addressHash);
-  return account && { by: "address", accountId: account.id };
+  return { ids: accounts.filter((each) => each.address_hash === addressHash).map(({ id }) => id) };
 }
 
 function hashAddress(limits: RateLimiter, ipAddress: string): Promise<string> {

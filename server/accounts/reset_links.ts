@@ -2,21 +2,13 @@ import { sha256 } from "@/files/hash_files.ts";
 import { isAtLeast, type Role } from "../roles.ts";
 import { isOnlyInCohortsOf } from "@/server/classes/cohort_instructors.ts";
 import { revokeInvitationsKnownTo } from "@/server/classes/staff_invitations.ts";
-import { setPassword } from "./credentials.ts";
+import { storePassword } from "./credentials.ts";
 import { findLearner, type StoredLearner } from "@/server/learners/learners.ts";
 import { deleteSessionsOfLearner } from "./session_queries.ts";
 import type { Database, ResetLinkTable } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
-import {
-  type AuthError,
-  checkNewPassword,
-  EMAIL_TAKEN_ERROR,
-  normalizeEmail,
-  opensOtherAccount,
-  type SignedInLearner,
-} from "./accounts.ts";
-import { hashPassword } from "./password_hash.ts";
+import type { AuthError, HashedCredentials, SignedInLearner } from "./accounts.ts";
 
 /** Lifetime of a reset link. */
 export const RESET_LINK_HOURS = 24;
@@ -49,12 +41,7 @@ export interface ResetLinkService {
    * Uses a link, which works only once: signs in the holder, and ends the account's sessions and
    * tokens. Without a new password, the old one and the passkeys stay valid.
    */
-  use(secret: string, credentials?: NewCredentials): Promise<SignedInLearner | AuthError>;
-}
-
-export interface NewCredentials {
-  readonly email: string;
-  readonly password: string;
+  use(secret: string, credentials?: HashedCredentials): Promise<SignedInLearner | AuthError>;
 }
 
 /**
@@ -109,28 +96,17 @@ export function createResetLinkService(
     findAccount: async (secret) => (await findValidLink(db, secret))?.learner ?? INVALID_LINK_ERROR,
 
     async use(secret, credentials) {
-      const authError = credentials && checkNewPassword(credentials);
-      if (authError !== undefined) return authError;
-      // Check the secret first: hashing a password is expensive, and must not be available to
-      // guessers.
-      const { learner } = await findValidLink(db, secret) ?? {};
-      if (learner === undefined) return INVALID_LINK_ERROR;
-      if (credentials && await opensOtherAccount(db, learner.id, credentials)) {
-        return EMAIL_TAKEN_ERROR;
-      }
-      const hash = credentials && await hashPassword(credentials.password);
-      const email = normalizeEmail(credentials?.email ?? "");
       return await inTransaction(db, async (transaction) => {
         const link = await findValidLink(transaction, secret);
         if (link === undefined) return INVALID_LINK_ERROR;
         const { learner: { id, role }, author } = link;
-        if (hash !== undefined) {
-          const row = { learner_id: id, email, hash, changed_at: new Date(now()).toISOString() };
-          if (!await setPassword(transaction, row)) return EMAIL_TAKEN_ERROR;
+        if (credentials !== undefined) {
+          const changed_at = new Date(now()).toISOString();
+          await storePassword(transaction, { ...credentials, learner_id: id, changed_at });
           await transaction.deleteFrom("passkeys").where("learner_id", "=", id).execute();
         }
         await endEarlierAccess(transaction, id);
-        const detail = { "made by": author.id, password: hash === undefined ? "kept" : "new" };
+        const detail = { "made by": author.id, password: credentials ? "new" : "kept" };
         await recordAudit(transaction, { actorId: id, action: "reset.use", subject: id, detail });
         return { id, role };
       });

@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
-import { cheapenPasswordHashes } from "@/tests/support/cheapen_password_hashes.ts";
 import { type Role, ROLES } from "../roles.ts";
 import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
 import { changeRole } from "./account_queries.ts";
-import { listAccountsByEmail, setPassword } from "./credentials.ts";
+import { listAccountsByEmail, storePassword } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { insertSession } from "./session_queries.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -19,7 +18,7 @@ import {
 const EXERCISE = { slug: "x", solutionsOpen: "never", dueAt: null } as const;
 const START = "2026-11-25T00:00:00.000Z";
 const START_MS = Date.parse(START);
-const NEW_CREDENTIALS = { email: " Ada@example.org", password: "a few plain words" };
+const NEW_CREDENTIALS = { email: "ada@example.org", hash: "new" };
 
 interface LinkTest {
   readonly db: Database;
@@ -35,7 +34,6 @@ async function createAccount(db: Database, id: string, role: Role = "learner"): 
 }
 
 async function withLink(body: (context: LinkTest) => Promise<void>): Promise<void> {
-  using _hashes = cheapenPasswordHashes();
   await withDatabase(async (db) => {
     const clock = { ms: START_MS };
     const links = createResetLinkService(db, () => clock.ms);
@@ -158,23 +156,6 @@ Deno.test("the database does not contain the link's secret", () =>
     }
   }));
 
-Deno.test("invalid fields or a taken address do not use up the link", () =>
-  withLink(async (context) => {
-    const { db, links, secret } = context;
-    await createAccount(db, "bob");
-    const row = { learner_id: "bob", email: "bob@example.org", hash: "", changed_at: START };
-    await db.insertInto("passwords").values(row).execute();
-    const fieldOf = async (credentials: typeof NEW_CREDENTIALS) => {
-      const refused = await links.use(secret, credentials);
-      return "message" in refused ? refused.field : "none";
-    };
-
-    assert.equal(await fieldOf({ ...NEW_CREDENTIALS, password: "short" }), "password");
-    assert.equal(await fieldOf({ ...NEW_CREDENTIALS, email: "ada" }), "email");
-    assert.equal(await fieldOf({ ...NEW_CREDENTIALS, email: "bob@example.org" }), "email");
-    assert.equal(await useLink(context, NEW_CREDENTIALS), "ada");
-  }));
-
 Deno.test("if a link is used several times at once, only one attempt succeeds", () =>
   withLink(async (context) => {
     const results = await Promise.all([
@@ -224,7 +205,7 @@ Deno.test("canManageAccount() lets owners manage everyone, and instructors only 
 const PASSWORD = { learner_id: "ada", email: "ada@example.org", hash: "", changed_at: START };
 
 const EVENTS_THAT_END_A_LINK: Record<string, (test: LinkTest) => Promise<unknown>> = {
-  "the password changes": ({ db }) => setPassword(db, PASSWORD),
+  "the password changes": ({ db }) => storePassword(db, PASSWORD),
   "its creator leaves the class": ({ db }) => db.deleteFrom("cohort_instructors").execute(),
   "the learner joins a class of somebody else": ({ db }) => joinClass(db, "ada", EXERCISE),
   "its creator's account is reset": async ({ db, links }) => {
@@ -246,7 +227,7 @@ Deno.test("an owner's reset link ends when the account gets a new role", () =>
   withLink(async (test) => {
     const { db, links } = test;
     await createAccount(db, "oz", "owner");
-    await setPassword(db, PASSWORD);
+    await storePassword(db, PASSWORD);
     const secret = (await links.make("ada", "oz"))!;
 
     await changeRole(db, { learnerId: "ada", role: "owner", actorId: "oz" });

@@ -5,8 +5,8 @@ import { parseLocalPath } from "@/server/http/parse_local_path.ts";
 import { createPageOwnerId } from "@/server/learners/page_owner_id.ts";
 import type { AccountContext } from "./account_context.ts";
 import type { AuthError, SignedInLearner } from "./accounts.ts";
-import { readClientAddress } from "./auth_errors.ts";
-import { readBrowserOwner, rememberBrowser } from "./familiar_places.ts";
+import { readClientAddress, readPlace } from "./auth_errors.ts";
+import { rememberBrowser } from "./familiar_places.ts";
 import { findGuestWork } from "./guest_work.ts";
 import { createSignOutNote } from "./sign_out.ts";
 
@@ -23,8 +23,7 @@ export async function findAccountByPassword(
   email: string,
   password: string,
 ): Promise<SignedInLearner | AuthError> {
-  const place = { ipAddress: readClientAddress(ctx), owner: await readBrowserOwner(ctx) };
-  return await ctx.state.services.accounts.signIn(email, password, place);
+  return await ctx.state.services.accounts.signIn(email, password, await readPlace(ctx));
 }
 
 /** Signs a learner in. After a sign-up, `ctx.state.learner` must be the guest who became the account. */

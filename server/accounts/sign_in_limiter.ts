@@ -20,6 +20,7 @@ const ACCOUNT_AND_ADDRESS_LIMIT = {
   perMinute: 1,
 };
 const ACCOUNT_LIMIT = { name: "sign-in to an account", burst: 50, perMinute: 5 };
+const RESERVE_LIMIT = { name: "sign-in to a familiar account", burst: 5, perMinute: 1 };
 /** Successes need a limit too, since each may store an account. A join takes up to two attempts. */
 const ALL_ATTEMPTS_LIMIT = { name: "all attempts from an address", burst: 5_000, perMinute: 120 };
 
@@ -33,16 +34,16 @@ export interface Attempter {
   readonly ipAddress: string;
   /** The account whose password is tried, if any. */
   readonly account?: string;
-  /**
-   * Set if the account has signed in from this browser or address before. Such attempts have limits
-   * of their own, so that strangers' guesses cannot lock the owner out.
-   */
-  readonly familiar?: { readonly by: "browser" | "address"; readonly accountId: string };
+  /** The account that the browser has signed in to. The browser then counts as an address. */
+  readonly browserOwner?: string;
+  /** True for an attempt beyond the account's limits: see `tryPassword`. */
+  readonly isReserve?: boolean;
 }
 
 /**
  * Runs an attempt, or returns an error if there were too many. The attempt has failed if it throws, or
- * returns an `AuthError`.
+ * returns an `AuthError`. A result that `isNew` has set a new password: it was a wrong guess at the
+ * account, but no failure of the address, from which a whole hall may sign up.
  */
 export type LimitAttempt = <Result>(
   attempter: Attempter,
@@ -60,12 +61,14 @@ export function createSignInLimiter(limits: RateLimiter): LimitAttempt {
     }
   };
   return (attempter, attempt) => {
-    const { ipAddress, familiar } = attempter;
-    const source = familiar?.by === "browser"
-      ? `browser of ${familiar.accountId}`
-      : rateLimitKeyOfAddress(ipAddress);
+    const { ipAddress, browserOwner } = attempter;
+    const source = browserOwner === undefined
+      ? rateLimitKeyOfAddress(ipAddress)
+      : `browser of ${browserOwner}`;
     return queues.run(source, async () => {
-      const failureCounts = listFailureCounts(source, attempter);
+      const addressCount: Count = [ADDRESS_LIMIT, source];
+      // The narrowest limit comes first, so that the attempts it refuses don't use up the shared ones.
+      const failureCounts = [...listAccountCounts(source, attempter), addressCount];
       for (const [limit, key] of [...failureCounts, [ALL_ATTEMPTS_LIMIT, source] as Count]) {
         const retryAfterSeconds = await limits.take(limit, key);
         if (retryAfterSeconds === 0) continue;
@@ -73,7 +76,7 @@ export function createSignInLimiter(limits: RateLimiter): LimitAttempt {
         return { message, retryAfterSeconds };
       }
       const result = await attempt();
-      if (!isAuthError(result)) await giveBack(failureCounts);
+      if (!isAuthError(result)) await giveBack(isNew(result) ? [addressCount] : failureCounts);
       return result;
     });
   };
@@ -83,14 +86,14 @@ export function isAuthError(result: unknown): result is AuthError {
   return typeof result === "object" && result !== null && "message" in result;
 }
 
+function isNew(result: unknown): boolean {
+  return typeof result === "object" && result !== null && "isNew" in result;
+}
+
 type Count = readonly [limit: NamedRateLimit, key: string];
 
-/** The narrowest limit comes first, so that the attempts it refuses don't use up the shared ones. */
-function listFailureCounts(source: string, { account, familiar }: Attempter): Count[] {
-  if (account === undefined) return [[ADDRESS_LIMIT, source]];
-  return [
-    [ACCOUNT_AND_ADDRESS_LIMIT, `${source} ${account}`],
-    [ACCOUNT_LIMIT, familiar === undefined ? account : `${familiar.by} of ${familiar.accountId}`],
-    [ADDRESS_LIMIT, source],
-  ];
+function listAccountCounts(source: string, { account, isReserve }: Attempter): Count[] {
+  if (account === undefined) return [];
+  if (isReserve) return [[RESERVE_LIMIT, `${source} ${account}`]];
+  return [[ACCOUNT_AND_ADDRESS_LIMIT, `${source} ${account}`], [ACCOUNT_LIMIT, account]];
 }

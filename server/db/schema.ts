@@ -101,9 +101,9 @@ export interface SessionTable {
 /** E-mail address and password hash of an account. */
 export interface PasswordTable {
   learner_id: string;
-  /** E-mail address in lower case. It is not verified, and rarely shared: see `checkNewAccount`. */
+  /** E-mail address in lower case. It is not verified, and may be shared: see `tryPassword`. */
   email: string;
-  /** Format: see `hashPassword`. */
+  /** Format: see `checkPassword`. */
   hash: string;
   changed_at: string;
   /** Keyed hash of the network address of the last sign-in. */

@@ -36,7 +36,11 @@ Deno.test("made-up addresses get 50 guesses, and the owner still signs in where 
     const signIn = async (place: Record<string, string>) =>
       (await send(site, "/account/sign-in", place)).status;
 
-    assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`), 50);
+    assert.equal(
+      await countGuesses(site, (count) => `198.51.100.${count}`),
+      49,
+      "her sign-up was one",
+    );
 
     assert.equal(await signIn({ address: "203.0.113.1" }), 429, "the limit hides a right guess");
     assert.equal(await signIn({ address: HOME }), 303);
@@ -47,20 +51,26 @@ Deno.test("guesses from the owner's own address stop neither her browser nor oth
   withFakeSite(async (site) => {
     const { cookie } = await send(site, "/account/sign-up", { address: HOME });
 
-    assert.equal(await countGuesses(site, () => HOME), 5);
+    assert.equal(await countGuesses(site, () => HOME), 4, "her sign-up was one");
 
     assert.equal((await send(site, "/account/sign-in", { address: HOME, cookie })).status, 303);
     const ben = { address: HOME, email: "ben@example.org" };
     assert.equal((await send(site, "/account/sign-up", ben)).status, 303);
   }));
 
-Deno.test("a stolen cookie, or that of another account, allows no unlimited guessing", () =>
+Deno.test("sign-ups are guesses too, and an own account under her address allows no more", () =>
   withFakeSite(async (site) => {
-    const ada = await send(site, "/account/sign-up", { address: HOME });
-    const ben = await send(site, "/account/sign-up", { address: HOME, email: "ben@example.org" });
+    await send(site, "/account/sign-up", { address: HOME });
+    const answers = [];
+    for (let count = 0; count < 50; count++) {
+      const guess = { address: `198.51.100.${count}`, password: `wrong guess ${count}` };
+      answers.push(await send(site, "/account/sign-up", guess));
+    }
 
-    assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`, ada.cookie), 5);
-    assert.equal(await countGuesses(site, (count) => `198.51.100.${count}`, ben.cookie), 50);
+    assert.deepEqual(answers.map(({ status }) => status), [...Array(49).fill(303), 429]);
+    const mel = { address: "198.51.100.0", cookie: answers[0].cookie };
+    assert.equal((await send(site, "/account/sign-in", mel)).status, 429);
+    assert.equal((await send(site, "/account/sign-in", { address: HOME })).status, 303);
   }));
 
 Deno.test("wrong reset links from the owner's address do not stop her passkey or her own link", () =>

@@ -1,6 +1,5 @@
 /** Steps by which students join without a platform, and get their roster entries. */
 import assert from "node:assert/strict";
-import { listAccountsByEmail } from "@/server/accounts/credentials.ts";
 import { findCohort } from "@/server/classes/cohorts.ts";
 import { type Account, type Cohort, type Entry, findPerson } from "./model.ts";
 import * as roster from "./model_roster.ts";
@@ -15,7 +14,6 @@ import {
   type Step,
   type Student,
   type Term,
-  toText,
 } from "./term.ts";
 
 /** A student's code, and its roster entry if it is a personal one. */
@@ -39,12 +37,11 @@ const joinWithCode: Step = async (term, choose) => {
   const name = choose([student.name, student.name, student.nickname]);
   const privateEmail = `home${term.story.length}@mail.example`;
   const email = choose([student.email!, privateEmail, student.email!, term.students[0].email!]);
-  const disowns = choose([true, true, false]);
   const invitation = { cohort, code: await readJoinCode(term, cohort) };
   if (student.account !== undefined && student.account.kind !== "anonymous") {
     return await enterCode(term, student, invitation);
   }
-  await signUp(term, student, invitation, { name, email, disown: disowns ? "on" : undefined });
+  await signUp(term, student, invitation, { name, email });
 };
 
 /** Any student may get hold of any link. */
@@ -68,26 +65,11 @@ async function signUp(
   term: Term,
   student: Student,
   { cohort, code, entry }: Invitation,
-  { name, email, disown }: { name: string; email: string; disown?: string },
+  { name, email }: { name: string; email: string },
 ): Promise<void> {
   term.story.push(`${student.nickname} joins ${cohort.name} as ${name}, with address ${email}.`);
   const password = `password number ${term.story.length}`;
-  const fields = { code, name, email, password, ...disown && { disown } };
-  const { status, text } = await send(student.browser, "/account/sign-up", fields);
-  const holders = [...cohort.members].filter(([account, membership]) =>
-    [account.signInEmail, membership.email, findPerson(cohort, account).entry?.email].includes(
-      email,
-    )
-  );
-  if (status !== 303) {
-    term.story.push("  The site says that the address has an account.");
-    assert.match(toText(text), /already has an account/);
-    assert(!email.startsWith("home"), "A new address was refused");
-    const isListed = cohort.entries.some((each) => each.email === email);
-    const { length } = await listAccountsByEmail(term.site.services.db, email);
-    return assert(!disown || !isListed || length >= 5, "A claim has locked a student out");
-  }
-  assert(disown || holders.length === 0, "A known address has got a second account");
+  await post(student.browser, "/account/sign-up", { code, name, email, password });
   const account = Object.assign(await findAccount(term, student), { name, kind: "code", password });
   account.signInEmail = email;
   student.account = student.passwordAccount = account;
@@ -134,7 +116,9 @@ const giveAddress: Step = async (term, choose) => {
   term.story.push(`${student.nickname} looks for ${email} on the roster.`);
   await send(student.browser, "/account", { "roster-email": email! });
   for (const { entries, members } of listUnlisted(student)) {
-    if (entries.some((each) => each.email === email)) members.get(student.account!)!.email = email;
+    const membership = members.get(student.account!)!;
+    const awaited = entries.filter(({ account, isAbandoned }) => !account && !isAbandoned);
+    if (awaited.some((each) => !membership.ruledOut?.includes(each))) membership.email = email;
   }
 };
 

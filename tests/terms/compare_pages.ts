@@ -231,12 +231,15 @@ function compareGradebookFile(
   );
 }
 
-/** A class without a roster uses typed addresses, unless two people have the same. */
+/** A class without a roster uses typed addresses, and staff decide between members with the same. */
 function findExportedAddress(cohort: Cohort, person: Person): string | null {
   if (person.entry !== undefined) return person.entry.email;
   const people = listPeople(cohort);
   const addressOf = ({ entry, account }: Person) => (entry ?? cohort.members.get(account!)!).email;
-  const isShared = people.filter((each) => addressOf(each) === addressOf(person)).length > 1;
+  const isRejected = ({ entry, account }: Person) =>
+    !entry && cohort.members.get(account!)!.ruledOut;
+  const rivals = isRejected(person) ? people : people.filter((each) => !isRejected(each));
+  const isShared = rivals.filter((each) => addressOf(each) === addressOf(person)).length > 1;
   return isShared ? null : addressOf(person);
 }
 

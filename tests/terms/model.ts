@@ -61,7 +61,7 @@ export interface Account {
   signInEmail?: string;
   password?: string;
   /** The cohorts from which an instructor has removed it, with what they knew about it. */
-  removals?: Map<Cohort, { readonly email: string | null; readonly entry?: Entry }>;
+  removals?: Map<Cohort, Removal>;
   mergedInto?: Account;
   /** True after a merge or separation. */
   wasRematched?: boolean;
@@ -93,6 +93,12 @@ export interface Entry extends Identity {
   account?: Account;
   /** True from the deletion of its account until it gets another. */
   isAbandoned?: boolean;
+}
+
+export interface Removal {
+  readonly email: string | null;
+  readonly entry?: Entry;
+  readonly atMs: number;
 }
 
 export interface Membership {
@@ -128,6 +134,8 @@ interface Times {
 }
 
 export interface Cohort {
+  /** The accounts that have or had a removal from it. */
+  removed?: Account[];
   readonly siteId: string;
   readonly name: string;
   readonly times: Record<Slug, Times>;

@@ -25,15 +25,25 @@ export function listWaiting(cohort: Cohort): Account[] {
   const hasRoster =
     2 * cohort.entries.filter(({ account }) => account).length >= cohort.members.size ||
     cohort.entries.some(({ account, isAbandoned }) => !account && !isAbandoned);
-  return [...cohort.members].filter(([account, { email, separatedFrom, ruledOut }]) => {
-    if (findPerson(cohort, account).entry) return false;
+  const unlisted = [...cohort.members].filter(([account]) => !findPerson(cohort, account).entry);
+  const removals = cohort.removed?.flatMap((account) => account.removals?.get(cohort) ?? []) ?? [];
+  return unlisted.filter(([account, { email, joinedAtMs, separatedFrom, ruledOut }]) => {
     const addresses = [email, account.signInEmail].filter(Boolean);
+    const hasRival = unlisted.some(([other, membership]) =>
+      other !== account && !membership.ruledOut &&
+      (addresses.includes(membership.email) || addresses.includes(other.signInEmail))
+    );
+    if (hasRival && !ruledOut) return true;
+    const hasReturned = removals.some((removal) =>
+      removal.atMs <= joinedAtMs && addresses.includes((removal.entry ?? removal).email)
+    );
     const byAddress = cohort.entries.filter((entry) => addresses.includes(entry.email));
     const byName = cohort.entries.filter(({ name }) => name === account.name);
     const fitting = byAddress.some((each) => byName.includes(each)) ? [] : byName;
     const free = cohort.entries.filter((entry) => !entry.account && !entry.isAbandoned);
-    return (hasRoster && !separatedFrom && !ruledOut) || [...byAddress, ...fitting, ...free]
-      .some((entry) => entry !== separatedFrom && !ruledOut?.includes(entry));
+    return ((hasRoster || hasReturned) && !separatedFrom && !ruledOut) ||
+      [...byAddress, ...fitting, ...free]
+        .some((entry) => entry !== separatedFrom && !ruledOut?.includes(entry));
   }).map(([account]) => account);
 }
 
@@ -272,6 +282,7 @@ export function connectAccounts(cohorts: readonly Cohort[], pair: readonly [Acco
     if (cohort.members.has(kept)) kept.removals?.delete(cohort);
     else if (dissolved.removals?.has(cohort) && !kept.removals?.has(cohort)) {
       (kept.removals ??= new Map()).set(cohort, dissolved.removals.get(cohort)!);
+      cohort.removed!.push(kept);
     }
     dissolved.removals?.delete(cohort);
     mergeEntries(cohort, entries[0]?.email === null ? entries.toReversed() : entries, kept);
@@ -288,6 +299,7 @@ export function separate(cohort: Cohort, { entry, account }: Required<Person>): 
 
 /** When a member deletes their data, the class keeps their record on a roster entry. */
 export function deleteAccount(cohort: Cohort, account: Account): void {
+  account.removals?.delete(cohort);
   const membership = cohort.members.get(account);
   let { entry } = findPerson(cohort, account);
   if (membership !== undefined && (entry || cohort.isArchived || hasRecord(cohort, account))) {

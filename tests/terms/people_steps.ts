@@ -178,7 +178,12 @@ const remove: Step = async (term, choose) => {
   const { account, entry } = person;
   if (account !== undefined) {
     const { email } = cohort.members.get(account)!;
-    (account.removals ??= new Map()).set(cohort, { email, entry: entry && { ...entry } });
+    (account.removals ??= new Map()).set(cohort, {
+      email,
+      entry: entry && { ...entry },
+      atMs: Date.now(),
+    });
+    (cohort.removed ??= []).push(account);
   }
   roster.removePerson(cohort, person);
 };

@@ -1,6 +1,6 @@
 import { type Context, HttpError } from "fresh";
 import { checkEmail, normalizeEmail } from "@/server/accounts/accounts.ts";
-import { checkNewAccount, type NewAccount } from "@/server/accounts/check_new_account.ts";
+import { findCodeRefusal } from "@/server/classes/roster/members.ts";
 import { checkLearnerName, normalizeName } from "@/server/learners/learner_name.ts";
 import type { Learner } from "@/server/learners/request_context.ts";
 import { limitAttemptOrThrow, toRequestError } from "@/server/accounts/auth_errors.ts";
@@ -44,20 +44,17 @@ export const handler = define.handlers({
 /** @throws RequestError if the account cannot be created. */
 async function checkSignUp(
   ctx: Context<State>,
-  account: NewAccount,
-): Promise<Pick<NewAccount, "code" | "email">> {
-  const { code, email } = account;
+  { id, code, email }: Record<"id" | "code" | "email", string>,
+): Promise<Record<"code" | "email", string>> {
   if (code === "") refuseStranger(ctx);
   if (code === "" && email === "") return { code, email };
   // Limit the attempts at guessing a join code, as on the sign-up page.
-  await limitAttemptOrThrow(
-    ctx,
-    async () => {
-      const error = checkEmail(email) ?? await checkNewAccount(ctx.state.services.db, account);
-      if (!error?.knownAddress?.mayDisown) return error;
-      return { message: `${error.message} If it is not yours, sign up with a password.` };
-    },
-  );
+  await limitAttemptOrThrow(ctx, async () => {
+    const message = code === ""
+      ? undefined
+      : await findCodeRefusal(ctx.state.services.db, code, id);
+    return message === undefined ? checkEmail(email) : { message };
+  });
   return { code, email };
 }
 

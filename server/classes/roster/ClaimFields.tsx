@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { SelectField } from "@/components/Field.tsx";
 import { Timestamp } from "@/components/Timestamp.tsx";
+import { formatCount } from "@/lib/format_count.ts";
 import type { RosterTable } from "@/server/db/schema.ts";
 import { normalizeEmail } from "@/server/learners/email_address.ts";
 import type { ClaimGroup } from "./claim_groups.ts";
@@ -57,20 +58,34 @@ export function ClearClaims(
 }
 
 /** Shows the accounts that claim one entry side by side. */
-export function RivalClaims({ group: { entry, holder, claims }, values, mayReplace }: {
+export function RivalClaims({ group, values, mayReplace }: {
   group: ClaimGroup;
   values: ClaimValues;
   /** True if the visitor may take an entry away from its account. */
   mayReplace: boolean;
 }) {
+  const { entry, holder, claims, scoredCounts } = group;
+  const sharedAddress = entry === undefined ? claims[0].sharedAddress : undefined;
   return (
     <fieldset class="mt-5 min-w-0">
       <legend class="break-words font-semibold">
-        <bdi>{entry === undefined ? "No matching entry" : describeEntry(entry)}</bdi>
+        <bdi>
+          {entry === undefined ? sharedAddress ?? "No matching entry" : describeEntry(entry)}
+        </bdi>
       </legend>
+      {sharedAddress !== undefined && (
+        <p class="mt-1 max-w-[75ch] text-[0.9375rem] text-muted">
+          These accounts gave the same address, and may be one student's. Only one of them can have
+          it in the gradebook. Choose “Not on the roster” for the others.
+        </p>
+      )}
       <div class="mt-2 grid gap-3 sm:grid-cols-2">
         {holder !== undefined && (
-          <AccountCard {...holder} addresses={holder.email === null ? [] : [holder.email]}>
+          <AccountCard
+            {...holder}
+            scoredCount={scoredCounts.get(holder.id)}
+            addresses={holder.email === null ? [] : [holder.email]}
+          >
             <p class="text-sm font-semibold">
               This account has the entry.
               {holder.hasOwnProof &&
@@ -79,7 +94,7 @@ export function RivalClaims({ group: { entry, holder, claims }, values, mayRepla
           </AccountCard>
         )}
         {claims.map(({ member, entries, wasRemoved, choices }) => (
-          <AccountCard key={member.id} {...member}>
+          <AccountCard key={member.id} {...member} scoredCount={scoredCounts.get(member.id)}>
             <p class="mb-3 text-[0.9375rem]">
               {describeEvidence(member, entries)}
               {wasRemoved && (
@@ -101,7 +116,10 @@ export function RivalClaims({ group: { entry, holder, claims }, values, mayRepla
 }
 
 function AccountCard(
-  { name, addresses, joinedAt, children }: Claimant & { children: ComponentChildren },
+  { name, addresses, joinedAt, scoredCount = 0, children }: Claimant & {
+    scoredCount?: number;
+    children: ComponentChildren;
+  },
 ) {
   return (
     <div class="min-w-0 break-words rounded-xl border border-line bg-panel px-4 py-3">
@@ -109,6 +127,7 @@ function AccountCard(
       <p class="text-[0.9375rem]">{addresses.join(", ")}</p>
       <p class="mb-2 text-sm text-muted">
         Joined <Timestamp iso={joinedAt} />
+        {`, has points in ${formatCount(scoredCount, "exercise")}`}
       </p>
       {children}
     </div>

@@ -13,22 +13,21 @@ export function OwnClaims({ claims, error }: { claims: readonly OwnClaim[]; erro
         will check your account against the class list. You can work in the meantime, and your work
         will count. If you have a personal link, open it to skip the wait.
       </p>
-      {claims.some(({ needsAddress }) => needsAddress) && (
-        <form method="post" class="flex flex-wrap items-start gap-3">
-          <div class="min-w-[14rem] flex-1">
-            <TextField
-              label="Your university e-mail address"
-              name="roster-email"
-              type="email"
-              required
-              autocomplete="email"
-              hint="Enter the address that is on the class list, so that staff can find you."
-              error={error}
-            />
-          </div>
-          <Button kind="secondary" class="sm:mt-[1.625rem] sm:w-40">Find me</Button>
-        </form>
-      )}
+      <form method="post" class="flex flex-wrap items-start gap-3">
+        <div class="min-w-[14rem] flex-1">
+          <TextField
+            label="Your university e-mail address"
+            name="roster-email"
+            type="email"
+            required
+            autocomplete="email"
+            value={claims[0].email ?? ""}
+            hint="Staff look for this address on the class list."
+            error={error}
+          />
+        </div>
+        <Button kind="secondary" class="sm:mt-[1.625rem] sm:w-40">Save address</Button>
+      </form>
     </section>
   );
 }

@@ -10,7 +10,7 @@ const GROUPS_SHOWN_MAX = 50;
 /** Maximum number of further entries to choose from. */
 const OTHER_ENTRIES_MAX = { free: 30, taken: 5 };
 
-/** The members who claim one entry. A member who matches no entry is a group without one. */
+/** The members who claim one entry. Those who match none are grouped by their address. */
 export interface ClaimGroup {
   readonly entry: RosterTable | undefined;
   /** The member who already has the entry. */
@@ -19,6 +19,8 @@ export interface ClaimGroup {
     /** The entries that match, then other free and taken ones, by similarity. */
     readonly choices: readonly RosterTable[];
   })[];
+  /** Number of exercises with points, by the id of the member. */
+  readonly scoredCounts: ReadonlyMap<string, number>;
 }
 
 export interface Holder extends Member {
@@ -54,19 +56,28 @@ export async function readClaimGroups(db: Database, cohortId: string): Promise<C
   const members = new Map((await listMembers(db, cohortId)).map((each) => [each.id, each]));
   const groups = Map.groupBy(
     claims.filter(({ isClear }) => !isClear),
-    ({ member, entries }) => entries.at(0)?.id ?? member.id,
+    ({ member, entries, sharedAddress }) => entries.at(0)?.id ?? sharedAddress ?? member.id,
   );
+  const scoredCounts = await countScoredExercises(db, cohortId);
   const unclear: ClaimGroup[] = [];
   for (const rivals of groups.values().take(GROUPS_SHOWN_MAX)) {
     const entry = rivals[0].entries.at(0);
     const member = members.get(entry?.learner_id ?? "");
     unclear.push({
       entry,
+      scoredCounts,
       holder: member && { ...member, hasOwnProof: await hasOwnProof(db, entry!) },
       claims: rivals.map((claim) => ({ ...claim, choices: listChoices(claim) })),
     });
   }
   return { clear, unclear, hiddenCount: groups.size - unclear.length };
+}
+
+async function countScoredExercises(db: Database, cohortId: string): Promise<Map<string, number>> {
+  const rows = await db.selectFrom("standings").where("cohort_id", "=", cohortId)
+    .where("score", ">", 0).groupBy("learner_id")
+    .select(({ fn }) => ["learner_id", fn.countAll().as("count")]).execute();
+  return new Map(rows.map(({ learner_id, count }) => [learner_id, Number(count)]));
 }
 
 async function hasOwnProof(db: Database, { id, learner_id }: RosterTable): Promise<boolean> {

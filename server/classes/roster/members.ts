@@ -57,7 +57,16 @@ export const REMOVED_MESSAGE =
   "You were removed from this class. To return, ask its instructor to readmit you.";
 
 /** Explains why a learner cannot use a code; undefined if they can. */
-export async function findJoinRefusal(
+export async function findCodeRefusal(
+  db: Database,
+  code: string,
+  learnerId: string,
+): Promise<string | undefined> {
+  const cohort = await findCohortByCode(db, code);
+  return cohort === undefined ? WRONG_CODE_MESSAGE : await findJoinRefusal(db, cohort, learnerId);
+}
+
+async function findJoinRefusal(
   db: Database,
   { id: cohortId, name, entry }: CodeTarget,
   learnerId: string,

@@ -9,7 +9,7 @@ import { sortByName } from "@/server/people/compare_names.ts";
 import { countUnlistedMembers } from "./count_unlisted_members.ts";
 import { selectUnlistedMembers } from "./link_entries.ts";
 import { nameKey, splitName } from "./match_people.ts";
-import { listRemovedAddresses } from "./list_removed_people.ts";
+import { listRemovedPeople } from "./list_removed_people.ts";
 import { listRoster } from "./roster.ts";
 
 /** A member without a roster entry, with the name and addresses that they gave. */
@@ -28,11 +28,15 @@ export interface OpenClaim {
   readonly isClear: boolean;
   /** True if an account with the member's address was removed from the cohort. */
   readonly wasRemoved: boolean;
+  /** An address that another waiting member has given too. */
+  readonly sharedAddress: string | undefined;
 }
 
 /**
  * Lists the open claims of a cohort, sorted by name. If the cohort has a roster, a member who matches
- * no entry waits too: they may be on it under another name, or have a second account.
+ * no entry waits too: they may be on it under another name, or have a second account. Members who
+ * share an address wait even without a roster, since a gradebook has one row for it. So does a new
+ * member with the address of a removed one.
  */
 export async function listOpenClaims(db: Database, cohortId: string): Promise<OpenClaim[]> {
   const members = await listClaimants(db, cohortId);
@@ -42,7 +46,10 @@ export async function listOpenClaims(db: Database, cohortId: string): Promise<Op
   const byName = Map.groupBy(roster, ({ name }) => toWordKey(name));
   const awaited = roster.filter((entry) => entry.learner_id === null && !entry.account_deleted_at);
   const hasRoster = await countUnlistedMembers(db, cohortId) > 0;
-  const removedAddresses = await listRemovedAddresses(db, cohortId);
+  const removed = await listRemovedPeople(db, cohortId);
+  const removedByAddress = Map.groupBy(removed, ({ email }) => normalizeEmail(email ?? ""));
+  const undecided = members.filter(({ rejectedAt }) => rejectedAt === null);
+  const addressUses = Map.groupBy(undecided.flatMap(({ addresses }) => addresses), (each) => each);
   const claims = members.flatMap(({ separatedFrom, rejectedAt, ...member }) => {
     const isPossible = ({ id, added_at }: RosterTable): boolean =>
       id !== separatedFrom && (rejectedAt === null || added_at > rejectedAt);
@@ -52,16 +59,23 @@ export async function listOpenClaims(db: Database, cohortId: string): Promise<Op
     const withBoth = withAddress.filter((entry) => withName.includes(entry));
     const fitting = withBoth.length > 0 ? withAddress : [...withAddress, ...withName];
     const entries = fitting.filter(isPossible);
-    const isUndecided = hasRoster && rejectedAt === null && separatedFrom === null;
-    const wasRemoved = member.addresses.some((address) => removedAddresses.has(address));
-    const isWaiting = entries.length > 0 || isUndecided || awaited.some(isPossible);
-    return isWaiting ? [{ member, entries, wasRemoved }] : [];
+    const removals = member.addresses.flatMap((address) => removedByAddress.get(address) ?? []);
+    const hasReturned = removals.some(({ removedAt }) => removedAt <= member.joinedAt);
+    const isUndecided = (hasRoster || hasReturned) && rejectedAt === null && separatedFrom === null;
+    const wasRemoved = removals.length > 0;
+    const sharedAddress = rejectedAt === null
+      ? member.addresses.find((address) => addressUses.get(address)!.length > 1)
+      : undefined;
+    const isWaiting = entries.length > 0 || isUndecided || sharedAddress !== undefined ||
+      awaited.some(isPossible);
+    return isWaiting ? [{ member, entries, wasRemoved, sharedAddress }] : [];
   });
   const claimsByEntry = Map.groupBy(claims.flatMap(({ entries }) => entries), ({ id }) => id);
-  return claims.map(({ member, entries, wasRemoved }) => ({
+  return claims.map(({ member, entries, wasRemoved, sharedAddress }) => ({
     member,
     entries,
     wasRemoved,
+    sharedAddress,
     isClear: !wasRemoved && entries.length === 1 && entries[0].learner_id === null &&
       claimsByEntry.get(entries[0].id)!.length === 1 && agreesWithEntry(member, entries[0]),
   }));

@@ -182,7 +182,7 @@ Deno.test("a roster is imported after a preview, and exercises get due times", a
   }
 });
 
-Deno.test("an instructor admits students by keyboard, and one gets past a taken address", async () => {
+Deno.test("an instructor admits students by keyboard, also two with the same address", async () => {
   const [teacher, mel, ada] = [
     await visit(browser, IN_BERLIN),
     await visit(browser),
@@ -201,13 +201,8 @@ Deno.test("an instructor admits students by keyboard, and one gets past a taken 
       await page.getByLabel("Your name").fill(name);
       await page.getByLabel("Password").fill(`the words of ${name}`);
       await page.keyboard.press("Enter");
-      await page.getByText(/You are in|already has an account/).first().waitFor();
+      await page.waitForURL(/\/exercises$/);
     }
-    await ada.page.getByLabel("That account is not mine").press("Space");
-    await assertAccessible(ada.page);
-    await ada.page.getByLabel("Password").fill("the words of Ada King");
-    await ada.page.keyboard.press("Enter");
-    await ada.page.waitForURL(/\/exercises$/);
 
     const { page } = teacher;
     await page.getByRole("link", { name: "confirm who is who" }).press("Enter");

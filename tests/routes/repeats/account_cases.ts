@@ -53,9 +53,9 @@ export const ACCOUNT_CASES: RepeatCases = {
     const { join_code } = (await findCohort(scene.db, await makeCohort(scene, "owner")))!;
     return () => scene.ada.press("/account", "Join class", { code: join_code });
   },
-  "POST /account, find me": async ({ db, cohortId, ada }) => {
+  "POST /account, roster address": async ({ db, cohortId, ada }) => {
     await importRoster(db, cohortId, [{ name: "Birch, A.", email: "b@uni.example" }], "owner");
-    return () => ada.press("/account", "Find me", { "roster-email": "b@uni.example" });
+    return () => ada.press("/account", "Save address", { "roster-email": "b@uni.example" });
   },
   "POST /account, revoke link": async ({ services, ada }) => {
     await services.resetLinks.make(ada.id, "owner");

@@ -148,11 +148,12 @@ Deno.test("an old sign-in page signs in again, however the last session ended", 
   }));
 
 Deno.test("a refused form can be sent again once the cause is gone", () =>
-  inScene(async ({ guest, ada, db }) => {
+  inScene(async ({ guest, db }) => {
     const oldPage = await guest.browser.visit(`${SITE}/account/sign-up`);
-    const signUp = () => guest.press(oldPage, "Create account", { ...BOB, email: ADA.email });
-    assert.match((await signUp()).text, /already has an account/);
-    await db.deleteFrom("passwords").where("learner_id", "=", ada.id).execute();
+    const signUp = () => guest.press(oldPage, "Create account", { ...BOB, code: "AAAA-AAAA" });
+    assert.match((await signUp()).text, /No class has this join code/);
+    const { id } = await db.selectFrom("cohorts").select("id").executeTakeFirstOrThrow();
+    await db.updateTable("cohorts").set({ join_code: "AAAA-AAAA" }).where("id", "=", id).execute();
 
     await signUp();
 

@@ -171,14 +171,10 @@ Deno.test("a member with a private address names the roster's, and sees no class
     await course.list("Ada King", ADA);
     await course.list("Bob Ray", "bob@uni.example");
     const { cookie } = await course.claim("Ada");
-    assert.match(await course.read("/exercises", cookie), /Enter your university address/);
     assert.doesNotMatch(await course.read("/account", cookie), /Bob Ray|Ada King/);
 
-    const refusal = await course.send("/account", { "roster-email": "x@uni.example" }, cookie);
-    assert.match(refusal.html, /does not have this address/);
     await course.send("/account", { "roster-email": "ADA@uni.example" }, cookie);
 
-    assert.doesNotMatch(await course.read("/exercises", cookie), /university address/);
     assert.equal((await course.people()).length, 3);
     await confirm(course);
     assert.deepEqual(await course.people(), [["Ada King", "Ada"], ["Bob Ray", undefined]]);

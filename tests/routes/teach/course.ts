@@ -55,7 +55,7 @@ export class Course {
 
   /** Signs up with the join code, and leaves the claim open. Each name has its own password. */
   async claim(name: string, email = `${name.replaceAll(" ", ".")}@home.example`) {
-    const fields = { code: this.code, name, email, password: PASSWORD + name, disown: "on" };
+    const fields = { code: this.code, name, email, password: PASSWORD + name };
     const { cookie } = await this.send("/account/sign-up", fields, "");
     const { id } = await this.site.db.selectFrom("learners").where("name", "=", name).select("id")
       .executeTakeFirstOrThrow();

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
-import { ACCOUNTS_PER_ADDRESS_MAX } from "@/server/accounts/check_new_account.ts";
+import crypto from "node:crypto";
+import { mock } from "node:test";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
+import { listMembers } from "@/server/classes/roster/members.ts";
 import { ADA, type Course, inCourse, on, PASSWORD, SETTINGS } from "./course.ts";
 
 function signUp(course: Course, fields: Record<string, string>) {
@@ -34,37 +36,89 @@ Deno.test("filling in the form again on a second device signs in, also to join a
     const again = { name: "A.", email: " ADA@uni.example", password: `${PASSWORD}Ada` };
 
     const { cookie } = await signUp(course, { ...again, code: await createSecondCode(course) });
-    await signUp(course, { ...again, disown: "on" });
+    await signUp(course, again);
 
     assert.equal(await readOwnName(course, cookie), "Ada");
     assert.match(await course.read("/account", cookie), /Autumn.*Spring/s);
     assert.deepEqual(await course.people(), [["Ada", "Ada"]]);
   }));
 
-Deno.test("a known address leads to signing in, even if its account has no password", () =>
-  inCourse(async (course) => {
-    await course.join("Ada", ADA);
-    const withPassword = await signUp(course, { password: PASSWORD });
-    await course.site.db.deleteFrom("passwords").execute();
-    const without = await signUp(course, { password: PASSWORD });
-    const body = JSON.stringify({ purpose: "add", name: "Ada", code: course.code, email: ADA });
-    const headers = { "content-type": "application/json" };
-    const passkey = await course.site.post("/api/passkeys/options", { body, headers });
+/** Records all that a stranger with the join code sees and costs, as they try an address. */
+async function probeAddress(course: Course, email: string): Promise<unknown[]> {
+  const scrypt = mock.method(crypto, "scrypt");
+  const seen: unknown[] = [];
+  let cookie = "";
+  const send = async (path: string, fields: Record<string, string>) => {
+    const answer = await course.send(path, fields, cookie);
+    cookie = answer.cookie || cookie;
+    seen.push([path, answer.status, answer.cookie.replace(/=[^;]*/g, ""), scrypt.mock.callCount()]);
+    for (const html of [answer.html, await course.read("/account", cookie)]) readText(html);
+  };
+  const readText = (html: string) =>
+    seen.push(html.replace(/<(script|code|time).*?<\/\1>|<[^>]*>/gs, "").replaceAll(email, ""));
+  await send("/account/sign-in", { email, password: "a wrong guess" });
+  await send("/account/sign-up", { code: course.code, name: "Mel", email, password: PASSWORD });
+  await send("/account/password", { email, current: PASSWORD, password: "another guess" });
+  await send("/account", { "roster-email": email });
+  await course.extend(1, (await listMembers(course.site.db, course.id)).at(-1)!.id);
+  readText(await course.read("/exercises", cookie));
+  await send("/progress/delete", { words: "delete everything" });
+  const body = JSON.stringify({ purpose: "add", name: "Mel", code: course.code, email });
+  const headers = { "content-type": "application/json" };
+  seen.push(
+    Object.keys(await (await course.site.post("/api/passkeys/options", { body, headers })).json()),
+  );
+  scrypt.mock.restore();
+  return seen;
+}
 
-    for (const html of [withPassword.html, without.html, await passkey.text()]) {
-      assert.match(html, /already has an account\. Sign in/);
+Deno.test("no form shows whether an address has an account, or is on the roster", () =>
+  inCourse(async (course) => {
+    for (const name of ["ada", "bob", "cy"]) await course.list(name, `${name}@uni.example`);
+    await course.join("Ada", ADA);
+    await course.claim("Ada's laptop", ADA);
+    await course.claim("Dee", "dee@uni.example");
+
+    const unknown = await probeAddress(course, "nobody@uni.example");
+
+    assert.match(unknown.join(), /Waiting for confirmation.*keeps you on its class list/s);
+    for (const email of [ADA, "bob@uni.example", "dee@uni.example"]) {
+      assert.deepEqual(await probeAddress(course, email), unknown, email);
     }
-    assert.ok(without.html.includes(`sign-in?from=%2Faccount%3Fcode%3D${course.code}`));
-    assert.equal((await course.people()).length, 1);
+  }));
+
+Deno.test("without a roster, exports wait until staff choose between two accounts of an address", () =>
+  inCourse(async (course) => {
+    const [phone, laptop] = [await course.claim("Ada", ADA), await course.claim("A. King", ADA)];
+    await course.pass(laptop.id, on(10));
+    const download = () => course.read("exports/grades?format=moodle");
+
+    assert.match(await download(), /2 students are waiting/);
+    assert.match(
+      await course.read("people/claims"),
+      /same address.*in 1 exercise.*in 0 exercises/s,
+    );
+    await course.send("people/claims", { [`claim-${phone.id}`]: "none" });
+
+    assert.match(await download(), /\nA\. King,ada@uni\.example,100\s*$/);
+  }));
+
+Deno.test("an owner gives a role to one of an address's accounts only by its id", () =>
+  inCourse(async (course) => {
+    const [ada] = [await course.claim("Ada", ADA), await course.claim("Ada K", ADA)];
+
+    assert.doesNotMatch(await course.read(`/teach/people?q=${ADA}`), /Role of Ada/);
+    assert.ok((await course.read("/account", ada.cookie)).includes(`>${ada.id}<`));
+    const found = await course.read(`/teach/people?q=${ada.id}`);
+    assert.deepEqual(found.match(/Role of [^"]*/g), ["Role of Ada"]);
   }));
 
 Deno.test("a student whose address a classmate took first gets in with it, and signs in again", () =>
   inCourse(async (course) => {
     await course.list("Ada King", ADA);
     await course.claim("Mel", ADA);
-    assert.match((await signUp(course, { password: PASSWORD })).html, /That account is not mine/);
 
-    const { cookie } = await signUp(course, { password: PASSWORD, disown: "on" });
+    const { cookie } = await signUp(course, { password: PASSWORD });
     const change = { email: ADA, current: PASSWORD, password: `new ${PASSWORD}` };
     assert.equal((await course.send("/account/password", change, cookie)).status, 303);
 
@@ -74,31 +128,15 @@ Deno.test("a student whose address a classmate took first gets in with it, and s
     }
   }));
 
-Deno.test("only a few accounts share an address, and only a class's, but its link always works", () =>
-  inCourse(async (course) => {
-    const disown = (code: string) => signUp(course, { code, password: PASSWORD, disown: "on" });
-    await course.claim("Mel 1", ADA);
-    assert.match((await disown(await createSecondCode(course))).html, /with another address/);
-    for (let count = 2; count <= ACCOUNTS_PER_ADDRESS_MAX; count++) {
-      await course.claim(`Mel ${count}`, ADA);
-    }
-    await course.list("Ada King", ADA);
-
-    assert.match((await disown(course.code)).html, /sign up with another address/);
-    const [, personalCode] = (await course.read("people/links")).match(/code=([\w-]+)/)!;
-    assert.equal((await disown(personalCode)).status, 303);
-  }));
-
-Deno.test("a new password never takes a classmate's address, or hides another account", () =>
+Deno.test("a new password never hides another account", () =>
   inCourse(async (course) => {
     await course.list("Ada King", ADA);
-    const [phone, bob] = [await course.join("Phone", ADA), await course.join("Bob")];
+    const phone = await course.join("Phone", ADA);
     await course.site.db.deleteFrom("passwords").execute();
     await course.claim("Laptop", ADA);
     const save = async (cookie: string, password: string) =>
       (await course.send("/account/password", { email: ADA, password }, cookie)).status;
 
-    assert.equal(await save(bob.cookie, PASSWORD), 422);
     assert.equal(await save(phone.cookie, `${PASSWORD}Laptop`), 422);
     assert.equal(await save(phone.cookie, PASSWORD), 303);
   }));
@@ -123,6 +161,15 @@ Deno.test("an account with only a join code keeps working, and is asked for a pa
     assert.deepEqual(await course.grades(), [["Ada", 100, on(10)]]);
   }));
 
+Deno.test("a removed student's new account waits for staff, even without a roster", () =>
+  inCourse(async (course) => {
+    await course.send(`people/${(await course.claim("Ada", ADA)).id}`, { action: "remove" });
+
+    await course.claim("Ada again", ADA);
+
+    assert.match(await course.read("people/claims"), /this address was removed from the class/);
+  }));
+
 Deno.test("a removed student returns only when readmitted, with entry, extension and work", () =>
   inCourse(async (course) => {
     const entryId = await course.list("Ada King", ADA);
@@ -133,8 +180,6 @@ Deno.test("a removed student returns only when readmitted, with entry, extension
 
     const refusal = await course.send("/account", { code: course.code }, ada.cookie);
     await signUp(course, { password: `${PASSWORD}Ada` });
-    await course.site.db.deleteFrom("passwords").execute();
-    await signUp(course, { password: PASSWORD, disown: "on" });
     assert.match(refusal.html, /ask its instructor to readmit you/);
     assert.deepEqual(await course.people(), []);
     assert.match(await course.read("people"), /Removed \(1\).*Readmit Ada King/s);

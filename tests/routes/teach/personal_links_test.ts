@@ -40,7 +40,7 @@ Deno.test("a claim on her entry and address does not keep a student from using h
     await course.claim("Mel", ADA);
 
     const code = (await readCodes(course))["Ada King"];
-    await signUp(course, code, "Ada", { email: ADA, disown: "on" });
+    await signUp(course, code, "Ada", { email: ADA });
 
     assert.deepEqual(await course.people(), [["Ada King", "Ada"], ["Mel", "Mel"]]);
   }));
