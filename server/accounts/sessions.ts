@@ -186,7 +186,8 @@ async function createAnonymousLearner(
   request: Request,
 ): Promise<{ learner: Learner; cookie: string }> {
   const id = createLearnerId();
-  const cookieValue = await services.signer.sign(`${LEARNER_COOKIE}:${id}`);
+  const prefix = services.cookies.readPrefix(request);
+  const cookieValue = await services.signer.sign(`${prefix}${LEARNER_COOKIE}:${id}`);
   const learner = {
     id,
     name: await generateLearnerName(id),
@@ -210,9 +211,8 @@ async function signIn(
   const { db, cookies, now } = services;
   const { learnerId, role, means, tokenHash = null } = newSession;
   const previousSession = cookies.readWithAnyPrefix(request, SESSION_COOKIE);
-  const secret = crypto.getRandomValues(new Uint8Array(SESSION_ID_BYTES)).toBase64({
-    alphabet: "base64url",
-  });
+  const random = crypto.getRandomValues(new Uint8Array(SESSION_ID_BYTES));
+  const secret = cookies.readPrefix(request) + random.toBase64({ alphabet: "base64url" });
   const lifetimeSeconds = isAtLeast(role, "assistant")
     ? STAFF_SESSION_SECONDS
     : LEARNER_COOKIE_SECONDS;
@@ -304,7 +304,7 @@ async function readLearnerCookie(
 ): Promise<string | undefined> {
   const signedValue = cookies.readWithAnyPrefix(request, LEARNER_COOKIE);
   if (signedValue === undefined) return undefined;
-  const text = await signer.verify(signedValue);
+  const text = (await signer.verify(signedValue))?.replace(/^__Host-/, "");
   const prefix = `${LEARNER_COOKIE}:`;
   return text?.startsWith(prefix) ? text.slice(prefix.length) : undefined;
 }

@@ -79,6 +79,22 @@ Deno.test("SessionService.learner() accepts a session from before HTTPS until it
     assert.equal(await sessions.learner(laterRequest), undefined);
   }));
 
+Deno.test("over HTTPS, a sibling subdomain cannot plant its own cookies in a new browser", () =>
+  withSessions(async ({ sessions, dataDir }) => {
+    const secure = (cookie?: string) => request(cookie, "https://localhost/");
+    const findId = async (cookie: string) => (await sessions.learner(secure(cookie)))?.id;
+    const guest = await sessions.newLearner(secure());
+    const earlierGuest = await sessions.newLearner(request());
+    const owner = await sessions.signInAsOwner(secure(), await createInstructorToken(dataDir));
+
+    for (const cookie of [guest.cookie, owner![0]]) {
+      assert.ok(await findId(cookie));
+      assert.equal(await findId(cookie.replace("__Host-", "")), undefined);
+      assert.equal(await findId(cookie.replaceAll("__Host-", "")), undefined);
+    }
+    assert.equal(await findId(earlierGuest.cookie), earlierGuest.learner.id);
+  }));
+
 Deno.test("SessionService.learner() returns nobody if the cookie is missing or forged", () =>
   withSessions(async ({ sessions }) => {
     const { cookie } = await sessions.newLearner(request());
