@@ -26,6 +26,9 @@ Deno.test("queries that read a class in batches miss no student", () =>
 
     const days = await countFailuresByDay(db, cohortId, slug);
     assert.equal(days.reduce((sum, { count }) => sum + count, 0), failures.length);
+    await db.updateTable("cohorts").set({ time_zone: "Asia/Kolkata" }).execute();
+    await db.updateTable("failures").set({ created_at: "2026-03-01T18:30:00.000Z" }).execute();
+    assert.equal((await countFailuresByDay(db, cohortId, slug))[0].day, "2026-03-02");
     assert.equal(new Set(days.map(({ day, check }) => `${day} ${check}`)).size, days.length);
 
     const learnerIds = await listMemberIds(db, cohortId);

@@ -2,11 +2,13 @@ import { sql } from "kysely";
 import type { Database, StandingTable } from "@/server/db/schema.ts";
 import type { FailureRow } from "@/components/FailureTable.tsx";
 import { IS_EXCUSED_STANDING } from "../due_times/excuses.ts";
+import { memoize } from "../due_times/memoize.ts";
+import { toLocalTime } from "../due_times/zoned_time.ts";
 import { IS_STAFF_MEMBER, selectStaffMemberIds } from "../roster/staff_members.ts";
 import { selectSectionMemberIds } from "../sections/sections.ts";
 import { splitIntoBatches } from "@/server/db/split_into_batches.ts";
 
-/** Number of failures of a check on one day (UTC). */
+/** Number of failures of a check on one day, in the cohort's time zone. */
 export interface DailyFailures {
   readonly day: string;
   readonly check: string;
@@ -26,17 +28,21 @@ export async function countFailuresByDay(
     .where(({ not }) => not(IS_STAFF_MEMBER))
     .$if(section !== undefined, (query) => query.where("section", "=", section!))
     .select("learner_id").execute();
-  const day = sql<string>`substr(created_at, 1, 10)`;
+  const { time_zone } = await db.selectFrom("cohorts").where("id", "=", cohortId)
+    .select("time_zone").executeTakeFirstOrThrow();
+  const toDay = memoize((minute: string) => toLocalTime(`${minute}Z`, time_zone).slice(0, 10));
+  const minute = sql<string>`substr(created_at, 1, 16)`;
   const totals = new Map<string, DailyFailures>();
   for (const batch of splitIntoBatches(members.map((row) => row.learner_id), MEMBERS_PER_QUERY)) {
     const rows = await db.selectFrom("failures")
       .where("slug", "=", slug).where("learner_id", "in", batch)
-      .select(({ fn }) => [day.as("day"), "check_name as check", fn.countAll().as("count")])
-      .groupBy([day, "check_name"])
+      .select(({ fn }) => [minute.as("minute"), "check_name as check", fn.countAll().as("count")])
+      .groupBy([minute, "check_name"])
       .execute();
-    for (const row of rows) {
-      const key = `${row.day} ${row.check}`;
-      totals.set(key, { ...row, count: Number(row.count) + (totals.get(key)?.count ?? 0) });
+    for (const { minute, check, count } of rows) {
+      const day = toDay(minute);
+      const key = `${day} ${check}`;
+      totals.set(key, { day, check, count: Number(count) + (totals.get(key)?.count ?? 0) });
     }
   }
   return [...totals.keys()].sort().map((key) => totals.get(key)!);
