@@ -3,6 +3,9 @@ import type { AuthError } from "@/server/accounts/accounts.ts";
 import { AccountPage, SignInAlternatives } from "@/components/AccountPage.tsx";
 import { FormError } from "@/components/Alert.tsx";
 import { Button } from "@/components/Button.tsx";
+import { Timestamp } from "@/components/Timestamp.tsx";
+import { listAddedIdentities } from "@/server/accounts/added_identities.ts";
+import type { IdentityTable } from "@/server/db/schema.ts";
 import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
 import ResetCode from "@/islands/ResetCode.tsx";
 import {
@@ -19,7 +22,9 @@ import { EmailField, NewPasswordField } from "@/server/accounts/PasswordFields.t
 
 interface PageData {
   /** The account that the code belongs to, once it has been checked. */
-  readonly account?: { readonly code: string; readonly name: string; readonly email: string };
+  readonly account?: Record<"code" | "name" | "email", string> & {
+    readonly identities: readonly IdentityTable[];
+  };
   readonly authError?: AuthError;
 }
 
@@ -45,17 +50,23 @@ export const handler = define.handlers({
     const accountOrError = await limitProof(ctx, () => resetLinks.findAccount(code));
     if ("message" in accountOrError) return showFormError({ authError: accountOrError });
     const { id, name } = accountOrError;
+    const account = { code, name, email, identities: await listAddedIdentities(db, id) };
     if (deed !== "password" && deed !== "enter") {
       const email = (await findPasswordOfLearner(db, id))?.email ?? "";
-      return page<PageData>({ account: { code, name, email } }, { headers: NO_STORE_HEADERS });
+      return page<PageData>({ account: { ...account, email } }, { headers: NO_STORE_HEADERS });
     }
     const credentials = deed === "password"
       ? await accounts.hashCredentials(id, { email, password }, await readPlace(ctx))
       : undefined;
     if (credentials !== undefined && "message" in credentials) {
-      return showFormError({ authError: credentials, account: { code, name, email } });
+      return showFormError({ authError: credentials, account });
     }
-    const learnerOrError = await resetLinks.use(code, credentials);
+    const keptIdentities = account.identities.map(({ created_at }) => created_at)
+      .filter((time) => decodeUtf8(form.get(`identity-${time}`)) === "keep");
+    const learnerOrError = await resetLinks.use(
+      code,
+      credentials && { ...credentials, keptIdentities },
+    );
     if ("message" in learnerOrError) return showFormError({ authError: learnerOrError });
     const means = credentials === undefined ? "link" : "password";
     return await signInAndRedirect(ctx, learnerOrError, { means, redirectPath: "/account" });
@@ -111,7 +122,7 @@ function findOtherAccountName(
 }
 
 function NewPasswordForms(
-  { code, name, email, authError, otherAccountName }: Required<PageData>["account"] & {
+  { code, name, email, identities, authError, otherAccountName }: Required<PageData>["account"] & {
     authError: AuthError | undefined;
     otherAccountName: string | undefined;
   },
@@ -133,12 +144,13 @@ function NewPasswordForms(
         <input type="hidden" name="code" value={code} />
         <EmailField value={email} authError={authError} />
         <NewPasswordField authError={authError} />
+        {identities.map((each) => <IdentityQuestion key={each.created_at} {...each} />)}
         <Button class="w-full" name="deed" value="password">Save and sign in</Button>
       </form>
       <form method="post" class="mt-10 border-t border-line pt-6">
         <input type="hidden" name="code" value={code} />
         <p class="mb-4 text-[0.9375rem] text-muted">
-          Prefer a passkey? Sign in first, then add one in your account. Your password and passkeys
+          Prefer a passkey? Sign in first, then add one in your account. All your ways to sign in
           stay as they are.
         </p>
         <Button kind="secondary" class="w-full" name="deed" value="enter">
@@ -146,5 +158,32 @@ function NewPasswordForms(
         </Button>
       </form>
     </AccountPage>
+  );
+}
+
+function IdentityQuestion({ issuer, created_at, verified_email }: IdentityTable) {
+  const host = URL.parse(issuer.replace(/^lti:/, ""))?.host ?? issuer;
+  const answers = { keep: "Yes, keep it", remove: "No, disconnect it" };
+  return (
+    <fieldset class="min-w-0 space-y-2 break-words text-[0.9375rem]">
+      <legend>
+        {`A sign-in from ${host}${
+          verified_email ? ` (${verified_email})` : ""
+        } also opens this account. `}
+        It was first used here <Timestamp iso={created_at} />. Did you connect it yourself?
+      </legend>
+      {Object.entries(answers).map(([value, label]) => (
+        <label key={value} class="flex items-center gap-3">
+          <input
+            type="radio"
+            name={`identity-${created_at}`}
+            value={value}
+            required
+            class="h-4 w-4"
+          />
+          {label}
+        </label>
+      ))}
+    </fieldset>
   );
 }

@@ -2,6 +2,7 @@ import { sha256 } from "@/files/hash_files.ts";
 import { isAtLeast, type Role } from "../roles.ts";
 import { isOnlyInCohortsOf } from "@/server/classes/cohort_instructors.ts";
 import { revokeInvitationsKnownTo } from "@/server/classes/staff_invitations.ts";
+import { removeAddedIdentities } from "./added_identities.ts";
 import { storePassword } from "./credentials.ts";
 import { findLearner, type StoredLearner } from "@/server/learners/learners.ts";
 import { deleteSessionsOfLearner } from "./session_queries.ts";
@@ -39,9 +40,14 @@ export interface ResetLinkService {
   findAccount(secret: string): Promise<StoredLearner | AuthError>;
   /**
    * Uses a link, which works only once: signs in the holder, and ends the account's sessions and
-   * tokens. Without a new password, the old one and the passkeys stay valid.
+   * tokens. Without a new password, all ways to sign in stay valid.
    */
-  use(secret: string, credentials?: HashedCredentials): Promise<SignedInLearner | AuthError>;
+  use(secret: string, credentials?: NewCredentials): Promise<SignedInLearner | AuthError>;
+}
+
+export interface NewCredentials extends HashedCredentials {
+  /** Creation times of the added identities that the holder recognizes. The others are removed. */
+  readonly keptIdentities?: readonly string[];
 }
 
 /**
@@ -101,8 +107,10 @@ export function createResetLinkService(
         if (link === undefined) return INVALID_LINK_ERROR;
         const { learner: { id, role }, author } = link;
         if (credentials !== undefined) {
+          const { keptIdentities = [], ...password } = credentials;
           const changed_at = new Date(now()).toISOString();
-          await storePassword(transaction, { ...credentials, learner_id: id, changed_at });
+          await storePassword(transaction, { ...password, learner_id: id, changed_at });
+          await removeAddedIdentities(transaction, id, keptIdentities);
           await transaction.deleteFrom("passkeys").where("learner_id", "=", id).execute();
         }
         await endEarlierAccess(transaction, id);

@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { type Role, ROLES } from "../roles.ts";
 import { storeInstructor } from "@/server/classes/cohort_instructors.ts";
 import { joinClass } from "@/tests/support/storage/join_class.ts";
+import { recordAudit } from "@/server/audit/audit.ts";
 import { changeRole } from "./account_queries.ts";
-import { listAccountsByEmail, storePassword } from "./credentials.ts";
+import { insertIdentity, listAccountsByEmail, storePassword } from "./credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { insertSession } from "./session_queries.ts";
 import type { Database } from "@/server/db/schema.ts";
@@ -256,3 +257,20 @@ for (const credentials of [undefined, NEW_CREDENTIALS]) {
       assert.deepEqual(await listOwners("passkeys"), credentials ? ["ina"] : ["ada", "ina"]);
     }));
 }
+
+Deno.test("a reset keeps the sign-in that made the account, and added ones only on request", () =>
+  withLink(async ({ db, links }) => {
+    for (const [subject, created_at] of [["first", START], ["own", "2027"], ["intruder", "2028"]]) {
+      await insertIdentity(db, { issuer: "lti:a", subject, learner_id: "ada", created_at });
+    }
+    const reset = async () => {
+      const credentials = { ...NEW_CREDENTIALS, keptIdentities: ["2027"] };
+      await links.use((await links.make("ada", "ina"))!, credentials);
+      const rows = await db.selectFrom("identities").select("subject").orderBy("subject").execute();
+      return rows.map(({ subject }) => subject);
+    };
+
+    assert.deepEqual(await reset(), ["first", "own"]);
+    await recordAudit(db, { actorId: "ada", action: "account.connect", subject: "ada" });
+    assert.deepEqual(await reset(), ["own"]);
+  }));
