@@ -114,7 +114,8 @@ Deno.test("only somebody with a likely second account gets the offer, and only o
 Deno.test("wrong passwords connect nothing, and count against the limit of signing in", () =>
   inScene(async (scene) => {
     const offer = await scene.arrive(scene.browser, "Ada");
-    for (let count = 0; count < 5; count++) {
+    // Signing up was the first of five guesses.
+    for (let count = 0; count < 4; count++) {
       const wrong = await enterPassword(scene.browser, offer, { ...SIGN_IN, password: "guess" });
       assert.equal(wrong.status, 422);
     }

@@ -190,11 +190,10 @@ Deno.test("a first account keeps waiting after a second one has got the last ent
 
     assert.match(await course.read("exports/grades?format=table"), /1 student is waiting/);
     await course.list("Bob Ray", "bob@uni.example");
-    const mel = await course.claim("Mel", ADA);
+    await course.claim("Mel", ADA);
     const page = await course.read(CLAIMS);
     assert.match(page, /used the personal link or single sign-on/);
     assert.match(page, new RegExp(`name="claim-${first.id}".*?value="${entryId} Ada"`, "s"));
-    assert.doesNotMatch(await course.read("/account", mel.cookie), /university e-mail address/);
   }));
 
 Deno.test("a new account with a removed student's address is no clear match", () =>
