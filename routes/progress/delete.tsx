@@ -8,7 +8,6 @@ import { countUngradedWork, listClassRemains } from "@/server/accounts/class_rem
 import { DeletionRemains, type DeletionRemainsProps } from "@/server/accounts/DeletionRemains.tsx";
 import { listPlatformsOfLearner } from "@/server/accounts/list_platforms_of_learner.ts";
 import { deleteLearner } from "@/server/accounts/learner_record.ts";
-import { hasStoredNames } from "@/server/audit/stored_names.ts";
 import ForgetBrowser from "@/islands/ForgetBrowser.tsx";
 import { formatCount } from "@/lib/format_count.ts";
 import { formatBrowserNote } from "@/lib/browser_note.ts";
@@ -88,7 +87,6 @@ async function readRemains(
     classes: await listClassRemains(db, learnerId),
     titles: new Map((await grading.exercises()).map(({ slug, title }) => [slug, title])),
     platforms: await listPlatformsOfLearner(db, learnerId),
-    hasNamesInLog: await hasStoredNames(db),
   };
 }
 

@@ -7,13 +7,11 @@ export interface DeletionRemainsProps {
   readonly titles: ReadonlyMap<string, string>;
   /** Names of the learning platforms from which the learner has opened the site. */
   readonly platforms: readonly string[];
-  /** True if the audit log has entries with people's names, from earlier releases. */
-  readonly hasNamesInLog: boolean;
 }
 
 /** Lists everything that stays when a learner deletes their data. */
 export function DeletionRemains(
-  { classes, titles, platforms, hasNamesInLog }: DeletionRemainsProps,
+  { classes, titles, platforms }: DeletionRemainsProps,
 ) {
   return (
     <ul>
@@ -25,11 +23,11 @@ export function DeletionRemains(
       ))}
       <li>
         <strong>The audit log</strong>{" "}
-        keeps its entries about you, under a number instead of your name or address. They include
-        any reasons that staff wrote, from which they may recognize you, and the names of tokens
-        that they revoked.
-        {hasNamesInLog &&
-          " Entries from earlier versions of this site may also hold your name and address."}
+        keeps its entries about you, under a number instead of your name or address. The reasons
+        that staff wrote are erased.
+      </li>
+      <li>
+        <strong>Messages and reasons that went to a group</strong> stay with its other members.
       </li>
       <li>
         <strong>Backups and files that staff have exported</strong>{" "}
@@ -63,9 +61,8 @@ function ClassItem(
         ` Your scores stay there with the times of your attempts, and count again if you return: ${
           scores.join(", ")
         }.`}
-      {remains.hasManualGrades && " Grades that staff set by hand keep their reasons."}
-      {remains.hasCheckoffs && " Your checkoff marks stay there with their notes."}
-      {remains.hasExtensions && " Your extensions and excuses stay there with their reasons."}
+      {remains.hasCheckoffs && " Your checkoff marks stay there, without their notes."}
+      {remains.hasExtensions && " Your extensions and excuses stay there, without their reasons."}
       {openedSlugs.length > 0 &&
         ` The class remembers that you opened the solution of ${
           openedSlugs.map(quote).join(", ")

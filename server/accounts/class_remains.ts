@@ -20,7 +20,6 @@ export interface ClassRemains {
   readonly grades: readonly { readonly slug: string; readonly score: number }[];
   /** The exercises whose solution they opened without having passed. */
   readonly openedSlugs: readonly string[];
-  readonly hasManualGrades: boolean;
   readonly hasCheckoffs: boolean;
   readonly hasExtensions: boolean;
 }
@@ -68,19 +67,24 @@ export async function countUngradedWork(db: Database, learnerId: string): Promis
 /**
  * Leaves a learner's record to their roster entries before the learner is deleted, as part of a
  * transaction. Otherwise, deleting one's data would be a way to get rid of a grade or a penalty.
+ *
+ * @returns the ids of the entries.
  */
 export async function leaveRemainsToClasses(
   transaction: Database,
   learnerId: string,
-): Promise<void> {
+): Promise<string[]> {
+  const entryIds: string[] = [];
   for (const { cohortId, leftEntryId } of await listClassRemains(transaction, learnerId)) {
     const id = leftEntryId ?? await leaveRecordToEntry(transaction, { cohortId, learnerId });
     const values = { account_deleted_at: new Date().toISOString(), personal_code: null };
     await transaction.updateTable("roster").set(values).where("id", "=", id).execute();
+    entryIds.push(id);
   }
   for (const { id: cohortId } of await listCohortsWithData(transaction, learnerId)) {
     await releaseHoldings(transaction, { cohortId, learnerId });
   }
+  return entryIds;
 }
 
 function listCohortsWithData(db: Database, learnerId: string) {
@@ -124,7 +128,6 @@ async function readRecord(
   return {
     grades: [...earned, ...manualGrades],
     openedSlugs: [...new Set(openings.map(({ slug }) => slug))],
-    hasManualGrades: manualGrades.length > 0,
     hasCheckoffs: await selectKept("checkoffs").select("id").executeTakeFirst() !== undefined,
     hasExtensions: await selectKept("extensions").select("id").executeTakeFirst() !== undefined,
   };

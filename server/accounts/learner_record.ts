@@ -1,5 +1,6 @@
 import type { Database, Schema } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
+import { eraseTexts } from "@/server/db/erase_texts.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import { findLearner } from "@/server/learners/learners.ts";
 import { leaveRemainsToClasses } from "./class_remains.ts";
@@ -168,7 +169,7 @@ export const LEARNER_TABLES: { readonly [Name in LearnerTableName]: LearnerTable
     ...ROWS_OF_LEARNER,
     exportedColumns: ["created_at", "used_at", "expires_at", "means", "browser"],
   },
-  // Audit entries never change. They have ids instead of names, and the learner's id is deleted.
+  // Audit entries have ids instead of names, and `eraseTexts` removes their free texts.
   audit: {
     by: "actor_id",
     exportedColumns: ["created_at", "action", "subject", "detail"],
@@ -208,8 +209,11 @@ export async function deleteLearner(db: Database, learnerId: string): Promise<vo
   await inTransaction(db, async (transaction) => {
     // Record nothing if no data was stored about the learner.
     if (await findLearner(transaction, learnerId) === undefined) return;
-    await leaveRemainsToClasses(transaction, learnerId);
+    const submissions = await transaction.selectFrom("submissions")
+      .where("learner_id", "=", learnerId).select("id").execute();
+    const entryIds = await leaveRemainsToClasses(transaction, learnerId);
     await deleteLearnerRows(transaction, learnerId);
+    await eraseTexts(transaction, [learnerId, ...entryIds, ...submissions.map(({ id }) => id)]);
     const entry = { actorId: learnerId, action: "account.delete", subject: learnerId } as const;
     await recordAudit(transaction, entry);
   });

@@ -2,7 +2,6 @@ import type { AuditTable, Database } from "@/server/db/schema.ts";
 import { newId } from "../new_id.ts";
 import type { AuditAction } from "./audit_actions.ts";
 import { type AuditReader, isReadableBy } from "./audit_reader.ts";
-import { hideNamesOfDeleted } from "./stored_names.ts";
 import { isAmong } from "@/server/db/is_among.ts";
 import { findPeople } from "@/server/people/find_people.ts";
 import { isRealLearner } from "@/server/people/made_up_learners.ts";
@@ -18,7 +17,7 @@ export interface AuditEntry {
   /**
    * Old and new value as `from` and `to`, the reason as `reason`, and further details. Never a
    * secret such as a password, token or join code. Entries outlive the people whom they mention, so
-   * use ids: never a person's name, address or student number.
+   * use ids: never a person's name, address or student number. `eraseTexts` lists the free texts.
    */
   readonly detail?: AuditDetail;
 }
@@ -144,9 +143,7 @@ export async function listAudit(db: Database, filter: AuditFilter): Promise<Stor
       "audit.detail",
     ])
     .execute();
-  return rows.map(({ detail, ...row }) =>
-    hideNamesOfDeleted({ ...row, detail: JSON.parse(detail) })
-  );
+  return rows.map(({ detail, ...row }) => ({ ...row, detail: JSON.parse(detail) }));
 }
 
 /** Describes the entries that record the changes of one thing. */

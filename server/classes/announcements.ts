@@ -86,7 +86,7 @@ export async function sendAnnouncement(
   });
 }
 
-/** Keeps the title of a personal message out of the audit log, which nobody can edit. */
+/** Keeps the title of a personal message out of the audit log, which outlasts its recipients. */
 function toLoggedTitle(
   { audience, title }: Pick<AnnouncementTable, "audience" | "title">,
 ): Record<string, string> {

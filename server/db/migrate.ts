@@ -62,6 +62,7 @@ import * as classRecords from "./migrations/0059_class_records.ts";
 import * as rosterProof from "./migrations/0060_roster_proof.ts";
 import * as familiarAddress from "./migrations/0061_familiar_address.ts";
 import * as failuresOfLearner from "./migrations/0062_failures_of_learner.ts";
+import * as textsOfDeleted from "./migrations/0063_texts_of_deleted.ts";
 import { DatabaseError } from "./database_error.ts";
 import { inTransaction, isPostgres } from "./in_transaction.ts";
 import type { Database } from "./schema.ts";
@@ -132,6 +133,7 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   "0060_roster_proof": rosterProof,
   "0061_familiar_address": familiarAddress,
   "0062_failures_of_learner": failuresOfLearner,
+  "0063_texts_of_deleted": textsOfDeleted,
 };
 
 /** Number of this program's last migration. */

@@ -216,7 +216,7 @@ export interface DraftTable {
   begun_at: string | null;
 }
 
-/** An entry of the audit log. Entries are never changed. */
+/** An entry of the audit log. Only `eraseTexts` changes one. */
 export interface AuditTable {
   /** Ids are in order of creation. */
   id: string;

@@ -14,8 +14,8 @@ import { notifyOfNewDueTimes } from "./notify_due_times.ts";
 
 /** Returns a text that is the same for the extensions that one action gave to several people. */
 function identifyAction(extension: ExtensionTable): string {
-  const { created_at, slug, days, percent, due_at, reason } = extension;
-  return JSON.stringify([created_at, slug, days, percent, due_at, reason]);
+  const { created_at, slug, days, percent, due_at, is_excuse } = extension;
+  return JSON.stringify([created_at, slug, days, percent, due_at, Boolean(is_excuse)]);
 }
 
 /**

@@ -28,7 +28,7 @@ export function RosterGrades({ grades, titles, mayWithdraw }: {
               <p class="min-w-0 break-words">
                 <bdi class="font-medium">{name}</bdi>
                 {`, ${title}: ${state}, ${score} of 100`}
-                <span class="block font-serif italic text-muted">“{reason}”</span>
+                {reason && <span class="block font-serif italic text-muted">“{reason}”</span>}
               </p>
               {mayWithdraw && (
                 <form method="post">

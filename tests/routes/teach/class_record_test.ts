@@ -58,7 +58,7 @@ test(
     assert.deepEqual(await listGrades(db, id), [{ ...before, learnerId, rosterName: "ada" }]);
     const table = await ask("/exports/grades?format=table&missing=0&checkoffs=on");
     assert.match(table.html, /^ada,,,100,50\r$/m);
-    assert.match((await ask("/exports/checkoffs")).html, /,ada,[\w-]+,partly,Unsure,/);
+    assert.match((await ask("/exports/checkoffs")).html, /,ada,[\w-]+,partly,,/);
     const { rows, exercises } = JSON.parse(
       (await ask("/matrix?sort=points&order=desc&progress=passed")).html,
     );

@@ -1,0 +1,65 @@
+import assert from "node:assert/strict";
+import { ADA, type Course, EXTEND, inCourse, on, SLUG } from "./course.ts";
+
+/** Lists the tables that contain a text. */
+async function search({ site: { db } }: Course, text: string): Promise<string[]> {
+  const found = [];
+  for (const { name } of await db.introspection.getTables()) {
+    const rows = await db.selectFrom(name as "audit").selectAll().execute();
+    if (JSON.stringify(rows).includes(text)) found.push(name);
+  }
+  return found.sort();
+}
+
+Deno.test("a deletion erases all that staff wrote about a student, and keeps the group's texts", () =>
+  inCourse(async (course) => {
+    const send = async (path: string, fields: Record<string, string>) =>
+      assert.equal((await course.send(path, fields)).status, 303, JSON.stringify(fields));
+    const act = (ids: string[], fields: Record<string, string>) =>
+      send("people/actions", {
+        ...Object.fromEntries(ids.map((id) => [`learner-${id}`, "on"])),
+        ...fields,
+      });
+    await send("/account", { name: "Eve" });
+    await act([await course.list("Ada King", ADA)], { ...EXTEND, days: "1", reason: "MARKER" });
+    const [ada, bob] = [await course.join("Ada", ADA), await course.join("Bob")];
+    await course.pass(ada.id, on(12));
+    await course.site.services.tokens.make({ id: ada.id, name: "Ada" }, "MARKER");
+    const message = { action: "write", deed: "save" };
+    await act([ada.id], { ...EXTEND, days: "1", reason: "MARKER" });
+    await act([ada.id], { ...message, title: "MARKER", text: "MARKER" });
+    await act([ada.id, bob.id], { ...message, title: "For both", text: "For both" });
+    await act([ada.id, bob.id], { ...EXTEND, days: "1", reason: "For both" });
+    for (const score of ["60", "70"]) {
+      const grade = { exercise: SLUG, state: "passed", score, reason: "MARKER" };
+      await send(`learners/${ada.id}`, grade);
+    }
+    await act([ada.id], {
+      action: "excuse",
+      deed: "save",
+      [`excuse-${SLUG}`]: "on",
+      reason: "MARKER",
+    });
+    await send(`checkoffs/${SLUG}/${ada.id}`, { mark: "partly", note: "MARKER" });
+    await course.site.services.tokens.revoke(ada.id, "MARKER", {
+      actorId: "eve",
+      reason: "MARKER",
+    });
+    const before = await course.grades();
+    assert.deepEqual(
+      await search(course, "MARKER"),
+      ["announcements", "audit", "checkoffs", "extensions", "notifications", "overrides"],
+    );
+
+    await course.send("/progress/delete", { words: "delete everything" }, ada.cookie);
+
+    assert.deepEqual(await search(course, "MARKER"), []);
+    assert.deepEqual(
+      await search(course, "For both"),
+      ["announcements", "audit", "extensions", "notifications"],
+    );
+    assert.deepEqual(
+      (await course.grades()).map(([, ...rest]) => rest),
+      before.map(([, ...rest]) => rest),
+    );
+  }));
