@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 /** Cost of one guess: 32 MiB and three rounds (OWASP, Password Storage Cheat Sheet, scrypt). */
 const SCRYPT_COST = { N: 2 ** 15, r: 8, p: 3 } as const;
 const KEY_BYTES = 32;
+const HASH_FORMAT = /^scrypt(\$\d+){3}\$[\w+/]+=*\$[\w+/]{43}=$/;
 /** Maximum number of concurrent hashes: each needs 32 MB. */
 const CONCURRENT_HASHES_MAX = 2;
 
@@ -21,7 +22,9 @@ export async function checkPassword(
   newSalt: string,
 ): Promise<{ readonly matches: readonly string[]; readonly hash: string }> {
   const currentPrefix = `scrypt$${SCRYPT_COST.N}$${SCRYPT_COST.r}$${SCRYPT_COST.p}$`;
-  const settings = hashes.map(readSetting);
+  // A damaged hash matches nothing, and must not keep its owner from replacing it.
+  const intact = hashes.filter((hash) => HASH_FORMAT.test(hash));
+  const settings = intact.map(readSetting);
   const newSetting = settings.find((setting) => setting.startsWith(currentPrefix)) ??
     currentPrefix + Buffer.from(newSalt).toString("base64");
   const computed = new Map<string, string>();
@@ -31,7 +34,7 @@ export async function checkPassword(
     const key = await computeKey(password, Uint8Array.fromBase64(salt), cost);
     computed.set(setting, `${setting}$${key.toBase64()}`);
   }
-  const matches = hashes.filter((hash) =>
+  const matches = intact.filter((hash) =>
     timingSafeEqual(Buffer.from(hash), Buffer.from(computed.get(readSetting(hash))!))
   );
   return { matches, hash: computed.get(newSetting)! };

@@ -45,7 +45,6 @@ Deno.test("a deletion erases all that staff wrote about a student, and keeps the
       actorId: "eve",
       reason: "MARKER",
     });
-    const before = await course.grades();
     assert.deepEqual(
       await search(course, "MARKER"),
       ["announcements", "audit", "checkoffs", "extensions", "notifications", "overrides"],
@@ -58,8 +57,5 @@ Deno.test("a deletion erases all that staff wrote about a student, and keeps the
       await search(course, "For both"),
       ["announcements", "audit", "extensions", "notifications"],
     );
-    assert.deepEqual(
-      (await course.grades()).map(([, ...rest]) => rest),
-      before.map(([, ...rest]) => rest),
-    );
+    assert.deepEqual(await course.grades(), [["Bob", 0, on(11)], ["Ada King", null, on(13)]]);
   }));

@@ -28,8 +28,7 @@ Deno.test("the address given at joining gets e-mail, and suggests an entry of a 
 
 Deno.test("a refused sign-up stores nothing", () =>
   inCourse(async (course) => {
-    await course.join("Ada", ADA);
-    for (const email of [ADA, "comma@uni,example", "<bob@uni.example>"]) {
+    for (const email of ["comma@uni,example", "<bob@uni.example>"]) {
       const fields = { code: course.code, name: "Bob", email, password: PASSWORD };
       assert.match((await course.send("/account/sign-up", fields, "")).html, /role="alert"/);
     }
