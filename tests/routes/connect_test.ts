@@ -114,10 +114,10 @@ Deno.test("only somebody with a likely second account gets the offer, and only o
 Deno.test("wrong passwords connect nothing, and count against the limit of signing in", () =>
   inScene(async (scene) => {
     const offer = await scene.arrive(scene.browser, "Ada");
-    // Signing up was the first of five guesses.
-    for (let count = 0; count < 4; count++) {
+    // Signing up was the first of five guesses, and her last address gets five more.
+    for (let count = 0; count < 9; count++) {
       const wrong = await enterPassword(scene.browser, offer, { ...SIGN_IN, password: "guess" });
-      assert.equal(wrong.status, 422);
+      assert.equal(wrong.status, count < 4 ? 422 : 429);
     }
     assert.equal((await enterPassword(scene.browser, offer)).status, 429);
     assert.equal((await send(scene.newBrowser(), "/account/sign-in", SIGN_IN)).status, 429);
