@@ -85,10 +85,6 @@ export async function compareCohort(term: Term, cohort: Cohort, path = pathOf(co
   for (const format of ["table", "canvas", "moodle"] as const) {
     await compareGradebookFiles(term, cohort, format, path);
   }
-  // A gradebook would take one of the two rows, without a word.
-  if (hasDoubles(cohort)) {
-    assert((await read("exports")).includes("listed twice"), "Grades does not warn of doubles");
-  }
 }
 
 /** A file waits while one of its scores is pending. The other exercises can be exported alone. */
@@ -105,6 +101,13 @@ async function compareGradebookFiles(
     listPeople(cohort).every((person) => !standingOf(cohort, person, slug).isPending)
   );
   const hasRoster = await countUnlistedMembers(term.site.services.db, path.split("/")[3]) > 0;
+  const hasNamesake = (person: Person) =>
+    !person.entry?.number &&
+    !(hasRoster ? person.entry?.email : findExportedAddress(cohort, person)) &&
+    listPeople(cohort).filter((each) => nameOf(each) === nameOf(person)).length > 1;
+  if (hasDoubles(cohort) || (format === "canvas" && listPeople(cohort).some(hasNamesake))) {
+    return assert.equal((await download("")).status, 409, "A gradebook could mix up two rows");
+  }
   const isFinal = finalSlugs.length === columns.length;
   if (!isFinal) assert.equal((await download("")).status, 409, "The export does not wait");
   for (const slugs of isFinal ? [columns] : finalSlugs.map((slug) => [slug])) {

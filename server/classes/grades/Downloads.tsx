@@ -11,9 +11,13 @@ import {
   listCohortExerciseEntries,
   loadCohort,
 } from "../load_cohort.ts";
-import { findDoubles, findIdentifier, type Person } from "../roster/list_people.ts";
+import { findIdentifier, type Person } from "../roster/list_people.ts";
 import { readSectionFilter, SectionField } from "../sections/SectionField.tsx";
-import { type ExportObstacle, listExportObstacles } from "./export_obstacles.ts";
+import {
+  type ExportObstacle,
+  listExportObstacles,
+  listIdentityObstacles,
+} from "./export_obstacles.ts";
 import { chooseMoodleIdentifier } from "./gradebook_csv.ts";
 import { listDueExercises } from "./list_due_exercises.ts";
 import { listExportedPeople } from "./list_exported_people.ts";
@@ -35,24 +39,29 @@ export async function readDownloads(ctx: CohortContext) {
     );
     if (excused.length > 0) excuses.push({ title, people: excused });
   }
+  const obstacles = await listExportObstacles(db, { cohort, people, exercises });
+  const hasOpenClaims = obstacles.some(({ kind }) => kind === "open claims");
   return {
     cohort,
     exercises,
     dueExercises: await listDueExercises(db, { cohort, people, schedule }, exercises),
-    obstacles: await listExportObstacles(db, { cohort, people, exercises }),
+    obstacles: [
+      ...obstacles,
+      // Settling the claims usually settles who is who.
+      ...hasOpenClaims ? [] : listIdentityObstacles(cohort.id, people),
+    ],
+    hasOpenClaims,
     sectionFilter: await readSectionFilter(db, cohort.id, ctx.url.searchParams),
     excuses,
     moodle: chooseMoodleIdentifier(people),
     nameOnlyCount: people.filter(({ email, studentNumber }) => !email && !studentNumber).length,
     erasedNames: people.filter(({ hasErasedScores }) => hasErasedScores).map(({ name }) => name),
-    doubleNames: findDoubles(people).map(({ name }) => name),
   };
 }
 
 /** The forms that download a cohort's grades, checkoffs, programs and archive. */
 export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
-  const { cohort, exercises, doubleNames } = data;
-  const hasOpenClaims = data.obstacles.some(({ kind }) => kind === "open claims");
+  const { cohort, exercises, hasOpenClaims } = data;
   const hasDueTimes = exercises.some(({ due_at }) => due_at !== null);
   const cohortPath = `/teach/cohorts/${cohort.id}`;
   const renderFields = (isForGradebook: boolean) => (
@@ -76,7 +85,6 @@ export function Downloads(data: Awaited<ReturnType<typeof readDownloads>>) {
           <Obstacles obstacles={data.obstacles} />
           {!hasOpenClaims && <GradebookNotes {...data} cohortId={cohort.id} />}
           <ExcusesNote excuses={data.excuses} />
-          <DoublesWarning names={doubleNames} cohortPath={cohortPath} />
         </div>
         <form action={`${cohortPath}/exports/grades`} class="mt-3 flex min-w-0 flex-wrap gap-3">
           {renderFields(true)}
@@ -106,7 +114,7 @@ function Obstacles({ obstacles }: { obstacles: readonly ExportObstacle[] }) {
   if (obstacles.length === 0) return null;
   return (
     <div role="note" class="my-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
-      <p class="font-semibold">Some grades are not final, so their files have to wait.</p>
+      <p class="font-semibold">Some files have to wait.</p>
       {obstacles.map(({ kind, text, link }) => (
         <p key={kind} class="mt-1">
           {text} {link && <a href={link.href} class="underline underline-offset-4">{link.text}</a>}
@@ -234,7 +242,7 @@ function GradebookNotes({ moodle, nameOnlyCount, erasedNames, cohortId }: {
         <p class="mt-2 text-[0.9375rem]">
           {`Canvas can find ${
             nameOnlyCount === 1 ? "1 person" : `${nameOnlyCount} people`
-          } only by name, and may give the scores to a namesake. `}
+          } only by name. `}
           Add a student number or an address under {peopleLink}.
         </p>
       )}
@@ -243,20 +251,6 @@ function GradebookNotes({ moodle, nameOnlyCount, erasedNames, cohortId }: {
 }
 
 const NAMES_SHOWN_MAX = 10;
-
-function DoublesWarning({ names, cohortPath }: { names: readonly string[]; cohortPath: string }) {
-  if (names.length === 0) return null;
-  const others = names.length > NAMES_SHOWN_MAX ? " and others" : "";
-  return (
-    <p role="note" class="mt-4 break-words rounded-lg bg-warn/10 px-4 py-3 text-[0.9375rem]">
-      An address or student number is listed twice:{" "}
-      <bdi>{names.slice(0, NAMES_SHOWN_MAX).join("; ")}</bdi>
-      {others}. A gradebook takes only one of the rows, which may be the empty one. First merge or
-      correct them under{" "}
-      <a href={`${cohortPath}/people`} class="underline underline-offset-4">People</a>.
-    </p>
-  );
-}
 
 function ArchiveSection({ cohortPath }: { cohortPath: string }) {
   return (

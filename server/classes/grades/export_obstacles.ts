@@ -4,7 +4,8 @@ import { formatCount } from "@/lib/format_count.ts";
 import type { Database } from "@/server/db/schema.ts";
 import { abridgeNames } from "@/server/people/abridge_names.ts";
 import { listUnconfirmedEntries } from "../roster/leave_record.ts";
-import type { Person } from "../roster/list_people.ts";
+import { findDoubles, type Person } from "../roster/list_people.ts";
+import { nameKey } from "../roster/match_people.ts";
 import { describeWaiting, listOpenClaims } from "../roster/open_claims.ts";
 import { listPendingWork, type PendingWork } from "./pending_work.ts";
 
@@ -16,7 +17,7 @@ export interface ExportedWork {
 }
 
 export interface ExportObstacle {
-  readonly kind: PendingWork["kind"] | "open claims";
+  readonly kind: PendingWork["kind"] | "open claims" | "doubles" | "namesakes";
   /** Says what is not final, with a count, and what to do about it. */
   readonly text: string;
   /** The page on which staff can remove the obstacle, if they have to act. */
@@ -49,6 +50,37 @@ export async function listClaimObstacles(
 }
 
 /**
+ * Lists the reasons why a gradebook could give one row's scores to another person. Namesakes matter
+ * only to Canvas.
+ *
+ * @param people of the whole cohort, since the files of all sections go into one gradebook.
+ */
+export function listIdentityObstacles(
+  cohortId: string,
+  people: readonly Person[],
+): ExportObstacle[] {
+  const link = { text: "People", href: `/teach/cohorts/${cohortId}/people` };
+  const listNames = (some: readonly Person[]) => abridgeNames(some.map(({ name }) => name));
+  const obstacles: ExportObstacle[] = [];
+  const doubles = findDoubles(people);
+  if (doubles.length > 0) {
+    const text = `An address or student number is listed twice (${listNames(doubles)}), and a ` +
+      'gradebook would keep only one of the rows. Choose "Edit" on "People", and merge or correct them.';
+    obstacles.push({ kind: "doubles", text, link });
+  }
+  const namesakes = [...Map.groupBy(people, ({ name }) => nameKey(name)).values()]
+    .filter((group) => group.length > 1).flat()
+    .filter(({ email, studentNumber }) => !email && !studentNumber);
+  if (namesakes.length > 0) {
+    const text =
+      `Canvas could mistake ${listNames(namesakes)} for a namesake in this class. Choose ` +
+      '"Edit" on "People", and add an address or a student number, or merge or remove the row.';
+    obstacles.push({ kind: "namesakes", text, link });
+  }
+  return obstacles;
+}
+
+/**
  * Refuses a download that would not be final.
  *
  * @throws HttpError 409 with the obstacles, if there are any.
@@ -56,7 +88,7 @@ export async function listClaimObstacles(
 export function refuseExport(obstacles: readonly ExportObstacle[]): void {
   if (obstacles.length === 0) return;
   const reasons = obstacles.map(({ text }) => text).join(" ");
-  throw new HttpError(409, `There is no file yet, because the grades are not final. ${reasons}`);
+  throw new HttpError(409, `There is no file yet. ${reasons}`);
 }
 
 /** Deleting an account settles no claim: the person's real entry would be exported without scores. */

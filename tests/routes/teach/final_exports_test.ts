@@ -53,7 +53,7 @@ Deno.test("files wait for the grader, with a count, and detailed grades say why 
 
     // The other submission cannot improve on full points.
     await gradeNext(db, { verdict: "passed", score: 100 });
-    assert.doesNotMatch((await ask("/exports")).html, /not final/);
+    assert.doesNotMatch((await ask("/exports")).html, /have to wait/);
     assert.match((await ask(DEFAULT_FILE)).html, /^ada,,,100\r$/m);
   }));
 

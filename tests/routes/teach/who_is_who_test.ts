@@ -186,16 +186,50 @@ Deno.test("a removed learner is shown no grade by hand", () =>
     assert.deepEqual(await listActiveManualGrades(db, id), []);
   }));
 
-Deno.test("the exports warn of two rows with one address", () =>
+/** Lists the files that can be downloaded. */
+async function listReadyFiles(course: Course, query = ""): Promise<string[]> {
+  const ready: string[] = [];
+  for (const format of ["canvas", "moodle", "table", "csv"]) {
+    const text = await course.read(`exports/grades?format=${format}${query}`);
+    if (!text.includes("no file yet")) ready.push(format);
+  }
+  return ready;
+}
+
+Deno.test("a gradebook's file waits while an address or number is listed twice, in any section", () =>
+  inCourse(async (course) => {
+    const first = await course.list("Ada King", ADA);
+    const second = await course.list("Ada Lovelace", null);
+    const entry = { name: "Ada King", email: ADA, studentNumber: "17", section: "A" };
+    await course.send(`people/${first}`, { action: "change", ...entry });
+
+    for (const double of [{ email: ADA.toUpperCase() }, { student_number: "017" }]) {
+      await course.site.db.updateTable("roster").set(double).where("id", "=", second).execute();
+
+      assert.match(await course.read("exports"), /listed twice \(Ada King; Ada Lovelace\)/);
+      assert.deepEqual(await listReadyFiles(course, "&section=A"), ["csv"]);
+      await course.send(`people/${second}`, {
+        action: "change",
+        name: "Ada Lovelace",
+        email: "",
+        studentNumber: "",
+      });
+      assert.equal((await listReadyFiles(course)).length, 4);
+    }
+  }));
+
+Deno.test("Canvas's file waits while a namesake has neither an address nor a number", () =>
   inCourse(async (course) => {
     await course.list("Ada King", ADA);
-    const second = await course.list("Ada Lovelace", null);
-    assert.doesNotMatch(await course.read("exports"), /listed twice/);
+    const path = `people/${await course.list("Bob", null)}`;
+    const entry = { action: "change", name: "KING, Ada" };
+    await course.send(path, entry);
 
-    await course.site.db.updateTable("roster").set({ email: ADA.toUpperCase() })
-      .where("id", "=", second).execute();
+    assert.match(await course.read("exports"), /Canvas could mistake KING, Ada for a namesake/);
+    assert.deepEqual(await listReadyFiles(course), ["moodle", "table", "csv"]);
 
-    assert.match(await course.read("exports"), /listed twice: <bdi[^>]*>Ada King; Ada Lovelace</);
+    await course.send(path, { ...entry, studentNumber: "17" });
+    assert.equal((await listReadyFiles(course)).length, 4);
   }));
 
 /** Lets a learner join, pass, get 0 by hand, and delete their data. Returns the page that asked. */

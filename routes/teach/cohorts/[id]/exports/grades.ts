@@ -4,6 +4,7 @@ import { readCheckoffStates } from "@/server/classes/checkoffs/checkoff_states.t
 import {
   listClaimObstacles,
   listExportObstacles,
+  listIdentityObstacles,
   refuseExport,
 } from "@/server/classes/grades/export_obstacles.ts";
 import {
@@ -84,6 +85,11 @@ async function writeGradebook(
   const schedule = await readSchedule(db, id);
   const people = await listExportedPeople(db, id, section);
   refuseExport(await listExportObstacles(db, { ...scope, people }));
+  const everybody = section === undefined ? people : await listExportedPeople(db, id);
+  refuseExport(
+    listIdentityObstacles(id, everybody)
+      .filter(({ kind }) => kind !== "namesakes" || gradebook === "canvas"),
+  );
   return await writeGradebookCsv(gradebook, {
     ...scope,
     schedule,
