@@ -370,6 +370,8 @@ test(
   async ({ db, id, ask }, clock) => {
     await typeAddresses(db, id, clock, "ada@uni.example");
     await deleteLearner(db, "second");
+    assert.equal((await ask("/exports/grades?format=table")).status, 409);
+    await db.updateTable("roster").set({ is_unconfirmed: 0 }).execute();
     const { html } = await ask("/exports/grades?format=table");
     assert.match(html, /^ada,ada@uni\.example,,100\r\nsecond,,,20\r$/m);
   },
