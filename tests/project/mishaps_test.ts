@@ -1,7 +1,6 @@
 /** What real nodes do with old, lost and damaged files, strangers and crowds. */
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { once } from "node:events";
 import { createServer } from "node:net";
 import { serialize } from "node:v8";
 import { unpackTar } from "modern-tar";
@@ -50,6 +49,21 @@ function ask(project, node, key, init = {}) {
 function readToEnd(socket) {
   const signal = AbortSignal.timeout(PATIENCE_MS);
   return new Response(socket.readable.pipeThrough(new TransformStream(), { signal })).text();
+}
+
+/** Listens on a port until a node sends something. Returns those bytes. */
+async function intercept(port) {
+  const sockets = [];
+  let heard;
+  const server = createServer((socket) => {
+    sockets.push(socket.on("error", () => {}).on("data", (bytes) => heard ??= bytes));
+  }).listen(port, "127.0.0.1");
+  try {
+    return await waitUntil("a node sends a packet", () => heard);
+  } finally {
+    for (const socket of sockets) socket.destroy();
+    await new Promise((resolve) => server.close(resolve));
+  }
 }
 
 function frame(bytes) {
@@ -111,16 +125,7 @@ for (const language of LANGUAGES) {
     const oldToken = await project.readAuthorization("n2");
 
     // A stranger takes n1's port, and passes a packet for n1 on to n2.
-    const stranger = createServer().listen(cluster.n1.peerPort, "127.0.0.1");
-    const reading = ask(project, "n2", "seats");
-    const heard = await new Promise((resolve) =>
-      stranger.on("connection", (socket) =>
-        socket.on("error", () => {}).once("data", (bytes) => {
-          resolve(bytes);
-          stranger.close();
-        }).on("data", () => socket.destroy()))
-    );
-    await Promise.all([reading, once(stranger, "close")]);
+    const heard = await intercept(cluster.n1.peerPort);
     assert.doesNotMatch(heard.toString("latin1"), /raft|store|command/);
     const socket = await Deno.connect({ port: cluster.n2.peerPort });
     await socket.write(heard);
