@@ -9,6 +9,7 @@ import { runInTerminal, type Shell, typeInTerminal } from "./ordinary_user.ts";
 
 /** The exercise that is graded fastest. */
 export const SLUG = "judge-payments";
+const GENERATE = "generate --learners 2 --submissions 2 --without-examples";
 
 const osSandbox = await detectOsSandbox();
 /** The tests may run as root, but they start the site as an ordinary user. */
@@ -92,8 +93,7 @@ export async function tryInstalledProgram(t: Deno.TestContext, folder: string, {
     const grader = typeInTerminal(`exec ${format("grader")}`, shell);
     await grader.see(/Grading\. Sandbox/);
     await grader.quit();
-    const generate = format("generate --learners 2 --submissions 2 --without-examples");
-    await runInTerminal(`DATA_DIR=generated ${generate}`, shell);
+    await runInTerminal(`DATA_DIR=generated ${format(GENERATE)}`, shell);
     await truthlab("token");
     await truthlab("backup installed.tar");
     await truthlab("restore installed.tar --replace");
