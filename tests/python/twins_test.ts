@@ -58,17 +58,62 @@ Deno.test("a twin that exceeds a limit counts as different", () => {
   assert.throws(() => runNodes(body), GuestError);
 });
 
-Deno.test("each node has its own default factories and properties, so none is refused", () => {
-  runNodes(
-    "assert (Ticket().number, Ticket().count, random.random() < 1) == (0, 1, True)",
-    `import itertools, random
-@dataclasses.dataclass
+const OWN_STATE = `import functools, itertools, random
+def count(calls):
+    calls.append(1)
+    return len(calls)
+@dataclasses.dataclass(kw_only=True)
 class Ticket:
-    number: int = dataclasses.field(default_factory=itertools.count().__next__)
+    number: int = dataclasses.field(default_factory=itertools.count(1).__next__)
+    numbers: object = itertools.count(1)
     @property
-    def count(self, calls=[]):
-        calls.append(1)
-        return len(calls)`,
+    def count(self, calls=[]): return count(calls)
+class Pair(typing.NamedTuple):
+    calls: list = []
+class Outer:
+    __count = 0
+    class Inner: count = 0
+    def count_privately(self):
+        Outer.__count += 1
+        return self.__count
+    def count_inside(self):
+        Outer.Inner.count += 1
+        return self.Inner.count
+@dataclasses.dataclass(frozen=True)
+class Config:
+    @functools.cached_property
+    def calls(self): return []
+CONFIG = Config()
+partial = functools.partial(lambda calls=[]: count(calls))
+cached = functools.cache(lambda calls=[]: count(calls))
+dispatch = functools.singledispatch(helper)
+dispatch.register(int, lambda _, calls=[]: count(calls))`;
+
+/** By the place of its state: an expression that gives 1 the first time that a process runs it. */
+const FIRST_COUNTS = {
+  "a default factory": "Ticket().number",
+  "a dataclass's default": "next(Ticket().numbers)",
+  "a named tuple's default": "count(Pair().calls)",
+  "a property's default": "Ticket().count",
+  "a private class attribute": "Outer().count_privately()",
+  "a nested class's attribute": "Outer().count_inside()",
+  "a class attribute set by name": "setattr(Box, 'n', getattr(Box, 'n', 0) + 1) or Box.n",
+  "a constant's cached property": "count(CONFIG.calls)",
+  "a partial function's default": "partial()",
+  "a cached function's default": "cached()",
+  "a registered function's default": "dispatch(0)",
+};
+
+Deno.test("each node has its own state outside of objects, so none is refused", () => {
+  const checks = Object.entries(FIRST_COUNTS)
+    .map(([place, count]) => `assert (${count}) == 1, "${place}"`);
+  runNodes([...checks, "return random.random()"].join("; "), OWN_STATE);
+});
+
+Deno.test("a class that a dataclass with slots has replaced is gone before the first node", () => {
+  runNodes(
+    "assert Box.__subclasses__() == [Slim]",
+    "@dataclasses.dataclass(slots=True)\nclass Slim(Box): pass",
   );
 });
 

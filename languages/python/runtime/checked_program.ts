@@ -22,7 +22,7 @@ const SHARE_MIN = 1 / 20;
  */
 export class CheckedProgram extends RunningProgram {
   readonly #startSecond: () => RunningProgram;
-  /** Its seed is the source's hash, so a verdict repeats, but no program knows its sample. */
+  /** Its seed is the source's hash, so that a verdict repeats. */
   readonly #random: Random;
   readonly #twins = new WeakMap<Globals, Twin>();
   #second: RunningProgram | undefined;

@@ -143,6 +143,8 @@ def run_program() -> None:
     exec(code, vars(program))  # noqa: S102
     redraws.prepare(program, nodes[0], code)
     simulator.finish_loading()
+    # `dataclass(slots=True)` replaces a class. `__subclasses__` would list both until the first sweep.
+    gc.collect()
 
 
 def describe_program(exports: str) -> str:

@@ -35,13 +35,14 @@ MUTABLE_TYPES = (
     *parts.VIEWS,
 )
 ATOMS = (int, float, str)
+CACHE_TYPE = type(functools.cache(len))
 WRAPPER_TYPES = (
+    CACHE_TYPE,
     types.FunctionType,
     functools.cached_property,
     functools.partialmethod,
     functools.singledispatchmethod,
 )
-CACHE_TYPE = type(functools.cache(len))
 
 
 class Missing:
@@ -58,6 +59,8 @@ class SharedState:
         self._has_nonlocal = any(isinstance(node, ast.Nonlocal) for node in nodes)
         self._seen: set[int] = set()
         self._changes_classes = False
+        # A dataclass's `__init__` recognizes this default with `is`.
+        saving.add_constants([vars(dataclasses)["_HAS_DEFAULT_FACTORY"]])
         self._visit_attributes(module)
         self._add_assigned(module, nodes)
 
@@ -121,41 +124,38 @@ class SharedState:
             if value.__module__ == "program":
                 self.classes.append(value)
                 self._visit_attributes(value)
-                self._visit_factories(value)
+                self._visit_fields(value)
                 for base in value.__bases__:
                     self._visit_constant(base)
         elif isinstance(value, CACHE_TYPE):
             self.caches.append(value)
-        elif isinstance(value, staticmethod | classmethod):
-            self._visit_constant(value.__func__)
-        elif isinstance(value, property):
-            self._visit_constant(value.fget)
-            self._visit_constant(value.fset)
         elif saving.is_program_function(value):
             self._visit_function(value)
         elif isinstance(value, tuple | frozenset):
             for part in value:
                 self._visit_constant(part)
-        elif isinstance(value, WRAPPER_TYPES):
-            # A library's wrapper holds the program's function, and helpers that cannot be pickled.
-            for part in vars(value).values():
-                if isinstance(part, types.FunctionType):
-                    self._visit_constant(part)
+        for function in list_wrapped(value):
+            self._visit_constant(function)
 
-    def _visit_factories(self, cls: type) -> None:
-        """Finds a dataclass's default factories, which its `__init__` has in a closure."""
-        init = vars(cls).get("__init__")
-        if dataclasses.is_dataclass(cls) and isinstance(init, types.FunctionType):
-            for name, cell in zip(init.__code__.co_freevars, init.__closure__ or ()):
-                if name.startswith("__dataclass_dflt_"):
-                    self._visit(cell, "cell_contents", cell.cell_contents)
+    def _visit_fields(self, cls: type) -> None:
+        """Finds the defaults and factories in the constructor of a dataclass or named tuple."""
+        init = cls.__new__ if issubclass(cls, tuple) else vars(cls).get("__init__")
+        if not isinstance(init, types.FunctionType) or saving.is_program_function(init):
+            return
+        self._visit_defaults(init)
+        for name, cell in zip(init.__code__.co_freevars, init.__closure__ or ()):
+            if name.startswith("__dataclass_dflt_"):
+                self._visit(cell, "cell_contents", cell.cell_contents)
+
+    def _visit_defaults(self, function: types.FunctionType) -> None:
+        self._visit(function, "__defaults__", function.__defaults__)
+        if can_change(tuple((function.__kwdefaults__ or {}).values())):
+            self.variables.append((function, "__kwdefaults__"))
 
     def _visit_function(self, function: types.FunctionType) -> None:
         self.functions.append(function)
         self._visit_attributes(function)
-        self._visit(function, "__defaults__", function.__defaults__)
-        if can_change(tuple((function.__kwdefaults__ or {}).values())):
-            self.variables.append((function, "__kwdefaults__"))
+        self._visit_defaults(function)
         for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
             if (
                 name.startswith("__")
@@ -178,10 +178,20 @@ class SharedState:
                     self.variables += [(module, name) for name in names]
                 case ast.Attribute(attr="__class__", ctx=ast.Store()) | ast.Constant("__class__"):
                     self._changes_classes = True
-                case ast.Attribute(value=base, attr=name, ctx=ast.Store() | ast.Del()):
+                case ast.Attribute(base, name, ast.Store() | ast.Del()) | ast.Call(
+                    ast.Name("setattr"), [base, ast.Constant(str(name)), _]
+                ):
                     # A decorator knows its wrapper under another name: `wrapper.calls += 1`.
                     owners = self._find_owners(module, base) or counting.get(name, ())
-                    self.variables += [(each, name) for each in owners]
+                    self.variables += [
+                        (owner, each) for owner in owners for each in self._list_spellings(name)
+                    ]
+
+    def _list_spellings(self, name: str) -> list[str]:
+        """Inside a class `A`, Python spells the private name `__x` as `_A__x`."""
+        if not name.startswith("__") or name.endswith("__"):
+            return [name]
+        return [name, *(f"_{cls.__name__.lstrip('_')}{name}" for cls in self.classes)]
 
     def _find_owners(self, module: types.ModuleType, base: ast.expr) -> list[Any]:
         match base:
@@ -191,8 +201,26 @@ class SharedState:
                 owner = vars(module).get(name)
                 is_class = any(owner is cls for cls in self.classes)
                 return [owner] if is_class or saving.is_program_function(owner) else []
+            case ast.Attribute(attr=name):
+                return [cls for cls in self.classes if cls.__qualname__.endswith(f".{name}")]
             case _:
                 return []
+
+
+def list_wrapped(value: Any) -> list[object]:
+    """Returns the functions in a wrapper. Its other parts are helpers that cannot be pickled."""
+    if isinstance(value, staticmethod | classmethod | types.MethodType):
+        return [value.__func__]
+    if isinstance(value, property):
+        return [value.fget, value.fset, value.fdel]
+    if isinstance(value, functools.partial):
+        return [value.func]
+    if not isinstance(value, WRAPPER_TYPES) or saving.is_program_function(value):
+        return []
+    # `singledispatch` keeps its functions in a registry.
+    registry = getattr(getattr(value, "dispatcher", value), "registry", {})
+    found = *vars(value).values(), *registry.values()
+    return [each for each in found if isinstance(each, types.FunctionType)]
 
 
 def read_variable(owner: object, name: str) -> object:
@@ -217,5 +245,8 @@ def can_change(value: Any) -> bool:
         return can_change((value.func, *value.args, *value.keywords.values()))
     parameters = getattr(value, "__dataclass_params__", None)
     if parameters is not None and parameters.frozen:
-        return any(can_change(getattr(value, field.name)) for field in dataclasses.fields(value))
+        members = (each for base in type(value).__mro__ for each in vars(base).values())
+        has_cache = any(isinstance(each, functools.cached_property) for each in members)
+        fields = (getattr(value, field.name) for field in dataclasses.fields(value))
+        return has_cache or any(map(can_change, fields))
     return isinstance(value, MUTABLE_TYPES) or type(value).__module__ in ("program", "api")
