@@ -14,6 +14,8 @@ import type { AuthError } from "./accounts.ts";
  * and also a limit for all addresses together, against distributed guessing and made-up addresses.
  */
 const ADDRESS_LIMIT = { name: "sign-in from an address", burst: 200, perMinute: 30 };
+/** Counts failures and new passwords, which are guesses too. A hall of 300 can sign up and mistype. */
+const GUESSES_LIMIT = { name: "guesses from an address", burst: 500, perMinute: 30 };
 const ACCOUNT_AND_ADDRESS_LIMIT = {
   name: "sign-in to an account from an address",
   burst: 5,
@@ -42,8 +44,8 @@ export interface Attempter {
 
 /**
  * Runs an attempt, or returns an error if there were too many. The attempt has failed if it throws, or
- * returns an `AuthError`. A result that `isNew` has set a new password: it was a wrong guess at the
- * account, but no failure of the address, from which a whole hall may sign up.
+ * returns an `AuthError`. A result that `isNew` has set a new password: it was a wrong guess, but
+ * no failure of the address, from which a whole hall may sign up.
  */
 export type LimitAttempt = <Result>(
   attempter: Attempter,
@@ -68,7 +70,11 @@ export function createSignInLimiter(limits: RateLimiter): LimitAttempt {
     return queues.run(source, async () => {
       const addressCount: Count = [ADDRESS_LIMIT, source];
       // The narrowest limit comes first, so that the attempts it refuses don't use up the shared ones.
-      const failureCounts = [...listAccountCounts(source, attempter), addressCount];
+      const failureCounts: Count[] = [
+        ...listAccountCounts(source, attempter),
+        addressCount,
+        [GUESSES_LIMIT, source],
+      ];
       for (const [limit, key] of [...failureCounts, [ALL_ATTEMPTS_LIMIT, source] as Count]) {
         const retryAfterSeconds = await limits.take(limit, key);
         if (retryAfterSeconds === 0) continue;
