@@ -1,5 +1,5 @@
 import { linkVerifiedMembers } from "@/server/classes/roster/link_entries.ts";
-import { findCodeRefusal, joinCohort } from "@/server/classes/roster/members.ts";
+import { findCodeRefusal, findCohortByCode, joinCohort } from "@/server/classes/roster/members.ts";
 import {
   findAccountByIdentity,
   findPasswordOfLearner,
@@ -20,6 +20,7 @@ import type { ProviderIdentity } from "./provider.ts";
 import { createSignInLimiter, type LimitAttempt } from "./sign_in_limiter.ts";
 import {
   type Credentials,
+  type Guess,
   matchPassword,
   type PasswordServices,
   tryPassword,
@@ -105,7 +106,7 @@ export function createAccountService(
       const name = normalizeName(form.name);
       return checkLearnerName(name) ?? checkNewPassword(form) ?? await tryPassword(
         services,
-        { ...form, place },
+        { ...form, place, entryId: await findProvenEntryId(db, form.code, email) },
         (hash) => createAccount(db, learner, { ...form, name, email, hash, createdAt: nowIso() }),
       );
     },
@@ -162,7 +163,7 @@ async function checkCurrentPassword(
 async function hashCredentials(
   services: PasswordServices,
   learnerId: string,
-  guess: Credentials & { readonly place: Place },
+  guess: Guess,
 ): Promise<HashedCredentials | AuthError> {
   const email = normalizeEmail(guess.email);
   const result = await tryPassword(
@@ -185,6 +186,17 @@ export function isRecovering({ means }: Learner): boolean {
 
 function checkNewPassword({ email, password }: Credentials): AuthError | undefined {
   return checkEmail(normalizeEmail(email)) ?? checkPassword(password);
+}
+
+/** Returns the free roster entry that has both a personal code and an address. */
+async function findProvenEntryId(
+  db: Database,
+  code: string,
+  email: string,
+): Promise<string | undefined> {
+  const { entry } = await findCohortByCode(db, code) ?? {};
+  const isProven = entry?.learnerId === null && normalizeEmail(entry.email ?? "") === email;
+  return isProven ? entry.id : undefined;
 }
 
 /** Creates an account for a learner, and adds them to the cohort with the code. */

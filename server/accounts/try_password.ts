@@ -17,6 +17,12 @@ export interface Credentials {
   readonly password: string;
 }
 
+export interface Guess extends Credentials {
+  readonly place: Place;
+  /** The roster entry whose personal link proves the address. It has limits of its own. */
+  readonly entryId?: string;
+}
+
 export interface PasswordServices {
   readonly db: Database;
   readonly limits: RateLimiter;
@@ -30,11 +36,11 @@ export interface PasswordServices {
  */
 export async function tryPassword<Miss>(
   services: PasswordServices,
-  guess: Credentials & { readonly place: Place },
+  guess: Guess,
   onMiss: (hash: string) => Promise<Miss | AuthError>,
 ): Promise<SignedInLearner | Miss | AuthError> {
   const email = normalizeEmail(guess.email);
-  const attempter = { ipAddress: guess.place.ipAddress, account: email };
+  const attempter = { ipAddress: guess.place.ipAddress, account: guess.entryId ?? email };
   const result = await services.limitAttempt<SignedInLearner | Miss>(attempter, async () => {
     const { accounts, hash } = await matchPassword(services, guess);
     return accounts.at(0) ?? await onMiss(hash);

@@ -22,7 +22,9 @@ export async function listRemovedPeople(db: Database, cohortId: string): Promise
   }));
 }
 
+/** Lists the addresses of removed members' roster entries. Typed ones may be somebody else's. */
 export async function listRemovedAddresses(db: Database, cohortId: string): Promise<Set<string>> {
-  const people = await listRemovedPeople(db, cohortId);
-  return new Set(people.flatMap(({ email }) => email?.toLowerCase() ?? []));
+  const rows = await db.selectFrom("removals").where("cohort_id", "=", cohortId)
+    .where("entry", "is not", null).select("entry").execute();
+  return new Set(rows.flatMap(({ entry }) => JSON.parse(entry!).email?.toLowerCase() ?? []));
 }

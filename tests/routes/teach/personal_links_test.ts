@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { mailPersonalLinks } from "@/server/classes/roster/personal_links.ts";
 import { importRoster } from "@/server/classes/roster/roster.ts";
 import { ADA, type Course, inCourse, on, PASSWORD } from "./course.ts";
 
@@ -32,6 +33,28 @@ Deno.test("a personal link gives one account the entry, with its extension", () 
     const used = await course.read(`/account/sign-up?code=${codes["Ada King"]}`, "");
     assert.match(used, /already has an account/);
     assert.doesNotMatch(used, /Ada King|ada@uni/);
+  }));
+
+Deno.test("guesses at her address do not keep a student from using her link", () =>
+  inCourse(async (course) => {
+    await course.list("Ada King", ADA);
+    await course.list("Mel", "mel@uni.example");
+    const codes = await readCodes(course);
+    for (let count = 0; count < 5; count++) {
+      await course.send("/account/sign-in", { email: ADA, password: "a wrong guess" }, "");
+    }
+
+    assert.equal((await signUp(course, codes["Mel"], "Mel", { email: ADA })).status, 429);
+    assert.equal((await signUp(course, codes["Ada King"], "Ada", { email: ADA })).status, 303);
+  }));
+
+Deno.test("removing an impostor does not stop the e-mail with a student's link", () =>
+  inCourse(async (course) => {
+    await course.list("Ada King", ADA);
+    await course.send(`people/${(await course.claim("Mel", ADA)).id}`, { action: "remove" });
+
+    const mailing = { cohortId: course.id, recipients: "all" } as const;
+    assert.equal(await mailPersonalLinks(course.site.db, mailing, "eve"), 1);
   }));
 
 Deno.test("a claim on her entry and address does not keep a student from using her link", () =>
