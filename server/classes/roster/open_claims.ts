@@ -36,7 +36,7 @@ export interface OpenClaim {
  * Lists the open claims of a cohort, sorted by name. If the cohort has a roster, a member who matches
  * no entry waits too: they may be on it under another name, or have a second account. Members who
  * share an address wait even without a roster, since a gradebook has one row for it. So does a new
- * member with the address of a removed one.
+ * member with the address of a removed one. In an archived cohort, these two reasons do not count.
  */
 export async function listOpenClaims(db: Database, cohortId: string): Promise<OpenClaim[]> {
   const members = await listClaimants(db, cohortId);
@@ -48,8 +48,9 @@ export async function listOpenClaims(db: Database, cohortId: string): Promise<Op
   const hasRoster = await countUnlistedMembers(db, cohortId) > 0;
   const removed = await listRemovedPeople(db, cohortId);
   const removedByAddress = Map.groupBy(removed, ({ email }) => normalizeEmail(email ?? ""));
-  const undecided = members.filter(({ rejectedAt }) => rejectedAt === null);
-  const addressUses = Map.groupBy(undecided.flatMap(({ addresses }) => addresses), (each) => each);
+  const { archived_at } = await db.selectFrom("cohorts").where("id", "=", cohortId)
+    .select("archived_at").executeTakeFirstOrThrow();
+  const sharedAddresses = findSharedAddresses(archived_at === null ? members : []);
   const claims = members.flatMap(({ separatedFrom, rejectedAt, ...member }) => {
     const isPossible = ({ id, added_at }: RosterTable): boolean =>
       id !== separatedFrom && (rejectedAt === null || added_at > rejectedAt);
@@ -60,12 +61,11 @@ export async function listOpenClaims(db: Database, cohortId: string): Promise<Op
     const fitting = withBoth.length > 0 ? withAddress : [...withAddress, ...withName];
     const entries = fitting.filter(isPossible);
     const removals = member.addresses.flatMap((address) => removedByAddress.get(address) ?? []);
-    const hasReturned = removals.some(({ removedAt }) => removedAt <= member.joinedAt);
+    const hasReturned = archived_at === null &&
+      removals.some(({ removedAt }) => removedAt <= member.joinedAt);
     const isUndecided = (hasRoster || hasReturned) && rejectedAt === null && separatedFrom === null;
     const wasRemoved = removals.length > 0;
-    const sharedAddress = rejectedAt === null
-      ? member.addresses.find((address) => addressUses.get(address)!.length > 1)
-      : undefined;
+    const sharedAddress = sharedAddresses.get(member.id);
     const isWaiting = entries.length > 0 || isUndecided || sharedAddress !== undefined ||
       awaited.some(isPossible);
     return isWaiting ? [{ member, entries, wasRemoved, sharedAddress }] : [];
@@ -79,6 +79,29 @@ export async function listOpenClaims(db: Database, cohortId: string): Promise<Op
     isClear: !wasRemoved && entries.length === 1 && entries[0].learner_id === null &&
       claimsByEntry.get(entries[0].id)!.length === 1 && agreesWithEntry(member, entries[0]),
   }));
+}
+
+/**
+ * Returns the address that a member shares with another one, by the member's id. A rejection settles
+ * this only for the members who had joined by then.
+ */
+function findSharedAddresses(
+  members: readonly (Claimant & { readonly rejectedAt: string | null })[],
+): Map<string, string> {
+  const uses = members.flatMap((member) =>
+    member.addresses.map((address) => ({ address, member }))
+  );
+  const shared = new Map<string, string>();
+  for (const [address, group] of Map.groupBy(uses, ({ address }) => address)) {
+    const users = group.map(({ member }) => member);
+    const undecided = users.filter(({ rejectedAt }) => rejectedAt === null);
+    const rivals = users.filter(({ rejectedAt }) =>
+      rejectedAt === null || undecided.some(({ joinedAt }) => joinedAt > rejectedAt)
+    );
+    if (rivals.length < 2) continue;
+    for (const { id } of rivals) shared.set(id, address);
+  }
+  return shared;
 }
 
 export function describeWaiting(claimCount: number): string {

@@ -103,6 +103,35 @@ Deno.test("without a roster, exports wait until staff choose between two account
     assert.match(await download(), /\nA\. King,ada@uni\.example,100\s*$/);
   }));
 
+Deno.test("a newcomer does not take the gradebook's row of a student whom staff have admitted", () =>
+  inCourse(async (course) => {
+    const old = await course.claim("Old", ADA);
+    await course.send(`people/${old.id}`, { action: "remove" });
+    await course.pass((await course.join("Ada", ADA)).id, on(10));
+    await course.send("/progress/delete", { words: "delete everything" }, old.cookie);
+    const download = () => course.read("exports/grades?format=moodle");
+
+    const mel = await course.claim("Mel", ADA);
+    assert.match(await download(), /2 students are waiting/);
+    await course.send("people/claims", { [`claim-${mel.id}`]: "none" });
+
+    assert.match(await download(), /\nAda,ada@uni\.example,100\s*$/);
+  }));
+
+Deno.test("a shared address does not hold back the grades of an archived class", () =>
+  inCourse(async (course) => {
+    await course.claim("Ada", ADA);
+    const { cookie } = await course.claim("Mel");
+    await course.send("settings", { deed: "archive" });
+    const download = () => course.read("exports/grades?format=moodle");
+    const before = await download();
+
+    const change = { email: ADA, current: `${PASSWORD}Mel`, password: PASSWORD };
+    assert.equal((await course.send("/account/password", change, cookie)).status, 303);
+
+    assert.equal(await download(), before);
+  }));
+
 Deno.test("an owner gives a role to one of an address's accounts only by its id", () =>
   inCourse(async (course) => {
     const [ada] = [await course.claim("Ada", ADA), await course.claim("Ada K", ADA)];
