@@ -1,3 +1,4 @@
+import { sql } from "kysely";
 import type { Database, Schema } from "@/server/db/schema.ts";
 import { recordAudit } from "@/server/audit/audit.ts";
 import { eraseTexts } from "@/server/db/erase_texts.ts";
@@ -209,14 +210,33 @@ export async function deleteLearner(db: Database, learnerId: string): Promise<vo
   await inTransaction(db, async (transaction) => {
     // Record nothing if no data was stored about the learner.
     if (await findLearner(transaction, learnerId) === undefined) return;
-    const submissions = await transaction.selectFrom("submissions")
-      .where("learner_id", "=", learnerId).select("id").execute();
+    const { ids, names } = await readIdentifiers(transaction, learnerId);
     const entryIds = await leaveRemainsToClasses(transaction, learnerId);
     await deleteLearnerRows(transaction, learnerId);
-    await eraseTexts(transaction, [learnerId, ...entryIds, ...submissions.map(({ id }) => id)]);
+    await eraseTexts(transaction, [learnerId, ...entryIds, ...ids], names);
     const entry = { actorId: learnerId, action: "account.delete", subject: learnerId } as const;
     await recordAudit(transaction, entry);
   });
+}
+
+/** Reads the ids and names by which `eraseTexts` finds the texts about a learner. */
+async function readIdentifiers(db: Database, learnerId: string) {
+  const read = async <Name extends LearnerTableName>(table: Name, column: Column<Name>) => {
+    const rows = await db.selectFrom(table as LearnerTableName)
+      .where(createLearnerFilter(db, LEARNER_TABLES[table] as LearnerTableRules, learnerId))
+      .select(sql.ref<string | null>(column).as("value")).execute();
+    return rows.flatMap(({ value }) => value ?? []);
+  };
+  const removedEntries = (await read("removals", "entry")).map((entry) => JSON.parse(entry));
+  return {
+    ids: [...await read("submissions", "id"), ...await read("notifications", "announcement_id")],
+    names: [
+      ...await read("learners", "name"),
+      ...await read("passwords", "email"),
+      ...await read("memberships", "email"),
+      ...removedEntries.flatMap(({ name, email }): string[] => [name, email ?? name]),
+    ],
+  };
 }
 
 /** Deletes a learner and all their data, without an audit entry. */

@@ -20,15 +20,21 @@ const TEXT_DETAILS: Readonly<Record<string, readonly string[]>> = {
  * Erases reasons, notes and personal messages, after the people's own rows are gone. Scores, times
  * and the entries of the audit log stay. The others in a group keep their copy of its text.
  *
- * @param deletedIds the ids of the people's accounts, roster entries and submissions.
+ * @param deletedIds the ids of the people's accounts, roster entries, submissions and announcements.
+ * @param accountNames the names and addresses that their accounts had.
  */
-export async function eraseTexts(db: Database, deletedIds: readonly string[]): Promise<void> {
+export async function eraseTexts(
+  db: Database,
+  deletedIds: readonly string[],
+  accountNames: readonly string[] = [],
+): Promise<void> {
   const ids = await addEarlierIds(db, deletedIds);
   const isOfEntry = isAmong(db, "entry_id", ids);
   await db.updateTable("extensions").set({ reason: "" }).where(isOfEntry).execute();
   await db.updateTable("overrides").set({ reason: "" }).where(isOfEntry).execute();
   await db.updateTable("checkoffs").set({ note: "" }).where(isOfEntry).execute();
   await db.deleteFrom("announcements").where("audience", "=", "chosen").where("section", "is", null)
+    .where(isAmong(db, "id", ids))
     .where(({ not, exists, selectFrom }) =>
       not(exists(
         selectFrom("notifications").whereRef("announcement_id", "=", "announcements.id")
@@ -38,7 +44,13 @@ export async function eraseTexts(db: Database, deletedIds: readonly string[]): P
   const entries = await selectEntries(db, Object.keys(TEXT_DETAILS))
     .where(isAmong(db, "subject", ids)).execute();
   for (const entry of entries) await eraseDetails(db, entry, TEXT_DETAILS[entry.action]);
-  await eraseOldNames(db);
+  const listed = await db.selectFrom("roster").where(isAmong(db, "id", ids))
+    .select(["name", "email"]).execute();
+  await eraseOldNames(db, [
+    ...accountNames,
+    ...listed.flatMap(({ name, email }) => [name, email ?? name]),
+    ...entries.flatMap(({ detail }) => JSON.parse(detail).merged ?? []),
+  ]);
 }
 
 /** Adds the accounts and roster entries that were merged into these, or removed from them. */
@@ -57,13 +69,15 @@ async function addEarlierIds(db: Database, laterIds: readonly string[]): Promise
   return [...ids];
 }
 
-/** Releases up to 1.2 logged names and addresses without an id. Only those still in use stay. */
-async function eraseOldNames(db: Database): Promise<void> {
+/** Erases names and addresses that releases up to 1.2 logged without an id, unless they are in use. */
+async function eraseOldNames(db: Database, names: readonly string[]): Promise<void> {
+  const deletedNames = new Set(names.map((name) => name.toLowerCase()));
   const actions = ["roster.change", "roster.merge", "roster.remove", "audit.export", "reset.use"];
   for (const entry of await selectEntries(db, actions).execute()) {
     const { name, email, person, "made by": author }: Detail = JSON.parse(entry.detail);
-    const text = email ?? name ?? person ?? author;
-    if (!text || text === "not recorded" || await isInUse(db, text)) continue;
+    const texts = [email, name, person, author].flatMap((text) => text || []);
+    const isNamed = texts.some((text) => deletedNames.has(text.toLowerCase()));
+    if (!isNamed || await isInUse(db, texts[0])) continue;
     await eraseDetails(db, entry, [
       "name",
       "email",
@@ -78,9 +92,8 @@ async function eraseOldNames(db: Database): Promise<void> {
 async function isInUse(db: Database, text: string): Promise<boolean> {
   const entries = db.selectFrom("roster").where("account_deleted_at", "is", null)
     .where((each) => each("name", "=", text).or("email", "=", text)).select("id");
-  const learner = db.selectFrom("learners").select("id");
-  return await learner.where("id", "=", text).executeTakeFirst() !== undefined ||
-    await learner.where("name", "=", text).unionAll(entries).executeTakeFirst() !== undefined;
+  const learners = db.selectFrom("learners").where("name", "=", text).select("id");
+  return await learners.unionAll(entries).executeTakeFirst() !== undefined;
 }
 
 function selectEntries(db: Database, actions: readonly string[]) {
