@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { createCohort, findCohort } from "@/server/classes/cohorts.ts";
 import { joinCohort } from "@/server/classes/roster/members.ts";
-import { findPasswordOfLearner } from "@/server/accounts/credentials.ts";
+import { findPasswordOfLearner, insertIdentity } from "@/server/accounts/credentials.ts";
 import { insertLearnerIfMissing, promoteToAccount } from "@/server/learners/learners.ts";
 import { type Role, ROLES } from "@/server/roles.ts";
 import { fillForm } from "@/tests/support/fill_form.ts";
@@ -120,6 +120,27 @@ Deno.test("a reset link is shown once, works only with POST, and sets a new pass
     assert.equal(usedLink.status, 422);
     assert.match(usedLink.html, /no longer valid/);
     assert(!JSON.stringify(site.log).includes(code));
+  }));
+
+Deno.test("a reset asks about each added sign-in, and keeps those that the learner recognizes", () =>
+  withFakeSite(async (site) => {
+    const owner = await account(site, "olga", "owner");
+    await account(site, "ada");
+    const times = { own: "2026-11-26T00:00:00.000Z", intruder: "2026-11-27T00:00:00.000Z" };
+    for (const [subject, created_at] of Object.entries(times)) {
+      const issuer = `https://${subject}.example`;
+      await insertIdentity(site.db, { issuer, subject, learner_id: "ada", created_at });
+    }
+    const code = await makeLink(site, owner, "ada");
+
+    const { html } = await send(site, "/account/reset", { code });
+    const [own, intruder] = new Set(html.match(/(?<=name=")identity-[^"]*/g));
+    const answers = { [own]: "keep", [intruder]: "remove" };
+    await send(site, "/account/reset", { code, ...NEW_PASSWORD, ...answers });
+
+    assert.match(html, /sign-in from own\.example.*sign-in from intruder\.example/s);
+    const kept = await site.db.selectFrom("identities").select("subject").execute();
+    assert.deepEqual(kept.map(({ subject }) => subject), ["own"]);
   }));
 
 Deno.test("after a reset link without a new password, the learner is asked to add a sign-in method", () =>
