@@ -41,6 +41,7 @@ function valueFor({ name, dataType }: ColumnMetadata, table: string, learner: st
   if (table === "learners" && name === "id") return learner;
   if (["learner_id", "actor_id"].includes(name)) return learner;
   if (name === "entry_id") return `${learner}'s roster`;
+  if (name === "entry") return JSON.stringify({ name: learner });
   if (name === "state" && table === "submissions") return "queued";
   if (/int|numeric|real|float/i.test(dataType)) return learner.length;
   // `x_id` refers to the learner's row in the table x.
