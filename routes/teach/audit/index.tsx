@@ -142,7 +142,8 @@ export default define.page<typeof handler>(({ data, state }) => {
       <h1 class="mt-8 text-4xl font-semibold tracking-[-0.03em]">Audit log</h1>
       <p class="mt-4 max-w-[60ch] font-serif text-lg leading-relaxed text-muted">
         Changes to grades, staff, classes and sign-in methods, with time, person and previous value.
-        Instructors see the entries about their own classes. Entries are never changed.
+        Instructors see the entries about their own classes. Nobody can edit an entry, but the
+        reasons given for a person are erased when they delete their data.
       </p>
       <AuditFilterForm query={query} />
       {lines.length === 0
