@@ -23,22 +23,13 @@ async function listAddressedPeople(db: Database, cohortId: string): Promise<Pers
     person.entryId === null ? { ...person, email: person.member!.email } : person
   );
   const rejections = await db.selectFrom("memberships").where("cohort_id", "=", cohortId)
-    .where("claim_rejected_at", "is not", null).select(["learner_id", "claim_rejected_at"])
-    .execute();
-  const rejectionTimes = new Map(rejections.map((row) => [row.learner_id, row.claim_rejected_at]));
-  const rivals = findDoubles(addressed);
-  // A rejection is a choice only between the people who were there at the time.
-  const losers = rivals.filter((person) => {
-    const rejectedAt = person.entryId === null && rejectionTimes.get(person.member!.id);
-    if (!rejectedAt) return false;
-    const earlier = rivals.filter(({ entryId, member }) =>
-      entryId !== null || member!.joinedAt <= rejectedAt
-    );
-    return findDoubles(earlier).includes(person);
-  });
+    .where("claim_rejected_at", "is not", null).select("learner_id").execute();
+  const rejectedIds = new Set(rejections.map(({ learner_id }) => learner_id));
+  const isRejected = ({ entryId, member }: Person): boolean =>
+    entryId === null && rejectedIds.has(member!.id);
   const doubles = new Set([
-    ...losers,
-    ...findDoubles(rivals.filter((person) => !losers.includes(person))),
+    ...findDoubles(addressed).filter(isRejected),
+    ...findDoubles(addressed.filter((person) => !isRejected(person))),
   ]);
   return addressed.map((person, index) => doubles.has(person) ? people[index] : person);
 }

@@ -76,7 +76,8 @@ export function RivalClaims({ group, values, mayReplace }: {
       {sharedAddress !== undefined && (
         <p class="mt-1 max-w-[75ch] text-[0.9375rem] text-muted">
           These accounts gave the same address, and may be one student's. Only one of them can have
-          it in the gradebook. Choose “Not on the roster” for the others.
+          it in the gradebook. Remove the others on “People”, or choose “Not on the roster” for
+          them.
         </p>
       )}
       <div class="mt-2 grid gap-3 sm:grid-cols-2">

@@ -114,6 +114,8 @@ Deno.test("a newcomer does not take the gradebook's row of a student whom staff 
     const mel = await course.claim("Mel", ADA);
     assert.match(await download(), /2 students are waiting/);
     await course.send("people/claims", { [`claim-${mel.id}`]: "none" });
+    assert.doesNotMatch(await download(), /Mel,ada@/);
+    await course.send(`people/${mel.id}`, { action: "remove" });
 
     assert.match(await download(), /\nAda,ada@uni\.example,100\s*$/);
   }));
