@@ -16,10 +16,7 @@ import {
 } from "@/server/submissions/grader_score/score.ts";
 import type { GradingService } from "@/server/submissions/grading_service.ts";
 import { listVersions } from "@/server/submissions/regrades/stale_verdicts.ts";
-import {
-  UNSEEN_TOTAL,
-  UNSEEN_TRIALS_VERSION,
-} from "@/server/submissions/grader_score/unseen_programs.ts";
+import { UNSEEN_TRIAL } from "@/server/submissions/grader_score/unseen_programs.ts";
 import { UnseenRounds } from "@/server/submissions/grader_score/UnseenRounds.tsx";
 
 export const handler = define.handlers({
@@ -117,12 +114,10 @@ function VersionNote(
 }
 
 function ScoreSummary({ total }: { total: ScoreFigures }) {
+  const [raft, others] = [UNSEEN_TRIAL.raft.caught, UNSEEN_TRIAL.others.caught];
+  const unseen = { count: raft.count + others.count, of: raft.of + others.of };
   const figures: readonly [string, PartOfTotal, string][] = [
-    [
-      "Unseen mistakes caught",
-      UNSEEN_TOTAL.caught,
-      `by version ${UNSEEN_TRIALS_VERSION}, at the first try`,
-    ],
+    ["Unseen mistakes caught", unseen, `by version ${UNSEEN_TRIAL.version}, at the first try`],
     ["Known mistakes caught", total.wrongByName, "each by the expected check"],
     ["Correct programs accepted", total.right, "solutions and unusual correct programs"],
     ["Failures explained", total.explained, "in at most 30 events, with repeats folded"],

@@ -68,7 +68,7 @@ Deno.test("the home page links to the grader's score, which has a table for each
       assert.match(section ?? "", /<tr.*Vector clocks/s, title);
     }
     const unseen = sections.find((html) => html.includes("had never seen"));
-    assert.match(unseen ?? "", /version 1\.6\.0 caught 72 of 79 .* accepted 30 of 31 /);
+    assert.match(unseen ?? "", /Raft .* version 2\.0 caught 23 of 24 .* other .* caught 22 of 22 /);
     const people = sections.find((html) => html.includes("Programs that people wrote"));
     assert.match(people ?? "", /Programs<\/th><td[^>]*>25<\/td><td[^>]*>12</);
   }));

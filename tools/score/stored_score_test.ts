@@ -1,10 +1,7 @@
 import assert from "node:assert/strict";
 import { ROOT } from "@/files/root.ts";
 import { readGraderScores } from "@/server/submissions/grader_score/score.ts";
-import {
-  UNSEEN_TOTAL,
-  UNSEEN_TRIALS_VERSION,
-} from "@/server/submissions/grader_score/unseen_programs.ts";
+import { describeRates, UNSEEN_TRIAL } from "@/server/submissions/grader_score/unseen_programs.ts";
 import { PYTHON } from "@/languages/python/language.ts";
 import { hasOnlyRightVerdicts } from "./find_stale_scores.ts";
 
@@ -22,12 +19,11 @@ Deno.test("in the stored score, a wrong program in each language fails every che
   assert.deepEqual(incomplete.map(({ slug }) => slug), []);
 });
 
-Deno.test("the README has the rate of all trials on unseen programs, with their version", async () => {
+Deno.test("the README has the rates of the blind trial, with their version", async () => {
   const readme = (await Deno.readTextFile("README.md")).replaceAll("\n", " ");
-  const { caught, accepted } = UNSEEN_TOTAL;
-  const words =
-    `version ${UNSEEN_TRIALS_VERSION} caught ${caught.count} of ${caught.of} wrong programs, ` +
-    `and accepted ${accepted.count} of ${accepted.of} `;
+  const { version, raft, others } = UNSEEN_TRIAL;
 
-  assert.ok(readme.includes(words), `Update the figures in README.md to "${words}"`);
+  for (const words of [`version ${version} ${describeRates(raft)}`, describeRates(others)]) {
+    assert.ok(readme.includes(words), `Update the figures in README.md to "${words}"`);
+  }
 });

@@ -1,10 +1,4 @@
-import {
-  PEOPLE_ROUNDS,
-  type PeopleRound,
-  UNSEEN_TOTAL,
-  UNSEEN_TRIALS,
-  UNSEEN_TRIALS_VERSION,
-} from "./unseen_programs.ts";
+import { describeRates, PEOPLE_ROUNDS, type PeopleRound, UNSEEN_TRIAL } from "./unseen_programs.ts";
 
 /** The section of `/about/grader` on programs that the graders had never seen. */
 export function UnseenRounds() {
@@ -13,34 +7,27 @@ export function UnseenRounds() {
       <h2 class="text-2xl font-semibold tracking-tight">Programs that the grader had never seen</h2>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
         A grader is improved until it catches all known mistakes, so that figure says little about
-        yours. For a fairer test, a language model that had seen no grader read bug fixes in public
-        student labs and libraries. It wrote correct programs of its own, from each exercise's task,
-        API, starter and hints, and re-created one mistake in each copy. It skipped fixes that our
-        exercises can't express, such as data races.
+        yours. For a fairer test, language models that had seen no grader read bug reports and fixes
+        in public student labs and libraries. They wrote correct programs of their own, from each
+        exercise's task, API, starter and hints, and re-created one mistake in each copy. They
+        skipped mistakes that our exercises can't express, such as data races, and adapted about a
+        third of the others to the task.
       </p>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        {`In ${UNSEEN_TRIALS.length} such trials, the graders of version ${UNSEEN_TRIALS_VERSION} ` +
-          `${describeRates(UNSEEN_TOTAL)}. `}
-        Mistakes that a later version catches still count as missed.
+        {`In the four Raft exercises, the graders of version ${UNSEEN_TRIAL.version} ` +
+          `${describeRates(UNSEEN_TRIAL.raft)}. In twelve other exercises, they ` +
+          `${describeRates(UNSEEN_TRIAL.others)}. ${UNSEEN_TRIAL.miss} `}
+        A mistake still counts as missed once we have taught the grader to catch it.
       </p>
-      {UNSEEN_TRIALS.map((trial, index) => (
-        <p key={index} class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-          {`In trial ${index + 1}, they ${describeRates(trial)}. ${trial.note}`}
-        </p>
-      ))}
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        Each program was graded once, with this site's seed. The model chose the fixes, and the
-        programs are model-labelled, so this is no rate for all learners. Several of the mistakes
-        are well known, and some recent repositories may contain a model's code.
+        Each program was graded once, with this site's seed. Like a learner, the models could try
+        the public checks on their correct programs, but they ran no check on the wrong ones. They
+        chose the reports, and the programs are model-labelled, so this is no rate for all learners.
+        Several of the mistakes are well known.
       </p>
       <PeopleRounds />
     </section>
   );
-}
-
-function describeRates({ caught, accepted }: typeof UNSEEN_TOTAL): string {
-  return `caught ${caught.count} of ${caught.of} wrong programs, ` +
-    `and accepted ${accepted.count} of ${accepted.of} correct ones`;
 }
 
 const PEOPLE_ROWS: readonly [string, (round: PeopleRound) => number][] = [
@@ -56,11 +43,11 @@ function PeopleRounds() {
     <>
       <h3 class="mt-10 text-lg font-semibold">Programs that people wrote</h3>
       <p class="mt-3 font-serif text-[1.0625rem] leading-relaxed text-muted">
-        People don't write code the way a model does. With earlier versions, we also graded public
+        People don't write code the way a model does. Before version 2.0, we also graded public
         code, about half of it Raft or Paxos, through adapters that translate its messages and
         timers. A model read each program beside its first verdict, so the judgements are
-        model-labelled. No program that its task allows was rejected. But some checks raised false
-        alarms, and we have fixed most of them. Few of the programs are by beginners.
+        model-labelled. No program that its task allows was rejected. But some wrong programs also
+        failed a check whose promise they keep. Few of the programs are by beginners.
       </p>
       <table class="mt-6 w-full text-left text-[0.9375rem] tabular-nums">
         <thead class="border-b-2 border-ink align-bottom text-sm">
