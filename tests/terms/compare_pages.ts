@@ -269,11 +269,13 @@ async function compareOwnPages(term: Term, student: Student, slug: Slug): Promis
   const found = notes.match(
     /(ue|ends) \d+ \w+ \d+, \d+:\d+|Excused|were excused|final grade is [\d.]+ of|You opened|counts \d+ of|Reason \d+!|\w: set by hand.*? of/g,
   );
+  const erased = term.cohorts.flatMap(({ erasedReasons = [] }) => erasedReasons);
+  const toRows = (parts: string[]) =>
+    parts.filter((each) => !erased.includes(each)).map((each) => [each]);
   assertSameRows(
     `The page of ${student.nickname} for ${slug}`,
-    (found ?? []).map((each) => [each]),
-    [...expected, ...final, ...byHand]
-      .map((each) => [each]),
+    toRows(found ?? []),
+    toRows([...expected, ...final, ...byHand]),
   );
   const isStaff = account.kind === "platform" &&
     term.courses.some(({ staff }) => staff.has(student));
@@ -346,14 +348,11 @@ export async function compareOwnExport(term: Term, student: Student): Promise<vo
     const person = findPerson(cohort, account);
     const rowsOf = (name: string) => tables[name].filter((row) => row.cohort_id === cohort.siteId);
     assertSameRows(what, [[rowsOf("memberships")[0].section]], [[sectionOf(cohort, person)]]);
+    const read = (reason: string) => cohort.erasedReasons?.includes(reason) ? "" : reason;
     assertSameRows(
       what,
-      rowsOf("extensions").map((
-        { reason, is_excuse },
-      ) => [reason, !!is_excuse]),
-      extensionsOf(cohort, person).map((
-        { reason, excusedAtMs },
-      ) => [reason, !!excusedAtMs]),
+      rowsOf("extensions").map(({ reason, is_excuse }) => [read(reason), !!is_excuse]),
+      extensionsOf(cohort, person).map(({ reason, excusedAtMs }) => [read(reason), !!excusedAtMs]),
     );
   }
 }

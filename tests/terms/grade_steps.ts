@@ -139,8 +139,11 @@ const extend: Step = async (term, choose) => {
 
 const removeExtension: Step = async (term, choose) => {
   const cohort = choose(term.cohorts);
-  const person = choose(listPeople(cohort).filter((each) => extensionsOf(cohort, each).length > 0));
-  const extension = choose(extensionsOf(cohort, person));
+  // The step finds an extension by its reason.
+  const listKnown = (person: Person) =>
+    extensionsOf(cohort, person).filter(({ reason }) => !cohort.erasedReasons?.includes(reason));
+  const person = choose(listPeople(cohort).filter((each) => listKnown(each).length > 0));
+  const extension = choose(listKnown(person));
   return await takeExtension(term, { cohort, person, extension }, choose([true, false]));
 };
 

@@ -134,6 +134,8 @@ interface Times {
 }
 
 export interface Cohort {
+  /** Reasons that a deletion has erased. Others who got the same extension still have theirs. */
+  erasedReasons?: string[];
   /** The accounts that have or had a removal from it. */
   removed?: Account[];
   readonly siteId: string;

@@ -302,6 +302,8 @@ export function deleteAccount(cohort: Cohort, account: Account): void {
   account.removals?.delete(cohort);
   const membership = cohort.members.get(account);
   let { entry } = findPerson(cohort, account);
+  const reasons = extensionsOf(cohort, { entry, account }).map(({ reason }) => reason);
+  (cohort.erasedReasons ??= []).push(...reasons);
   if (membership !== undefined && (entry || cohort.isArchived || hasRecord(cohort, account))) {
     const typed = membership.email ?? account.signInEmail ?? null;
     const email = cohort.entries.some((each) => each.email === typed) ? null : typed;
