@@ -13753,14 +13753,17 @@ var OutputBuffer = class {
   }
   /** Reads the program's values, so it must run under the fuel meter unless they are JSON data. */
   add(values, place = {}) {
-    const text = values.map((value) => typeof value === "string" ? value : formatPrinted(value)).join(" ");
-    const shown = text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}\u2026` : text;
-    this.#lines.push({ ...place, text: shown.toWellFormed() });
+    this.#lines.push({ ...place, text: formatPrintedLine(values) });
     if (this.#lines.length <= 2 * LINES_AT_EACH_END) return;
     this.#lines.splice(LINES_AT_EACH_END, 1);
     this.#isCut = true;
   }
 };
+function formatPrintedLine(values) {
+  const text = values.map((value) => typeof value === "string" ? value : formatPrinted(value)).join(" ");
+  const shown = text.length > LINE_LENGTH_MAX ? `${text.slice(0, LINE_LENGTH_MAX)}\u2026` : text;
+  return shown.toWellFormed();
+}
 function formatPrinted(value) {
   return formatData(toJson(value)).replace(/"(undefined|NaN|-?Infinity)"/g, "$1");
 }

@@ -552,7 +552,7 @@ function mergeUncertainLogs(
   const longer = before.length > after.length ? before : after;
   return longer.map((held, place) => {
     const isSame = before[place]?.term === after[place]?.term;
-    return { ...held, isSure: held.isSure && isSame };
+    return { ...held, isSure: isSame && before[place].isSure && after[place].isSure };
   });
 }
 

@@ -245,6 +245,15 @@ Deno.test("followerLog() accepts both behaviors where Raft allows both", () => {
   assert.equal(watch(answersOf(), [...start, probe, says(4, false)]), undefined);
 });
 
+Deno.test("followerLog() lets a crash lose an entry that came twice and got no answer", () => {
+  const append = hears({ term: 1, entries: [A] });
+  const crash: Seen = ["n1", { kind: "crash", losesUnsynced: true }];
+  const refusal = [crash, hears({ term: 1, after: [1, 1] }), says(1, false)];
+
+  assert.equal(watch(answersOf(), [append, append, ...refusal]), undefined);
+  assert.notEqual(watch(answersOf(), [append, says(1, true), append, ...refusal]), undefined);
+});
+
 Deno.test("followerLog() reports a follower that applies too much or too little", () => {
   const start = [hears({ term: 1, entries: [A, B] }), says(1, true)];
   const short = hears({ term: 1, after: [1, 1], commit: 2 });
