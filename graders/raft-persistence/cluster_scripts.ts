@@ -47,6 +47,27 @@ const FOLLOWER_CRASH_SCRIPT = `
   ${electInVain("n3", "n2", "b")}
 `;
 
+/**
+ * Like `FOLLOWER_CRASH_SCRIPT`, but a heartbeat arrives right behind the entry. It adds nothing to the
+ * log, yet its answer may confirm an entry that n2 has not synced.
+ */
+const EARLY_ANSWER_SCRIPT = `
+  ${elect("n1", "n2")}
+  ${replicate("n1", "n2", "a")}
+  command n1 "b"
+  await n1 > n2
+  urge n1 > n2
+  deliver n1>n2 all
+  power off n2
+  restart n2
+  deliver n2>n1 all ?
+  await n1
+  ${dropInFlight("n1", "n2 n3")}
+  crash n1
+  ${elect("n2", "n3")}
+  ${replicate("n2", "n3", "c")}
+`;
+
 /** Like `FOLLOWER_CRASH_SCRIPT`, but the leader loses the entry. */
 const LEADER_CRASH_SCRIPT = `
   ${elect("n1", "n2")}
@@ -163,6 +184,7 @@ const CRASH_PLANS: readonly Plan[] = [
 export const CLUSTER_PLANS = [
   ...CRASH_PLANS,
   ...CRASH_PLANS.map(withMoreHeartbeats),
+  scriptedPlan("a heartbeat follows an entry at once", threeNodeScenario, EARLY_ANSWER_SCRIPT),
 ];
 
 /** n1 syncs five entries, which the next leader cuts. What it knew of its disk no longer holds. */

@@ -1259,6 +1259,19 @@ export default {
       ["  private flush(): void {", "  private flush(): void {\n    this.isPlanned = false;"],
     ],
   },
+  confirms_unsynced_in_heartbeat: {
+    fails: "leader-completeness",
+    why: "New entries wait for the next sync, but the answer to a heartbeat confirms them at once.",
+    of: "variants/group_commit",
+    edits: [
+      ["    if (!success) return", "    if (!success || entries.length === 0) return"],
+      [
+        "    const prevLogIndex = this.nextIndex[peer] - 1;",
+        `    const prevLogIndex = this.nextIndex[peer] - 1;
+    this.nextIndex[peer] = this.log.length + 1;`,
+      ],
+    ],
+  },
   deletes_from_the_front: {
     fails: "keeps-its-log",
     why:
