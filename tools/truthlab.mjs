@@ -5,7 +5,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { homedir } from "node:os";
-import { basename, delimiter, dirname, join } from "node:path";
+import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { isatty } from "node:tty";
@@ -59,7 +59,13 @@ function readHelp(name) {
 /** A backup or a new token must reach the same data as the service. The shell takes precedence. */
 function loadSettings() {
   const settings = parseEnv(new TextDecoder().decode(readFileSync(SETTINGS_FILE)));
-  for (const [name, value] of Object.entries(settings)) process.env[name] ??= value;
+  for (const [name, value] of Object.entries(settings)) {
+    const isFolder = name.endsWith("_DIR") && value !== "";
+    // Only a shell expands it, and systemd reads this file too.
+    if (value.startsWith("~/")) fail(`${SETTINGS_FILE}: write the full path in ${name}, without ~`);
+    // A user service starts in the home folder.
+    process.env[name] ??= isFolder ? resolve(homedir(), value) : value;
+  }
 }
 
 function dataDir() {

@@ -66,6 +66,10 @@ Deno.test("the installed program reads the settings file, unless the shell overr
 
   assert.match(await help({ XDG_CONFIG_HOME }), /data is in \/srv\/our data\./);
   assert.match(await help({ XDG_CONFIG_HOME, DATA_DIR: "/other" }), /data is in \/other\./);
+  await Deno.writeTextFile(`${XDG_CONFIG_HOME}/truthlab.env`, "DATA_DIR=course");
+  assert.match(await help({ XDG_CONFIG_HOME, HOME: "/home/a" }), /data is in \/home\/a\/course\./);
+  await Deno.writeTextFile(`${XDG_CONFIG_HOME}/truthlab.env`, "DATA_DIR=~/course");
+  assert.match(await help({ XDG_CONFIG_HOME }), /write the full path in DATA_DIR/);
   await Deno.remove(XDG_CONFIG_HOME, { recursive: true });
 });
 
