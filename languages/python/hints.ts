@@ -66,8 +66,8 @@ export const PYTHON_HINTS: LanguageHints = {
     {
       pattern: /AttributeError: '\w+' object has no attribute '(\w+)'/,
       hint: (name) =>
-        `Check the spelling of \`${name}\`, and the type of the object before it. A field of your ` +
-        "own must be set before it is read, best in `__init__`.",
+        `Check the spelling of \`${name}\`, and the type of the object before it. Set each of ` +
+        "your fields before you read it, ideally in `__init__`.",
     },
     {
       pattern: /KeyError\b/,

@@ -43,7 +43,9 @@ export const handler = define.handlers({
    * also fills in the name and address.
    */
   async GET(ctx) {
-    const joinCode = ctx.url.searchParams.get("code") ?? "";
+    // A student who tries "Sign in" first comes back with the code in the return path.
+    const joinCode = ctx.url.searchParams.get("code") ??
+      new URL(readReturnPath(ctx), ctx.url).searchParams.get("code") ?? "";
     if (ctx.state.learner?.hasAccount) {
       return ctx.redirect(joinCode === "" ? readReturnPath(ctx) : createJoinPath(joinCode), 303);
     }

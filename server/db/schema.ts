@@ -446,6 +446,7 @@ export interface NotificationTable {
     | "announcement"
     | "finding"
     | "gradebook"
+    | "removal"
     | "staff";
   /** Slug of the exercise; null if it is not about a single one. */
   slug: string | null;

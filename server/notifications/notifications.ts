@@ -21,6 +21,11 @@ const REPLACING_KINDS: readonly NotificationTable["kind"][] = [
   "checkoff",
   "finding",
 ];
+/**
+ * A finding changes no grade, and may be about a term that has long ended. A removed account may
+ * have typed somebody else's address.
+ */
+const UNMAILED_KINDS: readonly NotificationTable["kind"][] = ["finding", "removal"];
 /** Time to wait before sending an e-mail, so that it can contain several notifications. */
 const MAIL_DELAY_MS = 2 * 60_000;
 
@@ -44,8 +49,7 @@ export async function notifyLearners(
     const { kind, slug, path, text, cohortId, announcementId = null } = notification;
     // A learner's further notifications extend the id of the first, so they stay in order.
     const idSuffix = place === 0 ? "" : String(place).padStart(4, "0");
-    // A finding changes no grade, and may be about a program from a term that has long ended.
-    const mailTime = kind === "finding" ? null : mailAfter;
+    const mailTime = UNMAILED_KINDS.includes(kind) ? null : mailAfter;
     return sql`(${
       sql.join([idSuffix, kind, slug, path, text, cohortId, announcementId, mailTime])
     })`;

@@ -1,6 +1,6 @@
 import { FormError } from "@/components/Alert.tsx";
 import type { ListedPerson } from "../grades/matching_people.ts";
-import { findIdentifier } from "../roster/list_people.ts";
+import { describeAbsence, findIdentifier } from "../roster/list_people.ts";
 import { countPeople } from "./ActionResult.tsx";
 
 const PEOPLE_SHOWN_MAX = 500;
@@ -32,7 +32,11 @@ export function PersonChoice({ chosen, others, error }: {
               <span class="min-w-0 break-words py-1">
                 <bdi>{person.name}</bdi>{" "}
                 <span class="text-sm text-muted">
-                  {[findIdentifier(person), person.section, !person.member && "not joined yet"]
+                  {[
+                    findIdentifier(person),
+                    person.section,
+                    !person.member && describeAbsence(person),
+                  ]
                     .filter(Boolean).join(", ")}
                 </span>
               </span>

@@ -2,7 +2,7 @@ import { Button } from "@/components/Button.tsx";
 import type { RequestContext } from "@/server/learners/request_context.ts";
 import { learnerUrl } from "../actions/action_url.ts";
 import type { CohortExerciseEntry } from "../load_cohort.ts";
-import { findIdentifier } from "../roster/list_people.ts";
+import { describeAbsence, findIdentifier } from "../roster/list_people.ts";
 import { compareDueTimes, DueTimeChanges } from "./DueTimeChanges.tsx";
 import { describeExtension } from "./ExtensionForm.tsx";
 import { mayRemoveExtension } from "./extensions.ts";
@@ -44,7 +44,7 @@ function ExtensionEntry(props: ListProps & ListedExtension) {
             {person.member === null
               ? (
                 <>
-                  <bdi>{person.name}</bdi> (not joined yet)
+                  <bdi>{person.name}</bdi> ({describeAbsence(person)})
                 </>
               )
               : (

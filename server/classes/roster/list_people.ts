@@ -25,6 +25,11 @@ export interface Person {
   readonly hasErasedScores?: boolean;
 }
 
+/** Says why a person has no account in the cohort. */
+export function describeAbsence({ accountDeletedAt }: Person): string {
+  return accountDeletedAt ? "deleted their data" : "not joined yet";
+}
+
 /** Returns a person's id within a cohort: that of the roster entry, or otherwise of the member. */
 export function personKey({ entryId, member }: Pick<Person, "entryId" | "member">): string {
   return entryId ?? member!.id;

@@ -2,11 +2,14 @@
 import { recordAudit } from "@/server/audit/audit.ts";
 import { inTransaction } from "@/server/db/in_transaction.ts";
 import type { Database } from "@/server/db/schema.ts";
+import { notifyLearners, withdrawNotifications } from "@/server/notifications/notifications.ts";
 import { leaveHoldingsToAccount } from "./entry_holdings.ts";
 import { findEntryOfMember } from "./link_entries.ts";
 import { addMember, endMembership, type MemberKey, updateMembership } from "./members.ts";
 import { placeOnRoster, type RosterEntry } from "./roster.ts";
 import type { PersonKey } from "./roster_entries.ts";
+
+const REMOVAL_TOPIC = { kind: "removal", path: "/account" } as const;
 
 /**
  * Removes a person from the roster and from the cohort. Their account keeps its work, grades and
@@ -49,6 +52,12 @@ async function storeRemoval(transaction: Database, member: MemberKey): Promise<v
     removed_at: new Date().toISOString(),
     entry: entry === undefined ? null : JSON.stringify(entry),
   }).execute();
+  const { name } = await transaction.selectFrom("cohorts").where("id", "=", member.cohortId)
+    .select("name").executeTakeFirstOrThrow();
+  const text = `This account was removed from ${name}, so its work no longer counts there. ` +
+    "If you are taking that class, ask your instructor which account to use.";
+  const notification = { ...REMOVAL_TOPIC, text, slug: null, cohortId: null };
+  await notifyLearners(transaction, [member.learnerId], notification);
 }
 
 /** Makes a removed person a member again, with their roster entry. Ignores anybody else. */
@@ -59,6 +68,7 @@ export async function readmit(db: Database, member: MemberKey, actorId: string):
       .where("cohort_id", "=", cohortId).where("learner_id", "=", learnerId)
       .returning(["email", "entry"]).executeTakeFirst();
     if (removal === undefined) return;
+    await withdrawNotifications(transaction, learnerId, REMOVAL_TOPIC);
     await addMember(transaction, member, async () => {
       await updateMembership(transaction, member, { email: removal.email });
       if (removal.entry !== null) {

@@ -214,8 +214,10 @@ Deno.test("a removed student returns only when readmitted, with entry, extension
     assert.match(refusal.html, /ask its instructor to readmit you/);
     assert.deepEqual(await course.people(), []);
     assert.match(await course.read("people"), /Removed \(1\).*Readmit Ada King/s);
+    assert.match(await course.read("/notifications", ada.cookie), /account was removed from/);
     await course.send("people", { deed: "readmit", learner: ada.id });
 
+    assert.doesNotMatch(await course.read("/notifications", ada.cookie), /was removed/);
     assert.deepEqual(await course.people(), [["Ada King", "Ada"]]);
     assert.deepEqual(await course.grades(), [["Ada", 100, on(12)]]);
     assert.doesNotMatch(await course.read("people"), /Readmit/);
