@@ -49,7 +49,9 @@ def claim_file(disk: Disk, id: str, cluster_id: str) -> None:
             raise UnusableFileError(f"{path} is missing")
     elif not exists(adopt):
         owner = disk.load(OWNER_KEY)
-        if owner is None or owner["cluster_id"] != cluster_id:
+        if owner is None:
+            raise UnusableFileError(f"{path} is from an older host")
+        if owner["cluster_id"] != cluster_id:
             raise UnusableFileError(f"{path} is from another cluster")
         if owner["id"] != id:
             raise UnusableFileError(f"{path} belongs to {owner['id']}")

@@ -39,7 +39,8 @@ export function claimFile(disk: Disk, id: string, clusterId: string): void {
     if (!existsSync(first)) throw new UnusableFile(`${path} is missing`);
   } else if (!existsSync(adopt)) {
     const owner = disk.load(OWNER_KEY) as { id: string; clusterId: string } | undefined;
-    if (owner?.clusterId !== clusterId) throw new UnusableFile(`${path} is from another cluster`);
+    if (owner === undefined) throw new UnusableFile(`${path} is from an older host`);
+    if (owner.clusterId !== clusterId) throw new UnusableFile(`${path} is from another cluster`);
     if (owner.id !== id) throw new UnusableFile(`${path} belongs to ${owner.id}`);
   }
   disk.write(OWNER_KEY, { id, clusterId });
