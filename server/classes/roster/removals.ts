@@ -9,8 +9,6 @@ import { addMember, endMembership, type MemberKey, updateMembership } from "./me
 import { placeOnRoster, type RosterEntry } from "./roster.ts";
 import type { PersonKey } from "./roster_entries.ts";
 
-const REMOVAL_TOPIC = { kind: "removal", path: "/account" } as const;
-
 /**
  * Removes a person from the roster and from the cohort. Their account keeps its work, grades and
  * extensions, which count again if an instructor readmits it.
@@ -56,8 +54,13 @@ async function storeRemoval(transaction: Database, member: MemberKey): Promise<v
     .select("name").executeTakeFirstOrThrow();
   const text = `This account was removed from ${name}, so its work no longer counts there. ` +
     "If you are taking that class, ask your instructor which account to use.";
-  const notification = { ...REMOVAL_TOPIC, text, slug: null, cohortId: null };
+  const notification = { ...createTopic(member), text, slug: null, cohortId: null };
   await notifyLearners(transaction, [member.learnerId], notification);
+}
+
+/** The path differs by cohort, so that a readmission withdraws only its own notification. */
+function createTopic({ cohortId }: MemberKey): { kind: "removal"; path: string } {
+  return { kind: "removal", path: `/account?removed=${cohortId}` };
 }
 
 /** Makes a removed person a member again, with their roster entry. Ignores anybody else. */
@@ -68,7 +71,7 @@ export async function readmit(db: Database, member: MemberKey, actorId: string):
       .where("cohort_id", "=", cohortId).where("learner_id", "=", learnerId)
       .returning(["email", "entry"]).executeTakeFirst();
     if (removal === undefined) return;
-    await withdrawNotifications(transaction, learnerId, REMOVAL_TOPIC);
+    await withdrawNotifications(transaction, learnerId, createTopic(member));
     await addMember(transaction, member, async () => {
       await updateMembership(transaction, member, { email: removal.email });
       if (removal.entry !== null) {
