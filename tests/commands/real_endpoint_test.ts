@@ -3,10 +3,10 @@ import { Buffer } from "node:buffer";
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { serialize } from "node:v8";
-import { Endpoint, listenOnLoopback } from "./endpoint.ts";
-import { encodeFrame } from "./frames.ts";
-import { LOOPBACK, type Packet } from "./protocol.ts";
-import { createSecret } from "./secret.ts";
+import { Endpoint, listenOnLoopback } from "@/tools/real/endpoint.ts";
+import { encodeFrame } from "@/tools/real/frames.ts";
+import { LOOPBACK, type Packet } from "@/tools/real/protocol.ts";
+import { createSecret } from "@/tools/real/secret.ts";
 
 const PACKET: Packet = { kind: "raft", from: "n1", message: "my vote" };
 
