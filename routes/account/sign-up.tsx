@@ -44,8 +44,9 @@ export const handler = define.handlers({
    */
   async GET(ctx) {
     // A student who tries "Sign in" first comes back with the code in the return path.
-    const joinCode = ctx.url.searchParams.get("code") ??
-      new URL(readReturnPath(ctx), ctx.url).searchParams.get("code") ?? "";
+    const { pathname, searchParams } = new URL(readReturnPath(ctx), ctx.url);
+    const returnedCode = pathname === "/account" ? searchParams.get("code") : null;
+    const joinCode = ctx.url.searchParams.get("code") ?? returnedCode ?? "";
     if (ctx.state.learner?.hasAccount) {
       return ctx.redirect(joinCode === "" ? readReturnPath(ctx) : createJoinPath(joinCode), 303);
     }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { once } from "node:events";
+import { once as waitFor } from "node:events";
 import { connect, createServer } from "node:net";
 import { serialize } from "node:v8";
 import { Endpoint, listenOnLoopback } from "@/tools/real/endpoint.ts";
@@ -9,6 +9,8 @@ import { LOOPBACK, type Packet } from "@/tools/real/protocol.ts";
 import { createSecret } from "@/tools/real/secret.ts";
 
 const PACKET: Packet = { kind: "raft", from: "n1", message: "my vote" };
+
+const once = (emitter, event) => waitFor(emitter, event, { signal: AbortSignal.timeout(180_000) });
 
 /** Returns the bytes that a stranger gets who listens on the port of a killed node. */
 async function intercept(secret: string, to: string): Promise<Buffer> {

@@ -199,6 +199,8 @@ Deno.test("a link with a join code takes signed-in learners to the page where th
     const invited = await (await browser.get(link)).text();
     const returned = await browser.get("/account/sign-up?from=%2Faccount%3Fcode%3DABCD-2345");
     assert.match(await returned.text(), /value="ABCD-2345"/);
+    const other = await browser.get("/account/sign-up?from=%2Faccount%2Finvitation%3Fcode%3DX1");
+    assert.doesNotMatch(await other.text(), /value="X1"/);
     await browser.post("/account/sign-up", ADA);
     const led = await browser.get(link);
 
