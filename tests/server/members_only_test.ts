@@ -52,7 +52,7 @@ async function openClass(site: FakeSite) {
   return { cohortId, code: (await findCohort(site.db, cohortId))!.join_code! };
 }
 
-/** Leaves out what signing out, revoking a token and failing to sign in may change. */
+/** Leaves out what signing out, revoking a token, failing to sign in and reading may change. */
 async function readTables({ db }: FakeSite): Promise<Record<string, unknown>> {
   const tables: Record<string, unknown> = {};
   for (const { name } of await db.introspection.getTables()) {
@@ -61,6 +61,7 @@ async function readTables({ db }: FakeSite): Promise<Record<string, unknown>> {
   }
   tables.audit = await db.selectFrom("audit").where("action", "!=", "token.revoke").selectAll()
     .execute();
+  tables.notifications = await db.selectFrom("notifications").select(["id", "text"]).execute();
   return tables;
 }
 

@@ -231,6 +231,11 @@ export class Tab {
       cancelAnimationFrame: (timer) => loop.timers.delete(timer),
       getComputedStyle: (element) => element.style,
       MutationObserver,
+      // Nothing has a size.
+      ResizeObserver: class {
+        observe() {}
+        disconnect() {}
+      },
       // Everything is in view, unless it is in a hidden pane.
       IntersectionObserver: class {
         constructor(readonly notify) {}
