@@ -37,9 +37,8 @@ export function UpgradeNotice({ changes, exercises }: UpgradeNoticeProps): JSX.E
           )}
           {newLanguage !== undefined && (
             <p>
-              The site now also grades{" "}
-              {getLanguage(newLanguage).title}, in which a verdict is easier to cheat. This class
-              accepts {cohort.languages === "all"
+              The site now also grades {getLanguage(newLanguage).title}. This class accepts{" "}
+              {cohort.languages === "all"
                 ? "all languages"
                 : `only ${getLanguage(cohort.languages).title}`}.{" "}
               <a href={`/teach/cohorts/${cohort.id}/settings`} class={LINK_CLASS}>
