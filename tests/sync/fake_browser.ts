@@ -231,23 +231,7 @@ export class Tab {
       cancelAnimationFrame: (timer) => loop.timers.delete(timer),
       getComputedStyle: (element) => element.style,
       MutationObserver,
-      // Nothing has a size.
-      ResizeObserver: class {
-        observe() {}
-        disconnect() {}
-      },
-      // Everything is in view, unless it is in a hidden pane.
-      IntersectionObserver: class {
-        constructor(readonly notify) {}
-        observe = (element) => {
-          const isIntersecting = element.isConnected && !element.closest(".hidden");
-          if (this.timer) this.notify([{ isIntersecting }]);
-          if (!this.timer || !isIntersecting) {
-            this.timer = setTimeout(() => this.observe(element), 500);
-          }
-        };
-        disconnect = () => loop.timers.delete(this.timer);
-      },
+      ...createLayoutObservers(loop, setTimeout),
       AbortSignal: { timeout, any: (signals) => AbortSignal.any(signals) },
       Math: Object.create(Math, { random: { value: () => 0.5 } }),
       Date: class extends Date {
@@ -279,4 +263,25 @@ export class Tab {
       removeItem: (key) => change(key, null),
     };
   }
+}
+
+/** Nothing has a size, and everything is in view, unless it is in a hidden pane. */
+function createLayoutObservers(loop: EventLoop, setTimeout) {
+  return {
+    ResizeObserver: class {
+      observe() {}
+      disconnect() {}
+    },
+    IntersectionObserver: class {
+      constructor(readonly notify) {}
+      observe = (element) => {
+        const isIntersecting = element.isConnected && !element.closest(".hidden");
+        if (this.timer) this.notify([{ isIntersecting }]);
+        if (!this.timer || !isIntersecting) {
+          this.timer = setTimeout(() => this.observe(element), 500);
+        }
+      };
+      disconnect = () => loop.timers.delete(this.timer);
+    },
+  };
 }
