@@ -73,6 +73,28 @@ test("a variable outside the nodes is refused by name, unless it is called harml
   }
 });
 
+test("a change inside an outside object is refused, whatever kind of value it holds", () => {
+  const cases = [
+    [{ count: 0 }, (part) => part.count++],
+    [[], (part) => part.push(1)],
+    [new Set(), (part) => part.add(part.size)],
+    [new Set([{ count: 0 }]), ([item]) => item.count++],
+    [new Map(), (part) => part.set(part.size, 1)],
+    [new Map([[{ count: 0 }, 1]]), ([[key]]) => key.count++],
+    [new Date(0), (part) => part.setTime(part.getTime() + 1)],
+    [new Uint32Array(1), (part) => part[0]++],
+    [new URL("https://example.com/"), (part) => part.searchParams.append("a", "1")],
+  ];
+
+  for (const [part, change] of cases) {
+    const box = { part };
+    assertBothThrow(
+      { nodes: { a: createNode(() => change(box.part)) } },
+      /`box`, which is outside/,
+    );
+  }
+});
+
 test("a clock or a source of random numbers that was saved before the check is refused", () => {
   const { random } = Math;
   const { now } = Date;

@@ -94,18 +94,28 @@ Deno.test("a run in which a scripted peer has spoken gets no end", () => {
   assert.notEqual(play(scenario, "command n2 1\ncommand n1 1"), "failed");
 });
 
+function createCalmSuite(flaw: Flaw, faults: DeclaredWorld["faults"]): Suite {
+  const plans = [..."abcdefghijkl"].map((name) =>
+    scriptedPlan(name, cluster(flaw), "command n1 1\ndeliver all")
+  );
+  return { ...createSuite(...plans), world: { nodes: { min: 2, usual: 2, max: 2 }, faults } };
+}
+
 Deno.test("some hidden runs first cut the power, if the world allows crashes", () => {
-  const gradeIn = (flaw: Flaw, faults: DeclaredWorld["faults"]) => {
-    const plans = [..."abcdefghijkl"].map((name) =>
-      scriptedPlan(name, cluster(flaw), "command n1 1\ndeliver all")
-    );
-    const world = { nodes: { min: 2, usual: 2, max: 2 }, faults };
-    return grade(withPublicPlans({ ...createSuite(...plans), world }));
-  };
+  const gradeIn = (flaw: Flaw, faults: DeclaredWorld["faults"]) =>
+    grade(withPublicPlans(createCalmSuite(flaw, faults)));
 
   assert.equal(gradeIn("dead after a restart", ["crash"]), "failed");
   assert.equal(gradeIn("dead after a restart", ["loss"]), "passed");
   assert.equal(gradeIn("none", ["crash"]), "passed");
+});
+
+Deno.test("a public run gets no further fault in Submit, so it ends as it does in Run", () => {
+  const examples = createCalmSuite("dead after a restart", ["crash"]);
+  const hidden = { ...examples, ...createSuite() };
+
+  assert.equal(grade(examples), "passed");
+  assert.equal(grade(withPublicPlans(hidden, examples)), "passed");
 });
 
 Deno.test("the end of a steered run delivers what its network has held back", () => {
