@@ -39,8 +39,8 @@ async function makeCohort(site: FakeSite) {
     await joinCohort(db, (await findCohort(db, id))!.join_code, learnerId);
   }
   const entries = [
-    { id: "a", name: "../Weiß, Jo", learner_id: "ada", section: "A" },
-    { id: "b", name: "../Weiß, Jo", learner_id: "bob", section: "B" },
+    { id: "a", name: "../Weiß, Jo", learner_id: "ada", section: "A", email: "a@x" },
+    { id: "b", name: "../Weiß, Jo", learner_id: "bob", section: "B", email: "b@x" },
     { id: "c", name: "Cyd", learner_id: "cyd", section: "C", email: "c@x" },
     { id: "d", name: "Dan", section: "C", email: "d@x" },
   ];

@@ -38,7 +38,11 @@ export async function enterTestCourse(
   },
 ): Promise<string> {
   await insertLearnerIfMissing(db, { id: learnerId, name: learnerId, createdAt: "" });
-  await db.updateTable("learners").set({ account_since: "" }).where("id", "=", learnerId).execute();
+  await db.updateTable("learners").set({ account_since: "2026-11-24T00:00:00.000Z" }).where(
+    "id",
+    "=",
+    learnerId,
+  ).execute();
   const issuer = `lti:${TEST_PLATFORM.issuer}`;
   await db.insertInto("identities")
     .values({ issuer, subject: `${learnerId}-1`, learner_id: learnerId, created_at: "" })

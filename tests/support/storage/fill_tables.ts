@@ -83,7 +83,7 @@ async function fillSubmissions(db: Database): Promise<void> {
     db,
     "failures (submission_id, check_name, place, slug, learner_id, shape, created_at)",
     count,
-    sql`${SUBMISSION}, 'order', 0, ${SLUG}, ${LEARNER}, 'shape ' || (i % 9), '2026-11-01'`,
+    sql`${SUBMISSION}, 'order', 0, ${SLUG}, ${LEARNER}, 'shape ' || (i % 9), '2026-11-01T10:00:00.000Z'`,
   );
   await insert(
     db,
