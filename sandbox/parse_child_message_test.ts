@@ -114,6 +114,17 @@ Deno.test("parseChildMessage() accepts very long lists", () => {
   assert.deepEqual(read({ kind: "check", check }), { nonce: "n", kind: "check", check });
 });
 
+Deno.test("parseChildMessage() accepts each list that grows with a run, for a long run", () => {
+  const ofEvent = ["causes", "effects", "changes"].map((name) => `trace.events.0.${name}`);
+  const paths = ["schedule", "slice", "sentence", "namedSteps", "trace.events", ...ofEvent];
+  for (const path of [...paths, "stall.nodes.0.handlers.0.lines"]) {
+    const [item = 1] = path.split(".").reduce((part, name) => part[name], CHECK.counterexample);
+    const check = changed(`counterexample.${path}`, Array(2_000).fill(item));
+
+    assert.doesNotThrow(() => read({ kind: "check", check }), path);
+  }
+});
+
 Deno.test("parseChildMessage() rejects invalid fields, and names them", () => {
   const cases: [string, unknown][] = [
     ["name", 1],

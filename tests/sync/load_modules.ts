@@ -19,11 +19,13 @@ const STAND_INS = {
   "islands/translation/support_translation.ts": { supportTranslation() {} },
 };
 
-const compiled = new Map<string, (...values: unknown[]) => void>();
+/** By the names of the globals, and then by path. */
+const compiledByGlobals = new Map<string, Map<string, (...values: unknown[]) => void>>();
 
 /** Returns a function that imports a module by its path from the project's root. */
 export function createImporter(globals: Record<string, unknown>, standIns = {}) {
   const modules = new Map(Object.entries({ ...STAND_INS, ...standIns }));
+  const compiled = compiledByGlobals.getOrInsert(Object.keys(globals).join(), new Map());
   const importPath = (path: string) => {
     if (modules.has(path)) return modules.get(path);
     if (!compiled.has(path)) {

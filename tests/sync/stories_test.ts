@@ -1,6 +1,7 @@
 /** Days whose outcome the laws leave open, and the faults that 1.7 had. The laws hold here too. */
 import assert from "node:assert/strict";
 import { SOURCE_BYTES_MAX } from "@/lib/program_size.ts";
+import { BREAK_SOLUTIONS } from "@/server/practice/solutions.ts";
 import { FakeStorage } from "@/tests/support/fake_storage.ts";
 import { makeCohort } from "../server/visitors.ts";
 import { CALM_MS, type Campus, postAccountForm, readPage, withCampus } from "./campus.ts";
@@ -195,6 +196,25 @@ Deno.test("a sign-out hides every open tab, keeps only unsent text, and a sign-i
     await campus.wait(CALM_MS);
     assert.deepEqual(readPage(tab), { ...own, WarmUp: unsent });
     assert.deepEqual(readPage(await campus.open(campus.phone)), { ...own, WarmUp: unsent });
+  }));
+
+Deno.test("a later page sends a winning run that was made offline", () =>
+  withCampus(async (campus) => {
+    const [[task, { run }]] = Object.entries(BREAK_SOLUTIONS);
+    const countRuns = async () =>
+      (await campus.site.db.selectFrom("task_runs").selectAll().execute()).length;
+    const tab = await campus.open(campus.laptop);
+    campus.laptop.network = "offline";
+    tab.import("islands/raft_lab/save_run.ts").saveRun(task, run);
+    await campus.wait(CALM_MS);
+    tab.close();
+    assert.equal(await countRuns(), 0);
+
+    campus.laptop.network = "working";
+    await campus.open(campus.laptop);
+    await campus.wait(CALM_MS);
+
+    assert.equal(await countRuns(), 1);
   }));
 
 Deno.test("answers that arrive after the sign-out store nothing", () =>

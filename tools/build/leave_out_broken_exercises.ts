@@ -21,26 +21,34 @@ export async function leaveOutBrokenExercises(root: string): Promise<void> {
 
 /** Returns the slugs of the broken exercises, each with its problem. */
 async function findBrokenExercises(root: string): Promise<[string, string][]> {
-  const slugs = ["exercises", "graders"].flatMap((folder) => listFolder(`${root}/${folder}`))
-    .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
-  const isOwn = (slug: string): boolean => isOwnOrReplaced(root, slug);
-  if (!slugs.some(isOwn)) return [];
-  const folders = [...BUNDLED_FOLDERS.filter((name) => name !== "exercises"), "tools/build"];
-  const programHash = await hashFiles(root, folders) + hashContent(root, ["deno.json"]);
-  const exercises = new Map(slugs.map((slug) => [slug, root]));
   const broken: [string, string][] = [];
-  for (const slug of exercises.keys()) {
-    // A built-in exercise may import one that the host has replaced.
-    const needed = addDependencies(exercises, [slug]);
-    if (!needed.some(isOwn)) continue;
-    const paths = needed.flatMap((each) => listExerciseFiles(root, each));
-    const hash = await sha256(slug + programHash + hashContent(root, paths));
+  for (const [slug, hash] of await hashExercisesToTry(root)) {
     if (existsSync(`${root}/${PASSED_FOLDER}/${hash}`)) continue;
     const problem = await tryExercise(slug);
     if (problem === undefined) await writeJson(`${root}/${PASSED_FOLDER}/${hash}`, slug);
     else broken.push([slug, problem]);
   }
   return broken;
+}
+
+/** By slug of each exercise that loads a host's code: the hash of everything that its trial loads. */
+export async function hashExercisesToTry(root: string): Promise<Map<string, string>> {
+  const slugs = ["exercises", "graders"].flatMap((folder) => listFolder(`${root}/${folder}`))
+    .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();
+  const isOwn = (slug: string): boolean => isOwnOrReplaced(root, slug);
+  const hashes = new Map<string, string>();
+  if (!slugs.some(isOwn)) return hashes;
+  const folders = [...BUNDLED_FOLDERS.filter((name) => name !== "exercises"), "tools/build"];
+  const programHash = await hashFiles(root, folders) + hashContent(root, ["deno.json"]);
+  const exercises = new Map(slugs.map((slug) => [slug, root]));
+  for (const slug of exercises.keys()) {
+    // A built-in exercise may import one that the host has replaced.
+    const needed = addDependencies(exercises, [slug]);
+    if (!needed.some(isOwn)) continue;
+    const paths = needed.flatMap((each) => listExerciseFiles(root, each));
+    hashes.set(slug, await sha256(slug + programHash + hashContent(root, paths)));
+  }
+  return hashes;
 }
 
 /** Uses another process, since an exercise can exit or hang. Returns the problem, if there is one. */

@@ -214,6 +214,32 @@ test(
   },
 );
 
+test("restoring a class leaves the final grades of another one", async ({ db, id }, clock) => {
+  const other = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+  await submit(db, clock, "ada", 100);
+  for (const each of [id, other]) await archiveCohort(db, each, { isArchived: true, ...ACTOR });
+  await regrade(db, null, { score: 20 });
+  const readKept = () =>
+    db.selectFrom("kept_attempts").where("cohort_id", "=", other).select("score").execute();
+
+  await archiveCohort(db, id, { isArchived: false, ...ACTOR });
+
+  assert.deepEqual([await listScores(db, id), await listScores(db, other)], ["ada 20", "ada 100"]);
+  assert.partialDeepStrictEqual(await readKept(), [{ score: 100 }]);
+});
+
+test("a readmission leaves the removal from another class", async ({ db, id }) => {
+  const other = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
+  for (const cohortId of [id, other]) {
+    await removeMember(db, { cohortId, learnerId: "ada" }, "owner");
+  }
+
+  await readmit(db, { cohortId: id, learnerId: "ada" }, "owner");
+
+  const removals = await db.selectFrom("removals").select("cohort_id").execute();
+  assert.deepEqual(removals.map(({ cohort_id }) => cohort_id), [other]);
+});
+
 test(
   "a guest's earlier work and opened solution stay out of an archived class",
   async ({ db, id }, clock) => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Outcome } from "@/lib/verdict_change.ts";
+import { giveExcuses } from "@/server/classes/due_times/extensions.ts";
 import { setManualGrade } from "@/server/classes/grades/manual_grades.ts";
 import type { Database } from "@/server/db/schema.ts";
 import {
@@ -141,6 +142,19 @@ Deno.test("the default file leaves out an exercise that would have an empty cell
 
     await db.updateTable("cohort_exercises").set({ due_at: null }).execute();
     assert.match((await ask(DEFAULT_FILE)).html, /No exercise is due for everybody yet/);
+  }));
+
+Deno.test("an excuse completes a column, also without a due time", () =>
+  inClass(async ({ db, id, ask, passOn }) => {
+    await passOn(19);
+    await db.updateTable("cohort_exercises").set({ due_at: null }).execute();
+    const absent = await db.selectFrom("roster").where("learner_id", "is", null).select("id")
+      .execute();
+    const excuse = { personIds: absent.map(({ id }) => id), slugs: [slug], reason: "Ill" };
+
+    await giveExcuses(db, id, excuse, { actorId: "owner" });
+
+    assert.match((await ask(DEFAULT_FILE)).html, /number,Vector clocks\r\n.*,Excused\r/s);
   }));
 
 Deno.test("only a class without a roster exports typed addresses, and none that two members typed", () =>
