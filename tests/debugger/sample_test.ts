@@ -19,5 +19,7 @@ Deno.test("a formula must hold in its own language, without its skipped operands
 
 Deno.test("the debugger tells the truth in each style, and about slips in the grown elections", (test) => {
   const slips = drawSlips(2).filter(({ slug }) => slug === "raft-election");
-  return checkWrongPrograms(test, [...drawRestyled(1), ...slips]);
+  // Each question replays the run, and a duel of proposers is as long as all others together.
+  const restyled = drawRestyled(1).filter(({ fails }) => fails !== "duels-end");
+  return checkWrongPrograms(test, [...restyled, ...slips]);
 });

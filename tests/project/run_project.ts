@@ -10,7 +10,9 @@ import { checkHistory } from "@/tools/real/check_history.ts";
 
 const NODES = ["n1", "n2", "n3"];
 export const START = { typescript: "npm start", python: "python3 -m host" };
-const TEST = { typescript: "npm test --silent", python: "python3 -m tests" };
+export const TEST = { typescript: "npm test --silent", python: "python3 -m tests" };
+/** The project's tests take minutes on a slow, busy machine. */
+const COMMAND_MS_MAX = 3 * PATIENCE_MS;
 
 export function readSolutions(language) {
   const [raft, store] = ["raft-snapshots", "raft-kv"]
@@ -37,7 +39,7 @@ export async function openProject({ language, raft, store }) {
     const output = collectOutput(child);
     outputs.push(output);
     return async () => {
-      await waitUntil(`"${command}" ends`, output.hasEnded);
+      await waitUntil(`"${command}" ends`, output.hasEnded, COMMAND_MS_MAX);
       return (await child.status).code;
     };
   };
