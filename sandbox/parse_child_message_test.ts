@@ -114,7 +114,7 @@ Deno.test("parseChildMessage() accepts very long lists", () => {
   assert.deepEqual(read({ kind: "check", check }), { nonce: "n", kind: "check", check });
 });
 
-Deno.test("parseChildMessage() accepts each list that grows with a run, for a long run", () => {
+Deno.test("parseChildMessage() accepts a run with thousands of events, effects and changes", () => {
   const ofEvent = ["causes", "effects", "changes"].map((name) => `trace.events.0.${name}`);
   const paths = ["schedule", "slice", "sentence", "namedSteps", "trace.events", ...ofEvent];
   for (const path of [...paths, "stall.nodes.0.handlers.0.lines"]) {

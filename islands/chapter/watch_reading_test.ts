@@ -9,7 +9,8 @@ const PAGE = `<html><body>
 </body></html>`;
 
 /** Opens a lesson in which each paragraph fills a screen. */
-function openLesson({ screen = 0, hash = "" } = {}) {
+function openLesson(hash = "") {
+  let screen = 0;
   const { document } = parseHTML(PAGE);
   const Node = { DOCUMENT_POSITION_FOLLOWING: 4 };
   for (const [index, element] of document.querySelectorAll("p, #continue").entries()) {
@@ -25,7 +26,7 @@ function openLesson({ screen = 0, hash = "" } = {}) {
   const lesson = {
     isRead: false,
     click: (id) => listeners.click({ target: document.getElementById(id) }),
-    /** Scrolls to each screen in turn. Without an input event, the browser has done so. */
+    /** Scrolls to each screen in turn. Without `input`, the browser scrolls, not the reader. */
     scroll(screens, input?) {
       for (screen of screens) {
         listeners[input]?.();
@@ -51,16 +52,16 @@ Deno.test("a lesson is read once the reader has scrolled through most of it, and
   assert.ok(!isReadAfter([1, 2, 3, 4, 5, 8]));
 });
 
-Deno.test("Continue counts after the beginning, and a link that skips only after most of the text", () => {
-  const isReadAfter = (link, screens, start?) => {
-    const lesson = openLesson(start);
+Deno.test("Continue marks a lesson once its start was seen, and Skip once most of it was", () => {
+  const isReadAfter = (link, screens, hash?) => {
+    const lesson = openLesson(hash);
     lesson.scroll(screens, "wheel");
     lesson.click(link);
     return lesson.isRead;
   };
 
   assert.ok(isReadAfter("next", []));
-  assert.ok(!isReadAfter("next", [], { screen: 8, hash: "#continue" }));
+  assert.ok(!isReadAfter("next", [], "#continue"));
   assert.ok(!isReadAfter("skip", []));
   assert.ok(isReadAfter("skip", [1, 2, 3, 4, 5]));
 });

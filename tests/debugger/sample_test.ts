@@ -19,7 +19,7 @@ Deno.test("a formula must hold in its own language, without its skipped operands
 
 Deno.test("the debugger tells the truth in each style, and about slips in the grown elections", (test) => {
   const slips = drawSlips(2).filter(({ slug }) => slug === "raft-election");
-  // Each question replays the run, and a duel of proposers is as long as all others together.
+  // Each question replays the run, so a duel of proposers takes as long as all other programs.
   const restyled = drawRestyled(1).filter(({ fails }) => fails !== "duels-end");
   return checkWrongPrograms(test, [...restyled, ...slips]);
 });

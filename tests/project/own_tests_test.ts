@@ -7,13 +7,13 @@ import { listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
 import { CHANGES } from "./changes.ts";
 import { openProject, readSolutions, TEST } from "./run_project.ts";
 
-/** Designs that are far from our solutions. `all_variants_test.ts` has all designs, and all runs. */
+/** Designs that are far from our solutions. `all_variants_test.ts` tests every design with all seeds. */
 const SAMPLE = {
   typescript: { "raft-persistence": "wakes_up_as_leader", "raft-kv": "any_node_reads" },
   python: { "raft-persistence": "journal_of_changes", "raft-kv": "tickets_and_tuples" },
 };
 
-/** The fewest runs that two cores share. */
+/** The smallest number of seeds that two cores share. */
 const FEW_SEEDS = "SEEDS=100";
 
 Deno.test("a rejected promise fails the tests, also in a run that another core plays first", async () => {
@@ -22,7 +22,10 @@ Deno.test("a rejected promise fails the tests, also in a run that another core p
   const edit = ["play(sim,", "if (seed === 100) Promise.reject(new Error('Late.'));\nplay(sim,"];
   await Deno.writeTextFile(path, applyEdits(await Deno.readTextFile(path), [edit]));
 
-  assert.equal((await project.test(`${FEW_SEEDS} ${TEST.typescript}`)).code, 1, project.text());
+  const { code, output } = await project.test(`${FEW_SEEDS} ${TEST.typescript}`);
+
+  assert.match(output, /Error: Late\./);
+  assert.equal(code, 1);
 });
 
 for (const language of LANGUAGES) {

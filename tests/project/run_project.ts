@@ -11,8 +11,8 @@ import { checkHistory } from "@/tools/real/check_history.ts";
 const NODES = ["n1", "n2", "n3"];
 export const START = { typescript: "npm start", python: "python3 -m host" };
 export const TEST = { typescript: "npm test --silent", python: "python3 -m tests" };
-/** The project's tests take minutes on a slow, busy machine. */
-const COMMAND_MS_MAX = 3 * PATIENCE_MS;
+/** For any command. The slowest, the project's tests, takes minutes on a busy machine. */
+const COMMAND_MS_MAX = 2.5 * PATIENCE_MS;
 
 export function readSolutions(language) {
   const [raft, store] = ["raft-snapshots", "raft-kv"]

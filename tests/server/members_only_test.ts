@@ -52,7 +52,7 @@ async function openClass(site: FakeSite) {
   return { cohortId, code: (await findCohort(site.db, cohortId))!.join_code! };
 }
 
-/** Leaves out what signing out, revoking a token, failing to sign in and reading may change. */
+/** Leaves out what signing out, revoking a token and failing to sign in may change. */
 async function readTables({ db }: FakeSite): Promise<Record<string, unknown>> {
   const tables: Record<string, unknown> = {};
   for (const { name } of await db.introspection.getTables()) {
@@ -61,7 +61,6 @@ async function readTables({ db }: FakeSite): Promise<Record<string, unknown>> {
   }
   tables.audit = await db.selectFrom("audit").where("action", "!=", "token.revoke").selectAll()
     .execute();
-  tables.notifications = await db.selectFrom("notifications").select(["id", "text"]).execute();
   return tables;
 }
 
@@ -99,6 +98,9 @@ Deno.test("no route runs a program or stores anything for a stranger", () =>
       graduate: await signUp(site, "graduate", past.code),
     };
     await removeMember(db, { ...current, ...strangers.removed }, "instructor");
+    // A removed account may mark its own notice as read.
+    await db.updateTable("notifications").set({ read_at: "2026-11-24T00:00:00.000Z" })
+      .where("learner_id", "=", strangers.removed.learnerId).execute();
     await db.updateTable("cohorts").set({ archived_at: "2026-11-24T00:00:00.000Z" })
       .where("id", "=", past.cohortId).execute();
     for (const issuer of ["https://old.example.org", "lti:https://old.example.org"]) {

@@ -31,7 +31,7 @@ async function findBrokenExercises(root: string): Promise<[string, string][]> {
   return broken;
 }
 
-/** By slug of each exercise that loads a host's code: the hash of everything that its trial loads. */
+/** Returns a hash for each exercise that loads a host's code. It covers all that the trial loads. */
 export async function hashExercisesToTry(root: string): Promise<Map<string, string>> {
   const slugs = ["exercises", "graders"].flatMap((folder) => listFolder(`${root}/${folder}`))
     .filter(({ isDirectory }) => isDirectory).map(({ name }) => name).sort();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { hasPackages, locateStamp, STAMPS_FOLDER } from "./packages.ts";
 
-Deno.test("an installation serves the commands that need no more, until the lock file changes", async () => {
+Deno.test("all packages include those of the site, and a new lock file outdates both sets", async () => {
   const [root, folder] = [Deno.cwd(), await Deno.makeTempDir()];
   const listServed = async () => ({
     site: await hasPackages("site"),

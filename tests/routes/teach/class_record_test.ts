@@ -214,7 +214,7 @@ test(
   },
 );
 
-test("restoring a class leaves the final grades of another one", async ({ db, id }, clock) => {
+test("restoring a class changes no final grade of another one", async ({ db, id }, clock) => {
   const other = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
   await submit(db, clock, "ada", 100);
   for (const each of [id, other]) await archiveCohort(db, each, { isArchived: true, ...ACTOR });
@@ -228,7 +228,7 @@ test("restoring a class leaves the final grades of another one", async ({ db, id
   assert.partialDeepStrictEqual(await readKept(), [{ score: 100 }]);
 });
 
-test("a readmission leaves the removal from another class", async ({ db, id }) => {
+test("a readmission does not undo a removal from another class", async ({ db, id }) => {
   const other = await joinClass(db, "ada", { slug, solutionsOpen: "never", dueAt: null });
   for (const cohortId of [id, other]) {
     await removeMember(db, { cohortId, learnerId: "ada" }, "owner");
