@@ -20,6 +20,7 @@ export const TEST_PROGRAMS = {
   node: { names: ["node"], debianPackages: ["nodejs"] },
   npm: { names: ["npm"], debianPackages: ["npm"] },
   python: { names: ["python3"], debianPackages: ["python3"] },
+  curl: { names: ["curl"], debianPackages: ["curl"] },
   sh: { names: ["sh"], debianPackages: ["dash"] },
   script: { names: ["script"], debianPackages: ["bsdutils"] },
   openssl: { names: ["openssl"], debianPackages: ["openssl"], variable: "OPENSSL" },
