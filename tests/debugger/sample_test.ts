@@ -19,7 +19,5 @@ Deno.test("a formula must hold in its own language, without its skipped operands
 
 Deno.test("the debugger tells the truth in each style, and about slips in the grown elections", (test) => {
   const slips = drawSlips(2).filter(({ slug }) => slug === "raft-election");
-  // Each question replays the run, so a duel of proposers takes as long as all other programs.
-  const restyled = drawRestyled(1).filter(({ fails }) => fails !== "duels-end");
-  return checkWrongPrograms(test, [...restyled, ...slips]);
+  return checkWrongPrograms(test, [...drawRestyled(1), ...slips]);
 });

@@ -5,16 +5,13 @@ import { applyEdits } from "@/server/exercises/apply_edits.ts";
 import { readExerciseFolders } from "@/tools/check/exercise_folders.ts";
 import { listCorrectPrograms } from "@/tools/mutants/correct_programs.ts";
 import { CHANGES } from "./changes.ts";
-import { openProject, readSolutions, TEST } from "./run_project.ts";
+import { openProject, readSolutions } from "./run_project.ts";
 
-/** Designs that are far from our solutions. `all_variants_test.ts` tests every design with all seeds. */
+/** Designs that are far from our solutions. `all_variants_test.ts` has all others. */
 const SAMPLE = {
   typescript: { "raft-persistence": "wakes_up_as_leader", "raft-kv": "any_node_reads" },
   python: { "raft-persistence": "journal_of_changes", "raft-kv": "tickets_and_tuples" },
 };
-
-/** The smallest number of seeds that two cores share. */
-const FEW_SEEDS = "SEEDS=100";
 
 Deno.test("a rejected promise fails the tests, also in a run that another core plays first", async () => {
   await using project = await openProject(readSolutions(LANGUAGES[0]));
@@ -22,7 +19,8 @@ Deno.test("a rejected promise fails the tests, also in a run that another core p
   const edit = ["play(sim,", "if (seed === 100) Promise.reject(new Error('Late.'));\nplay(sim,"];
   await Deno.writeTextFile(path, applyEdits(await Deno.readTextFile(path), [edit]));
 
-  const { code, output } = await project.test(`${FEW_SEEDS} ${TEST.typescript}`);
+  // This is the smallest number of seeds that two cores share.
+  const { code, output } = await project.test("SEEDS=100 npm test");
 
   assert.match(output, /Error: Late\./);
   assert.equal(code, 1);
@@ -38,9 +36,7 @@ for (const language of LANGUAGES) {
     );
     await using project = await openProject({ language: language.name, raft, store });
 
-    const { code, output } = await project.test(`${FEW_SEEDS} ${TEST[language.name]}`);
-
-    assert.equal(code, 0, output);
+    assert.equal((await project.test()).code, 0, project.text());
   });
 
   for (const [name, { expected, [language.name]: files }] of Object.entries(CHANGES)) {

@@ -10,7 +10,7 @@ import { checkHistory } from "@/tools/real/check_history.ts";
 
 const NODES = ["n1", "n2", "n3"];
 export const START = { typescript: "npm start", python: "python3 -m host" };
-export const TEST = { typescript: "npm test --silent", python: "python3 -m tests" };
+const TEST = { typescript: "npm test --silent", python: "python3 -m tests" };
 /** For any command. The slowest, the project's tests, takes minutes on a busy machine. */
 const COMMAND_MS_MAX = 2.5 * PATIENCE_MS;
 
